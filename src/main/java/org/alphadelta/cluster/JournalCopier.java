@@ -49,6 +49,9 @@ public final class JournalCopier implements AutoCloseable {
   private volatile Supplier<Original> original =
       () -> new Original(List.of(), (stream, from) -> List.of());
 
+  /** Whether the last poll has copied all that it found. */
+  private volatile boolean isCopied;
+
   /** The ends of the local streams, and a reader of the page that begins at a sequence number. */
   private record Original(
       Collection<LinkChain> ends, BiFunction<String, Long, List<JournalRecord>> pages) {}
@@ -73,7 +76,7 @@ public final class JournalCopier implements AutoCloseable {
                         .toCompletableFuture()
                         .orTimeout(READ_SECONDS, TimeUnit.SECONDS)
                         .join());
-    return shared;
+    return new MachineView(shared, own, machine, () -> isCopied);
   }
 
   /** Copies the stopped node's last records from the files in this directory. */
@@ -107,6 +110,7 @@ public final class JournalCopier implements AutoCloseable {
         poll();
         failures = 0;
       } catch (RuntimeException e) {
+        isCopied = false;
         // Single failures are normal while a node starts or stops.
         if (++failures == FAILURES_BEFORE_WARNING) {
           LogCode.SEAT_JOURNAL_NOT_COPIED.log(
@@ -118,20 +122,31 @@ public final class JournalCopier implements AutoCloseable {
   }
 
   void poll() {
-    if (shared.isAvailable()) {
-      Original own = original.get();
-      own.ends().stream()
-          .filter(end -> Streams.isKeptByMachines(end.stream()))
-          // The audit comes last, so that trouble with it cannot keep an incident from being
-          // copied.
-          .sorted(Comparator.comparing(end -> Streams.isAudit(end.stream())))
-          .forEach(end -> copy(own, end));
+    if (!shared.isAvailable()) {
+      isCopied = false;
+      return;
     }
+    Original own = original.get();
+    // The audit comes last, so that trouble with it cannot keep an incident from being copied.
+    List<LinkChain> ends =
+        own.ends().stream()
+            .filter(end -> Streams.isKeptByMachines(end.stream()))
+            .sorted(Comparator.comparing(end -> Streams.isAudit(end.stream())))
+            .toList();
+    ends.forEach(end -> copy(own, end));
+    isCopied =
+        mismatches.isEmpty()
+            && ends.stream().allMatch(end -> endOfCopy(end.stream()).sequence() >= end.sequence());
+  }
+
+  private LinkChain endOfCopy(String stream) {
+    String name = Streams.ofMachine(stream, machine);
+    return shared.ends().getOrDefault(name, LinkChain.start(name));
   }
 
   private void copy(Original own, LinkChain end) {
-    String name = Streams.ofMachine(end.stream(), machine);
-    LinkChain copied = shared.ends().getOrDefault(name, LinkChain.start(name));
+    LinkChain copied = endOfCopy(end.stream());
+    String name = copied.stream();
     if (copied.link().equals(end.link())) {
       mismatches.remove(name);
       return;

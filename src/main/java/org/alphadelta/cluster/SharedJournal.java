@@ -4,7 +4,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.UnsafeState;
@@ -25,9 +24,6 @@ public final class SharedJournal implements RecordSource {
   static final int PAGE = 500;
 
   private static final String FORGED = "its row " + RowMacs.FAILS;
-
-  /** A stream's name has no MAC, but is shown, and names a file in a dump. */
-  private static final Pattern STREAM = Pattern.compile("[\\w.-]{1,63}(@[\\w.-]{1,63})?");
 
   /** Jumps through the primary key from each stream's last row to the next one's. */
   private static final String ENDS =
@@ -109,7 +105,7 @@ public final class SharedJournal implements RecordSource {
             ENDS.replace("%s", entries),
             row -> new End(row.getString(1), row.getInt(2), row.getLong(3), row.getString(4)))
         .stream()
-        .filter(end -> STREAM.matcher(end.stream()).matches() && end.sequence() > 0)
+        .filter(end -> Streams.isWellFormed(end.stream()) && end.sequence() > 0)
         .filter(end -> Streams.isOfMachine(end.stream()) == ofMachines)
         .toList();
   }

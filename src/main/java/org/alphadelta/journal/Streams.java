@@ -1,6 +1,9 @@
 package org.alphadelta.journal;
 
+import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.alphadelta.core.chain.ChainKind;
 
@@ -25,7 +28,17 @@ public final class Streams {
   /** Who has asked the node to do what, and the outcomes. See {@link #isAudit}. */
   public static final String AUDIT = "audit";
 
+  private static final Pattern NAME = Pattern.compile("[\\w.-]{1,63}(@[\\w.-]{1,63})?");
+
   private Streams() {}
+
+  /**
+   * Returns whether a name from a database, a node or an export may be shown, and may name a file
+   * in a dump.
+   */
+  public static boolean isWellFormed(String name) {
+    return NAME.matcher(name).matches();
+  }
 
   /**
    * Returns whether a stream is the audit, or a machine's copy of it. The audit grows with the
@@ -81,5 +94,19 @@ public final class Streams {
    */
   public static String beside(String other, String stream) {
     return stream + other.substring(stored(other).length());
+  }
+
+  /** Returns the machine in a name such as {@code node@m1}. */
+  public static Optional<String> machineOf(String name) {
+    return isOfMachine(name)
+        ? Optional.of(name.substring(name.indexOf('@') + 1))
+        : Optional.empty();
+  }
+
+  /**
+   * Returns whether a journal with these streams is a cluster's, and lacks the validator's streams.
+   */
+  public static boolean areOnlyOfMachines(Collection<String> names) {
+    return !names.isEmpty() && names.stream().allMatch(Streams::isOfMachine);
   }
 }

@@ -32,7 +32,15 @@ public interface JournalView {
     return false;
   }
 
-  /** Returns false while reads would fail, because the database does not answer. */
+  /**
+   * Returns the view whose reads fail where this one leaves streams out. It is the same on all
+   * machines.
+   */
+  default JournalView whole() {
+    return this;
+  }
+
+  /** Returns false while the database does not answer, so that {@link #whole} cannot be read. */
   default boolean isAvailable() {
     return true;
   }

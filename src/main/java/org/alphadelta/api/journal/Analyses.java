@@ -3,6 +3,7 @@ package org.alphadelta.api.journal;
 import com.google.common.cache.CacheBuilder;
 import com.google.common.collect.Maps;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,7 @@ import org.alphadelta.inspect.explain.Story;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.read.VerificationReport;
 import org.alphadelta.journal.EventId;
+import org.alphadelta.journal.JournalUnavailable;
 import org.alphadelta.journal.Streams;
 
 /** The results of {@code adn journal explain} and {@code verify}, shared by all clients. */
@@ -94,8 +96,12 @@ final class Analyses {
   }
 
   JournalVerificationJson verification() {
+    boolean isPartial = Streams.areOnlyOfMachines(journal.ends().keySet());
     WholeReads.Progress<JournalVerdictJson> progress =
-        verification.poll(found -> clock.nanos() - found.endedNanos() < VERDICT_LIFETIME.toNanos());
+        verification.poll(
+            found ->
+                clock.nanos() - found.endedNanos() < VERDICT_LIFETIME.toNanos()
+                    && Streams.areOnlyOfMachines(found.ends().keySet()) == isPartial);
     return new JournalVerificationJson(
         progress.state(), progress.read(), progress.result().map(WholeReads.Result::value));
   }
@@ -151,7 +157,10 @@ final class Analyses {
             question.topic(),
             question.id(),
             () -> question.answer(records, journal.codecs(), journal.blockTimes()));
-    List<Story.Sentence> all = story.sentences();
+    List<Story.Sentence> all = new ArrayList<>(story.sentences());
+    if (records.hasOnlyMachines()) {
+      all.add(new Story.Sentence(JournalUnavailable.LACKING, List.of()));
+    }
     int omitted = Math.max(0, all.size() - MAX_SENTENCES);
     return new Explanation(
         Json.list(

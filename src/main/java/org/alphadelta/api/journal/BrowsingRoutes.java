@@ -32,6 +32,8 @@ import org.alphadelta.inspect.read.EventFilter;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.read.Timeline;
 import org.alphadelta.journal.EventId;
+import org.alphadelta.journal.JournalUnavailable;
+import org.alphadelta.journal.Streams;
 
 /** The routes that search, explain and verify a journal. */
 public final class BrowsingRoutes {
@@ -124,6 +126,8 @@ public final class BrowsingRoutes {
         call.text("cursor")
             .map(text -> Call.parsed("cursor", text, "the cursor of a page", JournalCursor::parse));
     EventFilter filter = filter(call);
+    requireReachable(names(call, "stream"), ends);
+    given.ifPresent(cursor -> requireReachable(cursor.older().keySet(), ends));
     RecordSource records = journal.records();
     Map<String, Long> origin = Maps.transformValues(ends, end -> isForward ? 0L : end);
     SortedMap<String, Long> position = new TreeMap<>(origin);
@@ -229,6 +233,7 @@ public final class BrowsingRoutes {
     SortedMap<String, Long> ends = journal.ends();
     Long last = ends.get(id.stream());
     if (last == null) {
+      requireReachable(Set.of(id.stream()), ends);
       String name = Call.brief(id.stream());
       return Problem.of(Status.NOT_FOUND, "unknown-stream", name, "one of " + ends.keySet())
           .withDetail("The journal has no stream '" + name + "'.")
@@ -238,5 +243,12 @@ public final class BrowsingRoutes {
     return Problem.of(Status.NOT_FOUND, "unknown-event", id.toString(), range)
         .withDetail("The event " + id + " does not exist yet. Use " + range + ".")
         .exception();
+  }
+
+  /** Fails with status 503 if one of these streams may exist in a database that is away. */
+  private static void requireReachable(Set<String> streams, Map<String, Long> ends) {
+    if (Streams.areOnlyOfMachines(ends.keySet()) && !ends.keySet().containsAll(streams)) {
+      throw new JournalUnavailable();
+    }
   }
 }

@@ -18,6 +18,7 @@ import org.alphadelta.inspect.verify.JournalVerifier;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.JournalDamage;
+import org.alphadelta.journal.JournalUnavailable;
 import org.alphadelta.journal.LinkChain;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.node.JournalView;
@@ -130,5 +131,10 @@ public record LiveJournal(NodePort node, EventCodecs unnamed, JournalVerifier ve
           new Finding(Finding.Kind.DAMAGED, Optional.empty(), Optional.empty(), 0, what);
       return new VerificationReport(records.streams().size(), 0, List.of(found));
     }
+  }
+
+  @Override
+  public List<String> problems() {
+    return records().hasOnlyMachines() ? List.of(JournalUnavailable.LACKING) : List.of();
   }
 }

@@ -9,6 +9,7 @@ import java.util.Optional;
 import org.alphadelta.api.json.Json.Numeric;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
+import org.alphadelta.journal.JournalUnavailable;
 import org.alphadelta.journal.Streams;
 
 /** The JSON records for a node's event journal and its streams. */
@@ -18,12 +19,17 @@ public interface JournalApi {
       List<String> streams,
       @JsonPropertyDescription("The own streams of a cluster's machines, such as `node@m1`.")
           @JsonInclude(NON_ABSENT)
-          Optional<List<String>> machineStreams) {
+          Optional<List<String>> machineStreams,
+      @JsonPropertyDescription(
+              "Says which streams could not be read. Absent if the lists are complete.")
+          @JsonInclude(NON_ABSENT)
+          Optional<String> lacking) {
     public static StreamsJson of(List<String> names) {
       return new StreamsJson(
           names.stream().filter(name -> !Streams.isOfMachine(name)).toList(),
           Optional.of(names.stream().filter(Streams::isOfMachine).toList())
-              .filter(some -> !some.isEmpty()));
+              .filter(some -> !some.isEmpty()),
+          Optional.of(JournalUnavailable.LACKING).filter(any -> Streams.areOnlyOfMachines(names)));
     }
   }
 

@@ -25,7 +25,8 @@ public interface JournalViewApi {
       long events,
       List<StreamEndJson> streams,
       @JsonPropertyDescription("The event types that this build knows.") List<String> types,
-      @JsonPropertyDescription("What was found wrong when a home was opened.")
+      @JsonPropertyDescription(
+              "What the journal lacks, and what was found wrong when a home was opened.")
           List<String> problems) {}
 
   record StreamEndJson(String stream, long last) {}

@@ -60,11 +60,16 @@ record JournalEvents(NodePort node, EventCodecs codecs) implements EventSource {
 
   @Override
   public void skipToEnd(EventCursor cursor) {
-    JournalView journal = node.journal();
+    JournalView journal = journal();
     if (!journal.isAvailable() && journal.ends().isEmpty()) {
       cursor.moveTo(UNPLACED, 1);
     }
     moveToEnds(cursor, journal.ends());
+  }
+
+  /** A subscriber waits during an outage, because a lacking stream would look like a lost one. */
+  private JournalView journal() {
+    return node.journal().whole();
   }
 
   private static void moveToEnds(EventCursor cursor, Map<String, LinkChain> ends) {
@@ -73,13 +78,12 @@ record JournalEvents(NodePort node, EventCodecs codecs) implements EventSource {
 
   @Override
   public boolean hasNews(EventCursor cursor) {
-    return node.journal().isAvailable()
-        && (cursor.of(UNPLACED) > 0 || !unfinished(cursor).isEmpty());
+    return journal().isAvailable() && (cursor.of(UNPLACED) > 0 || !unfinished(cursor).isEmpty());
   }
 
   /** Returns the streams in which the client is anywhere but at the end. */
   private List<String> unfinished(EventCursor cursor) {
-    Map<String, LinkChain> ends = node.journal().ends();
+    Map<String, LinkChain> ends = journal().ends();
     return Stream.concat(ends.keySet().stream(), cursor.streams())
         .distinct()
         .filter(
@@ -92,13 +96,13 @@ record JournalEvents(NodePort node, EventCodecs codecs) implements EventSource {
   }
 
   private boolean isAt(Bookmark client, long sequence, Hash link) {
-    return client.isAt(Bookmark.of(sequence, link), node.journal().isShared());
+    return client.isAt(Bookmark.of(sequence, link), journal().isShared());
   }
 
   @Override
   public void read(EventBatch batch) {
     EventCursor cursor = batch.cursor();
-    List<String> streams = await(node.journal().streams());
+    List<String> streams = await(journal().streams());
     if (cursor.of(UNPLACED) > 0) {
       cursor.forget(UNPLACED);
       skipToEnd(cursor);
@@ -107,7 +111,7 @@ record JournalEvents(NodePort node, EventCodecs codecs) implements EventSource {
     }
     if (!batch.wants(Topic.JOURNAL)) {
       // The audit has no events of the other topics, so they need not wait until it has been read.
-      moveToEnds(cursor, Maps.filterKeys(node.journal().ends(), Streams::isAudit));
+      moveToEnds(cursor, Maps.filterKeys(journal().ends(), Streams::isAudit));
     }
     SortedMap<String, List<StoredEntry>> pages = new TreeMap<>();
     List<String> diverged = new ArrayList<>();
@@ -117,8 +121,7 @@ record JournalEvents(NodePort node, EventCodecs codecs) implements EventSource {
       Bookmark newest = cursor.newest(stream);
       List<JournalRecord> page =
           streams.contains(stream)
-              ? await(
-                  node.journal().records(stream, Math.max(1, newest.sequence()), 1 + MAX_RECORDS))
+              ? await(journal().records(stream, Math.max(1, newest.sequence()), 1 + MAX_RECORDS))
               : List.of();
       if (newest.sequence() == 0
           || (!page.isEmpty()

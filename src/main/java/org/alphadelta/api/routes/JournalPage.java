@@ -7,6 +7,8 @@ import java.util.List;
 import org.alphadelta.api.http.Call;
 import org.alphadelta.api.http.HttpOperation;
 import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.JournalUnavailable;
+import org.alphadelta.journal.Streams;
 import org.alphadelta.node.NodePort;
 
 /** A page of records of one journal stream. */
@@ -44,6 +46,9 @@ record JournalPage(String stream, long from, List<JournalRecord> records) {
     int limit = (int) call.number("limit", DEFAULT_RECORDS, 1, MAX_RECORDS);
     List<String> streams = await(node.journal().streams());
     if (!streams.contains(stream)) {
+      if (Streams.areOnlyOfMachines(streams)) {
+        throw new JournalUnavailable();
+      }
       throw NodeClient.unknown("stream", stream, "one of " + String.join(", ", streams));
     }
     return new JournalPage(

@@ -81,6 +81,14 @@ public record Question(Topic topic, Optional<String> id) {
    * @throws OperatorError if several ids begin with the given digits
    */
   public Story answer(RecordSource source, EventCodecs codecs, BlockTimes times) {
+    if (topic != Topic.MISSED && source.hasOnlyMachines()) {
+      return new Story(
+          source.allStreams().stream()
+              .flatMap(stream -> Streams.machineOf(stream).stream())
+              .distinct()
+              .flatMap(machine -> answerFor(machine, source, codecs, times).sentences().stream())
+              .toList());
+    }
     Function<Optional<Hash>, Story> proposal =
         named ->
             named
@@ -104,6 +112,20 @@ public record Question(Topic topic, Optional<String> id) {
       case EVIDENCE -> NodeStories.evidence(source, codecs);
       case CONDITIONS -> ConditionStory.of(code -> id.orElse(code).equals(code), source, codecs);
     };
+  }
+
+  /** Like {@link #answer}, from the own events of one machine of a cluster. */
+  public Story answerFor(
+      String machine, RecordSource source, EventCodecs codecs, BlockTimes times) {
+    String stream = Streams.ofMachine(Streams.NODE, machine);
+    return new Story(
+        answer(source.ofMachine(machine), codecs, times).sentences().stream()
+            .map(
+                one ->
+                    new Story.Sentence(
+                        one.text(),
+                        one.events().stream().map(event -> event.beside(stream)).toList()))
+            .toList());
   }
 
   private Story about(RecordSource source, Function<Optional<Hash>, Story> story) {

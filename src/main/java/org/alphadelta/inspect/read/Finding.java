@@ -68,6 +68,11 @@ public record Finding(
     return new Finding(kind, Optional.empty(), Optional.of(file), offset, what);
   }
 
+  /** Returns a finding about the journal as a whole. */
+  public static Finding of(Kind kind, String what) {
+    return new Finding(kind, Optional.empty(), Optional.empty(), 0, what);
+  }
+
   static Finding of(Kind kind, LevelFiles.Damage damage) {
     return of(kind, damage.file(), damage.offset(), damage.what());
   }

@@ -24,6 +24,7 @@ import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.EventReading;
 import org.alphadelta.journal.HomeEvent;
 import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.JournalUnavailable;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.disk.DiskFailure;
@@ -122,6 +123,9 @@ public final class JournalVerifier {
     }
 
     private void walk(RecordSource source) {
+      if (source.hasOnlyMachines()) {
+        findings.add(Finding.of(Finding.Kind.UNKNOWN, JournalUnavailable.LACKING));
+      }
       for (String stream : source.allStreams()) {
         new StreamWalk(stream).walk(source);
       }

@@ -26,7 +26,7 @@ export function frame(section, content, title = 'Journal') {
     ${content}`;
 }
 
-/** A warning about what was wrong when `adn journal serve` opened the journal, if anything. */
+/** A warning about what the journal lacks, or what was wrong when it was opened, if anything. */
 export function problems(journal) {
   if (journal.problems.length === 0) return nothing;
   const shown = journal.problems.slice(0, journal.origins ? Infinity : MAX_PROBLEMS);
