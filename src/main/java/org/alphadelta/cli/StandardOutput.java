@@ -1,6 +1,8 @@
 package org.alphadelta.cli;
 
+import java.io.BufferedOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -10,6 +12,9 @@ import org.alphadelta.core.OperatorError;
 
 /** The standard output of this process, and the check that a command's result has arrived there. */
 public final class StandardOutput {
+  /** The label of an {@code --out} that takes {@code -}. Every other {@code --out} refuses it. */
+  public static final String FILE_OR_DASH = "FILE|-";
+
   // The file types in st_mode; see inode(7).
   private static final int TYPE = 0xF000;
   private static final int PIPE = 0x1000;
@@ -38,6 +43,48 @@ public final class StandardOutput {
   }
 
   private StandardOutput() {}
+
+  /**
+   * Returns whether the value of {@code --out} means standard output. A file of that name is {@code
+   * ./-}.
+   */
+  public static boolean isNamedBy(Path out) {
+    return out.toString().equals("-");
+  }
+
+  /** Fails with exit code 2 if binary output would go to a terminal, which would alter it. */
+  public static void requireRedirected(Shell shell) {
+    if (shell.terminal().isPresent()) {
+      throw OperatorError.usage(
+          "--out - writes binary data. Redirect it to a file, and run kubectl or docker without a terminal.");
+    }
+  }
+
+  /** A binary result. It may close the stream. */
+  public interface Binary {
+    void writeTo(OutputStream out) throws IOException;
+  }
+
+  /**
+   * Writes a binary result to the process's standard output.
+   *
+   * @throws OperatorError if it was cut, even by a closed pipe, because a part of it is useless
+   */
+  public static void writeBytes(Shell shell, Binary result) throws IOException {
+    OutputStream unclosed =
+        new BufferedOutputStream(System.out) {
+          @Override
+          public void close() throws IOException {
+            flush();
+          }
+        };
+    try (unclosed) {
+      result.writeTo(unclosed);
+    }
+    if (System.out.checkError()) {
+      throw cut(shell.out());
+    }
+  }
 
   static PrintWriter ofProcess() {
     return new OfProcess();

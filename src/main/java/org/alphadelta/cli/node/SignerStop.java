@@ -17,6 +17,7 @@ import org.alphadelta.cli.ConfirmOption;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cli.SharedRecords;
+import org.alphadelta.cli.StandardOutput;
 import org.alphadelta.cli.keyload.KeyLoader;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.NodeConfig;
@@ -67,18 +68,20 @@ final class SignerStop extends AdnCommand {
   @Option(
       names = "--out",
       required = true,
-      paramLabel = "FILE",
-      description = "New file for the report. It holds no secret; send it to all founders.")
+      paramLabel = StandardOutput.FILE_OR_DASH,
+      description =
+          "New file for the report, or - for standard output. It holds no secret; send it to all founders.")
   private Path out = Path.of("");
 
   @Mixin private final ConfirmOption confirmation = new ConfirmOption();
 
   @Override
   protected int run() throws IOException, ConfigException, KeyFileException {
-    if (Files.exists(out)) {
+    if (StandardOutput.isNamedBy(out)) {
+      StandardOutput.requireRedirected(shell());
+    } else if (Files.exists(out)) {
       throw OperatorError.usage(out + " exists. Give a new file with --out.");
-    }
-    if (!Files.isWritable(out.toAbsolutePath().resolveSibling("."))) {
+    } else if (!Files.isWritable(out.toAbsolutePath().resolveSibling("."))) {
       throw OperatorError.usage(out + " is in no writable directory. Give another --out.");
     }
     SignerHome signer = SignerHome.of(home.path());
@@ -214,9 +217,8 @@ final class SignerStop extends AdnCommand {
   }
 
   private int report(StopReport report, List<BlockId> heads) throws IOException {
-    HomeFiles.write(out, report.canonical().toArray(), false);
     record Report(String file, Optional<BlockId> alpha, Optional<BlockId> delta) {}
-    List<String> lines = new ArrayList<>(List.of("wrote " + out));
+    List<String> lines = new ArrayList<>();
     Optional<BlockId> alpha = heads.stream().findFirst();
     Optional<BlockId> delta = heads.stream().skip(1).findFirst();
     alpha.ifPresent(head -> lines.add("restart.alpha = " + head.height() + " " + head.hash()));
@@ -224,7 +226,15 @@ final class SignerStop extends AdnCommand {
     if (report.awaitsSigner()) {
       say("note: the remote signer can still sign. Run this command on its directory too.");
     }
-    print(lines, new Report(out.toString(), alpha, delta));
+    byte[] content = report.canonical().toArray();
+    if (StandardOutput.isNamedBy(out)) {
+      StandardOutput.writeBytes(shell(), bytes -> bytes.write(content));
+      lines.forEach(this::say);
+    } else {
+      HomeFiles.write(out, content, false);
+      lines.addFirst("wrote " + out);
+      print(lines, new Report(out.toString(), alpha, delta));
+    }
     return ExitCode.DONE;
   }
 }

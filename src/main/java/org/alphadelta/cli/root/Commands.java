@@ -185,6 +185,7 @@ public final class Commands {
   private static int execute(ParseResult parsed) {
     for (ParseResult at = parsed; at != null; at = at.subcommand()) {
       for (OptionSpec option : at.matchedOptions()) {
+        requireUsableOut(at.commandSpec(), option);
         Class<?> type = Primitives.wrap(option.auxiliaryTypes()[0]);
         if (Number.class.isAssignableFrom(type) && !option.longestName().endsWith("-seed")) {
           requireNotNegative(at.commandSpec(), option);
@@ -193,6 +194,18 @@ public final class Commands {
     }
     CommandLine root = parsed.commandSpec().commandLine();
     return StandardOutput.checked(new RunLast().execute(parsed), root.getOut(), root.getErr());
+  }
+
+  /** Keeps {@code --out -} from creating a directory of that name. */
+  private static void requireUsableOut(CommandSpec command, OptionSpec option) {
+    if (option.longestName().equals("--out")
+        && option.stringValues().contains("-")
+        && !option.paramLabel().equals(StandardOutput.FILE_OR_DASH)) {
+      String result = option.paramLabel().equals("DIR") ? "a directory" : "a file in place";
+      throw new ParameterException(
+          command.commandLine(),
+          "--out - means standard output, but this command writes " + result + ". Give its path");
+    }
   }
 
   private static void requireNotNegative(CommandSpec command, OptionSpec option) {

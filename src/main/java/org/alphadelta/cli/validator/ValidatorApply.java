@@ -12,6 +12,7 @@ import org.alphadelta.cli.ConfirmOption;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.ShortPeriods;
 import org.alphadelta.cli.ShowsAddresses;
+import org.alphadelta.cli.StandardOutput;
 import org.alphadelta.cli.genesis.FoundingFile;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.core.Bytes;
@@ -66,7 +67,7 @@ final class ValidatorApply extends AdnCommand {
 
   @Option(
       names = "--out",
-      paramLabel = "FILE",
+      paramLabel = StandardOutput.FILE_OR_DASH,
       description = "New file for the application (default: standard output).")
   private Optional<Path> out = Optional.empty();
 
@@ -86,11 +87,13 @@ final class ValidatorApply extends AdnCommand {
                     Bytes.EMPTY,
                     ApplicationJson.class);
     String text = Json.tree(application).toPrettyString();
-    if (out.isPresent()) {
-      HomeFiles.write(out.get(), text + "\n", false);
+    Optional<Path> target = out.filter(file -> !StandardOutput.isNamedBy(file));
+    if (target.isPresent()) {
+      HomeFiles.write(target.get(), text + "\n", false);
     }
     print(
-        out.map(
+        target
+            .map(
                 file ->
                     List.of("wrote the application of " + application.address() + " to " + file))
             .orElseGet(() -> text.lines().toList()),
