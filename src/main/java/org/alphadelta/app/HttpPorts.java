@@ -59,8 +59,8 @@ record HttpPorts(
             holder,
             new AccessRoutes(
                 new AdminTokens(token, machine, home.adminTokens()),
-                new AccessApi.HomeFactsJson(
-                    url.toString(), certificate, config.hasRemoteSigner())));
+                new AccessApi.HomeFactsJson(url.toString(), certificate, config.hasRemoteSigner()),
+                () -> ProcessReport.collect(context.build(), config)));
     HttpPort admin = routes.bind(binder, config.settings().get(ConfigKeys.ADMIN_PORT));
     shutdown.closeFirst(system, admin);
     try {

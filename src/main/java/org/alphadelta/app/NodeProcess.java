@@ -231,6 +231,7 @@ final class NodeProcess {
     new FormatFile(home).raise(disk);
     disk.mkdirs(AtomicFile.directory(home.recentLog()));
     LogAppender.copyTo(home.recentLog());
+    ProcessReport.saveSettings(config);
     ProcessLog.starting(
         context.build(),
         config,

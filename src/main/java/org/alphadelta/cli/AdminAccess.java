@@ -48,16 +48,15 @@ public final class AdminAccess {
   public static NodeHttpClient node(Path home, Shell shell) throws IOException {
     Optional<String> token = token(shell);
     if (isGuest(home, shell)) {
-      Integer port = Ints.tryParse(shell.environment().getOrDefault(PORT, ""));
-      if (port == null || port < 1 || port > 65_535) {
-        throw OperatorError.usage(
-            "This user cannot read the admin port's number in "
-                + home
-                + ". Set "
-                + PORT
-                + " to the node's adn.admin.port.");
-      }
-      return NodeHttpClient.admin(port, token.orElseThrow());
+      return nodeOfEnvironment(shell)
+          .orElseThrow(
+              () ->
+                  OperatorError.usage(
+                      "This user cannot read the admin port's number in "
+                          + home
+                          + ". Set "
+                          + PORT
+                          + " to the node's adn.admin.port."));
     }
     HomeLayout existing = HomeFiles.existing(home);
     AdminFile admin =
@@ -65,12 +64,24 @@ public final class AdminAccess {
     return NodeHttpClient.admin(admin.port(), token.orElse(admin.token()));
   }
 
+  /** Returns a client for the admin port if the environment gives both its number and a token. */
+  public static Optional<NodeHttpClient> nodeOfEnvironment(Shell shell) {
+    return Optional.ofNullable(Ints.tryParse(shell.environment().getOrDefault(PORT, "")))
+        .filter(port -> port >= 1 && port <= 65_535)
+        .flatMap(port -> token(shell).map(token -> NodeHttpClient.admin(port, token)));
+  }
+
   /** Asks the admin port for the public port. */
+  public static NodeHttpClient publicPort(NodeHttpClient admin) {
+    HomeFactsJson port = admin.get("/v1/admin/home", HomeFactsJson.class);
+    return NodeHttpClient.local(URI.create(port.url()), port.certificate());
+  }
+
+  /** Asks the admin port of a home's node for the public port. */
   public static NodeHttpClient publicPort(Path home, Shell shell) throws IOException {
     NodeHttpClient admin = node(home, shell);
     try {
-      HomeFactsJson port = admin.get("/v1/admin/home", HomeFactsJson.class);
-      return NodeHttpClient.local(URI.create(port.url()), port.certificate());
+      return publicPort(admin);
     } finally {
       admin.shutdown();
     }

@@ -1,10 +1,13 @@
 package org.alphadelta.log;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -30,6 +33,20 @@ public final class RecentLog extends OutputStream {
   /** Returns the names of both files, the older first. */
   public static List<Path> files(Path newest) {
     return List.of(newest.resolveSibling(newest.getFileName() + ".1"), newest);
+  }
+
+  /**
+   * Returns the text of both files, or "" if there are none. It follows no link, which could lead
+   * to a secret.
+   */
+  public static String read(Path newest) throws IOException {
+    ByteArrayOutputStream text = new ByteArrayOutputStream();
+    for (Path part : files(newest)) {
+      if (Files.isRegularFile(part, LinkOption.NOFOLLOW_LINKS)) {
+        text.writeBytes(Files.readAllBytes(part));
+      }
+    }
+    return text.toString(StandardCharsets.UTF_8);
   }
 
   @Override

@@ -56,7 +56,7 @@ class AdminDoorTest {
     return switch (route.contract().id()) {
       case "listTokens", "createToken", "revokeToken" -> "owner";
       case "transfer" -> "pay";
-      case "setLogLevel", "announceBackup", "retryUpgrade" -> "operate";
+      case "setLogLevel", "announceBackup", "retryUpgrade", "getProcess" -> "operate";
       default -> route.method() == HttpOperation.Method.GET ? "read" : "govern";
     };
   }

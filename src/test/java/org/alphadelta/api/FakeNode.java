@@ -353,7 +353,8 @@ public final class FakeNode implements NodePort {
     Path file = Path.of("target", "tokens", AdminTokens.draw()).toAbsolutePath();
     return new AccessRoutes(
         new AdminTokens(token, "m1", file),
-        new AccessApi.HomeFactsJson("http://127.0.0.1:1", Optional.empty(), false));
+        new AccessApi.HomeFactsJson("http://127.0.0.1:1", Optional.empty(), false),
+        AccessRoutes.ofNoNode().process());
   }
 
   private final class OwnJournal implements JournalView {

@@ -26,6 +26,7 @@ import org.alphadelta.cluster.OnPostgres;
 import org.alphadelta.cluster.PositionText;
 import org.alphadelta.cluster.RollbackDetector;
 import org.alphadelta.consensus.message.SigningStep;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.HomeSetup;
@@ -217,7 +218,8 @@ class ClusteredValidatorIT extends OnPostgres {
             .content()
             .contains("node.seat-lost")
             .doesNotContain("node.seat-taken", "node.stopped");
-        SoleValidator.command("journal", "verify", "--file=" + export);
+        assertThat(Adn.run("journal", "verify", "--file=" + export).exitCode())
+            .isEqualTo(ExitCode.CANNOT_TELL);
       }
 
       first.kill();

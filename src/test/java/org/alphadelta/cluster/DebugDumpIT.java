@@ -24,9 +24,12 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.api.json.AccessApi;
+import org.alphadelta.app.Main;
 import org.alphadelta.cli.HomeFiles;
+import org.alphadelta.cli.Typed;
 import org.alphadelta.client.AdminFile;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.crypto.KeyFile;
@@ -55,6 +58,15 @@ class DebugDumpIT extends OnSimulatedCluster {
         OperatorCommands.run(Terminal.words("token create alice --home %s", m1.home())).strip();
     secrets.add(token.substring(AccessApi.TOKEN_PREFIX.length()));
     secrets.add(Sha256.plain(Bytes.utf8(token)).hex());
+    Files.writeString(home.config(), "adn.rest.port = 4199\n", StandardOpenOption.APPEND);
+    Path remote = directory.resolve("remote.zip");
+    String payer =
+        OperatorCommands.run(Terminal.words("token create bob --scope pay --home %s", m1.home()))
+            .strip();
+    assertThat(dumpWithToken(payer, remote)).isEqualTo(ExitCode.NO);
+    assertThat(dumpWithToken(token, remote)).isZero();
+    assertThat(parts(remote)).containsKeys("threads.txt", "log.txt", "status.json");
+    assertThat(journal("show --file %s", remote)).contains("node@m1", "took the seat");
     Path running = dump("running");
     freeze(m1, true);
     Path frozen = dump("frozen");
@@ -76,7 +88,8 @@ class DebugDumpIT extends OnSimulatedCluster {
     assertThat(parts(running)).containsKey("status.json");
     assertThat(parts(frozen).get("README.txt")).contains("status.txt");
     assertThat(parts(dead).get("log.txt")).contains("seat.taken");
-    for (Path dump : List.of(running, frozen, dead, misconfigured)) {
+    for (Path dump : List.of(running, frozen, dead, misconfigured, remote)) {
+      assertThat(parts(dump).get("settings.txt")).contains("adn.rest.port = \"" + m1.restPort());
       parts(dump).forEach((name, content) -> assertThat(content).as(name).doesNotContain(secrets));
     }
 
@@ -126,6 +139,12 @@ class DebugDumpIT extends OnSimulatedCluster {
     }
     assertThat(secrets).hasSizeGreaterThan(15);
     return secrets;
+  }
+
+  private int dumpWithToken(String token, Path file) {
+    Map<String, String> environment =
+        Map.of("ADN_TOKEN", token, "ADN_ADMIN_PORT", Integer.toString(m1.adminPort()));
+    return Main.run(new Typed().shell(environment), Typed.words("debug dump --out %s", file));
   }
 
   private Path dump(String name) {

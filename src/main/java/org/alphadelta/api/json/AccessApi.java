@@ -80,4 +80,7 @@ public interface AccessApi {
 
   /** The name under which a request was journaled. */
   record CallerJson(String caller) {}
+
+  /** The texts for a dump that a caller without the home cannot read. Their layout may change. */
+  record ProcessJson(String version, String settings, String threads, String log) {}
 }

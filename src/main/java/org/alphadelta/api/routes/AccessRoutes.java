@@ -7,10 +7,12 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
 import org.alphadelta.api.http.HttpOperation;
 import org.alphadelta.api.http.Problem;
+import org.alphadelta.api.json.AccessApi;
 import org.alphadelta.api.json.AccessApi.AdminTokensJson;
 import org.alphadelta.api.json.AccessApi.CallerJson;
 import org.alphadelta.api.json.AccessApi.HomeFactsJson;
@@ -18,8 +20,12 @@ import org.alphadelta.api.json.AccessApi.NewTokenJson;
 import org.alphadelta.api.json.AccessApi.Scope;
 import org.alphadelta.api.json.AccessApi.TokenRequestJson;
 
-/** The admin routes about callers. Each machine of a cluster answers them itself. */
-public record AccessRoutes(AdminTokens tokens, HomeFactsJson home) {
+/**
+ * The admin routes about callers, and for those who cannot read the home. Each machine of a cluster
+ * answers them itself.
+ */
+public record AccessRoutes(
+    AdminTokens tokens, HomeFactsJson home, Supplier<AccessApi.ProcessJson> process) {
 
   private static final HttpOperation.Body SMALL =
       new HttpOperation.Body(List.of(Answer.JSON), 1024);
@@ -28,7 +34,8 @@ public record AccessRoutes(AdminTokens tokens, HomeFactsJson home) {
   public static AccessRoutes ofNoNode() {
     return new AccessRoutes(
         new AdminTokens(AdminTokens.draw(), "", Path.of("no-such-file")),
-        new HomeFactsJson("", Optional.empty(), false));
+        new HomeFactsJson("", Optional.empty(), false),
+        () -> new AccessApi.ProcessJson("", "", "", ""));
   }
 
   List<AdminRoute> routes() {
@@ -62,6 +69,13 @@ public record AccessRoutes(AdminTokens tokens, HomeFactsJson home) {
                     "Get the settings that a command would read in the home",
                     call -> Answer.ok(home))
                 .named("getHomeFacts", HomeFactsJson.class)),
+        new AdminRoute.Query(
+            Scope.OPERATE,
+            HttpOperation.get(
+                    "/v1/admin/process",
+                    "Get the node's settings, thread stacks and recent log, for a dump",
+                    call -> Answer.ok(process.get()))
+                .named("getProcess", AccessApi.ProcessJson.class)),
         AdminRoute.change(
             Scope.OPERATE,
             AdminRoute.post(

@@ -5,12 +5,12 @@ import static com.google.common.base.Strings.lenientFormat;
 import java.io.BufferedOutputStream;
 import java.io.File;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -28,36 +29,39 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.alphadelta.api.json.AccessApi;
 import org.alphadelta.api.json.AccessApi.Scope;
 import org.alphadelta.cli.AdminAccess;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.Failures;
-import org.alphadelta.cli.HomeOption;
+import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.ScratchFolder;
 import org.alphadelta.cli.SharedRecords;
 import org.alphadelta.cli.Shell;
+import org.alphadelta.cli.StandardOutput;
 import org.alphadelta.cli.Table;
 import org.alphadelta.cli.journal.DumpedJournal;
+import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.crypto.SyncedFiles;
 import org.alphadelta.log.RecentLog;
+import org.alphadelta.store.disk.AtomicFile;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.HomeLock;
 import org.alphadelta.store.disk.ReadOnlyDisk;
 import org.alphadelta.store.genesis.GenesisFiles;
 import org.alphadelta.store.genesis.GenesisSummary;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
 /**
  * {@code adn debug dump}: writes one archive for a bug report. Each part has a time limit, and one
  * that fails is left out, because the node, its disk or its database may hang. The only files that
- * are copied from the home are logs, so no secret can come along.
+ * are copied from the home are logs and the masked settings, so no secret can come along.
  */
 @Command(
     name = "dump",
@@ -69,23 +73,33 @@ import picocli.CommandLine.ParentCommand;
 final class DumpCommand extends AdnCommand {
   private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(12);
   private static final Duration JOURNAL_TIMEOUT = Duration.ofMinutes(2);
+  private static final long ROOMY_BYTES = 1L << 30;
   private static final DateTimeFormatter STAMP =
       DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmssX", Locale.ROOT).withZone(ZoneOffset.UTC);
 
   @ParentCommand
   private DebugCommand parent = new DebugCommand((context, name) -> Optional.empty());
 
-  @Mixin private final HomeOption homeOption = new HomeOption();
+  @Option(
+      names = "--home",
+      paramLabel = "DIR",
+      description =
+          "Home directory of the node. Without it, set ADN_ADMIN_PORT, and ADN_TOKEN_FILE or ADN_TOKEN.")
+  private Optional<Path> directory = Optional.empty();
 
   @Option(
       names = "--out",
-      paramLabel = "FILE",
-      description = "The archive to create (default: adn-HOME-TIME.zip).")
+      paramLabel = StandardOutput.FILE_OR_DASH,
+      description = "The archive to create, or - for standard output (default: adn-HOME-TIME.zip).")
   private Optional<Path> out = Optional.empty();
 
   private final List<Missing> missing = new ArrayList<>();
 
   record Missing(String part, String reason) {}
+
+  private interface Contents {
+    void collectIn(Path folder) throws InterruptedException;
+  }
 
   private interface Part {
     void writeTo(Path place) throws Exception;
@@ -93,29 +107,128 @@ final class DumpCommand extends AdnCommand {
 
   @Override
   protected int run() throws IOException, InterruptedException {
-    HomeLayout home = homeOption.existing();
-    AdminAccess.caller(home, shell(), Scope.OPERATE);
+    if (out.filter(StandardOutput::isNamedBy).isPresent()) {
+      StandardOutput.requireRedirected(shell());
+    }
+    if (directory.isPresent() && !AdminAccess.isGuest(directory.get(), shell())) {
+      HomeLayout home = HomeFiles.existing(directory.get());
+      AdminAccess.caller(home, shell(), Scope.OPERATE);
+      return writeDump(String.valueOf(home.root().getFileName()), folder -> collect(home, folder));
+    }
+    NodeHttpClient admin =
+        AdminAccess.nodeOfEnvironment(shell())
+            .orElseThrow(
+                () ->
+                    OperatorError.usage(
+                        "Give a --home that this user can read, or set ADN_ADMIN_PORT and ADN_TOKEN_FILE."));
+    progress().busy("Asking the node");
+    // This comes first, because the node refuses it unless the token may operate.
+    AccessApi.ProcessJson process = admin.get("/v1/admin/process", AccessApi.ProcessJson.class);
+    return writeDump("node", folder -> collect(admin, process, folder));
+  }
+
+  private int writeDump(String node, Contents contents) throws IOException, InterruptedException {
     Instant now = InstantSource.system().instant();
-    Path file =
-        out.orElse(Path.of("adn-" + home.root().getFileName() + "-" + STAMP.format(now) + ".zip"));
+    Path file = out.orElse(Path.of("adn-" + node + "-" + STAMP.format(now) + ".zip"));
+    String title =
+        "A dump of " + directory.map(Path::toString).orElse("a node") + ", taken at " + now + ".";
+    if (StandardOutput.isNamedBy(file)) {
+      try (ScratchFolder scratch = createScratch()) {
+        fillFolder(scratch.path(), title, contents);
+        StandardOutput.writeBytes(shell(), bytes -> zip(scratch.path(), bytes));
+      }
+      progress().erase();
+      listMissing(new Table()).lines().forEach(this::say);
+      return ExitCode.DONE;
+    }
     Files.createFile(file, SyncedFiles.mode("rw-------"));
-    Table table = new Table().row("archive", file);
-    try (ScratchFolder scratch = ScratchFolder.onTheDiskOf(file)) {
-      collect(home, scratch.path());
-      missing.forEach(one -> table.row("missing", one.part() + ": " + one.reason()));
-      Files.writeString(
-          scratch.path().resolve("README.txt"),
-          lenientFormat(
-              "A dump of %s, taken at %s.\nRead its journal with 'adn journal show --file'.\n\n%s\n",
-              home, now, String.join("\n", table.lines())));
-      zip(scratch.path(), file);
+    try (ScratchFolder scratch = ScratchFolder.onTheDiskOf(file);
+        OutputStream bytes = Files.newOutputStream(file)) {
+      fillFolder(scratch.path(), title, contents);
+      zip(scratch.path(), bytes);
     } catch (IOException | RuntimeException e) {
       Files.deleteIfExists(file);
       throw e;
     }
     record Report(String archive, List<Missing> missing) {}
-    print(table, new Report(file.toString(), missing));
+    print(listMissing(new Table().row("archive", file)), new Report(file.toString(), missing));
     return ExitCode.DONE;
+  }
+
+  /**
+   * Prefers the home's disk, unless it is nearly full or hangs, because Kubernetes evicts a pod
+   * that fills its small /tmp.
+   */
+  private ScratchFolder createScratch() throws IOException, InterruptedException {
+    if (directory.isPresent()) {
+      Path run = AtomicFile.directory(new HomeLayout(directory.get()).admin());
+      try {
+        if (run.toFile().getUsableSpace() > ROOMY_BYTES) {
+          return callWithin(ANSWER_TIMEOUT, () -> ScratchFolder.preferably(run));
+        }
+      } catch (ExecutionException | TimeoutException unusable) {
+        say(
+            "note: the home cannot be written, so the parts are collected in the temporary directory.");
+      }
+    }
+    return new ScratchFolder(Files.createTempDirectory("adn"));
+  }
+
+  private static <T> T callWithin(Duration timeout, Callable<T> work)
+      throws ExecutionException, TimeoutException, InterruptedException {
+    FutureTask<T> task = new FutureTask<>(work);
+    Thread.ofPlatform().daemon().name("dump").start(task);
+    try {
+      return task.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+    } finally {
+      task.cancel(true);
+    }
+  }
+
+  private void fillFolder(Path folder, String title, Contents contents)
+      throws IOException, InterruptedException {
+    contents.collectIn(folder);
+    Files.writeString(
+        folder.resolve("README.txt"),
+        lenientFormat(
+            "%s\nRead its journal with 'adn journal show --file'.\n\n%s\n",
+            title, String.join("\n", listMissing(new Table()).lines())));
+    showStep("Writing the archive");
+  }
+
+  private Table listMissing(Table table) {
+    missing.forEach(one -> table.row("missing", one.part() + ": " + one.reason()));
+    return table;
+  }
+
+  /** A dump from a container has no terminal, but somebody waits for it. */
+  private void showStep(String step) {
+    if (progress().isWatched()) {
+      progress().busy(step);
+    } else {
+      say(step);
+    }
+  }
+
+  private void collect(NodeHttpClient admin, AccessApi.ProcessJson process, Path folder)
+      throws InterruptedException {
+    add(folder.resolve("threads.txt"), to -> Files.writeString(to, process.threads()));
+    add(folder.resolve("version.txt"), to -> Files.writeString(to, process.version()));
+    add(folder.resolve("settings.txt"), to -> Files.writeString(to, process.settings()));
+    add(folder.resolve("log.txt"), to -> writeLog(process.log(), to));
+    add(
+        folder.resolve("status.json"),
+        to -> Files.writeString(to, admin.get("/v1/admin/status").toPrettyString()));
+    addJournal(new DumpedJournal.Writer(admin), folder.resolve(DumpedJournal.FOLDER));
+    missing.add(
+        new Missing(
+            "the consensus logs, the journal's signature and the checks of the home",
+            "only the node's user can collect them, with --home"));
+  }
+
+  private void addJournal(DumpedJournal.Writer journal, Path exports) throws InterruptedException {
+    add("journal events", exports, JOURNAL_TIMEOUT, journal::exportEvents);
+    add("the validators' names", exports, ANSWER_TIMEOUT, journal::writeNames);
   }
 
   private void collect(HomeLayout home, Path folder) throws InterruptedException {
@@ -123,25 +236,28 @@ final class DumpCommand extends AdnCommand {
     String at = "--home=" + home;
     add(folder.resolve("threads.txt"), to -> threads(home, to));
     add(folder.resolve("version.txt"), output("version", "--verbose"));
-    add(folder.resolve("settings.txt"), output("config", "show", "--origin", at));
+    add(folder.resolve("settings.txt"), to -> copySettings(home, to));
+    add(folder.resolve("settings-configured.txt"), output("config", "show", "--origin", at));
     if (add(folder.resolve("status.txt"), output("status", at))) {
       add(folder.resolve("status.json"), output("status", "--output=json", at));
     }
     if (home.validatorId().isPresent()) {
       add(folder.resolve("signer.txt"), output("signer", "status", at));
     }
-    add(folder.resolve("log.txt"), to -> log(home, to));
+    add(folder.resolve("log.txt"), to -> writeLog(RecentLog.read(home.recentLog()), to));
     add(folder.resolve("consensus"), to -> consensusLogs(home, to));
     DumpedJournal.Writer journal = new DumpedJournal.Writer(home, context());
     Path exports = folder.resolve(DumpedJournal.FOLDER);
     if (isMachine) {
       add(folder.resolve("cluster.txt"), output("cluster", "status", at));
-      add("the database's journal", exports, JOURNAL_TIMEOUT, journal::exportShared);
     }
-    add("the journal", exports, JOURNAL_TIMEOUT, journal::exportLocal);
-    add("the journal's signature", exports, JOURNAL_TIMEOUT, journal::sign);
-    add("the validators' names", exports, ANSWER_TIMEOUT, journal::writeNames);
-    add(folder.resolve("archive.jsonl"), journal::exportArchive);
+    addJournal(journal, exports);
+    add(
+        "the journal's signature",
+        exports,
+        JOURNAL_TIMEOUT,
+        to -> journal.sign(to, home, context()));
+    add(folder.resolve("archive.jsonl"), to -> DumpedJournal.Writer.exportArchive(home, to));
     add(folder.resolve("verify.txt"), output("journal", "verify", at));
   }
 
@@ -152,16 +268,14 @@ final class DumpCommand extends AdnCommand {
   /** Returns false if the part has failed. */
   private boolean add(String name, Path place, Duration timeout, Part part)
       throws InterruptedException {
-    progress().busy("Collecting " + name);
-    FutureTask<Boolean> task =
-        new FutureTask<>(
-            () -> {
-              part.writeTo(place);
-              return true;
-            });
-    Thread.ofPlatform().daemon().name("dump").start(task);
+    showStep("Collecting " + name);
     try {
-      return task.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+      return callWithin(
+          timeout,
+          () -> {
+            part.writeTo(place);
+            return true;
+          });
     } catch (ExecutionException e) {
       missing.add(
           new Missing(
@@ -169,7 +283,6 @@ final class DumpCommand extends AdnCommand {
               String.join(
                   " ", Failures.told(Objects.requireNonNullElse(e.getCause(), e)).lines())));
     } catch (TimeoutException e) {
-      task.cancel(true);
       missing.add(new Missing(name, "no result within " + timeout.toSeconds() + " s"));
     }
     return false;
@@ -234,16 +347,18 @@ final class DumpCommand extends AdnCommand {
     return false;
   }
 
-  private static void log(HomeLayout home, Path to) throws IOException {
-    for (Path part : RecentLog.files(home.recentLog())) {
-      if (isPlainFile(part)) {
-        Files.write(
-            to, Files.readAllBytes(part), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
-      }
+  private static void copySettings(HomeLayout home, Path to) throws IOException {
+    if (!isPlainFile(home.startSettings())) {
+      throw OperatorError.no("no start has recorded its settings. See settings-configured.txt.");
     }
-    if (!Files.exists(to)) {
+    Files.copy(home.startSettings(), to);
+  }
+
+  private static void writeLog(String log, Path to) throws IOException {
+    if (log.isEmpty()) {
       throw OperatorError.no("the home has no copy of the log. Attach the node's standard error.");
     }
+    Files.writeString(to, log);
   }
 
   private static void consensusLogs(HomeLayout home, Path to) throws IOException {
@@ -262,10 +377,9 @@ final class DumpCommand extends AdnCommand {
     return Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS);
   }
 
-  private static void zip(Path folder, Path file) throws IOException {
+  private static void zip(Path folder, OutputStream bytes) throws IOException {
     try (Stream<Path> all = Files.walk(folder);
-        ZipOutputStream zip =
-            new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(file)))) {
+        ZipOutputStream zip = new ZipOutputStream(new BufferedOutputStream(bytes))) {
       for (Path part : all.filter(Files::isRegularFile).sorted().toList()) {
         zip.putNextEntry(new ZipEntry(folder.relativize(part).toString()));
         Files.copy(part, zip);

@@ -1,7 +1,11 @@
 package org.alphadelta.cli.journal;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import com.google.common.base.Suppliers;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Multimaps;
+import com.google.common.io.ByteStreams;
 import com.google.common.io.MoreFiles;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -19,13 +23,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.alphadelta.api.json.Json;
+import org.alphadelta.cli.AdminAccess;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.KnownNames;
-import org.alphadelta.cli.SharedRecords;
-import org.alphadelta.config.ClusterKeys;
+import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
@@ -34,14 +38,12 @@ import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.crypto.KeyPair;
-import org.alphadelta.inspect.read.AnchorFindings;
 import org.alphadelta.inspect.read.ExportFile;
 import org.alphadelta.inspect.read.Finding;
 import org.alphadelta.inspect.read.RecordJson;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.read.StoppedJournal;
 import org.alphadelta.inspect.read.Timeline;
-import org.alphadelta.inspect.read.VerificationReport;
 import org.alphadelta.inspect.verify.Checkpoint;
 import org.alphadelta.inspect.verify.SignedNote;
 import org.alphadelta.journal.Streams;
@@ -56,6 +58,12 @@ public final class DumpedJournal implements RecordSource {
 
   /** The most events of an audit that a dump holds. */
   static final int MAX_AUDIT_EVENTS = 10_000;
+
+  /** The most that a reader unpacks, which is several million events. */
+  private static final long MAX_UNPACKED_BYTES = 2L << 30;
+
+  /** The folder has up to two files for each machine of a cluster, and five more. */
+  private static final int MAX_FILES = 256;
 
   private static final String NEWEST_AUDIT = "newest-audit-";
   private static final String EVENTS = "events";
@@ -84,15 +92,45 @@ public final class DumpedJournal implements RecordSource {
 
   /** Returns empty if the file is no ZIP archive. The archive stays open until the process ends. */
   static Optional<DumpedJournal> open(Path file) throws IOException {
+    return open(file, MAX_UNPACKED_BYTES);
+  }
+
+  static Optional<DumpedJournal> open(Path file, long maxBytes) throws IOException {
     if (!Files.isRegularFile(file) || !text(file, 2).equals("PK")) {
       return Optional.empty();
     }
     try {
-      return Optional.of(new DumpedJournal(FileSystems.newFileSystem(file).getPath(FOLDER)));
+      Path folder = FileSystems.newFileSystem(file).getPath(FOLDER);
+      if (exceedsLimits(folder, maxBytes)) {
+        throw OperatorError.no(
+            lenientFormat(
+                "The journal in %s unpacks to more than %s MiB or %s files, so it is not read. If you trust the archive, unzip it and give journal/events.jsonl as --file.",
+                file, maxBytes >> 20, MAX_FILES));
+      }
+      DumpedJournal dump = new DumpedJournal(folder);
+      if (dump.byStream.isEmpty() && dump.findings.isEmpty() && dump.lines(CHECKPOINT).isEmpty()) {
+        throw OperatorError.cannotTell(file + " has no journal. Its README.txt says why.");
+      }
+      return Optional.of(dump);
     } catch (IOException | ProviderNotFoundException e) {
       throw OperatorError.no(
           file + " is a damaged archive, or has no journal. Create one with 'adn debug dump'.");
     }
+  }
+
+  /** Unpacks the files to count their bytes, because an archive's headers can state any size. */
+  private static boolean exceedsLimits(Path folder, long maxBytes) throws IOException {
+    List<Path> files = MoreFiles.listFiles(folder);
+    if (files.size() > MAX_FILES) {
+      return true;
+    }
+    long freeBytes = maxBytes;
+    for (Path file : Iterables.filter(files, Files::isRegularFile)) {
+      try (InputStream in = Files.newInputStream(file)) {
+        freeBytes -= ByteStreams.exhaust(ByteStreams.limit(in, freeBytes + 1));
+      }
+    }
+    return freeBytes < 0;
   }
 
   private static String text(Path file, int maxBytes) throws IOException {
@@ -125,17 +163,7 @@ public final class DumpedJournal implements RecordSource {
             .ifPresent(all::add);
       }
     }
-    if (hasOnlyMachines()) {
-      finding(
-              Finding.Kind.UNCHECKED,
-              "the validator's streams are absent; a cluster keeps them in its database")
-          .ifPresent(all::add);
-    }
-    return new Journal(this, all, Optional.empty(), false, Suppliers.ofInstance(names()));
-  }
-
-  private static boolean isDamage(Finding finding) {
-    return finding.kind().verdict() == VerificationReport.Verdict.WRONG;
+    return new Journal(this, all, Optional.empty(), false).named(Suppliers.ofInstance(names()));
   }
 
   /** Returns the names that the node knew. They are not signed. */
@@ -194,7 +222,7 @@ public final class DumpedJournal implements RecordSource {
   }
 
   private static Optional<Finding> finding(Finding.Kind kind, String what) {
-    return Optional.of(new Finding(kind, Optional.empty(), Optional.empty(), 0, what));
+    return Optional.of(Finding.of(kind, what));
   }
 
   @Override
@@ -213,57 +241,66 @@ public final class DumpedJournal implements RecordSource {
         .ifPresent(export -> export.read(Streams.stored(stream), from, visitor));
   }
 
-  /** Fills the folder from a home, without asking its node. Each step may fail by itself. */
+  /** Fills the folder. Each step may fail by itself, and may run on another thread. */
   public static final class Writer {
-    private final HomeLayout home;
-    private final CliContext context;
+    private final JournalSources.Opener opener;
+    private volatile Supplier<ValidatorNames> names = () -> ValidatorNames.NONE;
 
-    /** The exports that have begun, and have not ended with a sound journal. */
-    private final AtomicInteger unsound = new AtomicInteger();
+    /** Whether all that could be reached is exported, and is undamaged. */
+    private volatile boolean isSound;
 
+    /** Reads a home and its database, without asking its node. */
     public Writer(HomeLayout home, CliContext context) {
-      this.home = home;
-      this.context = context;
+      this.opener = () -> HomeJournal.openWithoutNode(home, context);
     }
 
-    /** Exports the streams of a clustered validator and its machines from the database. */
-    public void exportShared(Path folder) throws IOException {
-      Journal shared = Journal.ofHome(home.root(), context);
-      List<String> streams = shared.source().allStreams();
-      unsound.incrementAndGet();
+    /** Reads through a node's admin port. */
+    public Writer(NodeHttpClient admin) {
+      this.opener =
+          () ->
+              new Journal(
+                      RemoteRecords.of(admin, /* isAdminPort= */ true),
+                      List.of(),
+                      Optional.empty(),
+                      true)
+                  .named(() -> KnownNames.reported(AdminAccess.publicPort(admin)));
+    }
+
+    /**
+     * Exports the events that can be reached.
+     *
+     * @throws OperatorError afterwards, if some are lacking
+     */
+    public void exportEvents(Path folder) throws IOException {
+      Journal journal = opener.open();
+      names = journal.names();
+      List<String> streams = journal.source().allStreams();
+      if (!streams.stream().allMatch(Streams::isWellFormed)) {
+        throw OperatorError.no("a stream has an invalid name");
+      }
       Files.createDirectories(folder);
+      Optional<OperatorError> failure = Optional.empty();
       for (var file :
           Multimaps.index(streams, stream -> Streams.beside(stream, EVENTS)).asMap().entrySet()) {
-        export(shared.source(), file.getValue(), folder.resolve(file.getKey() + EXPORT));
+        Path export = folder.resolve(file.getKey() + EXPORT);
+        try {
+          export(journal.source(), file.getValue(), export);
+        } catch (OperatorError cut) {
+          // Half an export would pass for a whole one. The machine's own streams may still be
+          // readable.
+          Files.delete(export);
+          failure = Optional.of(cut);
+        }
       }
-      unsound.addAndGet(shared.isDamaged() ? 0 : -1);
-    }
-
-    /** Exports the home's files. They are newer than a cluster's copy, which they replace. */
-    public void exportLocal(Path folder) throws IOException {
-      unsound.incrementAndGet();
-      Optional<String> machine =
-          SharedRecords.shared(home, context)
-              .map(config -> config.settings().get(ClusterKeys.MACHINE));
-      HomeLayout own = machine.isPresent() ? home.follower() : home;
-      AnchorFindings.Comparison anchor = AnchorFindings.begin(own);
-      StoppedJournal files = StoppedJournal.of(StoppedJournal.directory(own));
-      export(
-          files.source(),
-          files.source().streams().stream()
-              .filter(name -> machine.isEmpty() || Streams.isKeptByMachines(name))
-              .toList(),
-          Files.createDirectories(folder)
-              .resolve(
-                  machine.map(name -> Streams.ofMachine(EVENTS, name)).orElse(EVENTS) + EXPORT));
-      if (files.files().damages().isEmpty()
-          && anchor.with(files.source()).stream().noneMatch(DumpedJournal::isDamage)) {
-        unsound.decrementAndGet();
+      isSound = failure.isEmpty() && !journal.isDamaged();
+      failure = failure.or(() -> journal.lacking().map(OperatorError::cannotTell));
+      if (failure.isPresent()) {
+        throw failure.get();
       }
     }
 
     /** Exports the journal from before a handover to mainnet, if there is one. */
-    public void exportArchive(Path file) throws IOException {
+    public static void exportArchive(HomeLayout home, Path file) throws IOException {
       if (Files.isDirectory(home.archive().journal())) {
         RecordSource source = StoppedJournal.of(home.archive().journal()).source();
         export(source, source.streams(), file);
@@ -298,10 +335,11 @@ public final class DumpedJournal implements RecordSource {
     }
 
     /** Signs the exports with the node key, unless one is incomplete or damaged. */
-    public void sign(Path folder) throws IOException, ConfigException, KeyFileException {
+    public void sign(Path folder, HomeLayout home, CliContext context)
+        throws IOException, ConfigException, KeyFileException {
       DumpedJournal written = new DumpedJournal(Files.createDirectories(folder));
       List<Checkpoint> all = Checkpoint.of(written, written.allStreams());
-      if (unsound.get() > 0 || all.isEmpty()) {
+      if (!isSound || all.isEmpty()) {
         throw OperatorError.no("the journal is empty, damaged or not wholly exported");
       }
       KeyPair key = HomeFiles.nodeKey(HomeFiles.config(home, context));
@@ -311,11 +349,11 @@ public final class DumpedJournal implements RecordSource {
 
     public void writeNames(Path folder) throws IOException {
       Files.writeString(
-          folder.resolve(NAMES),
+          Files.createDirectories(folder).resolve(NAMES),
           String.join(
               "",
               Json.list(
-                  KnownNames.stored(home).names().entrySet(),
+                  names.get().names().entrySet(),
                   one -> one.getKey().hex() + " " + one.getValue() + "\n")));
     }
   }

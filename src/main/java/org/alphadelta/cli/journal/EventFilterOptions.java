@@ -114,8 +114,10 @@ final class EventFilterOptions {
             one ->
                 one.attempt(
                         () ->
-                            Question.expand(id.digits(), one.journal().orElseThrow().source())
-                                .isPresent())
+                            one.journal().orElseThrow().lacking().isPresent()
+                                || Question.expand(
+                                        id.digits(), one.journal().orElseThrow().source())
+                                    .isPresent())
                     .orElse(true))
         .findFirst()
         .map(one -> id.digits())
@@ -147,6 +149,12 @@ final class EventFilterOptions {
     Set<String> known = new TreeSet<>();
     journals.forEach(journal -> known.addAll(journal.source().allStreams()));
     if (!known.contains(stream) && journals.stream().noneMatch(Journal::isDamaged)) {
+      if (journals.stream().anyMatch(journal -> journal.source().hasOnlyMachines())) {
+        throw OperatorError.cannotTell(
+            lenientFormat(
+                "The stream '%s' is not among those that could be read: %s",
+                stream, String.join(", ", known)));
+      }
       throw OperatorError.no(
           lenientFormat(
               "The journal has no stream '%s'. Its streams are: %s",

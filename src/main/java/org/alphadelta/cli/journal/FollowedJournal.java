@@ -51,6 +51,11 @@ final class FollowedJournal {
   /** How long one reading of a node may keep the other journals waiting. It may never end. */
   static final Duration PATIENCE = Duration.ofMinutes(1);
 
+  /**
+   * An incomplete journal is opened anew after this time, to find out whether it is whole again.
+   */
+  private static final Duration REOPENING_PAUSE = Duration.ofSeconds(2);
+
   private record Opened(Journal journal, ContinuityCheck records, Origin origin) {}
 
   private final JournalSources.Source source;
@@ -119,8 +124,19 @@ final class FollowedJournal {
     Optional<Journal> connected =
         journal()
             .filter(known -> known.running() && lastError.isEmpty() && !isStopped(known))
-            .flatMap(FollowedJournal::renewed);
+            .filter(known -> known.lacking().isEmpty())
+            .flatMap(FollowedJournal::renewed)
+            .filter(known -> !known.source().hasOnlyMachines());
     Journal journal = limited(connected.isPresent() ? connected.get() : source.opener().open());
+    if (journal.lacking().isPresent()) {
+      retryNanos =
+          System.nanoTime()
+              + REOPENING_PAUSE.toNanos()
+              + (isAlone ? 0 : BACKOFF * spent.elapsed().toNanos());
+      if (isPolled && journal().flatMap(Journal::lacking).isEmpty()) {
+        journal.reportLack(notes);
+      }
+    }
     RecordSource records = journal.source();
     if (records.allStreams().size() > MAX_STREAMS) {
       throw OperatorError.no("The journal has more than " + MAX_STREAMS + " streams.");
@@ -243,7 +259,10 @@ final class FollowedJournal {
   private long resumed(RecordSource records, String stream) {
     long last = position.getOrDefault(stream, 0L);
     Optional<Hash> link = links.getOrDefault(stream, Optional.empty());
-    if (link.isPresent() && !link.equals(records.link(new EventId(stream, last)))) {
+    // An incomplete journal does not show that a record is gone.
+    if (link.isPresent()
+        && journal().flatMap(Journal::lacking).isEmpty()
+        && !link.equals(records.link(new EventId(stream, last)))) {
       notes.accept("gap: " + Bookmark.gap(List.of(stream)));
       links.remove(stream);
       position.remove(stream);
@@ -279,8 +298,8 @@ final class FollowedJournal {
 
   /** Reports the damage that the reading has revealed, and returns this journal's exit code. */
   int report() {
-    boolean isDamaged =
-        opened.isPresent() && opened.get().journal().report(opened.get().records(), notes);
-    return isDamaged ? ExitCode.NO : exitCode;
+    return Journal.worse(
+        exitCode,
+        opened.map(open -> open.journal().report(open.records(), notes)).orElse(ExitCode.DONE));
   }
 }

@@ -10,31 +10,24 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.alphadelta.cli.AdminAccess;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.KnownNames;
 import org.alphadelta.cli.ProgressLine;
-import org.alphadelta.cli.SharedRecords;
 import org.alphadelta.client.NodeHttpClient;
-import org.alphadelta.cluster.DatabaseRecords;
-import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ValidatorNames;
-import org.alphadelta.inspect.read.AnchorFindings;
 import org.alphadelta.inspect.read.ExportFile;
 import org.alphadelta.inspect.read.Finding;
 import org.alphadelta.inspect.read.RecordSource;
-import org.alphadelta.inspect.read.StoppedJournal;
 import org.alphadelta.inspect.read.Timeline;
 import org.alphadelta.inspect.read.VerificationReport;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventReading;
 import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.JournalUnavailable;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.store.disk.HomeLayout;
-import org.alphadelta.store.disk.StoreDamage;
 
 /**
  * A journal that a command has opened for reading.
@@ -45,24 +38,37 @@ import org.alphadelta.store.disk.StoreDamage;
  *     database
  * @param running whether the records come from a running node or a database
  * @param names the validators' names, as the journal's source claims them
+ * @param lacking one line that names the events which the reader could not reach, if there are any
  */
 public record Journal(
     RecordSource source,
     List<Finding> findings,
     Optional<HomeLayout> home,
     boolean running,
-    Supplier<ValidatorNames> names) {
+    Supplier<ValidatorNames> names,
+    Optional<String> lacking) {
   public Journal {
     findings = List.copyOf(findings);
   }
 
   Journal(RecordSource source, List<Finding> findings, Optional<HomeLayout> home, boolean running) {
-    this(source, findings, home, running, () -> ValidatorNames.NONE);
+    this(
+        source,
+        findings,
+        home,
+        running,
+        () -> ValidatorNames.NONE,
+        Optional.of(JournalUnavailable.LACKING).filter(any -> source.hasOnlyMachines()));
   }
 
   /** Returns a copy with these names, which are looked up when they are first needed. */
   Journal named(Supplier<ValidatorNames> lookup) {
-    return new Journal(source, findings, home, running, Suppliers.memoize(lookup::get));
+    return new Journal(source, findings, home, running, Suppliers.memoize(lookup::get), lacking);
+  }
+
+  /** Returns a copy that says {@code line} about its lacking events. */
+  Journal withLack(String line) {
+    return new Journal(source, findings, home, running, names, Optional.of(line));
   }
 
   /**
@@ -97,11 +103,9 @@ public record Journal(
     return events;
   }
 
-  /** Returns the records that {@code --machine} selects. Fails if that machine has none. */
-  RecordSource recordsOf(Optional<String> machine) {
-    machine.ifPresent(
-        name -> EventFilterOptions.require(this, Streams.ofMachine(Streams.NODE, name)));
-    return machine.map(source::ofMachine).orElse(source);
+  /** Fails if the journal has no events of the machine that {@code --machine} names. */
+  void requireMachine(String name) {
+    EventFilterOptions.require(this, Streams.ofMachine(Streams.NODE, name));
   }
 
   /** Returns a copy that shows reading progress on the terminal. */
@@ -114,7 +118,7 @@ public record Journal(
    * checks each record or shows progress.
    */
   Journal through(RecordSource view) {
-    return new Journal(view, findings, home, running, names);
+    return new Journal(view, findings, home, running, names, lacking);
   }
 
   /**
@@ -122,13 +126,26 @@ public record Journal(
    *
    * @param read the record source that the command used; the missing records and broken hash links
    *     that it has found are reported, followed by the problems found when the journal was opened
-   * @return whether the journal is damaged
+   * @return the exit code: 3 if the journal is damaged, 4 if it lacks events, and otherwise 0
    */
-  boolean report(ContinuityCheck read, Consumer<String> say) {
+  int report(ContinuityCheck read, Consumer<String> say) {
 
     read.faults().forEach(say);
     findings.stream().map(Finding::sentence).forEach(say);
-    return isDamaged() || !read.faults().isEmpty();
+    reportLack(say);
+    if (isDamaged() || !read.faults().isEmpty()) {
+      return ExitCode.NO;
+    }
+    return lacking.isPresent() ? ExitCode.CANNOT_TELL : ExitCode.DONE;
+  }
+
+  void reportLack(Consumer<String> say) {
+    lacking.ifPresent(line -> say.accept("incomplete: " + line));
+  }
+
+  /** Combines two exit codes. What is known to be wrong counts more than what is unknown. */
+  static int worse(int one, int other) {
+    return one == ExitCode.NO || other == ExitCode.NO ? ExitCode.NO : Math.max(one, other);
   }
 
   /**
@@ -140,7 +157,7 @@ public record Journal(
       return ofNode(NodeHttpClient.at(URI.create(location)));
     }
     Path path = Path.of(location);
-    return Files.isRegularFile(path) ? ofExport(path) : ofHome(path, context);
+    return Files.isRegularFile(path) ? ofExport(path) : HomeJournal.openReachable(path, context);
   }
 
   /** Opens the journal of a running node through its public port. */
@@ -161,68 +178,13 @@ public record Journal(
   }
 
   /**
-   * Opens the journal of the node whose home is {@code directory}. A stopped node's journal is read
-   * from its files, and a running node's through its admin port. If the validator runs on several
-   * machines, the journal is read from their shared database.
+   * Opens the whole journal of a home, for a command that acts on it. Commands that only show a
+   * journal use {@link HomeJournal#openReachable}.
+   *
+   * @throws OperatorError with exit code 5 if the running node or the cluster's database does not
+   *     answer
    */
   public static Journal ofHome(Path directory, CliContext context) throws IOException {
-    if (AdminAccess.isGuest(directory, context.shell())) {
-      return ofNode(AdminAccess.publicPort(directory, context.shell()));
-    }
-    HomeLayout home = existing(directory);
-    return open(home, context).named(() -> KnownNames.stored(home));
-  }
-
-  /** For a reader of the journal, damage is a verdict and no safety stop. */
-  private static HomeLayout existing(Path directory) {
-    try {
-      return HomeFiles.existing(directory);
-    } catch (StoreDamage format) {
-      throw new OperatorError(
-          ExitCode.NO, format.getMessage() + ". See docs/reference/formats.md.");
-    }
-  }
-
-  private static Journal open(HomeLayout home, CliContext context) throws IOException {
-    Optional<NodeConfig> config = SharedRecords.shared(home, context);
-    if (config.isPresent()) {
-      AnchorFindings.Comparison anchor =
-          SharedRecords.readSigning(home, context, AnchorFindings::begin);
-      RecordSource source = DatabaseRecords.journal(config.get());
-      return new Journal(source, anchor.with(source), Optional.empty(), true);
-    }
-    return switch (StoppedJournal.read(home)) {
-      case StoppedJournal.Read(StoppedJournal journal) ->
-          new Journal(journal.source(), journal.findings(home), Optional.of(home), false);
-      case StoppedJournal.InUse inUse -> ofRunning(home, context);
-      case StoppedJournal.Missing missing -> ofNothing(home, missing);
-    };
-  }
-
-  /**
-   * Opens a running node's journal through the admin port. The journal is checked against the
-   * anchor file, which holds the newest record hashes. That file is read first, so that it cannot
-   * name records that are newer than those read.
-   */
-  private static Journal ofRunning(HomeLayout home, CliContext context) throws IOException {
-    AnchorFindings.Comparison anchor = AnchorFindings.begin(home);
-    RecordSource source =
-        RemoteRecords.of(AdminAccess.node(home.root(), context.shell()), /* isAdminPort= */ true);
-    return new Journal(source, anchor.with(source), Optional.of(home), true);
-  }
-
-  /**
-   * Returns an empty journal for a node directory that has no journal files. The anchor file in
-   * {@code signing/} keeps the newest record hashes outside the journal. If it shows that records
-   * once existed, the journal was lost and is reported as damaged.
-   */
-  private static Journal ofNothing(HomeLayout home, StoppedJournal.Missing missing) {
-    RecordSource nothing = RecordSource.of(List.of());
-    Journal journal =
-        new Journal(nothing, AnchorFindings.begin(home).with(nothing), Optional.of(home), false);
-    if (!journal.isDamaged()) {
-      throw OperatorError.of(ExitCode.CANNOT_TELL, missing);
-    }
-    return journal;
+    return HomeJournal.openWhole(directory, context);
   }
 }

@@ -44,6 +44,9 @@ final class JournalCheckpoint extends JournalVerb {
     if (journal.isDamaged()) {
       return ExitCode.NO; // never sign a checkpoint of a damaged journal
     }
+    if (journal.lacking().isPresent()) {
+      throw OperatorError.cannotTell("No checkpoint is signed, because the journal is incomplete.");
+    }
     KeyPair key = HomeFiles.nodeKey(HomeFiles.config(home, context()));
     // The first origin names the key. Streams come and go, but the stream "node" always stays.
     List<Checkpoint> all =

@@ -61,11 +61,15 @@ final class JournalDiff extends AdnCommand {
     ContinuityCheck ofB = new ContinuityCheck(b.counted(progress()).source());
     // Use one address format for both journals, even if they started on different networks.
     EventCodecs codecs = Story.named(Story.named(context().codecs(), ofB), ofA);
-    DecidedFacts.Both facts = DecidedFacts.of(ofA, ofB, codecs);
-    int exitCode = compare(facts);
-    boolean isAWrong = a.report(ofA, line -> say(one + ": " + line));
-    boolean isBWrong = b.report(ofB, line -> say(other + ": " + line));
-    return isAWrong || isBWrong ? ExitCode.NO : exitCode;
+    // Only the validator's streams have decisions. Without them, every vote would seem to be
+    // absent.
+    int exitCode =
+        ofA.hasOnlyMachines() || ofB.hasOnlyMachines()
+            ? ExitCode.CANNOT_TELL
+            : compare(DecidedFacts.of(ofA, ofB, codecs));
+    int codeOfA = a.report(ofA, line -> say(one + ": " + line));
+    int codeOfB = b.report(ofB, line -> say(other + ": " + line));
+    return Journal.worse(Journal.worse(codeOfA, codeOfB), exitCode);
   }
 
   private int compare(DecidedFacts.Both facts) {

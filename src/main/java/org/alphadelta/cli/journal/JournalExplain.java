@@ -15,7 +15,6 @@ import org.alphadelta.inspect.explain.BlockTimes;
 import org.alphadelta.inspect.explain.MissedStory;
 import org.alphadelta.inspect.explain.Question;
 import org.alphadelta.inspect.explain.Story;
-import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.store.disk.HomeLayout;
@@ -97,21 +96,26 @@ final class JournalExplain extends JournalVerb {
           "Only the topic 'missed' takes --since and --until. Leave them out, or use 'adn journal show'.");
     }
     BlockTimes times = home().map(BlockTimes::of).orElse(BlockTimes.UNKNOWN);
-    String stream = machine.map(name -> Streams.ofMachine(Streams.NODE, name)).orElse(Streams.NODE);
-    Story story = question.answer(journal.recordsOf(machine), codecs(), times);
+    machine.ifPresent(journal::requireMachine);
+    Story story =
+        machine.isPresent()
+            ? question.answerFor(machine.get(), journal.source(), codecs(), times)
+            : question.answer(journal.source(), codecs(), times);
+    if (story.sentences().isEmpty() && journal.lacking().isPresent()) {
+      throw OperatorError.cannotTell(
+          "The answer for '"
+              + topic.label()
+              + "' is unknown, because it may be in the lacking events.");
+    }
     if (story.sentences().isEmpty()) {
       throw OperatorError.no(
           "The journal has no events for "
               + topic.label()
               + id.map(text -> " " + text).orElse("")
               + ". "
-              + whereElse(journal.source()));
+              + whereElse());
     }
-    List<Story.Sentence> cited =
-        Json.list(
-            story.sentences(),
-            s ->
-                new Story.Sentence(s.text(), Json.list(s.events(), event -> event.beside(stream))));
+    List<Story.Sentence> cited = story.sentences();
     record Sentence(String text, List<String> events) {}
     List<Sentence> sentences =
         Json.list(cited, s -> new Sentence(s.text(), Json.list(s.events(), EventId::toString)));
@@ -119,12 +123,7 @@ final class JournalExplain extends JournalVerb {
     return ExitCode.DONE;
   }
 
-  private String whereElse(RecordSource source) {
-    if (source.hasOnlyMachines() && machine.isEmpty()) {
-      return "It has only the streams "
-          + String.join(", ", source.allStreams())
-          + ". Give the name after the @ as --machine.";
-    }
+  private String whereElse() {
     Optional<HomeLayout> archive =
         home().map(HomeLayout::archive).filter(old -> Files.isDirectory(old.journal()));
     if (archive.isPresent()) {

@@ -33,18 +33,29 @@ final class JournalExport extends JournalVerb {
   @Override
   protected int show(Journal journal) {
 
-    RecordSource source = journal.recordsOf(machine);
-    if (source.allStreams().stream().anyMatch(Streams::isOfMachine)) {
-      say("This export has the validator's events. Export each machine's own with --machine NAME.");
-    }
-    for (String stream : source.streams()) {
+    machine.ifPresent(journal::requireMachine);
+    RecordSource source = journal.source();
+    for (String stream : selectStreams(source)) {
       // Unreadable records are reported on stderr after the export.
       if (!Timeline.of(source, List.of(stream))
           .records()
-          .allMatch(record -> printLine(RecordJson.exported(record).toString()))) {
+          .allMatch(
+              record ->
+                  printLine(RecordJson.exported(record, Streams.machineOf(stream)).toString()))) {
         break;
       }
     }
     return ExitCode.DONE;
+  }
+
+  private List<String> selectStreams(RecordSource source) {
+    List<String> all = source.allStreams();
+    if (machine.isEmpty() && source.hasOnlyMachines()) {
+      return all;
+    }
+    if (machine.isEmpty() && all.stream().anyMatch(Streams::isOfMachine)) {
+      say("This export has the validator's events. Export each machine's own with --machine NAME.");
+    }
+    return all.stream().filter(stream -> Streams.machineOf(stream).equals(machine)).toList();
   }
 }

@@ -47,7 +47,7 @@ final class JournalReader {
     }
     return file.isPresent()
         ? Journal.ofExport(file.get())
-        : Journal.ofHome(home.orElseThrow(), context);
+        : HomeJournal.openReachable(home.orElseThrow(), context);
   }
 
   /**

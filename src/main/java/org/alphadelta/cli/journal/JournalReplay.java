@@ -64,6 +64,9 @@ final class JournalReplay extends JournalVerb {
       throw OperatorError.usage(
           "--stream: only the validator's streams can be replayed. Leave out the machine.");
     }
+    if (journal.source().hasOnlyMachines()) {
+      throw OperatorError.cannotTell("Cannot replay without the validator's events.");
+    }
     stream.ifPresent(name -> EventFilterOptions.require(journal, name));
     Optional<EventId> event =
         to.filter(TypedIds::isEvent).map(text -> TypedIds.event("--to", text));

@@ -2,14 +2,11 @@ package org.alphadelta.cli.journal;
 
 import com.google.common.collect.Maps;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.alphadelta.api.JournalServer;
@@ -19,16 +16,12 @@ import org.alphadelta.api.journal.MergedRoutes;
 import org.alphadelta.api.journal.ServedJournal;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.HomeFiles;
-import org.alphadelta.cli.KnownNames;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.inspect.read.Finding;
 import org.alphadelta.inspect.read.MergedTimeline;
 import org.alphadelta.inspect.read.MergedTimeline.Copy;
 import org.alphadelta.inspect.read.MergedTimeline.Line;
-import org.alphadelta.inspect.read.StoppedJournal;
 import org.alphadelta.journal.Streams;
-import org.alphadelta.store.disk.HomeLayout;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -164,38 +157,10 @@ final class JournalServe extends AdnCommand {
   }
 
   private Journal open(JournalSources.Source source) throws IOException {
-    Optional<HomeLayout> home = source.home().map(HomeFiles::existing);
-    try {
-      Journal journal = source.opener().open();
-      if (journal.running()) {
-        say(source.name() + " is running. Later events appear only in its own console.");
-      }
-      return journal;
-    } catch (OperatorError failure) {
-      if (failure.exitCode() == ExitCode.USAGE || home.isEmpty()) {
-        throw failure;
-      }
-      return ofFiles(home.get(), failure).named(() -> KnownNames.stored(home.get()));
+    Journal journal = source.opener().open();
+    if (journal.running() && journal.lacking().isEmpty()) {
+      say(source.name() + " is running. Later events appear only in its own console.");
     }
-  }
-
-  /** Reads the files of a home whose node or database does not respond, despite any lock. */
-  private static Journal ofFiles(HomeLayout home, OperatorError failure) {
-    Path directory = StoppedJournal.directory(home);
-    if (!Files.exists(directory.resolve("CURRENT"))) {
-      throw failure;
-    }
-    StoppedJournal files = StoppedJournal.of(directory);
-    List<Finding> findings = new ArrayList<>();
-    String why = "its files were read directly, so it may be out of date. ";
-    findings.add(
-        new Finding(
-            Finding.Kind.UNKNOWN,
-            Optional.empty(),
-            Optional.empty(),
-            0,
-            why + String.join(" ", failure.lines())));
-    findings.addAll(files.findings(home));
-    return new Journal(files.source(), findings, Optional.of(home), true);
+    return journal;
   }
 }

@@ -143,7 +143,7 @@ final class JournalShow extends AdnCommand {
       // Report damage even if the command failed, because it may explain a missing event.
       progress().erase();
       for (FollowedJournal journal : journals) {
-        exitCode = Math.max(exitCode, journal.report());
+        exitCode = Journal.worse(exitCode, journal.report());
       }
     }
     if (goesOn && follow) {

@@ -54,7 +54,8 @@ final class JournalSources {
     for (Path home : homes) {
       byLocation.put(
           location(home),
-          new Source(name(home), Optional.of(home), () -> Journal.ofHome(home, context)));
+          new Source(
+              name(home), Optional.of(home), () -> HomeJournal.openReachable(home, context)));
     }
     for (Path file : files) {
       String name = name(file).replaceFirst("(?<=.)[.](jsonl?|zip)$", "");

@@ -3,7 +3,6 @@ package org.alphadelta.cli.journal;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.alphadelta.cli.AdnCommand;
-import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.inspect.explain.Story;
 import org.alphadelta.journal.EventCodecs;
@@ -15,6 +14,7 @@ import picocli.CommandLine.Mixin;
  * file.
  *
  * <p>After the command has run, any damage to the journal is reported and the exit code becomes 3.
+ * Lacking events are reported likewise, with exit code 4.
  */
 abstract class JournalVerb extends AdnCommand {
   @Mixin private final JournalReader reader = new JournalReader();
@@ -50,14 +50,14 @@ abstract class JournalVerb extends AdnCommand {
 
     ContinuityCheck read = new ContinuityCheck(journal.source());
     int exitCode;
-    boolean isWrong;
+    int ofJournal;
     try {
       exitCode = show(journal.through(read).counted(progress()));
     } finally {
       // Report damage even if the command failed, because it may explain a missing event.
       progress().erase();
-      isWrong = journal.report(read, this::say);
+      ofJournal = journal.report(read, this::say);
     }
-    return isWrong ? ExitCode.NO : exitCode;
+    return Journal.worse(ofJournal, exitCode);
   }
 }

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
@@ -19,7 +18,6 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.inspect.read.Finding;
-import org.alphadelta.inspect.read.StoppedJournal;
 import org.alphadelta.inspect.read.VerificationReport;
 import org.alphadelta.inspect.verify.CompletenessCheck;
 import org.alphadelta.inspect.verify.FileCheck;
@@ -30,6 +28,7 @@ import org.alphadelta.journal.HomeCodecs;
 import org.alphadelta.journal.HomeEvent;
 import org.alphadelta.runtime.PendingEvents;
 import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.HomeLock;
 import org.alphadelta.store.disk.ReadOnlyDisk;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -142,13 +141,7 @@ final class JournalVerify extends AdnCommand {
    */
   private static List<Finding> ofMachine(HomeLayout machine) {
     HomeLayout own = machine.follower();
-    return switch (StoppedJournal.read(own)) {
-      case StoppedJournal.InUse running -> FileCheck.ofRunning(own);
-      case StoppedJournal.Missing none -> FileCheck.ofStopped(own);
-      case StoppedJournal.Read(StoppedJournal followed) ->
-          Stream.concat(followed.findings(own).stream(), FileCheck.ofStopped(own).stream())
-              .toList();
-    };
+    return HomeLock.heldBy(own).isPresent() ? FileCheck.ofRunning(own) : FileCheck.ofStopped(own);
   }
 
   private VerificationReport verify(Journal opened) throws IOException {
@@ -162,7 +155,12 @@ final class JournalVerify extends AdnCommand {
       throw OperatorError.no(
           "This journal is not a dump, so it has no signature for --node-key. Give --checkpoint too.");
     }
-    if (checkpoint.isPresent()) {
+    if (checkpoint.isPresent() && journal.source().hasOnlyMachines()) {
+      known.add(
+          Finding.of(
+              Finding.Kind.UNKNOWN,
+              "the checkpoint cannot be compared without the validator's events"));
+    } else if (checkpoint.isPresent()) {
       known.addAll(
           CheckpointFile.compare(
               checkpoint.get(), CheckpointFile.key(nodeKey, reader.home()), journal));
@@ -191,6 +189,7 @@ final class JournalVerify extends AdnCommand {
       named.ifPresent(machine -> known.addAll(ofMachine(machine)));
       return verifier.verify(journal.source(), known);
     }
+    journal.lacking().ifPresent(line -> known.add(Finding.of(Finding.Kind.UNKNOWN, line)));
     HomeLayout home = journal.home().get();
     List<Finding> findings = new ArrayList<>(known);
     findings.addAll(journal.running() ? FileCheck.ofRunning(home) : FileCheck.ofStopped(home));

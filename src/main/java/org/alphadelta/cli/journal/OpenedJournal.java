@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.alphadelta.api.journal.ServedJournal;
-import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.inspect.explain.BlockTimes;
 import org.alphadelta.inspect.explain.Story;
@@ -66,7 +66,9 @@ final class OpenedJournal implements ServedJournal {
 
   @Override
   public List<String> problems() {
-    return Json.list(journal.findings(), Finding::sentence);
+    return Stream.concat(
+            journal.lacking().stream(), journal.findings().stream().map(Finding::sentence))
+        .toList();
   }
 
   @Override

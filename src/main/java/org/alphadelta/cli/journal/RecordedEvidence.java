@@ -23,7 +23,9 @@ public final class RecordedEvidence {
 
   /** Returns the evidence of both chains from a node's URL or a home. */
   public static List<Evidence> at(String location, CliContext context) throws IOException {
-    RecordSource source = Journal.of(location, context).source();
+    Journal journal = Journal.of(location, context);
+    journal.reportLack(line -> context.shell().say(location + ": " + line));
+    RecordSource source = journal.source();
     List<Evidence> found = new ArrayList<>();
     AtomicInteger read = new AtomicInteger();
     // A liar could also name streams without end.

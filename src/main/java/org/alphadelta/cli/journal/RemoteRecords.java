@@ -1,5 +1,6 @@
 package org.alphadelta.cli.journal;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.alphadelta.api.json.JournalApi.EventJson;
@@ -25,9 +26,16 @@ record RemoteRecords(
   private static final String PUBLIC = "/v1/journal/streams";
   private static final String ADMIN = "/v1/admin/journal/streams";
 
+  /** How long to wait for a node if there is nothing else to read. */
+  static final Duration PATIENCE = Duration.ofMinutes(1);
+
   /** Asks the node which streams it has now. */
   static RemoteRecords of(NodeHttpClient node, boolean isAdminPort) {
-    StreamsJson listed = node.get(isAdminPort ? ADMIN : PUBLIC, StreamsJson.class);
+    return of(node, isAdminPort, PATIENCE);
+  }
+
+  static RemoteRecords of(NodeHttpClient node, boolean isAdminPort, Duration patience) {
+    StreamsJson listed = node.get(isAdminPort ? ADMIN : PUBLIC, StreamsJson.class, patience);
     List<String> streams = new ArrayList<>(listed.streams());
     listed.machineStreams().ifPresent(streams::addAll);
     return new RemoteRecords(

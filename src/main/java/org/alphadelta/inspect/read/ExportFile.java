@@ -1,7 +1,9 @@
 package org.alphadelta.inspect.read;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.google.common.base.Preconditions;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,6 +18,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.Streams;
 
 /**
  * Reads an exported journal, which has one record per line as written by {@link
@@ -27,6 +30,9 @@ public final class ExportFile implements RecordSource {
    * record's other fields.
    */
   private static final int MAX_LINE = 2 * JournalRecord.MAX_PAYLOAD + Codec.SMALL_BYTES;
+
+  /** A small archive can unpack to a billion invalid lines, which would take hours to reject. */
+  private static final int MAX_INVALID_LINES = 10_000;
 
   private static final int PIECE = 64 * 1024;
   private static final JsonMapper JSON = new JsonMapper();
@@ -70,6 +76,11 @@ public final class ExportFile implements RecordSource {
   private final SortedMap<String, Index> streams = new TreeMap<>();
   private final List<Finding> findings = new ArrayList<>();
 
+  private int invalidLines;
+
+  /** A record, and the name under which its stream is shown. */
+  private record Parsed(String stream, JournalRecord record) {}
+
   private ExportFile(Path file) {
     this.file = file;
   }
@@ -81,21 +92,29 @@ public final class ExportFile implements RecordSource {
         0,
         (offset, line) -> {
           try {
-            JournalRecord record = record(line);
+            Parsed parsed = parseLine(line);
             export
                 .streams
-                .computeIfAbsent(record.stream(), name -> new Index())
-                .add(record.sequence(), offset);
+                .computeIfAbsent(parsed.stream(), name -> new Index())
+                .add(parsed.record().sequence(), offset);
           } catch (IllegalArgumentException e) {
             export.add(offset, "the line is not a journal record: " + e.getMessage());
           }
-          return true;
+          return export.invalidLines < MAX_INVALID_LINES;
         });
+    if (export.invalidLines >= MAX_INVALID_LINES) {
+      export.findings.addFirst(
+          Finding.of(
+              Finding.Kind.DAMAGED,
+              file,
+              0,
+              "the reading ended after " + MAX_INVALID_LINES + " invalid lines"));
+    }
     return export;
   }
 
   private void add(long offset, String what) {
-    if (findings.size() < Findings.MAX_OF_A_KIND) {
+    if (invalidLines++ < Findings.MAX_OF_A_KIND) {
       findings.add(Finding.of(Finding.Kind.DAMAGED, file, offset, what));
     }
   }
@@ -109,6 +128,11 @@ public final class ExportFile implements RecordSource {
 
   @Override
   public List<String> streams() {
+    return allStreams().stream().filter(name -> !Streams.isOfMachine(name)).toList();
+  }
+
+  @Override
+  public List<String> allStreams() {
     return List.copyOf(streams.keySet());
   }
 
@@ -128,20 +152,28 @@ public final class ExportFile implements RecordSource {
   }
 
   private static boolean take(byte[] line, String stream, long from, Visitor visitor) {
-    JournalRecord record;
+    Parsed parsed;
     try {
-      record = record(line);
+      parsed = parseLine(line);
     } catch (IllegalArgumentException e) {
       return true; // already reported by open()
     }
-    return !record.stream().equals(stream)
+    JournalRecord record = parsed.record();
+    return !parsed.stream().equals(stream)
         || record.sequence() < from
         || visitor.take(new StoredEntry.Recorded(record.sequence(), record));
   }
 
-  private static JournalRecord record(byte[] line) {
+  private static Parsed parseLine(byte[] line) {
     try {
-      return RecordJson.read(JSON.readTree(line));
+      JsonNode json = JSON.readTree(line);
+      JsonNode machine = json.get("machine");
+      JournalRecord record = RecordJson.read(json);
+      String stream =
+          machine == null ? record.stream() : Streams.ofMachine(record.stream(), machine.asText());
+      Preconditions.checkArgument(
+          machine == null || Streams.isWellFormed(stream), "invalid name of a machine");
+      return new Parsed(stream, record);
     } catch (JsonProcessingException e) {
       throw new IllegalArgumentException("invalid JSON", e);
     } catch (IOException e) {

@@ -135,10 +135,16 @@ public final class RecordJson {
    * sorted and the values are texts, so {@code toString} gives canonical JSON (RFC 8785).
    */
   public static ObjectNode exported(JournalRecord record) {
+    return exported(record, Optional.empty());
+  }
+
+  /** Also marks a machine's own record, so that no reader takes it for the validator's. */
+  public static ObjectNode exported(JournalRecord record, Optional<String> machine) {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     record.cause().ifPresent(event -> json.put("cause", event.toString()));
     record.correlation().ifPresent(subject -> json.put("correlation", subject.toString()));
     json.put("link", record.link().hex());
+    machine.ifPresent(name -> json.put("machine", name));
     json.put("manifest", record.manifest());
     json.put("payload", record.payload().hex());
     json.put("previous", record.previous().hex());

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.HomeLock;
@@ -74,10 +75,8 @@ public record StoppedJournal(RecordSource source, LevelFiles.Report files, List<
    * between the journal and the record hashes saved in {@code signing/journal.anchor}.
    */
   public List<Finding> findings(HomeLayout home) {
-    List<Finding> findings = new ArrayList<>();
-    files.damages().forEach(damage -> findings.add(Finding.of(Finding.Kind.DAMAGED, damage)));
+    List<Finding> findings = new ArrayList<>(damages());
     files.torn().forEach(torn -> findings.add(Finding.of(torn)));
-    findings.addAll(keys);
     if (OtherPrograms.haveOpen(directory(home))) {
       findings.add(Finding.ofOpenDatabase(directory(home)));
     }
@@ -85,7 +84,18 @@ public record StoppedJournal(RecordSource source, LevelFiles.Report files, List<
     return findings;
   }
 
-  /** Reads the journal in a directory. No process may be writing to it. */
+  /** Returns the problems of the files and their keys, without interrupted writes. */
+  public List<Finding> damages() {
+    return Stream.concat(
+            files.damages().stream().map(damage -> Finding.of(Finding.Kind.DAMAGED, damage)),
+            keys.stream())
+        .toList();
+  }
+
+  /**
+   * Reads the journal in a directory. If a process is writing to it, a compaction can look like
+   * damage.
+   */
   public static StoppedJournal of(Path directory) {
     JournalKeys keys = new JournalKeys();
     LevelFiles.Report files = LevelFiles.look(directory, keys);

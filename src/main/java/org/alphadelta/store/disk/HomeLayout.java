@@ -324,6 +324,11 @@ public record HomeLayout(Path root, Path records) {
     return root.resolve("run").resolve("recent.log");
   }
 
+  /** The settings of the node's last start, without secrets, for {@code adn debug dump}. */
+  public Path startSettings() {
+    return root.resolve("run").resolve("settings.txt");
+  }
+
   /** Outside {@code keys/} and {@code config/}, whose copies would bring revoked tokens back. */
   public Path adminTokens() {
     return root.resolve("admin-tokens.json");

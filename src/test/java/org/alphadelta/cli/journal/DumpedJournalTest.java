@@ -1,12 +1,19 @@
 package org.alphadelta.cli.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.alphadelta.inspect.Histories;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.journal.JournalRecord;
@@ -30,5 +37,23 @@ class DumpedJournalTest {
         .last()
         .asString()
         .contains(records.getLast().link().hex());
+  }
+
+  @Test
+  void theUnpackedSizeIsCountedWhateverTheHeadersSay(@TempDir Path directory) throws IOException {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
+      zip.putNextEntry(new ZipEntry("journal/events.jsonl"));
+      zip.write("\n".repeat(100_000).getBytes(StandardCharsets.UTF_8));
+    }
+    int statedSize = bytes.toString(StandardCharsets.ISO_8859_1).indexOf("PK\1\2") + 24;
+    byte[] lying = bytes.toByteArray();
+    ByteBuffer.wrap(lying).order(ByteOrder.LITTLE_ENDIAN).putInt(statedSize, 10);
+    Path file = Files.write(directory.resolve("dump.zip"), lying);
+
+    assertThatThrownBy(() -> DumpedJournal.open(file, 99_999))
+        .hasMessageContaining("unpacks to more");
+    assertThat(DumpedJournal.open(file, 100_000).orElseThrow().journal().findings())
+        .anyMatch(finding -> finding.what().contains("reading ended"));
   }
 }

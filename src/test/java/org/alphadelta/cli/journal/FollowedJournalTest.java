@@ -87,12 +87,12 @@ class FollowedJournalTest {
       try (StubServer first = node(home, ratifier.subList(0, 2))) {
         await().atMost(PATIENCE).until(() -> cli.out().lines().count() == 2);
         Files.delete(home.admin());
-        await().atMost(PATIENCE).until(() -> cli.err().contains("adn start"));
+        await().atMost(PATIENCE).until(() -> cli.err().contains("incomplete: "));
       }
       try (StubServer second = node(home, ratifier)) {
         await().atMost(PATIENCE).until(() -> cli.out().lines().count() == 3);
       }
-      await().atMost(PATIENCE).until(() -> cli.err().lines().count() == 2);
+      await().atMost(PATIENCE).until(() -> cli.err().lines().count() >= 2);
       try (StubServer restored = node(home, ratifier.subList(0, 1))) {
         await().atMost(PATIENCE).until(() -> cli.out().lines().count() == 4);
         assertThat(cli.err()).containsOnlyOnce("gap: ");

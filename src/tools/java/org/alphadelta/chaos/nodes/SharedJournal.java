@@ -12,6 +12,7 @@ import org.alphadelta.api.json.Json;
 import org.alphadelta.chaos.history.Claim;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.harness.Terminal;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventReading;
@@ -38,7 +39,7 @@ public final class SharedJournal {
       Terminal.Outcome outcome =
           run.terminal().type("journal export --home %s", run.homes().node(machine).path());
       // A damaged journal is exported as far as it can be read, with another exit code.
-      if (!outcome.out().isBlank()) {
+      if (!outcome.out().isBlank() && outcome.exitCode() != ExitCode.CANNOT_TELL) {
         save(run, validator, outcome.out());
         return;
       }
