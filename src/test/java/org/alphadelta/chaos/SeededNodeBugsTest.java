@@ -202,30 +202,27 @@ class SeededNodeBugsTest {
               { does = signer-power-loss-at-sync, node = v4, at.step = activated, sync = 3 }
             ]
             """)),
-    JOURNAL_BLAMES_THE_DISK_FOR_A_KILL(
-        "node.NodeHistory",
-        "wasFull ? MissCause.DISK",
-        "BUG != @",
-        journal(
-            "",
-            "does = kill, node = v2, for = 6s",
-            "misses-heights = { node = v2, cause = down }")),
-    JOURNAL_CALLS_A_FROZEN_NODE_DOWN(
-        "node.DutyWatch",
-        "MissCause.PAUSED",
-        "BUG ? MissCause.DOWN : @",
+    JOURNAL_OMITS_MISSED_HEIGHTS(
+        "health.DutyLog",
+        "stretch.count() > 0",
+        "!(BUG && stretch.isOwn()) && @",
+        journal("", "does = kill, node = v2, for = 6s", "misses-heights = [v2]")),
+    JOURNAL_OMITS_A_PAUSE(
+        "runtime.PauseDetector",
+        "if (awake >= MIN_MILLIS)",
+        "if (!BUG && awake >= MIN_MILLIS)",
         journal(
             "",
             "does = pause, node = v2, for = 6s",
-            "misses-heights = { node = v2, cause = paused }")),
+            "journals = { node = v2, condition = node-paused }")),
     JOURNAL_BLAMES_PEERS_FOR_THE_SIGNER(
-        "health.Episode",
-        "MissCause.SIGNER,",
-        "BUG ? MissCause.PEERS : @",
+        "node.ConditionWatch",
+        "now.code().label();",
+        "BUG && now.code() == ConditionCode.SIGNER_AWAY ? \"quorum-unheard\" : @",
         journal(
             "network.remote-signers = [v2]",
             "does = signer-kill, node = v2, for = 6s",
-            "misses-heights = { node = v2, cause = signer }")),
+            "journals = { node = v2, condition = signer-away }")),
     JOURNAL_CALLS_A_KILL_A_STOP(
         "node.NodeHistory",
         "NodeEvent.NodeStarted.NO_END",

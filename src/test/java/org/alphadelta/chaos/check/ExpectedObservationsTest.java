@@ -35,7 +35,7 @@ class ExpectedObservationsTest {
   @CsvSource(
       delimiter = '|',
       textBlock =
-          """
+"""
           reports = { node = v2, condition = chain-stalled }                   | VALID
           reports = { node = v2, condition = chain-stalled, names = [v1] }     | VALID
           reports = { node = v2, condition = chain-stalled, names = [v1, v3] } | INVALID
@@ -44,9 +44,13 @@ class ExpectedObservationsTest {
           never-reports = { node = v2, condition = node-stuck }                | VALID
           never-reports = { node = v2, condition = chain-stalled }             | INVALID
           never-reports = { node = v3, condition = node-stuck }                | UNKNOWN
-          misses-heights = { node = v2, cause = paused }                       | VALID
-          misses-heights = { node = v2, cause = disk }                         | INVALID
-          misses-heights = { node = v3, cause = paused }                       | INVALID
+          journals = { node = v2, condition = disk-slow }                      | VALID
+          journals = { node = v2, condition = chain-stalled }                  | INVALID
+          journals = { node = v3, condition = disk-slow }                      | INVALID
+          never-journals = { node = v2, condition = chain-stalled }            | VALID
+          never-journals = { node = v2, condition = disk-slow }                | INVALID
+          misses-heights = [v2]                                                | VALID
+          misses-heights = [v3]                                                | INVALID
           fails-over = { node = v1, within = 3s, reason = "was silent" }       | VALID
           fails-over = { node = v1, within = 2s }                              | INVALID
           fails-over = { node = v1, within = 3s, reason = database }           | INVALID
@@ -76,8 +80,8 @@ class ExpectedObservationsTest {
             "v2",
             false,
             List.of(
-                new Claim.Missed(
-                    ChainName.ALPHA, HandMadeRun.key("v2"), 1, 1, 1, Optional.of("paused")))));
+                new Claim.Missed(ChainName.ALPHA, HandMadeRun.key("v2"), 1, 1, 1, true),
+                new Claim.ConditionStarted(0, "disk-slow", "node"))));
     run.add(
         new Event.JournalRead(
             "v1", true, List.of(new Claim.Seat(0, "v1b", true, "v1 was silent"))));
@@ -97,7 +101,8 @@ class ExpectedObservationsTest {
           reports = { node = v2, condition = chain-staled } | SIM  | chain-stalled
           reports = { node = v2 }                           | SIM  | needs 'condition'
           reports = [v2]                                    | SIM  | expected a block
-          misses-heights = { node = v9, cause = down }      | SIM  | Unknown node
+          reports = { node = v2, condition = node-paused }  | SIM  | never-journals
+          misses-heights = [v9]                             | SIM  | Unknown node
           fails-over = { node = v2, within = 3s }           | SIM  | network.clustered
           fails-over = { node = v1, within = 3s }           | REAL | --on sim
           """)

@@ -58,14 +58,8 @@ class TrueJournalTest {
     blocks(25, true);
   }
 
-  private static Claim missed(String node, long first, long last, String cause) {
-    return new Claim.Missed(
-        ALPHA,
-        HandMadeRun.key(node),
-        first,
-        last,
-        last - first + 1,
-        Optional.of(cause).filter(any -> !cause.isEmpty()));
+  private static Claim missed(String node, long first, long last, boolean own) {
+    return new Claim.Missed(ALPHA, HandMadeRun.key(node), first, last, last - first + 1, own);
   }
 
   private void expect(Verdict verdict) {
@@ -75,18 +69,17 @@ class TrueJournalTest {
 
   @ParameterizedTest
   @CsvSource({
-    "SIM, 3, 22, down, VALID",
-    "SIM, 2, 22, down, INVALID",
-    "SIM, 3, 15, disk, VALID",
-    "REAL, 3, 15, paused, VALID",
-    "REAL, 3, 23, down, INVALID",
-    "ENGINE, 3, 23, down, NOT_CHECKED"
+    "SIM, 3, 22, VALID",
+    "SIM, 2, 22, INVALID",
+    "SIM, 3, 15, VALID",
+    "REAL, 3, 15, VALID",
+    "REAL, 3, 23, INVALID",
+    "ENGINE, 3, 23, NOT_CHECKED"
   })
-  void aMissedHeightHasNoVoteWhateverItsCause(
-      Mode mode, long first, long last, String cause, Verdict verdict) {
+  void aMissedHeightHasNoVote(Mode mode, long first, long last, Verdict verdict) {
     run = new HandMadeRun(mode);
     outage();
-    exit("v4", StopCause.PLANNED, AGAIN, missed("v4", first, last, cause), STOP);
+    exit("v4", StopCause.PLANNED, AGAIN, missed("v4", first, last, true), STOP);
     expect(verdict);
   }
 
@@ -103,9 +96,9 @@ class TrueJournalTest {
   @CsvSource({"v4, VALID", "v4 v2, INVALID"})
   void aWitnessCallsNobodyAbsentWhoseVoteItHasStored(String named, Verdict verdict) {
     outage();
-    exit("v4", StopCause.PLANNED, AGAIN, missed("v4", 3, 22, "down"), STOP);
+    exit("v4", StopCause.PLANNED, AGAIN, missed("v4", 3, 22, true), STOP);
     Stream<Claim> absences =
-        HandMadeRun.NAMES.stream().filter(named::contains).map(node -> missed(node, 3, 22, ""));
+        HandMadeRun.NAMES.stream().filter(named::contains).map(node -> missed(node, 3, 22, false));
     exit(
         "v1",
         StopCause.PLANNED,

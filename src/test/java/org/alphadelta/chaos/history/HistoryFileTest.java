@@ -113,7 +113,9 @@ class HistoryFileTest {
                 false,
                 List.of(
                     new Claim.Started("dev", "0.3.0", "nothing is recorded"),
-                    new Claim.Missed(ALPHA, key("v1"), 1, 3, 2, Optional.empty()),
+                    new Claim.Missed(ALPHA, key("v1"), 1, 3, 2, false),
+                    new Claim.ConditionStarted(1, "disk-slow", "node"),
+                    new Claim.ConditionEnded(2, "disk-slow", "node"),
                     new Claim.BlockTime("vote-recorded", FromBlock.Place.onAlpha(1, A), 7))),
             new Event.OperationStarted(1),
             new Event.NodePlaced("v1", PairName.TARGET),

@@ -21,19 +21,19 @@ class ScriptedFaultsIT {
     KILL(
         "",
         "kill, node = v2, for = 6s",
-        "misses-heights = { node = v2, cause = down }, never-reports = { node = v1, condition = chain-stalled }"),
+        "misses-heights = [v2], never-reports = { node = v1, condition = chain-stalled }"),
     PAUSE(
         "",
         "pause, node = v2, for = 6s",
-        "misses-heights = { node = v2, cause = paused }, never-reports = { node = v2, condition = clock-wrong }"),
+        "misses-heights = [v2], never-reports = { node = v2, condition = clock-wrong }"),
     PARTITION(
         "",
         "partition, sides = [[v2]], for = 20s",
-        "misses-heights = { node = v2, cause = peers }, never-reports = { node = v2, condition = node-stuck }"),
+        "misses-heights = [v2], never-reports = { node = v2, condition = node-stuck }"),
     HUNG_DISK(
         "",
         "hung-disk, node = v2, for = 40s",
-        "reports = { node = v2, condition = node-stuck }, misses-heights = { node = v2, cause = disk }"),
+        "reports = { node = v2, condition = node-stuck }, misses-heights = [v2]"),
     CLOCK_JUMP(
         "",
         "clock-jump, node = v2, by = 60s, for = 40s",
@@ -41,7 +41,7 @@ class ScriptedFaultsIT {
     SIGNER_KILL(
         "network.remote-signers = [v2]\n",
         "signer-kill, node = v2, for = 6s",
-        "misses-heights = { node = v2, cause = signer }"),
+        "misses-heights = [v2]"),
     ONLY_SIGNER_KILL(
         ALONE + "network.remote-signers = [v1]\n",
         "signer-kill, node = v1, for = 40s",

@@ -24,6 +24,8 @@ final class ExpectedObservations {
     return switch (observation) {
       case Observation.Reports expected -> new Reports(expected);
       case Observation.NeverReports expected -> new NeverReports(expected);
+      case Observation.Journals expected -> new Journals(expected);
+      case Observation.NeverJournals expected -> new NeverJournals(expected);
       case Observation.MissesHeights expected -> new MissesHeights(expected);
       case Observation.FailsOver expected -> new FailsOver(expected);
       case Observation.StaysLive expected -> new StaysLive(expected);
@@ -160,40 +162,90 @@ final class ExpectedObservations {
     }
   }
 
+  private static List<String> listConditions(Event.JournalRead read) {
+    return read.claims().stream()
+        .filter(Claim.ConditionStarted.class::isInstance)
+        .map(claim -> ((Claim.ConditionStarted) claim).code())
+        .toList();
+  }
+
+  private static final class Journals extends Awaited {
+    private final String condition;
+    private final Set<String> codes = new TreeSet<>();
+
+    Journals(Observation.Journals expected) {
+      super(
+          "in-journal",
+          expected.node(),
+          "/" + expected.condition(),
+          "journals " + expected.condition());
+      this.condition = expected.condition();
+    }
+
+    @Override
+    public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
+      if (event instanceof Event.JournalRead read && !read.shared() && read.node().equals(node)) {
+        codes.addAll(listConditions(read));
+      }
+    }
+
+    @Override
+    Optional<String> findDifference() {
+      if (codes.contains(condition)) {
+        return Optional.empty();
+      }
+      return Optional.of(
+          "its journal has " + (codes.isEmpty() ? "no condition" : "only " + listOrNone(codes)));
+    }
+  }
+
+  private static final class NeverJournals extends NamedProperty {
+    private final Observation.NeverJournals expected;
+
+    NeverJournals(Observation.NeverJournals expected) {
+      super(
+          Kind.EXPECTATION,
+          "expected-not-in-journal/" + expected.node() + "/" + expected.condition(),
+          expected.node() + " never journals " + expected.condition() + ".");
+      this.expected = expected;
+    }
+
+    @Override
+    public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
+      if (event instanceof Event.JournalRead read
+          && !read.shared()
+          && read.node().equals(expected.node())) {
+        findings.checked();
+        if (listConditions(read).contains(expected.condition())) {
+          findings.violation(
+              "%s journaled %s, which the scenario rules out."
+                  .formatted(read.node(), expected.condition()),
+              read.node());
+        }
+      }
+    }
+  }
+
   private static final class MissesHeights extends Awaited {
-    private final String cause;
-    private final Set<String> causes = new TreeSet<>();
+    private boolean hasMissed;
 
     MissesHeights(Observation.MissesHeights expected) {
-      super(
-          "missed-heights",
-          expected.node(),
-          "/" + expected.cause(),
-          "journals missed heights with the cause " + expected.cause());
-      this.cause = expected.cause();
+      super("missed-heights", expected.node(), "", "journals missed heights");
     }
 
     @Override
     public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
       if (event instanceof Event.JournalRead read
           && run.scenario().nodeOf(read.node()).equals(run.scenario().nodeOf(node))) {
-        for (Claim claim : read.claims()) {
-          if (claim instanceof Claim.Missed missed) {
-            missed.cause().ifPresent(causes::add);
-          }
-        }
+        hasMissed |=
+            read.claims().stream()
+                .anyMatch(claim -> claim instanceof Claim.Missed missed && missed.own());
       }
     }
 
     @Override
     Optional<String> findDifference() {
-      if (causes.contains(cause)) {
-        return Optional.empty();
-      }
-      return Optional.of(
-          causes.isEmpty()
-              ? "its journal has no missed height"
-              : "its journal gives only " + listOrNone(causes));
+      return hasMissed ? Optional.empty() : Optional.of("its journal has none");
     }
   }
 

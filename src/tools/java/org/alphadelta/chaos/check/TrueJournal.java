@@ -27,8 +27,8 @@ import org.alphadelta.core.ValidatorId;
 
 /**
  * Compares what the journals of honest nodes claim with the history. It judges only facts that hold
- * under any fault, and so neither causes nor the times of the nodes' clocks. A scripted test states
- * those under {@code expect}.
+ * under any fault, and so neither most conditions nor the times of the nodes' clocks. A scripted
+ * test states those under {@code expect}.
  */
 final class TrueJournal extends NamedProperty {
   private static final Pattern EXIT = Pattern.compile("^exit code (\\d+)");
@@ -235,6 +235,8 @@ final class TrueJournal extends NamedProperty {
               .findFirst();
       case Claim.Maintained done -> findMissingCommand(node, done.what(), run);
       case Claim.Requested request -> findMissingCommand(node, request.operation(), run);
+      case Claim.ConditionStarted start -> Optional.empty();
+      case Claim.ConditionEnded end -> Optional.empty();
       case Claim.Seat seat -> Optional.empty();
       case Claim.Started start -> Optional.empty();
       case Claim.Stopped stop -> Optional.empty();
@@ -294,9 +296,9 @@ final class TrueJournal extends NamedProperty {
    * stored it.
    */
   private boolean isKnown(Vote vote, String node, Claim.Missed claim, RunFacts run) {
-    boolean isOwn = claim.cause().isPresent();
+
     return votes.contains(vote)
-        && (isOwn
+        && (claim.own()
             || (run.isSimulated()
                 && listMachines(node, run)
                     .allMatch(machine -> certified.containsEntry(machine, vote))));

@@ -1,7 +1,6 @@
 package org.alphadelta.chaos.history;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import java.util.Optional;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.FromBlock;
@@ -25,14 +24,13 @@ public sealed interface Claim {
   /** A changing request at the admin port. */
   record Requested(long millis, String operation) implements Claim {}
 
-  /** {@code cause} is empty for the absence of another validator. */
+  record ConditionStarted(long millis, String code, String subject) implements Claim {}
+
+  record ConditionEnded(long millis, String code, String subject) implements Claim {}
+
+  /** {@code own} is false for the absence of another validator. */
   record Missed(
-      ChainName chain,
-      PublicKey validator,
-      long first,
-      long last,
-      long count,
-      Optional<String> cause)
+      ChainName chain, PublicKey validator, long first, long last, long count, boolean own)
       implements Claim {}
 
   /** The time since 1970 that an event of this kind gives a block, or 0 if it gives none. */

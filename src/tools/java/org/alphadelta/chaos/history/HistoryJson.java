@@ -128,6 +128,11 @@ public final class HistoryJson {
     if (type == Event.HealthReported.class && !line.has("blamed")) { // written by 0.2.0
       return event(line.deepCopy().set("blamed", line.arrayNode()));
     }
+    if (type == Event.JournalRead.class) {
+      for (JsonNode missed : line.findParents("cause")) { // written by 0.3.0
+        ((ObjectNode) missed).put("own", missed.hasNonNull("cause"));
+      }
+    }
     try {
       return (Event) MAPPER.treeToValue(line, type);
     } catch (JsonProcessingException e) {

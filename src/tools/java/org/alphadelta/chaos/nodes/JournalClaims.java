@@ -4,7 +4,6 @@ import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import org.alphadelta.app.Upgrades;
 import org.alphadelta.chaos.history.Claim;
@@ -93,6 +92,10 @@ final class JournalClaims {
           List.of(new Claim.Seat(millis, e.machine(), true, stable(e.reason())));
       case NodeEvent.SeatLost e ->
           List.of(new Claim.Seat(millis, e.machine(), false, stable(e.reason())));
+      case NodeEvent.ConditionStarted e ->
+          List.of(new Claim.ConditionStarted(millis, e.code(), stable(e.subject())));
+      case NodeEvent.ConditionEnded e ->
+          List.of(new Claim.ConditionEnded(millis, e.code(), stable(e.subject())));
       case HomeEvent.Restored e -> List.of(new Claim.Maintained(millis, kind));
       case HomeEvent.Recovered e -> List.of(new Claim.Maintained(millis, kind + " " + e.kind()));
       case HomeEvent.Moved e -> List.of(new Claim.Maintained(millis, kind + " " + e.kind()));
@@ -117,9 +120,7 @@ final class JournalClaims {
             duty.firstHeight(),
             duty.lastHeight(),
             duty.missed(),
-            duty instanceof DutyEvent.HeightsMissed own
-                ? Optional.of(own.cause().orElse(""))
-                : Optional.empty()),
+            duty instanceof DutyEvent.HeightsMissed),
         new Claim.BlockTime(
             kind,
             new FromBlock.Place(chain.kind(), duty.firstHeight(), alpha),

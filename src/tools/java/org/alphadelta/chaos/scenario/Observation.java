@@ -23,8 +23,14 @@ public sealed interface Observation {
   /** An element of {@code never-reports}: no status of the node has this condition. */
   record NeverReports(String node, String condition) implements Observation {}
 
-  /** An element of {@code misses-heights}: the node journals missed heights with this cause. */
-  record MissesHeights(String node, String cause) implements Observation {}
+  /** An element of {@code journals}: the machine's own journal has this condition. */
+  record Journals(String node, String condition) implements Observation {}
+
+  /** An element of {@code never-journals}: the machine's own journal lacks this condition. */
+  record NeverJournals(String node, String condition) implements Observation {}
+
+  /** An element of {@code misses-heights}: the validator journals heights that it has missed. */
+  record MissesHeights(String node) implements Observation {}
 
   /**
    * An element of {@code fails-over}: another machine of this cluster takes the seat.

@@ -11,7 +11,14 @@ import org.alphadelta.core.condition.ConditionCode;
 /** Reads the keys under {@code expect} that state an {@link Observation}. */
 record ObservationReader(Cast cast, Set<Mode> modes) {
   static final List<String> KEYS =
-      List.of("reports", "never-reports", "misses-heights", "fails-over", "stays-live");
+      List.of(
+          "reports",
+          "never-reports",
+          "journals",
+          "never-journals",
+          "misses-heights",
+          "fails-over",
+          "stays-live");
 
   List<Observation> readAll(ScenarioKey expect) {
     List<Observation> all = new ArrayList<>();
@@ -31,6 +38,9 @@ record ObservationReader(Cast cast, Set<Mode> modes) {
     if (key.equals("stays-live")) {
       return readMachine(element).map(Observation.StaysLive::new);
     }
+    if (key.equals("misses-heights")) {
+      return readMachine(element).map(Observation.MissesHeights::new);
+    }
     if (!element.isBlock()) {
       return element.wrong("a block such as { node = v1, ... }");
     }
@@ -43,22 +53,24 @@ record ObservationReader(Cast cast, Set<Mode> modes) {
                 : Optional.empty();
         yield combine(
             readNode(element),
-            readCondition(element),
+            readStatusCondition(element),
             (node, code) -> new Observation.Reports(node, code, named));
       }
       case "never-reports" -> {
         element.block(List.of("node", "condition"));
-        yield combine(readNode(element), readCondition(element), Observation.NeverReports::new);
-      }
-      case "misses-heights" -> {
-        element.block(List.of("node", "cause"));
         yield combine(
-            readNode(element),
-            require(element, "cause").text(),
-            (node, cause) -> new Observation.MissesHeights(node, cause));
+            readNode(element), readStatusCondition(element), Observation.NeverReports::new);
       }
+      case "journals" -> readJournaled(element, Observation.Journals::new);
+      case "never-journals" -> readJournaled(element, Observation.NeverJournals::new);
       default -> readFailOver(element.block(List.of("node", "within", "reason")));
     };
+  }
+
+  private Optional<Observation> readJournaled(
+      ScenarioKey element, BiFunction<String, String, Observation> create) {
+    element.block(List.of("node", "condition"));
+    return combine(readNode(element), readCondition(element).map(ConditionCode::label), create);
   }
 
   private Optional<Observation> readFailOver(ScenarioKey element) {
@@ -87,10 +99,17 @@ record ObservationReader(Cast cast, Set<Mode> modes) {
             .toList());
   }
 
-  private static Optional<String> readCondition(ScenarioKey element) {
-    return require(element, "condition")
-        .label("condition", List.of(ConditionCode.values()))
-        .map(ConditionCode::label);
+  private static Optional<ConditionCode> readCondition(ScenarioKey element) {
+    return require(element, "condition").label("condition", List.of(ConditionCode.values()));
+  }
+
+  private static Optional<String> readStatusCondition(ScenarioKey element) {
+    Optional<ConditionCode> code = readCondition(element);
+    if (code.isPresent() && !code.get().isInStatus()) {
+      element.refuse(
+          "No status has '" + code.get().label() + "'. Use 'journals' or 'never-journals'.");
+    }
+    return code.map(ConditionCode::label);
   }
 
   private static ScenarioKey require(ScenarioKey element, String key) {

@@ -303,8 +303,11 @@ public final class ScenarioWriter {
                   .toString());
       case Observation.NeverReports e ->
           Map.entry("never-reports", keys.add("condition", e.condition()).toString());
-      case Observation.MissesHeights e ->
-          Map.entry("misses-heights", keys.add("cause", e.cause()).toString());
+      case Observation.Journals e ->
+          Map.entry("journals", keys.add("condition", e.condition()).toString());
+      case Observation.NeverJournals e ->
+          Map.entry("never-journals", keys.add("condition", e.condition()).toString());
+      case Observation.MissesHeights e -> Map.entry("misses-heights", word(e.node()));
       case Observation.FailsOver e ->
           Map.entry(
               "fails-over",
