@@ -56,7 +56,10 @@ class WallClockTest {
           Map.entry(
               "org.alphadelta.bench.ClusteredNetwork", "compares with the times of log lines"),
           Map.entry("org.alphadelta.chaos.nodes.EventLoop", "places journaled times in a run"),
-          Map.entry("org.alphadelta.node.DutyWatch", "compares a start with the times of blocks"),
+          Map.entry("org.alphadelta.node.ConditionWatch", "when a stop was observed, for people"),
+          Map.entry("org.alphadelta.node.NodeJournal", "the same for a start"),
+          Map.entry("org.alphadelta.runtime.Watchdog", "the same for a hang"),
+          Map.entry("org.alphadelta.runtime.PauseDetector", "notices that it has jumped"),
           Map.entry(
               "org.alphadelta.cli.journal.JournalShow", "whether an event is dated in the future"),
           Map.entry("org.alphadelta.bench.AgeBench", "the time of a block"),

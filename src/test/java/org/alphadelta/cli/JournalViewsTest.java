@@ -65,7 +65,12 @@ class JournalViewsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"node 1, 10, conditions", "node 2, 80, stall", "node 3, 90, stop"})
+  @CsvSource({
+    "node 1, 10, conditions",
+    "node 1, 10, missed",
+    "node 2, 80, stall",
+    "node 3, 90, stop"
+  })
   void everyViewGivesAnEventTheSameTime(String id, long second, String topic) {
     String time = Timeline.time(1_000 * second);
     String show = "show --since " + time + " --until " + time;
@@ -77,6 +82,27 @@ class JournalViewsTest {
     assertThat(run("explain " + topic).lines().filter(line -> line.endsWith("[" + id + "]")))
         .isNotEmpty()
         .allMatch(line -> line.startsWith(time, line.indexOf("1970")));
+  }
+
+  @Test
+  void showAndExplainPutAnotherNodesPauseBesideAStall() throws IOException {
+    List<JournalRecord> frozen = new ArrayList<>();
+    append(
+        frozen,
+        11,
+        new NodeEvent.ConditionStarted(
+            "node-paused", "node", 11_000, "why", List.of(), Optional.empty(), 0));
+    append(frozen, 76, new NodeEvent.ConditionEnded("node-paused", "node", Optional.of(65_000L)));
+    String other = " --home " + JournalHome.of(directory.resolve("two"), frozen);
+    String stall = "show --until @10";
+
+    assertThat(query(stall, "meanwhile").getFirst()).contains("No recorded observation");
+    assertThat(run(stall + other)).contains("node-paused on two").doesNotContain("No recorded");
+    assertThat(
+            Json.parse(run("explain missed -o json" + other))
+                .at("/incidents/0/observations")
+                .findValuesAsText("label"))
+        .contains("chain-stalled", "node-paused");
   }
 
   @Test

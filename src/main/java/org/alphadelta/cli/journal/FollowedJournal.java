@@ -7,6 +7,7 @@ import com.google.common.collect.Maps;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
@@ -24,6 +25,8 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ValidatorNames;
+import org.alphadelta.inspect.explain.MissedStory;
+import org.alphadelta.inspect.explain.ObservedJournal;
 import org.alphadelta.inspect.explain.Story;
 import org.alphadelta.inspect.read.MergedTimeline.Copy;
 import org.alphadelta.inspect.read.MergedTimeline.Origin;
@@ -184,6 +187,37 @@ final class FollowedJournal {
     } catch (OperatorError gone) {
       return Optional.empty();
     }
+  }
+
+  /** Returns the journal, whose reading shows its progress and notes damage for {@link #report}. */
+  Journal withChecks(ProgressLine progress) {
+    Opened open = opened.orElseThrow();
+    return open.journal().through(open.records()).counted(progress);
+  }
+
+  /** Returns the codecs that name validators as this journal's network does. */
+  EventCodecs namingCodecs() {
+    return opened.orElseThrow().origin().codecs();
+  }
+
+  /**
+   * Joins the incidents in the last {@code maxEvents} of each stream. The missed heights of a
+   * journal that fails count as unknown.
+   */
+  static MissedStory readIncidents(
+      List<FollowedJournal> journals, long maxEvents, ProgressLine progress) {
+    List<ObservedJournal> read = new ArrayList<>();
+    for (FollowedJournal one : journals) {
+      String name = one.isAlone ? "" : one.name();
+      read.add(
+          one.attempt(
+                  () ->
+                      ObservedJournal.read(
+                          name, one.withChecks(progress).source(), one.namingCodecs(), maxEvents))
+              .orElseGet(
+                  () -> ObservedJournal.read(name, RecordSource.of(List.of()), one.codecs, 0)));
+    }
+    return MissedStory.of(read);
   }
 
   /** Chooses where to begin in some streams. */

@@ -1,24 +1,32 @@
 package org.alphadelta.cli.journal;
 
+import com.google.common.base.Suppliers;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.alphadelta.api.json.JournalViewApi.MissedReportJson;
 import org.alphadelta.api.json.Json;
+import org.alphadelta.cli.AdnCommand;
+import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.inspect.explain.BlockTimes;
 import org.alphadelta.inspect.explain.MissedStory;
 import org.alphadelta.inspect.explain.Question;
 import org.alphadelta.inspect.explain.Story;
+import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.store.disk.HomeLayout;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -30,10 +38,11 @@ import picocli.CommandLine.Parameters;
     name = "explain",
     description =
         "Explain in words what happened, and why. Ask what happened in an upgrade, to an upgrade proposal, in a validator change, to a validator, at "
-            + "a block height, when the node joined the network, or when it stopped. 'missed' explains when and why this validator missed heights. 'stall' explains when and why chains stalled. 'conditions' explains every condition. 'evidence' names the validators that signed twice. The verdict comes first. Each "
+            + "a block height, when the node joined the network, or when it stopped. 'missed' lists missed heights and stalls with what the node observed meanwhile, and also joins several journals. 'stall' explains when and why chains stalled. 'conditions' explains every condition. 'evidence' names the validators that signed twice. The verdict comes first. Each "
             + "sentence of the output cites the events that it is based on.",
     footer = {
       "  adn journal explain missed --since 12h --home node1",
+      "  adn journal explain missed --home node1 --file node1.jsonl",
       "  adn journal explain upgrade --home node1",
       "  adn journal explain change --home node1",
       "  adn journal explain validator alice --home node1",
@@ -43,7 +52,8 @@ import picocli.CommandLine.Parameters;
       "  adn journal explain stall --home node1",
       "  adn journal explain conditions disk-low --home node1"
     })
-final class JournalExplain extends JournalVerb {
+final class JournalExplain extends AdnCommand {
+  @Mixin private final JournalSources sources = new JournalSources();
 
   @Parameters(
       index = "0",
@@ -83,24 +93,63 @@ final class JournalExplain extends JournalVerb {
       description = "For 'missed': leave out what began after this time.")
   private Optional<String> until = Optional.empty();
 
+  private List<FollowedJournal> journals = List.of();
+  private Supplier<ValidatorNames> names = () -> ValidatorNames.NONE;
+
   @Override
-  protected int show(Journal journal) {
+  protected ValidatorNames names() {
+    return names.get();
+  }
+
+  @Override
+  protected int run() {
+    List<JournalSources.Source> given = sources.list(context());
+    if (given.size() > 1 && topic != Question.Topic.MISSED) {
+      throw OperatorError.usage(
+          "Only the topic 'missed' joins several journals. Give exactly one of --home, --node and --file.");
+    }
+    journals =
+        Json.list(
+            given,
+            source ->
+                new FollowedJournal(source, context().codecs(), given.size() == 1, this::say));
+    journals.forEach(FollowedJournal::open);
+    names =
+        Suppliers.memoize(() -> ValidatorNames.agreed(Json.list(journals, FollowedJournal::names)));
+    int exitCode = ExitCode.DONE;
+    try {
+      printAnswer(given.getFirst().home());
+    } finally {
+      // Report damage even if the command failed, because it may explain a missing event.
+      progress().erase();
+      for (FollowedJournal journal : journals) {
+        exitCode = Journal.worse(exitCode, journal.report());
+      }
+    }
+    return exitCode;
+  }
+
+  private void printAnswer(Optional<Path> directory) {
     Optional<String> id = words.isEmpty() ? Optional.empty() : Optional.of(String.join(" ", words));
     Question question =
         new Question(topic, topic == Question.Topic.VALIDATOR ? id.map(this::key) : id);
     if (topic == Question.Topic.MISSED) {
-      return missed(journal);
+      printIncidents();
+      return;
     }
     if (since.isPresent() || until.isPresent()) {
       throw OperatorError.usage(
           "Only the topic 'missed' takes --since and --until. Leave them out, or use 'adn journal show'.");
     }
-    BlockTimes times = home().map(BlockTimes::of).orElse(BlockTimes.UNKNOWN);
+    Journal journal = journals.getFirst().withChecks(progress());
+    EventCodecs codecs = journals.getFirst().namingCodecs();
+    Optional<HomeLayout> home = directory.map(HomeFiles::existing);
+    BlockTimes times = home.map(BlockTimes::of).orElse(BlockTimes.UNKNOWN);
     machine.ifPresent(journal::requireMachine);
     Story story =
         machine.isPresent()
-            ? question.answerFor(machine.get(), journal.source(), codecs(), times)
-            : question.answer(journal.source(), codecs(), times);
+            ? question.answerFor(machine.get(), journal.source(), codecs, times)
+            : question.answer(journal.source(), codecs, times);
     if (story.sentences().isEmpty() && journal.lacking().isPresent()) {
       throw OperatorError.cannotTell(
           "The answer for '"
@@ -113,31 +162,30 @@ final class JournalExplain extends JournalVerb {
               + topic.label()
               + id.map(text -> " " + text).orElse("")
               + ". "
-              + whereElse());
+              + whereElse(home));
     }
     List<Story.Sentence> cited = story.sentences();
     record Sentence(String text, List<String> events) {}
     List<Sentence> sentences =
         Json.list(cited, s -> new Sentence(s.text(), Json.list(s.events(), EventId::toString)));
     print(Json.list(cited, Story.Sentence::toString), Map.of("sentences", sentences));
-    return ExitCode.DONE;
   }
 
-  private String whereElse() {
+  private String whereElse(Optional<HomeLayout> home) {
     Optional<HomeLayout> archive =
-        home().map(HomeLayout::archive).filter(old -> Files.isDirectory(old.journal()));
+        home.map(HomeLayout::archive).filter(old -> Files.isDirectory(old.journal()));
     if (archive.isPresent()) {
       return "This journal began with the handover to mainnet. For earlier events, use --home "
           + archive.get().root()
           + "/";
     }
     return "'adn journal explain join' shows where the journal begins."
-        + (home().isEmpty() && topic == Question.Topic.UPGRADE
+        + (home.isEmpty() && topic == Question.Topic.UPGRADE
             ? " After a handover to mainnet, the earlier journal is in archive/ in the node's home."
             : "");
   }
 
-  private int missed(Journal journal) {
+  private void printIncidents() {
     if (machine.isPresent()) {
       throw OperatorError.usage(
           "The topic 'missed' reads the events of all machines. Leave out --machine.");
@@ -150,15 +198,18 @@ final class JournalExplain extends JournalVerb {
     if (from > to) {
       throw OperatorError.usage("--since is later than --until. Swap them.");
     }
-    if (!journal.source().hasOnlyMachines()) {
-      EventFilterOptions.require(journal, Streams.NODE);
+    if (journals.size() == 1) {
+      journals
+          .getFirst()
+          .journal()
+          .filter(one -> !one.source().hasOnlyMachines())
+          .ifPresent(one -> EventFilterOptions.require(one, Streams.NODE));
     }
     MissedStory story =
-        MissedStory.of(journal.source(), codecs(), Long.MAX_VALUE).between(from, to);
+        FollowedJournal.readIncidents(journals, Long.MAX_VALUE, progress()).between(from, to);
     print(
         Json.list(story.story().sentences(), Story.Sentence::toString),
         MissedReportJson.of(story, Integer.MAX_VALUE));
-    return ExitCode.DONE;
   }
 
   /** Returns the key of the validator with this address or name, or else the text itself. */

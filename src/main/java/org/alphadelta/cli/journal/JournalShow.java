@@ -1,5 +1,6 @@
 package org.alphadelta.cli.journal;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Strings;
 import com.google.common.collect.Iterators;
 import com.google.common.collect.Maps;
@@ -21,9 +22,12 @@ import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.OutputFormat;
 import org.alphadelta.core.Durations;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.core.condition.Severity;
+import org.alphadelta.inspect.explain.Incident;
+import org.alphadelta.inspect.explain.MissedStory;
 import org.alphadelta.inspect.read.EventFilter;
 import org.alphadelta.inspect.read.MergedTimeline;
 import org.alphadelta.inspect.read.MergedTimeline.Copy;
@@ -32,6 +36,7 @@ import org.alphadelta.inspect.read.MergedTimeline.Origin;
 import org.alphadelta.inspect.read.RecordJson;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.read.Timeline;
+import org.alphadelta.journal.JournalRecord;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -110,6 +115,10 @@ final class JournalShow extends AdnCommand {
   private ValidatorNames agreedNames = ValidatorNames.NONE;
   private Optional<Integer> tail = Optional.empty();
   private Consumer<String> notes = this::say;
+
+  /** Read when the first line of a gap needs them, and again after each poll. */
+  private Optional<Map<Hash, Incident>> incidents = Optional.empty();
+
   private long shown;
   private boolean hasOmittedAudit;
 
@@ -233,11 +242,13 @@ final class JournalShow extends AdnCommand {
   }
 
   private void printNews(MergedTimeline merged, EventFilter filter) {
+    incidents = Optional.empty();
     Deque<Long> counts = new ArrayDeque<>(Collections.nCopies(POLLS_HELD, 0L));
     while (pause()
         && read(journal -> journal.poll(filter::includes, progress()), merged, filter)
         && merged.release(counts.remove())) {
       counts.add(merged.lines());
+      incidents = Optional.empty();
     }
   }
 
@@ -295,7 +306,8 @@ final class JournalShow extends AdnCommand {
         isMerged() ? origins(line) + "  " : "",
         copy.item().at(),
         severity == Severity.INFO ? "" : mark,
-        copy.item().sentence(copy.origin().codecs()),
+        copy.item().sentence(copy.origin().codecs())
+            + describeMeanwhile(line).map(text -> " " + text).orElse(""),
         line.origins().size() == 1 && lateMillis > LATE_MILLIS
             ? " (Recorded " + Durations.text(lateMillis) + " later.)"
             : "");
@@ -317,7 +329,27 @@ final class JournalShow extends AdnCommand {
   private String json(Line line) {
     lookUpNames();
 
-    return (nested ? RecordJson.write(line) : RecordJson.flat(line, namesByKey)).toString();
+    ObjectNode json = nested ? RecordJson.write(line) : RecordJson.flat(line, namesByKey);
+    describeMeanwhile(line).ifPresent(text -> json.put("meanwhile", text));
+    return json.toString();
+  }
+
+  /** For missed heights or a stall, returns what the nodes observed during that incident. */
+  private Optional<String> describeMeanwhile(Line line) {
+    Optional<JournalRecord> gap =
+        line.shown()
+            .item()
+            .readable()
+            .filter(record -> MissedStory.reportsGap(line.shown().origin().codecs().read(record)));
+    if (gap.isPresent() && incidents.isEmpty()) {
+      long maxEvents = follow || last.isPresent() ? MissedStory.RECENT_EVENTS : Long.MAX_VALUE;
+      incidents =
+          Optional.of(
+              FollowedJournal.readIncidents(journals, maxEvents, progress()).indexByRecord());
+    }
+    return gap.map(record -> incidents.orElseThrow().get(record.link()))
+        .map(Incident::describeMeanwhile)
+        .filter(text -> !text.isEmpty());
   }
 
   @Override

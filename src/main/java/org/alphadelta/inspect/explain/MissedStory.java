@@ -5,6 +5,7 @@ import static com.google.common.base.Strings.lenientFormat;
 import com.google.common.collect.Iterables;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,10 +13,15 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.alphadelta.core.Durations;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.inspect.explain.Incident.Kind;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.read.Timeline;
+import org.alphadelta.journal.DutyEvent;
 import org.alphadelta.journal.EventCodecs;
+import org.alphadelta.journal.EventReading;
+import org.alphadelta.journal.NodeEvent;
 
 /**
  * Tells when validators missed heights and chains stalled, and what the nodes observed meanwhile.
@@ -66,6 +72,21 @@ public record MissedStory(List<ObservedJournal> journals, List<Incident> inciden
       }
     }
     return new MissedStory(journals, kept);
+  }
+
+  /** Returns whether an event reports missed heights, an absence or a stall. */
+  public static boolean reportsGap(EventReading reading) {
+    return reading instanceof EventReading.Known known
+        && (known.event() instanceof DutyEvent
+            || (known.event() instanceof NodeEvent.ConditionStarted started
+                && started.code().equals(ConditionCode.CHAIN_STALLED.label())));
+  }
+
+  /** Returns the incidents by the hashes of the records that report them. */
+  public Map<Hash, Incident> indexByRecord() {
+    Map<Hash, Incident> index = new HashMap<>();
+    incidents.forEach(one -> one.links().forEach(link -> index.put(link, one)));
+    return index;
   }
 
   public List<Incident> only(Kind... kinds) {

@@ -137,7 +137,9 @@ public final class ObservedJournal {
           Incident.unrecorded(
               origin,
               new TimeSpan(journal.beginsMillis, TimeSpan.OPEN),
-              "the validator's stream 'node' is lacking. A cluster keeps it in its database.",
+              source.hasOnlyMachines()
+                  ? "only the machine's own events could be read. A cluster records missed heights in its database."
+                  : "the stream 'node' could not be read.",
               List.of()));
     }
     if (streams.contains(Streams.SUCCESSION)) {
