@@ -36,7 +36,7 @@ import org.alphadelta.journal.EventId;
  * <ol>
  *   <li>Missed heights, absences and stalls are the <em>gaps</em>. One that lies within a
  *       validator's own record of missed heights is not told again.
- *   <li>Beside each gap go all observations of its validator at that time, and the obstacles of all
+ *   <li>Beside each gap go all observations of its validator at that time, and the faults of all
  *       other nodes.
  *   <li>Only a validator's own obstacles explain its missed heights. Anybody's explain a stall.
  *   <li>A fault that stands beside no gap of its validator, and beside no stall, is an incident by
@@ -302,16 +302,20 @@ final class IncidentJoiner {
 
   private boolean standsBeside(Draft draft, Observation one) {
     Incident incident = draft.incident();
-    boolean isNear = one.span().isNear(incident.span());
+    boolean overlaps = one.span().reach().isConnected(incident.span().range());
     boolean isOwn = subjectOf(one).equals(draft.subject());
+    boolean mayBeSentry = subjectOf(one).validator().isEmpty();
     return switch (incident.kind()) {
-      // Had the node still run after its last record, it would have recorded this gap.
+      // Had a killed node still run after its last record, it would have recorded this gap.
       case MISSED, ABSENT ->
           isOwn
-              ? isNear || one.earliestMillis() < incident.span().untilMillis()
-              : isNear && one.role().explainsGaps();
-      case STALLED -> isNear && (isOwn || one.role() != Observation.Role.CONTEXT);
-      case INTERRUPTED, UNRECORDED -> isNear && isOwn;
+              ? overlaps || one.earliestMillis() < incident.span().untilMillis()
+              : overlaps
+                  && (mayBeSentry
+                      ? one.role().explainsGaps()
+                      : one.role() == Observation.Role.FAULT);
+      case STALLED -> overlaps && (isOwn || one.role() != Observation.Role.CONTEXT);
+      case INTERRUPTED, UNRECORDED -> overlaps && isOwn;
     };
   }
 
@@ -350,7 +354,7 @@ final class IncidentJoiner {
           one.label().equals(ConditionCode.NODE_BEHIND.label())
               && explained.contains(one.span().fromMillis());
       if (concerns(draft, one) && (one.role().explainsGaps() || isAftermath)) {
-        explained.add(new TimeSpan(one.earliestMillis(), one.span().untilMillis()).widened());
+        explained.add(one.fullReach());
       }
     }
     if (explained.isEmpty()) {

@@ -1,5 +1,6 @@
 package org.alphadelta.inspect.explain;
 
+import com.google.common.collect.Range;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.Durations;
@@ -12,8 +13,8 @@ import org.alphadelta.journal.EventId;
  * @param origin the name of the journal; empty if only one is read
  * @param machine the machine of a cluster that has observed it
  * @param label a condition's code, or a word such as {@code stopped}
- * @param earliestMillis the beginning of {@code span}, except after a run or a term that left no
- *     end. Only the next start shows such an end, which lies anywhere after this time.
+ * @param earliestMillis the beginning of {@code span}, or earlier for what is noticed late. For
+ *     example, only the next start shows a kill, which may lie anywhere after the last record.
  * @param text what was observed, in whole sentences
  * @param link the hash of its first record, which is the same in every copy of the journal
  */
@@ -56,6 +57,11 @@ public record Observation(
                     ? "machine " + name
                     : "machine " + name + " of " + origin)
         .orElse(origin);
+  }
+
+  /** Like {@link TimeSpan#reach}, from {@link #earliestMillis} on. */
+  Range<Long> fullReach() {
+    return new TimeSpan(earliestMillis, span.untilMillis()).reach();
   }
 
   /** Returns a few words, such as "node-paused on v2 for 57 s". */

@@ -78,6 +78,9 @@ public final class ObservedJournal {
           ConditionCode.CHANGE_VOTE_NEEDED,
           ConditionCode.CHANGE_PENDING);
 
+  /** The silence that precedes {@link ConditionCode#QUORUM_UNHEARD}. */
+  private static final long SILENCE_MILLIS = 3_000;
+
   private static final String RELEASE_WITHOUT_MISSES = "0.2.0";
 
   /** Missed heights of the journal's own validator, or an absence of another. */
@@ -481,8 +484,11 @@ public final class ObservedJournal {
       Optional<ConditionCode> code = Labeled.of(ConditionCode.class, started.code());
       if (code.filter(GOVERNANCE::contains).isEmpty()) {
         Role role = code.map(known -> classify(known, started.sentence())).orElse(Role.CONTEXT);
+        boolean isSilence = code.equals(Optional.of(ConditionCode.QUORUM_UNHEARD));
         conditions.put(
-            started.key(), observe(started.code(), role, entry, TimeSpan.OPEN, entry.sentence()));
+            started.key(),
+            observe(started.code(), role, entry, TimeSpan.OPEN, entry.sentence())
+                .reachingBackTo(entry.millis() - (isSilence ? SILENCE_MILLIS : 0)));
       }
     }
 

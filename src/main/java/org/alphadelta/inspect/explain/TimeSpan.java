@@ -15,10 +15,12 @@ public record TimeSpan(long fromMillis, long untilMillis) {
   public static final long OPEN = Long.MAX_VALUE;
 
   /**
-   * Spans this close count as overlapping. A block has its proposer's time, a node needs up to 4.5
-   * s to notice that its peers are silent, and it needs a moment to vote again.
+   * Spans this close belong together, because a node needs a moment to vote again after a fault.
    */
   static final long NEAR_MILLIS = 5_000;
+
+  /** A block is dated before its votes, and a node observes only once a second. */
+  private static final long LEAD_MILLIS = 2_000;
 
   public TimeSpan {
     untilMillis = Math.max(fromMillis, untilMillis);
@@ -43,6 +45,11 @@ public record TimeSpan(long fromMillis, long untilMillis) {
   /** Returns the range with {@link #NEAR_MILLIS} added at both ends. */
   Range<Long> widened() {
     return Range.closed(fromMillis - NEAR_MILLIS, LongMath.saturatedAdd(untilMillis, NEAR_MILLIS));
+  }
+
+  /** Returns the times of the blocks that an obstacle during this span can have cost. */
+  Range<Long> reach() {
+    return Range.closed(fromMillis - LEAD_MILLIS, widened().upperEndpoint());
   }
 
   boolean isNear(TimeSpan other) {

@@ -35,7 +35,7 @@ class ExpectedObservationsTest {
   @CsvSource(
       delimiter = '|',
       textBlock =
-"""
+          """
           reports = { node = v2, condition = chain-stalled }                   | VALID
           reports = { node = v2, condition = chain-stalled, names = [v1] }     | VALID
           reports = { node = v2, condition = chain-stalled, names = [v1, v3] } | INVALID

@@ -171,6 +171,15 @@ class MissedStoryTest {
   }
 
   @Test
+  void aFaultDoesNotExplainAnEarlierMiss() {
+    BadNight night =
+        ofValidator(1).condition("disk-slow", 104, 106).missed(ChainKind.ALPHA, 100, 100);
+
+    assertThat(outline(told(night.records())))
+        .containsExactly("missed [] ?0", "interrupted [disk-slow]");
+  }
+
+  @Test
   void anotherValidatorsFaultDoesNotExplainAMiss() {
     assertThat(
             outline(
