@@ -76,7 +76,7 @@ public final class JournalCopier implements AutoCloseable {
                         .toCompletableFuture()
                         .orTimeout(READ_SECONDS, TimeUnit.SECONDS)
                         .join());
-    return new MachineView(shared, own, machine, () -> isCopied);
+    return new ReachableJournal(shared, own, machine, () -> isCopied);
   }
 
   /** Copies the stopped node's last records from the files in this directory. */

@@ -22,7 +22,8 @@ import org.alphadelta.runtime.Journaled;
  *
  * @param isCopied tells whether the copies of the machine's streams are keeping up
  */
-record MachineView(JournalView whole, JournalView own, String machine, BooleanSupplier isCopied)
+record ReachableJournal(
+    JournalView whole, JournalView own, String machine, BooleanSupplier isCopied)
     implements JournalView {
 
   @Override
