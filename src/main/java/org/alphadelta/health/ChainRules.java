@@ -101,8 +101,9 @@ final class ChainRules {
     if (waitsForPrunedChain(facts, chain)) {
       return Optional.empty();
     }
-    // A node that does not read its messages cannot tell who has sent none.
-    Optional<String> own = facts.machine().hang().map(hang -> "on this node, " + hang.sentence());
+
+    Optional<String> own =
+        facts.machine().whyMessagesAreUnread().map(why -> "on this node, " + why);
     String sentence =
         lenientFormat(
             "%s is stalled at height %s: no block for %s; %s",

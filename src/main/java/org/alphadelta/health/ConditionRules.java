@@ -63,8 +63,8 @@ public final class ConditionRules {
           Condition.of(
               ConditionCode.NO_SEAT, Condition.NODE, now, "this machine does not hold the seat"));
     }
-    // A node that does not read its messages cannot tell who has sent none.
-    if (facts.machine().hang().isEmpty()) {
+
+    if (facts.machine().whyMessagesAreUnread().isEmpty()) {
       facts
           .peers()
           .isolation()

@@ -257,7 +257,15 @@ public record HealthSnapshot(
       Usage heap,
       Usage descriptors,
       Optional<Signer> signer,
-      Optional<Hang> hang) {}
+      Optional<Hang> hang,
+      boolean hasJustThawed) {
+    /**
+     * A node that has not read its messages cannot tell who has sent none. Returns why it has not.
+     */
+    Optional<String> whyMessagesAreUnread() {
+      return hasJustThawed ? Optional.of("the process was paused") : hang.map(Hang::sentence);
+    }
+  }
 
   /**
    * The remote signer of this machine, with a sentence for each request that needs approval, and

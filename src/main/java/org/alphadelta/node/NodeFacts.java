@@ -79,7 +79,12 @@ final class NodeFacts {
                     SignerChannels.of(keys).flatMap(SignerChannels::refusal)))
             : Optional.empty();
     return new HealthSnapshot.Machine(
-        setup.volumes().get(), heap, descriptors, signer, setup.watchdog().hang());
+        setup.volumes().get(),
+        heap,
+        descriptors,
+        signer,
+        setup.watchdog().hang(),
+        setup.watchdog().hasJustThawed());
   }
 
   Optional<HealthSnapshot.Seat> seat() {

@@ -1,5 +1,6 @@
 package org.alphadelta.runtime;
 
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,10 +26,15 @@ import org.alphadelta.core.condition.PastCondition;
  */
 final class PauseDetector {
   /** Checks are a second apart, so this leaves another second for a busy machine. */
-  static final long MIN_MILLIS = 2_000;
+  private static final long MIN_MILLIS = 2_000;
 
-  /** A reading of the clocks that takes longer was itself interrupted, and is not used. */
-  private static final long MAX_READING_MILLIS = 500;
+  /** A busy machine does not move one clock against another, so this limit can be lower. */
+  private static final long MIN_SUSPENSION_MILLIS = 500;
+
+  /** A reading of the clocks that takes longer was itself interrupted, and is repeated. */
+  private static final long MAX_READING_MILLIS = 200;
+
+  private static final int MAX_READINGS = 5;
 
   private record Reading(long monotonicMillis, OptionalLong uptimeMillis, long wallMillis) {}
 
@@ -36,6 +42,7 @@ final class PauseDetector {
   private final Supplier<OptionalLong> uptimeMillis;
   private final InstantSource wall;
   private Reading last;
+  private OptionalLong thawedMillis = OptionalLong.empty();
 
   PauseDetector(MonotonicClock monotonic, Supplier<OptionalLong> uptimeMillis, InstantSource wall) {
     this.monotonic = monotonic;
@@ -47,9 +54,6 @@ final class PauseDetector {
   /** Returns what has happened since the last check. Call this at least once a second. */
   List<PastCondition> check() {
     Reading now = readClocks();
-    if (Math.abs(wall.millis() - now.wallMillis()) > MAX_READING_MILLIS) {
-      return List.of();
-    }
     long awake = now.monotonicMillis() - last.monotonicMillis();
     long elapsed =
         now.uptimeMillis().isPresent() && last.uptimeMillis().isPresent()
@@ -58,9 +62,10 @@ final class PauseDetector {
     long jump = now.wallMillis() - last.wallMillis() - elapsed;
     List<PastCondition> found = new ArrayList<>();
     if (awake >= MIN_MILLIS) {
+      thawedMillis = OptionalLong.of(now.monotonicMillis());
       found.add(sinceLastCheck(ConditionCode.NODE_PAUSED, "the process did not run", awake, now));
     }
-    if (elapsed - awake >= MIN_MILLIS) {
+    if (elapsed - awake >= MIN_SUSPENSION_MILLIS) {
       found.add(
           sinceLastCheck(ConditionCode.NODE_SUSPENDED, "the machine was suspended", elapsed, now));
     }
@@ -73,9 +78,21 @@ final class PauseDetector {
     return found;
   }
 
+  /** Returns whether a check has found a pause within this time. */
+  boolean hasThawedWithin(Duration time) {
+    return thawedMillis.isPresent()
+        && monotonic.millis() - thawedMillis.getAsLong() < time.toMillis();
+  }
+
   private Reading readClocks() {
-    long wallMillis = wall.millis(); // first, so that its next value shows any interruption
-    return new Reading(monotonic.millis(), uptimeMillis.get(), wallMillis);
+    Reading reading;
+    int attempts = 0;
+    do {
+      long wallMillis = wall.millis(); // first, so that its next value shows any interruption
+      reading = new Reading(monotonic.millis(), uptimeMillis.get(), wallMillis);
+    } while (Math.abs(wall.millis() - reading.wallMillis()) > MAX_READING_MILLIS
+        && ++attempts < MAX_READINGS);
+    return reading;
   }
 
   private PastCondition sinceLastCheck(

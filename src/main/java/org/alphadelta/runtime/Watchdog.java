@@ -116,6 +116,12 @@ public final class Watchdog implements Vitals, AutoCloseable {
     return taken;
   }
 
+  /** Returns whether the process was paused so recently that its peers' messages may be unread. */
+  public synchronized boolean hasJustThawed() {
+    detectPauses();
+    return pauses.isPresent() && pauses.get().hasThawedWithin(Duration.ofSeconds(RECOVERY_SECONDS));
+  }
+
   private synchronized void detectPauses() {
     pauses.ifPresent(detector -> untaken.addAll(detector.check()));
   }

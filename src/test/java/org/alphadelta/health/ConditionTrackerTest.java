@@ -140,4 +140,16 @@ class ConditionTrackerTest {
     assertThat(tracker.reportPast(new PastCondition(pause, 57_000, 57_001), 100))
         .containsExactly(new Started(pause, 100 - BURST, 1), new Ended(pause, 57_000, 57_001));
   }
+
+  @Test
+  void aNodeThatHasJustThawedBlamesNobodyForAStall() {
+    holds(
+        with(
+            causing(ConditionCode.CHAIN_STALLED),
+            "machine",
+            with(HEALTHY.machine(), "hasJustThawed", true)),
+        0);
+
+    assertThat(reported.getFirst().condition().validators()).isEmpty();
+  }
 }

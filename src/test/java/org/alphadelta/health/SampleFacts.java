@@ -95,7 +95,8 @@ public final class SampleFacts {
               new Usage(80, 100),
               new Usage(80, 100),
               Optional.of(new HealthSnapshot.Signer(true, List.of(), Optional.empty())),
-              Optional.empty()),
+              Optional.empty(),
+              false),
           Optional.of(
               new HealthSnapshot.Seat(
                   true,

@@ -2,6 +2,7 @@ package org.alphadelta.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
@@ -60,7 +61,10 @@ class PauseDetectorTest {
   @Test
   void aPauseBetweenTwoClocksIsOnlyAPause() {
     pauseInNextReading = 9_000;
-    assertThat(check() + check()).isEqualTo("node-paused 9000");
+    assertThat(check()).isEqualTo("node-paused 9000");
+    assertThat(detector.hasThawedWithin(Duration.ofSeconds(3))).isTrue();
+    advanceClocks(3_000, 3_000, 3_000);
+    assertThat(detector.hasThawedWithin(Duration.ofSeconds(3))).isFalse();
   }
 
   @Test

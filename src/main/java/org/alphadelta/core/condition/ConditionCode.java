@@ -417,7 +417,7 @@ public enum ConditionCode implements Labeled {
       0,
       0,
       "resources",
-      "The kernel reports that the machine was suspended for at least 2 s. Only Linux reports this.",
+      "The kernel reports that the machine was suspended for at least half a second. Only Linux reports this.",
       "Switch off the machine's sleep modes."),
   CLOCK_JUMPED(
       WARNING,

@@ -314,7 +314,11 @@ final class IncidentJoiner {
                   && (mayBeSentry
                       ? one.role().explainsGaps()
                       : one.role() == Observation.Role.FAULT);
-      case STALLED -> overlaps && (isOwn || one.role() != Observation.Role.CONTEXT);
+      case STALLED ->
+          overlaps
+              && (isOwn
+                  || incident.links().contains(one.link())
+                  || one.role() != Observation.Role.CONTEXT);
       case INTERRUPTED, UNRECORDED -> overlaps && isOwn;
     };
   }

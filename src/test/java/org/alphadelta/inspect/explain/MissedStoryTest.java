@@ -155,6 +155,16 @@ class MissedStoryTest {
   }
 
   @Test
+  void aStallHasTheViewOfEachNode() {
+    assertThat(
+            outline(
+                joined(
+                    ofValidator(1).condition("chain-stalled", 100, 120),
+                    ofValidator(2).condition("chain-stalled", 101, 120))))
+        .containsExactly("stalled [chain-stalled v1, chain-stalled v2] ?20");
+  }
+
+  @Test
   void anEffectExplainsNothingByItself() {
     BadNight night =
         ofValidator(1)
