@@ -44,6 +44,7 @@ class ExpectedObservationsTest {
           never-reports = { node = v2, condition = node-stuck }                | VALID
           never-reports = { node = v2, condition = chain-stalled }             | INVALID
           never-reports = { node = v3, condition = node-stuck }                | UNKNOWN
+          never-journals = { node = v3, condition = disk-slow }                | UNKNOWN
           journals = { node = v2, condition = disk-slow }                      | VALID
           journals = { node = v2, condition = chain-stalled }                  | INVALID
           journals = { node = v3, condition = disk-slow }                      | INVALID

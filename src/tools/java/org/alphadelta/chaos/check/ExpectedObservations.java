@@ -201,6 +201,7 @@ final class ExpectedObservations {
 
   private static final class NeverJournals extends NamedProperty {
     private final Observation.NeverJournals expected;
+    private boolean wasRead;
 
     NeverJournals(Observation.NeverJournals expected) {
       super(
@@ -215,6 +216,7 @@ final class ExpectedObservations {
       if (event instanceof Event.JournalRead read
           && !read.shared()
           && read.node().equals(expected.node())) {
+        wasRead = true;
         findings.checked();
         if (listConditions(read).contains(expected.condition())) {
           findings.violation(
@@ -222,6 +224,16 @@ final class ExpectedObservations {
                   .formatted(read.node(), expected.condition()),
               read.node());
         }
+      }
+    }
+
+    @Override
+    public void atEnd(RunFacts run, PropertyFindings findings) {
+      if (!wasRead) {
+        findings.unknown(
+            "The journal of %s was not read, so nothing shows whether it has %s."
+                .formatted(expected.node(), expected.condition()),
+            expected.node());
       }
     }
   }
