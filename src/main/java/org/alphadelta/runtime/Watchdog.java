@@ -184,7 +184,7 @@ public final class Watchdog implements Vitals, AutoCloseable {
     Optional<Hang> disk = oldest(Kind.DISK, isBusy ? PATIENT_SECONDS : DISK_SECONDS);
     // An actor that waits for a disk is only the effect.
     Optional<Hang> actor = oldest(Kind.ACTOR, PATIENT_SECONDS);
-    trackSlowness(disk.or(() -> actor));
+    trackSlowness(disk.or(() -> actor.flatMap(this::withoutWaitForDisk)));
     Optional<Hang> worst =
         disk.filter(Hang::isStuck)
             .or(() -> actor.filter(Hang::isStuck))
@@ -197,6 +197,14 @@ public final class Watchdog implements Vitals, AutoCloseable {
           hang.filter(last -> !last.isStuck() && sinceSlowDisk < RECOVERY_SECONDS);
       hang = worst.or(() -> disk).or(() -> recent).or(() -> actor);
     }
+  }
+
+  /** One message may make several slow calls. Only the time since the last one is the actor's. */
+  private Optional<Hang> withoutWaitForDisk(Hang actor) {
+    int seconds = (int) Math.min(actor.seconds(), sinceSlowDisk);
+    return seconds < SLOW_SECONDS
+        ? Optional.empty()
+        : Optional.of(new Hang(actor.part(), seconds, actor.level()));
   }
 
   private Optional<Hang> oldest(Kind kind, int stuckSeconds) {
