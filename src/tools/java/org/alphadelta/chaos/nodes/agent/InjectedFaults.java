@@ -15,6 +15,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.DiskFile;
+import org.alphadelta.store.disk.Underway;
 
 /**
  * The faults that are switched on inside a node's process, with the disk and the clock that suffer
@@ -88,7 +89,10 @@ final class InjectedFaults {
   private void beforeSync(Path path) {
     for (Signal.Inject slow : rulesOf(HostFault.SLOW_FSYNC)) {
       fired.accept(slow.rule(), "delays the sync of " + path.getFileName());
-      Uninterruptibles.sleepUninterruptibly(Duration.ofMillis(slow.byMillis()));
+      // The node's watchdog must see the delay as a part of the call, as with a real disk.
+      try (Underway call = Underway.disk(path)) {
+        Uninterruptibles.sleepUninterruptibly(Duration.ofMillis(slow.byMillis()));
+      }
     }
     fail(HostFault.FAILED_FSYNC, "sync", path, IO_ERROR);
   }
