@@ -211,10 +211,14 @@ class SeededNodeBugsTest {
         "runtime.PauseDetector",
         "if (awake >= MIN_MILLIS)",
         "if (!BUG && awake >= MIN_MILLIS)",
-        journal(
-            "",
-            "does = pause, node = v2, for = 6s",
-            "journals = { node = v2, condition = node-paused }")),
+        life(
+            oneFault("network.governors = 2", "does = pause, node = v2, for = 6s"),
+            "true-journal"::equals)),
+    JOURNAL_CALLS_A_SUSPENSION_A_PAUSE(
+        "runtime.PauseDetector",
+        "ConditionCode.NODE_SUSPENDED",
+        "BUG ? ConditionCode.NODE_PAUSED : @",
+        life(oneFault(ALONE, "does = suspend, node = v1, for = 6s"), "true-journal"::equals)),
     JOURNAL_BLAMES_PEERS_FOR_THE_SIGNER(
         "node.ConditionWatch",
         "now.code().label();",

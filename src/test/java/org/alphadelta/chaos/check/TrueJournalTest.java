@@ -3,6 +3,7 @@ package org.alphadelta.chaos.check;
 import static org.alphadelta.chaos.scenario.ChainName.ALPHA;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -80,6 +81,68 @@ class TrueJournalTest {
     run = new HandMadeRun(mode);
     outage();
     exit("v4", StopCause.PLANNED, AGAIN, missed("v4", first, last, true), STOP);
+    expect(verdict);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "SIM, 5000, 0, true, PLANNED, node-paused, 1, VALID",
+    "SIM, 5001, 0, true, PLANNED, node-paused, 1, INVALID",
+    "SIM, 5000, 0, true, PLANNED, node-paused, 0, INVALID",
+    "SIM, 5000, 0, true, PLANNED, node-paused, 2, INVALID",
+    "SIM, 5000, 0, true, KILLED, node-paused, 0, VALID",
+    "SIM, 5000, 0, false, PLANNED, node-paused, 0, VALID",
+    "SIM, 1500, 0, true, PLANNED, node-paused, 0, VALID",
+    "SIM, 0, 5000, true, PLANNED, node-suspended, 1, VALID",
+    "SIM, 0, 5000, true, PLANNED, node-suspended, 0, INVALID",
+    "SIM, 0, 5000, true, KILLED, node-paused, 1, INVALID",
+    "SIM, 5000, 0, true, KILLED, node-suspended, 1, INVALID",
+    "REAL, 0, 0, true, PLANNED, node-paused, 1, VALID"
+  })
+  void aFreezeAndItsConditionGoTogether(
+      Mode mode,
+      long pausedMillis,
+      long suspendedMillis,
+      boolean up,
+      StopCause cause,
+      String code,
+      int count,
+      Verdict verdict) {
+    run = new HandMadeRun(mode);
+    run.add(new Event.NodeThawed("v4", pausedMillis, suspendedMillis, up));
+    exitWithConditions(cause, code, count);
+    expect(verdict);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"19, INVALID", "20, VALID"})
+  void onlyTheRateLimitLeavesPausesOut(int count, Verdict verdict) {
+    for (int i = 0; i < 30; i++) {
+      run.add(new Event.NodeThawed("v4", 5_000, 0, true));
+    }
+    exitWithConditions(StopCause.PLANNED, "node-paused", count);
+    expect(verdict);
+  }
+
+  /** Each condition lasts for 5 s. */
+  private void exitWithConditions(StopCause cause, String code, int count) {
+    List<Claim> claims = new ArrayList<>(List.of(FIRST));
+    for (int i = 0; i < count; i++) {
+      claims.add(new Claim.ConditionStarted(0, code, "node"));
+      claims.add(new Claim.ConditionEnded(5_000, code, "node", 5_000));
+    }
+    if (cause == StopCause.PLANNED) {
+      claims.add(STOP);
+    }
+    exit("v4", cause, claims.toArray(Claim[]::new));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"hung-disk, v4, VALID", "hung-disk, v3, INVALID", "clock-jump, v4, INVALID"})
+  void anOrderlyStopOnASoundDiskIsJournaled(String fault, String node, Verdict verdict) {
+    run.withFault(fault, node);
+    run.add(new Event.RuleFired(fault, node, "strikes", Optional.empty()));
+    exit("v4", StopCause.PLANNED, FIRST);
     expect(verdict);
   }
 

@@ -115,7 +115,7 @@ class HistoryFileTest {
                     new Claim.Started("dev", "0.3.0", "nothing is recorded"),
                     new Claim.Missed(ALPHA, key("v1"), 1, 3, 2, false),
                     new Claim.ConditionStarted(1, "disk-slow", "node"),
-                    new Claim.ConditionEnded(2, "disk-slow", "node"),
+                    new Claim.ConditionEnded(2, "disk-slow", "node", 1),
                     new Claim.BlockTime("vote-recorded", FromBlock.Place.onAlpha(1, A), 7))),
             new Event.OperationStarted(1),
             new Event.NodePlaced("v1", PairName.TARGET),
@@ -164,6 +164,7 @@ class HistoryFileTest {
             new Event.ChangeScheduled("v1", ALPHA, 18),
             new Event.CalmStarted(),
             new Event.Overloaded(700),
+            new Event.NodeThawed("v1", 5, 7, true),
             new Event.TrafficCounted("v1", 5, 7),
             new Event.ClientRequested(
                 1, "v1", ALPHA, run.transaction("v1", 0, new Payload.TransferPublic(key("j"), 1))),

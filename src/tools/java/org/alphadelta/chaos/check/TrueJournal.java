@@ -1,7 +1,9 @@
 package org.alphadelta.chaos.check;
 
 import com.google.common.base.Strings;
+import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.HashMultimap;
+import com.google.common.collect.ListMultimap;
 import com.google.common.collect.SetMultimap;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,6 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.ToLongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
@@ -20,10 +23,12 @@ import org.alphadelta.chaos.history.Claim;
 import org.alphadelta.chaos.history.Diagnosis;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.ValidatorId;
+import org.alphadelta.core.condition.ConditionCode;
 
 /**
  * Compares what the journals of honest nodes claim with the history. It judges only facts that hold
@@ -36,6 +41,16 @@ final class TrueJournal extends NamedProperty {
   /** Higher exit codes come from signals. */
   private static final int SIGNALLED = 128;
 
+  /** The exit code after SIGTERM. */
+  private static final int TERMINATED = 143;
+
+  /** A node notices a freeze of 2 s, by two clocks that each round to a millisecond. */
+  private static final long NOTICED_MILLIS = 2_002;
+
+  /** A process may leave conditions out once it has journaled this many of their code. */
+  private static final int UNLIMITED_CONDITIONS = 20;
+
+  private static final String TOLD_TO_STOP = "told to stop";
   private static final String RESTORE = "backup restore";
 
   /** Each event of maintenance or of the admin port, and the commands that lead to it. */
@@ -62,6 +77,7 @@ final class TrueJournal extends NamedProperty {
       long startMillis,
       long endMillis,
       boolean followsRestore,
+      List<Event.NodeThawed> freezes,
       List<Claim> claims) {
     Optional<Claim.Started> start() {
       return claims.stream()
@@ -77,11 +93,15 @@ final class TrueJournal extends NamedProperty {
 
     /** Returns the stop of its last node. */
     Optional<Claim.Stopped> stop() {
-      Stream<Claim> own =
-          isRelease020()
-              ? claims.reversed().stream().takeWhile(one -> !(one instanceof Claim.Started))
-              : claims.stream();
+      Stream<Claim> own = isRelease020() ? sinceStart() : claims.stream();
       return own.filter(Claim.Stopped.class::isInstance).map(Claim.Stopped.class::cast).findFirst();
+    }
+
+    /** Leaves out the records that a restore has brought from other processes. */
+    Stream<Claim> sinceStart() {
+      return start().isEmpty()
+          ? Stream.empty()
+          : claims.reversed().stream().takeWhile(one -> !(one instanceof Claim.Started));
     }
 
     int exitCode() {
@@ -101,6 +121,8 @@ final class TrueJournal extends NamedProperty {
   private final Map<String, Long> startMillis = new HashMap<>();
   private final Map<String, Event.NodeStopped> exits = new HashMap<>();
   private final Map<String, Event.SeatRead> seats = new TreeMap<>();
+  private final ListMultimap<String, Event.NodeThawed> freezes = ArrayListMultimap.create();
+  private final SetMultimap<String, String> firedRules = HashMultimap.create();
   private final Set<String> restored = new HashSet<>();
   private final Set<String> startedAfterRestore = new HashSet<>();
   private final Set<String> readAtEnd = new HashSet<>();
@@ -113,7 +135,7 @@ final class TrueJournal extends NamedProperty {
   TrueJournal() {
     super(
         "true-journal",
-        "An honest node's journal calls no height missed at which the validator voted, and no kill an orderly stop. It has the true times of blocks, its restores, and the takeover of the present holder.");
+        "An honest node's journal calls no height missed at which the validator voted, and no kill an orderly stop. It has the true times of blocks, its restores, stops, pauses and suspensions, and the takeover of the present holder.");
   }
 
   @Override
@@ -124,11 +146,14 @@ final class TrueJournal extends NamedProperty {
     switch (event) {
       case Event.NodeStarted e -> {
         startMillis.put(e.node(), run.millis());
+        freezes.removeAll(e.node());
         if (restored.remove(e.node())) {
           startedAfterRestore.add(e.node());
         }
       }
       case Event.NodeStopped e -> exits.put(e.node(), e);
+      case Event.NodeThawed e -> freezes.put(e.node(), e);
+      case Event.RuleFired e -> firedRules.put(e.node(), e.rule());
       case Event.NodeRebuilt e -> wipeMillis.put(e.node(), run.millis());
       case Event.SnapshotInstalled e -> snapshots.put(run.scenario().nodeOf(e.node()), e.chain());
       case Event.SignerMisused e -> misused.put(e.chain(), e.message());
@@ -171,6 +196,7 @@ final class TrueJournal extends NamedProperty {
               startMillis.getOrDefault(node, 0L),
               run.millis(),
               startedAfterRestore.remove(node),
+              freezes.removeAll(node),
               read.claims()));
     } else if (run.stopCause().isPresent()) {
       readAtEnd.add(node);
@@ -206,6 +232,19 @@ final class TrueJournal extends NamedProperty {
       String node = process.exit().node();
       judge(node, findFlawOfStop(process, run), findings);
       judge(node, findMissingRestore(process, run), findings);
+      // A real machine may pause a process, or hold its writes back, without the run's knowledge.
+      if (run.isSimulated()) {
+        judge(node, findMissingStop(process, run), findings);
+        judge(
+            node,
+            findFlawOfFreezes(process, ConditionCode.NODE_PAUSED, Event.NodeThawed::pausedMillis),
+            findings);
+        judge(
+            node,
+            findFlawOfFreezes(
+                process, ConditionCode.NODE_SUSPENDED, Event.NodeThawed::suspendedMillis),
+            findings);
+      }
       if (process.start().isPresent()) {
         judge(
             node,
@@ -352,7 +391,7 @@ final class TrueJournal extends NamedProperty {
     Event.StopCause cause = process.exit().cause();
     int code = process.exitCode();
     boolean hasTrueReason =
-        said.reason().startsWith("told to stop")
+        said.reason().startsWith(TOLD_TO_STOP)
             ? cause != Event.StopCause.KILLED && cause != Event.StopCause.POWER_LOSS
             : said.exitCode() != ExitCode.DONE
                 || (process.isRelease020()
@@ -366,6 +405,82 @@ final class TrueJournal extends NamedProperty {
         code,
         said.exitCode(),
         said.reason());
+  }
+
+  /** A stop has a time limit, which a freeze or a slow disk may use up. */
+  private Optional<String> findMissingStop(Lifetime process, RunFacts run) {
+    boolean hasSoundDisk =
+        run.scenario().faults().stream()
+            .filter(rule -> firedRules.containsEntry(process.exit().node(), rule.id()))
+            .flatMap(rule -> HostFault.of(rule).stream())
+            .noneMatch(
+                fault ->
+                    fault.breaksDisk()
+                        || fault == HostFault.HUNG_DISK
+                        || fault == HostFault.SLOW_FSYNC);
+    boolean isDue =
+        (process.exitCode() == ExitCode.DONE || process.exitCode() == TERMINATED)
+            && process.start().isPresent()
+            && hasSoundDisk
+            && process.freezes().stream().allMatch(Event.NodeThawed::up);
+    return unless(
+        !isDue || process.stop().isPresent(),
+        "lacks the stop at %s",
+        Diagnosis.moment(process.endMillis()));
+  }
+
+  /**
+   * Each condition needs a freeze of its own. In turn, the conditions must last as long as the
+   * freezes, in sum, because two freezes in a row may look like one. A kill or a failure may come
+   * before that write, so only a process that was told to stop owes it.
+   */
+  private static Optional<String> findFlawOfFreezes(
+      Lifetime process, ConditionCode code, ToLongFunction<Event.NodeThawed> length) {
+    long said =
+        process
+            .sinceStart()
+            .filter(
+                one ->
+                    one instanceof Claim.ConditionStarted start
+                        && start.code().equals(code.label()))
+            .count();
+    long happened =
+        process.freezes().stream().mapToLong(length).filter(millis -> millis > 0).count();
+    long saidMillis =
+        process
+            .sinceStart()
+            .mapToLong(
+                one ->
+                    one instanceof Claim.ConditionEnded end && end.code().equals(code.label())
+                        ? end.lastedMillis()
+                        : 0)
+            .sum();
+    long dueMillis =
+        process.freezes().stream()
+            .filter(Event.NodeThawed::up)
+            .mapToLong(length)
+            .filter(millis -> millis >= NOTICED_MILLIS)
+            .sum();
+    boolean isComplete =
+        said < UNLIMITED_CONDITIONS
+            && process.stop().filter(stop -> stop.reason().startsWith(TOLD_TO_STOP)).isPresent();
+    String end = Diagnosis.moment(process.endMillis());
+    return unless(
+            said <= happened,
+            "has %s more often (%s) than it struck the process that ended at %s (%s)",
+            code.label(),
+            said,
+            end,
+            happened)
+        .or(
+            () ->
+                unless(
+                    !isComplete || saidMillis >= dueMillis,
+                    "has %s for %s before the stop at %s, but that process stood still for %s",
+                    code.label(),
+                    FindingPhrases.seconds(saidMillis),
+                    end,
+                    FindingPhrases.seconds(dueMillis)));
   }
 
   /** {@code before} is the last process that got far enough to journal its start. */

@@ -26,7 +26,9 @@ public sealed interface Claim {
 
   record ConditionStarted(long millis, String code, String subject) implements Claim {}
 
-  record ConditionEnded(long millis, String code, String subject) implements Claim {}
+  /** {@code lastedMillis} is 0 if the process ended before the condition did. */
+  record ConditionEnded(long millis, String code, String subject, long lastedMillis)
+      implements Claim {}
 
   /** {@code own} is false for the absence of another validator. */
   record Missed(

@@ -92,6 +92,16 @@ public sealed interface Event {
   record TrafficCounted(String node, long sentBytes, long receivedBytes) implements Event {}
 
   /**
+   * The current simulated process of a node has run again after a freeze, now or earlier.
+   *
+   * @param pausedMillis the part of the freeze in which its monotonic clock went on
+   * @param suspendedMillis the part in which that clock stood still
+   * @param up whether the node had completed its start, and had not been told to stop
+   */
+  record NodeThawed(String node, long pausedMillis, long suspendedMillis, boolean up)
+      implements Event {}
+
+  /**
    * A node has opened a chain after a start. A real run also opens the chains of all honest nodes
    * after their last stop, to audit their disks.
    *

@@ -95,7 +95,9 @@ final class JournalClaims {
       case NodeEvent.ConditionStarted e ->
           List.of(new Claim.ConditionStarted(millis, e.code(), stable(e.subject())));
       case NodeEvent.ConditionEnded e ->
-          List.of(new Claim.ConditionEnded(millis, e.code(), stable(e.subject())));
+          List.of(
+              new Claim.ConditionEnded(
+                  millis, e.code(), stable(e.subject()), e.lastedMillis().orElse(0L)));
       case HomeEvent.Restored e -> List.of(new Claim.Maintained(millis, kind));
       case HomeEvent.Recovered e -> List.of(new Claim.Maintained(millis, kind + " " + e.kind()));
       case HomeEvent.Moved e -> List.of(new Claim.Maintained(millis, kind + " " + e.kind()));

@@ -224,6 +224,16 @@ final class SupervisedNode {
     }
     if (frozenBy.remove(reason) && frozenBy.isEmpty()) {
       process.ifPresent(running -> run.processes().freeze(running, false));
+      recordFreezes();
+    }
+  }
+
+  /** The process knows its freezes best, because breakpoints and syncs pause it too. */
+  private void recordFreezes() {
+    for (SimulatedProcess.Freeze one :
+        simulated().map(SimulatedProcess::takeFreezes).orElse(List.of())) {
+      run.record(
+          new Event.NodeThawed(home.name(), one.pausedMillis(), one.suspendedMillis(), isUp()));
     }
   }
 
@@ -351,7 +361,7 @@ final class SupervisedNode {
     if (!ordered) {
       awaitSignal(ended.exitValue());
     }
-
+    recordFreezes();
     process = Optional.empty();
     watcher.ifPresent(NodeWatcher::close);
     record.stopped();
@@ -382,6 +392,7 @@ final class SupervisedNode {
   }
 
   private void enter(State next) {
+    recordFreezes();
     state = next;
     sinceMillis = run.loop().nowMillis();
   }

@@ -160,6 +160,7 @@ final class RunTimeline implements Consumer<Entry> {
       case Event.MalformedAnswered e -> {}
       case Event.DefenceTested e -> {}
       case Event.Overloaded e -> {}
+      case Event.NodeThawed e -> {}
       case Event.TrafficCounted e -> {}
       case Event.ClientInformed e -> {}
       case Event.BalanceServed e -> {}

@@ -44,6 +44,14 @@ public final class SimulatedProcess extends Process {
 
   private record Suspension(long sinceNanos, List<Simulation.Timer> timers) {}
 
+  /**
+   * A period in which the process did not run. Its monotonic clock went on for {@code
+   * pausedMillis}, and stood still for {@code suspendedMillis}.
+   */
+  public record Freeze(long pausedMillis, long suspendedMillis) {}
+
+  private record FreezeStart(long monotonicNanos, long suspendedNanos) {}
+
   record Output(OutputStream out, OutputStream err) {}
 
   final Simulation simulation;
@@ -77,6 +85,8 @@ public final class SimulatedProcess extends Process {
   private final WaitList exited = new WaitList();
   private SyncListener syncListener = file -> {};
   private OptionalInt exitCode = OptionalInt.empty();
+  private final List<Freeze> freezes = new ArrayList<>();
+  private Optional<FreezeStart> freezeStart = Optional.empty();
   private boolean isPaused;
   private Predicate<Path> isHung = file -> false;
   private BooleanSupplier isDiskFrozen = () -> false;
@@ -183,6 +193,7 @@ public final class SimulatedProcess extends Process {
   /** Does what SIGSTOP or SIGCONT does. */
   public void pause(boolean paused) {
     isPaused = paused;
+    trackFreeze();
     postponed.forEach(action -> simulation.after(0, this, action));
     postponed.clear();
   }
@@ -194,6 +205,7 @@ public final class SimulatedProcess extends Process {
   public void suspend() {
     if (suspension.isEmpty()) {
       suspension = Optional.of(new Suspension(simulation.nanos(), simulation.withdrawTimers(this)));
+      trackFreeze();
     }
   }
 
@@ -208,6 +220,25 @@ public final class SimulatedProcess extends Process {
         });
     suspension = Optional.empty();
     pause(isPaused);
+  }
+
+  private void trackFreeze() {
+    if (isPaused || suspension.isPresent()) {
+      freezeStart = freezeStart.or(() -> Optional.of(new FreezeStart(nanos(), suspendedNanos)));
+    } else if (freezeStart.isPresent()) {
+      freezes.add(
+          new Freeze(
+              TimeUnit.NANOSECONDS.toMillis(nanos() - freezeStart.get().monotonicNanos()),
+              TimeUnit.NANOSECONDS.toMillis(suspendedNanos - freezeStart.get().suspendedNanos())));
+      freezeStart = Optional.empty();
+    }
+  }
+
+  /** Removes and returns the freezes that have ended, the oldest first. */
+  public List<Freeze> takeFreezes() {
+    List<Freeze> taken = List.copyOf(freezes);
+    freezes.clear();
+    return taken;
   }
 
   /** Returns the monotonic clock of this process, which leaves out its suspensions. */
