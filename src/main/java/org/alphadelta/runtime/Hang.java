@@ -39,7 +39,8 @@ public record Hang(String part, int seconds, Level level) {
     long millis = 1_000L * seconds;
     ConditionCode code = isOfDisk() ? ConditionCode.DISK_SLOW : ConditionCode.ACTOR_SLOW;
     return new PastCondition(
-        Condition.of(code, Condition.NODE, nowMillis - millis, part + " did not respond"),
+        Condition.of(
+            code, Condition.NODE, nowMillis - millis, part + " responded slowly or not at all"),
         millis,
         nowMillis);
   }

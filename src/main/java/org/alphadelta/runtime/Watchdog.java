@@ -5,6 +5,7 @@ import akka.actor.typed.BehaviorInterceptor;
 import akka.actor.typed.TypedActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import com.google.common.collect.EvictingQueue;
+import com.google.common.math.IntMath;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -62,18 +63,25 @@ public final class Watchdog implements Vitals, AutoCloseable {
 
   private final Path home;
   private final Supplier<List<Underway>> operations;
+  private final Supplier<Optional<Underway>> slowCalls;
   private Optional<Thread> thread = Optional.empty();
   private Map<Underway, Integer> ages = new LinkedHashMap<>();
   private int recovering;
+  private int slowDiskSeconds;
+  private int soundDiskSeconds;
   private long sinceSlowDisk = RECOVERY_SECONDS;
   private volatile Optional<Hang> hang = Optional.empty();
 
   /** Creates a watchdog that reports no hang until it is started. */
   public Watchdog(HomeLayout home) {
-    this(home, Underway::all);
+    this(home, Underway::all, Underway::pollSlowCall);
   }
 
-  Watchdog(HomeLayout home, Supplier<List<Underway>> operations) {
+  Watchdog(
+      HomeLayout home,
+      Supplier<List<Underway>> operations,
+      Supplier<Optional<Underway>> slowCalls) {
+    this.slowCalls = slowCalls;
     this.home = home.root();
     this.operations = operations;
   }
@@ -184,7 +192,7 @@ public final class Watchdog implements Vitals, AutoCloseable {
     Optional<Hang> disk = oldest(Kind.DISK, isBusy ? PATIENT_SECONDS : DISK_SECONDS);
     // An actor that waits for a disk is only the effect.
     Optional<Hang> actor = oldest(Kind.ACTOR, PATIENT_SECONDS);
-    trackSlowness(disk.or(() -> actor.flatMap(this::withoutWaitForDisk)));
+    trackSlowness(findSlowPart(actor));
     Optional<Hang> worst =
         disk.filter(Hang::isStuck)
             .or(() -> actor.filter(Hang::isStuck))
@@ -199,12 +207,29 @@ public final class Watchdog implements Vitals, AutoCloseable {
     }
   }
 
-  /** One message may make several slow calls. Only the time since the last one is the actor's. */
-  private Optional<Hang> withoutWaitForDisk(Hang actor) {
-    int seconds = (int) Math.min(actor.seconds(), sinceSlowDisk);
-    return seconds < SLOW_SECONDS
-        ? Optional.empty()
-        : Optional.of(new Hang(actor.part(), seconds, actor.level()));
+  /**
+   * One long call counts like many slow ones in a row. An actor that waits for them is not slow.
+   */
+  private Optional<Hang> findSlowPart(Optional<Hang> actor) {
+    Optional<Underway> call =
+        slowCalls
+            .get()
+            .or(
+                () ->
+                    ages.entrySet().stream()
+                        .filter(one -> one.getKey().kind() == Kind.DISK && one.getValue() > 0)
+                        .map(Map.Entry::getKey)
+                        .findFirst());
+    slowDiskSeconds = call.isPresent() ? slowDiskSeconds + 1 : 0;
+    soundDiskSeconds = call.isPresent() ? 0 : IntMath.saturatedAdd(soundDiskSeconds, 1);
+    return call.map(one -> new Hang(part(one), slowDiskSeconds, Hang.Level.SLOW))
+        .or(
+            () ->
+                actor.map(
+                    one ->
+                        new Hang(
+                            one.part(), Math.min(one.seconds(), soundDiskSeconds), one.level())))
+        .filter(one -> one.seconds() >= SLOW_SECONDS);
   }
 
   private Optional<Hang> oldest(Kind kind, int stuckSeconds) {

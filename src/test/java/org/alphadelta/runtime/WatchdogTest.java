@@ -18,7 +18,8 @@ class WatchdogTest {
   private static final HomeLayout HOME = new HomeLayout(Path.of("/srv/node1"));
 
   private final List<Underway> open = new ArrayList<>();
-  private final Watchdog watchdog = new Watchdog(HOME, () -> open);
+  private Optional<Underway> slowCall = Optional.empty();
+  private final Watchdog watchdog = new Watchdog(HOME, () -> open, () -> slowCall);
 
   /** Hides the operation from the nodes of other tests in this process. */
   private void begin(Underway operation) {
@@ -154,5 +155,21 @@ class WatchdogTest {
         .extracting(past -> past.condition().code() + " " + past.lastedMillis())
         .containsExactly("disk-slow 75000");
     assertThat(watchdog.takePastConditions()).isEmpty();
+  }
+
+  @Test
+  void reportsSlowCallsInARowButNotOneAlone() {
+    begin(Underway.disk(HOME.current()));
+    Underway call = open.removeFirst();
+    for (int seconds : List.of(1, 20)) {
+      slowCall = Optional.of(call);
+      assertThat(after(seconds)).isEmpty();
+      slowCall = Optional.empty();
+      after(1);
+    }
+
+    assertThat(watchdog.takePastConditions())
+        .extracting(past -> past.condition().code() + " " + past.lastedMillis())
+        .containsExactly("disk-slow 20000");
   }
 }

@@ -431,7 +431,7 @@ public enum ConditionCode implements Labeled {
       0,
       0,
       "resources",
-      "A call of a disk took at least 2 s.",
+      "For at least 2 s in a row, a disk had calls that took 250 ms or more.",
       "Check the disk that it names, and what else uses that disk."),
   ACTOR_SLOW(
       INFO,

@@ -386,6 +386,12 @@ public final class ObservedJournal {
             entry.millis(),
             "events may be lost. " + entry.sentence(),
             entry.id());
+      } else if (home instanceof HomeEvent.Recovered) {
+        addUnrecorded(
+            lastAliveMillis(),
+            entry.millis(),
+            "the signing state was recovered, so misses before that may have no record.",
+            entry.id());
       }
     }
 

@@ -3,15 +3,17 @@ package org.alphadelta.store.disk;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import org.alphadelta.core.ProcessLocal;
 
 /**
  * An operation that this process has begun and not finished. A watchdog samples them to notice a
- * hang, so an operation reads no clock, and an idle node needs no probes. Thread-safe.
+ * hang, so an idle node needs no probes. Thread-safe.
  */
 public final class Underway implements AutoCloseable {
   public enum Kind {
@@ -28,16 +30,29 @@ public final class Underway implements AutoCloseable {
     REMOTE
   }
 
-  private record Table(AtomicLong ids, Map<Long, Underway> open, Map<Thread, Underway> working) {}
+  /** A height takes several syncs in a row, so calls of this length can already cost one. */
+  private static final long SLOW_CALL_NANOS = 250_000_000;
+
+  private record Table(
+      AtomicLong ids,
+      Map<Long, Underway> open,
+      Map<Thread, Underway> working,
+      AtomicReference<Optional<Underway>> slowCall) {}
 
   private static final ProcessLocal<Table> TABLE =
       new ProcessLocal<>(
-          () -> new Table(new AtomicLong(), new ConcurrentHashMap<>(), new ConcurrentHashMap<>()));
+          () ->
+              new Table(
+                  new AtomicLong(),
+                  new ConcurrentHashMap<>(),
+                  new ConcurrentHashMap<>(),
+                  new AtomicReference<>(Optional.empty())));
 
   private final Table table = TABLE.get();
   private final long id = table.ids().incrementAndGet();
   private final Kind kind;
   private final String subject;
+  private final long beganNanos;
   private volatile boolean progressed;
 
   /** The thread that handles a {@link #message}. */
@@ -46,6 +61,7 @@ public final class Underway implements AutoCloseable {
   private Underway(Kind kind, String subject) {
     this.kind = kind;
     this.subject = subject;
+    this.beganNanos = kind == Kind.DISK ? System.nanoTime() : 0;
   }
 
   private static Underway begin(Kind kind, String subject) {
@@ -108,6 +124,11 @@ public final class Underway implements AutoCloseable {
     return List.copyOf(new TreeMap<>(TABLE.get().open()).values());
   }
 
+  /** Returns a disk call that has ended since the last poll, and took 250 ms or more. */
+  public static Optional<Underway> pollSlowCall() {
+    return Objects.requireNonNull(TABLE.get().slowCall().getAndSet(Optional.empty()));
+  }
+
   public Kind kind() {
     return kind;
   }
@@ -120,6 +141,9 @@ public final class Underway implements AutoCloseable {
   @Override
   public void close() {
     table.open().remove(id);
+    if (kind == Kind.DISK && System.nanoTime() - beganNanos >= SLOW_CALL_NANOS) {
+      table.slowCall().set(Optional.of(this));
+    }
     if (kind == Kind.LONG_WORK) {
       table.working().values().remove(this);
     }

@@ -134,12 +134,12 @@ class ScriptedFaultsIT {
         12,
         "v2: disk-slow missed",
         "v2: node-behind not-signing; *: margin-lost"),
-    /** No single call takes 2 s, but the calls for one message do. */
+    /** No call hangs, but each is slow. */
     SLIGHTLY_SLOW_FSYNC(
         FOUR,
-        "slow-fsync, node = v2, by = 800ms",
+        "slow-fsync, node = v2, by = 300ms",
         12,
-        "v2: actor-slow missed",
+        "v2: disk-slow missed",
         "v2: node-behind; *: margin-lost"),
 
     TORN_WRITE(ALONE, "torn-write, node = v1", 3, "v1: killed", ""),
