@@ -28,10 +28,10 @@ class RunbooksIT {
 
   /**
    * These need a stopped node, a cluster or a saved fork. LostDiskIT, LeftChainsIT, ClusterGuideIT
-   * and ForkSearchTest type them.
+   * and ForkSearchTest type them. ReleasedHomeIT makes the backup before an update.
    */
   private static final String ELSEWHERE =
-      "adn (start|signer recover|block drop|cluster|proof verify --fork both.fork) .*";
+      "adn (start|backup create|signer recover|block drop|cluster|proof verify --fork both.fork) .*";
 
   @TempDir private Path directory;
   private SoleValidator validator;
