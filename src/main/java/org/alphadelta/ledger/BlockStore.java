@@ -43,8 +43,8 @@ public interface BlockStore {
   ChainState append(BlockBatch batch, Committee next, ChainState state);
 
   /**
-   * Appends blocks whose execution has led to {@code after}. A store may write that state later,
-   * because it can {@linkplain Execution#repeat repeat} the execution.
+   * Appends blocks whose execution has led to {@code after}. A store may write that state later, if
+   * it keeps what the blocks have changed.
    */
   default ChainState append(BlockBatch batch, ChainHead after) {
     return append(batch, after.committee(), after.state());

@@ -66,22 +66,26 @@ final class AccountPages {
 
   /** Keeps the pages that {@code filling} adds in memory until the next {@link #commit}. */
   <T> T postpone(Function<WriteBatch, T> filling) {
-    return filling.apply(
-        new WriteBatch() {
-          @Override
-          public WriteBatch put(byte[] key, byte[] page) {
-            waiting.put(Bytes.of(key), page);
-            return this;
-          }
+    return filling.apply(batchInto(waiting));
+  }
 
-          @Override
-          public WriteBatch delete(byte[] key) {
-            throw new UnsupportedOperationException("only a collection deletes pages");
-          }
+  /** Returns a batch that only collects pages. */
+  static WriteBatch batchInto(Map<Bytes, byte[]> pages) {
+    return new WriteBatch() {
+      @Override
+      public WriteBatch put(byte[] key, byte[] page) {
+        pages.put(Bytes.of(key), page);
+        return this;
+      }
 
-          @Override
-          public void close() {}
-        });
+      @Override
+      public WriteBatch delete(byte[] key) {
+        throw new UnsupportedOperationException("only a collection deletes pages");
+      }
+
+      @Override
+      public void close() {}
+    };
   }
 
   /** Writes the waiting pages and those that {@code filling} adds, in one synced batch. */

@@ -102,6 +102,14 @@ final class BlockKeys {
     return "the record with key " + Bytes.of(key).hex();
   }
 
+  /**
+   * Returns the key of the leaves that a batch has changed, while its pages wait. The batch ends
+   * {@code distance} blocks after the height in {@link #UNSAVED}.
+   */
+  static byte[] unsavedLeaves(long distance) {
+    return numbered('u', distance);
+  }
+
   static byte[] block(long height) {
     return numbered('b', height);
   }

@@ -21,7 +21,6 @@ import org.alphadelta.core.UnsafeState;
 import org.alphadelta.core.chain.AncestorProof;
 import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.ChainId;
-import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.core.chain.Header;
@@ -125,7 +124,7 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
   }
 
   private LevelBlockStore recovered() {
-    replay.recover(this);
+    replay.recover(files());
     return this;
   }
 
@@ -284,16 +283,15 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
 
   @Override
   public ChainState append(BlockBatch added, Committee next, ChainState after) {
-    return append(added, next, after, Optional.empty());
+    return append(added, next, after, false);
   }
 
   @Override
   public ChainState append(BlockBatch added, ChainHead after) {
-    return append(added, after.committee(), after.state(), Optional.of(after.parameters()));
+    return append(added, after.committee(), after.state(), true);
   }
 
-  private ChainState append(
-      BlockBatch added, Committee next, ChainState after, Optional<ChainParameters> parameters) {
+  private ChainState append(BlockBatch added, Committee next, ChainState after, boolean mayWait) {
     CertifiedBlock block = added.last();
     Header header = block.block().header();
     if (header.height() == height && isStored(header)) {
@@ -312,7 +310,7 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
           }
           SplitProof.of(block, next, after).ifPresent(split -> putSplit(batch, split));
           CommitteeChange.of(block, next).ifPresent(change -> putChanges(batch, List.of(change)));
-          replay.put(batch, added, after, parameters);
+          replay.put(batch, added, after, mayWait);
           pruning.put(batch, indexed, height, header.height());
           return batch.put(BlockKeys.HEAD, BlockKeys.number(header.height()));
         });
@@ -494,10 +492,14 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
 
   @Override
   public Optional<ChainState> state(long at) {
-    return at >= 1 && at <= height && state.keeps(at)
+    return at >= 1 && at <= height
         ? header(at)
             .map(Header::chain)
-            .map(chain -> ChainState.lazy(chain.network(), chain.kind(), state.trees(at)))
+            .flatMap(
+                chain ->
+                    state
+                        .keptTrees(at)
+                        .map(trees -> ChainState.lazy(chain.network(), chain.kind(), trees)))
         : Optional.empty();
   }
 

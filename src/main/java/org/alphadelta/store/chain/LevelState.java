@@ -89,7 +89,18 @@ final class LevelState {
 
   /** Returns the state trees after a block. Height 0 is the genesis. */
   List<StateTree> trees(long height) {
-    return StateNodes.trees(roots(height), mapping -> reader(mapping, height));
+    return keptTrees(height)
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    "the store does not have the state of height " + height));
+  }
+
+  /** Like {@link #trees}, or empty. It reads once, because a new block may drop the state. */
+  Optional<List<StateTree>> keptTrees(long height) {
+    return database
+        .apply(BlockKeys.stateRoots(height))
+        .map(roots -> StateNodes.trees(roots, mapping -> reader(mapping, height)));
   }
 
   /** Returns whether the state after this block is still stored. */
@@ -110,15 +121,6 @@ final class LevelState {
         return cached != null ? cached : page(mapping, node, height).descend(path, depth);
       }
     };
-  }
-
-  private byte[] roots(long height) {
-    return database
-        .apply(BlockKeys.stateRoots(height))
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "the store does not have the state of height " + height));
   }
 
   private PackedPage page(int mapping, Stored stored, long height) {
@@ -237,10 +239,15 @@ final class LevelState {
   }
 
   /**
-   * Writes the new pages of an accounts tree after the page {@code last}, and returns its root.
-   * {@link PageReplay} needs the same numbers for the same tree, also from a later release.
+   * Like {@link #putAccounts}, without a store. {@link LostPages} needs the same numbers for the
+   * same tree, also from a later release.
    */
-  StateNode putAccounts(StateNode root, long last, To to) {
+  static StateNode putLostPages(WriteBatch batch, StateNode root, long last) {
+    return new Writing(ACCOUNTS, last, Optional.empty()).put(batch, root, 0);
+  }
+
+  /** Writes the new pages of an accounts tree after the page {@code last}, and returns its root. */
+  private StateNode putAccounts(StateNode root, long last, To to) {
     return root instanceof Branch || root instanceof Leaf
         ? to.write(batch -> new Writing(ACCOUNTS, last, Optional.of(cache)).put(batch, root, 0))
         : root;

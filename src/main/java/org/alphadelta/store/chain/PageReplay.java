@@ -1,30 +1,29 @@
 package org.alphadelta.store.chain;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.ledger.BlockBatch;
-import org.alphadelta.ledger.BlockStore;
 import org.alphadelta.ledger.ChainState;
-import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.Execution;
-import org.alphadelta.ledger.tree.StateNode;
 import org.alphadelta.ledger.tree.StateTree;
 import org.alphadelta.store.disk.StoreDamage;
 import org.iq80.leveldb.WriteBatch;
 
 /**
  * Decides when {@link AccountPages} are written, and restores those that a crash has lost (ADR
- * 162). The pages of a few blocks wait in memory, because executing those blocks gives the same
- * pages again. Meanwhile, a {@link Mark} beside the blocks tells their absence from damage.
+ * 162). The pages of a few blocks wait in memory, because their batches hold the changed leaves,
+ * from which {@link LostPages} makes the same pages again. Meanwhile, a {@link Mark} beside the
+ * blocks tells their absence from damage.
  *
  * <p>The last state on disk and all later blocks are always kept, so neither pruning nor {@link
  * PageCollector} takes anything that a start needs. The block database's write lock guards this
  * class.
  */
 final class PageReplay {
-  /** A start executes at most this many blocks again. */
+  /** A start restores the pages of at most this many blocks. */
   static final int MAX_BLOCKS = 64;
 
   /** They have at most this many transfers, whose pages take 3 MB among a million accounts. */
@@ -34,16 +33,24 @@ final class PageReplay {
    * Says that the pages of the newest blocks may be missing.
    *
    * @param saved the height up to which all pages are on disk
-   * @param parameters those of all later blocks
+   * @param parameters those of all later blocks, only if release 0.3.0 wrote the mark. It stored no
+   *     leaves.
    */
-  record Mark(long saved, ChainParameters parameters) {
+  record Mark(long saved, Optional<ChainParameters> parameters) {
     static Mark of(byte[] stored) {
       Bytes parameters = Bytes.between(stored, Long.BYTES, stored.length);
-      return new Mark(BlockKeys.number(stored), ChainParameters.CODEC.decode(parameters).orThrow());
+      return new Mark(
+          BlockKeys.number(stored),
+          parameters.isEmpty()
+              ? Optional.empty()
+              : Optional.of(ChainParameters.CODEC.decode(parameters).orThrow()));
     }
 
     byte[] encoded() {
-      return Bytes.join(List.of(Bytes.of(BlockKeys.number(saved)), parameters.canonical()))
+      return Bytes.join(
+              List.of(
+                  Bytes.of(BlockKeys.number(saved)),
+                  parameters.map(ChainParameters::canonical).orElse(Bytes.EMPTY)))
           .toArray();
     }
   }
@@ -68,15 +75,14 @@ final class PageReplay {
    * Adds the state after new blocks to their batch. Unless its pages can wait, all pages are synced
    * before this method returns, and so before the batch.
    *
-   * @param parameters those of the blocks, or empty if they cannot be executed again
+   * @param mayWait false to sync the pages in any case
    */
-  void put(
-      WriteBatch batch, BlockBatch added, ChainState after, Optional<ChainParameters> parameters) {
+  void put(WriteBatch batch, BlockBatch added, ChainState after, boolean mayWait) {
     long previous = added.first().height() - 1;
     long saved = mark.map(Mark::saved).orElse(previous);
     transfers += added.transactions().size();
     boolean waits =
-        parameters.isPresent()
+        mayWait
             && added.height() - saved <= maxBlocks
             && transfers <= MAX_TRANSFERS
             && added.blocks().stream().allMatch(Execution::isRepeatable)
@@ -84,8 +90,14 @@ final class PageReplay {
     state.put(batch, previous, added.height(), after, waits ? pages::postpone : pages::commit);
     if (!waits) {
       save(batch);
-    } else if (mark.isEmpty()) {
-      mark = Optional.of(new Mark(saved, parameters.orElseThrow()));
+      return;
+    }
+    byte[] leaves = LostPages.encodeLeaves(after.trees().getFirst().root());
+    if (leaves.length > 0) {
+      batch.put(BlockKeys.unsavedLeaves(added.height() - saved), leaves);
+    }
+    if (mark.isEmpty()) {
+      mark = Optional.of(new Mark(saved, Optional.empty()));
       batch.put(BlockKeys.UNSAVED, mark.orElseThrow().encoded());
     }
   }
@@ -121,6 +133,11 @@ final class PageReplay {
   private void save(WriteBatch batch) {
     if (mark.isPresent()) {
       pages.flush();
+      long head = BlockKeys.number(database.get(BlockKeys.HEAD).orElseThrow());
+      long blocks = Math.min(MAX_BLOCKS, head - mark.orElseThrow().saved());
+      for (long distance = 1; distance <= blocks; distance++) {
+        batch.delete(BlockKeys.unsavedLeaves(distance));
+      }
       batch.delete(BlockKeys.UNSAVED);
     }
     mark = Optional.empty();
@@ -130,52 +147,18 @@ final class PageReplay {
   /**
    * Restores the missing pages of a store that has just been opened.
    *
-   * @throws StoreDamage if the blocks do not lead to the stored roots. Nothing is written then.
+   * @throws StoreDamage if they do not have the stored roots. Nothing is written then.
    */
-  void recover(BlockStore store) {
-    if (mark.isPresent() && pages.get(AccountPages.key(root(store.height()))).isEmpty()) {
-      replay(store, mark.orElseThrow());
+  void recover(StoreFiles files) {
+    if (mark.isPresent()) {
+      Map<Bytes, byte[]> lost =
+          new LostPages(files, database::get, pages::get).restore(mark.orElseThrow());
+      pages.postpone(
+          batch -> {
+            lost.forEach((key, page) -> batch.put(key.toArray(), page));
+            return batch;
+          });
     }
     save();
-  }
-
-  private void replay(BlockStore store, Mark from) {
-    long previous = from.saved();
-    if (store.height() - previous > MAX_BLOCKS || !state.keeps(previous)) {
-      throw pages.records().damaged(AccountPages.key(root(store.height())), "is missing");
-    }
-    StateTree tree = accounts(previous);
-    for (long height = previous + 1; height <= store.height(); height++) {
-      tree = execute(store, height, tree, from.parameters());
-      // Only the last block of a batch has a state.
-      if (state.keeps(height)) {
-        StateNode root = state.putAccounts(tree.root(), root(previous), pages::postpone);
-        tree = accounts(height);
-        if (!root.equals(tree.root())) {
-          throw differs(height);
-        }
-        previous = height;
-      }
-    }
-  }
-
-  private StateTree execute(
-      BlockStore store, long height, StateTree before, ChainParameters parameters) {
-    return store
-        .block(height)
-        .map(CommittedBlock::block)
-        .flatMap(
-            block ->
-                store
-                    .committee(block.header().committee())
-                    .flatMap(committee -> Execution.repeat(before, block, committee, parameters)))
-        .orElseThrow(() -> differs(height));
-  }
-
-  private StoreDamage differs(long height) {
-    return database.damaged(
-        BlockKeys.block(height),
-        "does not lead to its stored state. If another release of adn ran last, start and stop"
-            + " that release once");
   }
 }

@@ -10,7 +10,9 @@ import java.util.function.Function;
 import org.alphadelta.ledger.tree.StateNode;
 import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.store.leveldb.LevelCopy;
+import org.alphadelta.store.leveldb.LevelEntries;
 import org.alphadelta.store.leveldb.LevelFiles;
+import org.alphadelta.store.leveldb.LevelLog;
 
 /**
  * The files of a {@link LevelBlockStore}: one LevelDB in {@code directory}, and a second one, for
@@ -44,7 +46,10 @@ public record StoreFiles(Path directory) {
     return isUnfinished() ? List.of() : List.of(directory, pages());
   }
 
-  /** Checks each LevelDB of a closed store with {@code look}, and that the two belong together. */
+  /**
+   * Checks each LevelDB of a closed store with {@code look}, that the two belong together, and that
+   * opening can restore the missing pages.
+   */
   public LevelFiles.Report check(Function<Path, LevelFiles.Report> look) {
     List<LevelFiles.Damage> damages = new ArrayList<>();
     List<LevelFiles.Torn> torn = new ArrayList<>();
@@ -54,7 +59,7 @@ public record StoreFiles(Path directory) {
       torn.addAll(report.torn());
     }
     if (damages.isEmpty() && !isUnfinished()) {
-      mismatch().ifPresent(damages::add);
+      mismatch().or(this::tryRecovery).ifPresent(damages::add);
     }
     return new LevelFiles.Report(damages, torn);
   }
@@ -83,6 +88,23 @@ public record StoreFiles(Path directory) {
     } catch (StoreDamage damage) {
       return Optional.of(new LevelFiles.Damage(damage.file(), damage.offset(), damage.what()));
     }
+  }
+
+  private Optional<LevelFiles.Damage> tryRecovery() {
+    try {
+      StoredBlocks.newest(directory, BlockKeys.UNSAVED)
+          .map(PageReplay.Mark::of)
+          .ifPresent(mark -> new LostPages(this, reader(directory), reader(pages())).restore(mark));
+      return Optional.empty();
+    } catch (StoreDamage damage) {
+      return Optional.of(new LevelFiles.Damage(damage.file(), damage.offset(), damage.what()));
+    }
+  }
+
+  private static Function<byte[], Optional<byte[]>> reader(Path database) {
+    Function<byte[], Optional<byte[]>> stored =
+        LevelEntries.reader(database, LevelLog.Content.OF_PEERS);
+    return key -> stored.apply(key).map(value -> CheckedRecords.content(database, key, value));
   }
 
   /** A root is written after its tree, so the newest root shows that no later write is lost. */

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.function.Function;
 import org.alphadelta.core.Bytes;
 
 /**
@@ -123,24 +124,42 @@ public final class LevelEntries {
         new Range(
             Collections.min(keys, Arrays::compareUnsigned),
             behind(Collections.max(keys, Arrays::compareUnsigned)));
-    LevelDirectory.live(directory)
-        .ifPresent(
-            live -> {
-              List<Entry> logs =
-                  new LevelEntries(directory, all, live, new LevelFindings())
-                      .ofLogs(LevelDirectory.logs(directory, live), origin);
-              for (byte[] key : keys) {
-                Range one = new Range(key, behind(key));
-                LevelEntries entries = new LevelEntries(directory, one, live, new LevelFindings());
-                entries.begin(new Run(logs.stream().filter(e -> one.holds(e.key())).iterator()));
-                entries.run(
-                    newest -> {
-                      newest.value().ifPresent(value -> values.put(Bytes.of(key), value));
-                      return false;
-                    });
-              }
-            });
+    Function<byte[], Optional<byte[]>> reader = reader(directory, origin, all);
+    keys.forEach(key -> reader.apply(key).ifPresent(value -> values.put(Bytes.of(key), value)));
     return values;
+  }
+
+  /**
+   * Like {@link #values}, for keys that are not known in advance. The reader holds the logs in
+   * memory.
+   */
+  public static Function<byte[], Optional<byte[]>> reader(Path directory, LevelLog.Content origin) {
+    return reader(directory, origin, Range.ALL);
+  }
+
+  private static Function<byte[], Optional<byte[]>> reader(
+      Path directory, LevelLog.Content origin, Range range) {
+    Optional<LevelManifest> manifest = LevelDirectory.live(directory);
+    if (manifest.isEmpty()) {
+      return key -> Optional.empty();
+    }
+    LevelManifest live = manifest.get();
+    Map<Bytes, List<Entry>> logged = new HashMap<>();
+    new LevelEntries(directory, range, live, new LevelFindings())
+        .ofLogs(LevelDirectory.logs(directory, live), origin)
+        .forEach(entry -> logged.putIfAbsent(Bytes.of(entry.key()), List.of(entry)));
+    return key -> {
+      LevelEntries entries =
+          new LevelEntries(directory, new Range(key, behind(key)), live, new LevelFindings());
+      entries.begin(new Run(logged.getOrDefault(Bytes.of(key), List.of()).iterator()));
+      List<byte[]> found = new ArrayList<>();
+      entries.run(
+          newest -> {
+            newest.value().ifPresent(found::add);
+            return false;
+          });
+      return found.stream().findFirst();
+    };
   }
 
   /** Returns the smallest key that is greater than this key. */

@@ -9,9 +9,13 @@ import java.lang.ref.Reference;
 import java.lang.ref.WeakReference;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
+import org.alphadelta.Records;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.governance.Actors;
+import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.BlockBatch;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.ChainOrigin;
@@ -85,6 +89,7 @@ class PageReplayTest {
     assertThat(AccountEstimate.of(files.directory())).isPositive();
     try (LevelBlockStore store = LevelBlockStore.open(files.directory())) {
       assertThat(files.savedHeight()).isEqualTo(height);
+      assertThat(StoredBlocks.newest(files.directory(), BlockKeys.unsavedLeaves(1))).isEmpty();
       assertThat(files.check(RecordAudit::check).damages()).isEmpty();
       for (ChainHead head : chains.alphaHeads) {
         store
@@ -131,7 +136,8 @@ class PageReplayTest {
     try (LevelBlockStore store = open(Retention.STANDARD)) {
       append(store, chains.delta.origin(), chains.deltaBlocks);
       assertThat(store.files().savedHeight()).isZero();
-      try (LevelBlockStore restored = LevelBlockStore.open(cut(store).directory())) {
+      try (LevelBlockStore restored =
+          LevelBlockStore.open(cutAsOldRelease(store, chains.delta.parameters()).directory())) {
         assertThat(accounts(restored.state())).isEqualTo(accounts(chains.delta.state()));
       }
     }
@@ -244,20 +250,88 @@ class PageReplayTest {
     }
   }
 
+  /** The faulty release has let a sender spend more than it had. */
   @Test
-  void refusesBlocksThatNowGiveOtherAccounts() throws IOException {
+  void restoresAFinalBlockThatThisReleaseWouldRefuse() throws IOException {
     pay(1);
+    Block honest = chains.alphaBlocks.getFirst().block();
+    List<SignedTransaction> overdraft =
+        List.of(
+            TestChains.sign(
+                chains.alpha.chain(), Actors.pair(4), 0, TestChains.pay(Actors.v(1), 1L << 60)));
+    Block wrong =
+        new Block(
+            Records.with(honest.header(), "transactionRoot", Block.transactionRoot(overdraft)),
+            overdraft);
     try (LevelBlockStore store = open(Retention.STANDARD)) {
-      grow(store, 1, 1);
-      StoreFiles cut = cut(store);
-      ChainParameters dearer = new ChainParameters(400, 5, 8, 2, 100, 3, 2, 0, 0, 0);
-      try (CheckedRecords records = CheckedRecords.open(cut.directory(), damage -> {})) {
-        records.commit(
-            batch -> batch.put(BlockKeys.UNSAVED, new PageReplay.Mark(0, dearer).encoded()));
-      }
-      assertThatThrownBy(() -> LevelBlockStore.open(cut.directory()))
-          .isInstanceOf(StoreDamage.class);
-      assertThat(cut.savedHeight()).isZero();
+      store.initialize(chains.alpha.origin());
+      store.append(
+          BlockBatch.of(
+              TestChains.certify(chains.alpha.chain(), wrong, chains.alpha.committee().keys())),
+          chains.alpha);
+      assertThat(store.files().savedHeight()).isZero();
+
+      assertRecovers(cut(store), 1);
     }
+  }
+
+  /** A state from memory has only unsaved leaves, although most of them have their old values. */
+  @Test
+  void restoresPagesThatWereWrittenAgainWithoutAChange() throws IOException {
+    pay(4);
+    try (LevelBlockStore store = open(Retention.STANDARD)) {
+      grow(store, 3, 1);
+      store.append(BlockBatch.of(chains.alphaBlocks.getLast()), chains.alpha);
+
+      assertRecovers(cut(store), 4);
+    }
+  }
+
+  @Test
+  void theLossOfChangedLeavesIsDamage() throws IOException {
+    pay(2);
+    try (LevelBlockStore store = open(Retention.STANDARD)) {
+      grow(store, 2, 1);
+      assertRefused(cutWithoutLeaves(store, Optional.empty()));
+    }
+  }
+
+  @Test
+  void executesTheBlocksOfTheOldReleaseUnlessTheyNowGiveOtherAccounts() throws IOException {
+    pay(6);
+    try (LevelBlockStore store = open(Retention.STANDARD)) {
+      grow(store, 2, 1);
+      grow(store, 6, 2);
+
+      assertRecovers(cutAsOldRelease(store, chains.alpha.parameters()), 6);
+      ChainParameters dearer = new ChainParameters(400, 5, 8, 2, 100, 3, 2, 0, 0, 0);
+      assertRefused(cutAsOldRelease(store, dearer));
+    }
+  }
+
+  private StoreFiles cutAsOldRelease(LevelBlockStore store, ChainParameters parameters)
+      throws IOException {
+    return cutWithoutLeaves(store, Optional.of(parameters));
+  }
+
+  private StoreFiles cutWithoutLeaves(LevelBlockStore store, Optional<ChainParameters> parameters)
+      throws IOException {
+    StoreFiles cut = cut(store);
+    try (CheckedRecords records = CheckedRecords.open(cut.directory(), damage -> {})) {
+      records.commit(
+          batch -> {
+            for (long height = 1; height <= store.height(); height++) {
+              batch.delete(BlockKeys.unsavedLeaves(height));
+            }
+            return batch.put(BlockKeys.UNSAVED, new PageReplay.Mark(0, parameters).encoded());
+          });
+    }
+    return cut;
+  }
+
+  private static void assertRefused(StoreFiles cut) {
+    assertThat(cut.check(RecordAudit::check).damages()).hasSize(1);
+    assertThatThrownBy(() -> LevelBlockStore.open(cut.directory())).isInstanceOf(StoreDamage.class);
+    assertThat(cut.savedHeight()).isZero();
   }
 }
