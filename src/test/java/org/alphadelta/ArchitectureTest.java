@@ -436,6 +436,7 @@ public class ArchitectureTest {
           "org.alphadelta.governance.Progression", "to which network an upgrade may lead",
           "org.alphadelta.swap.Upgrade", "whether another build takes over",
           "org.alphadelta.home.MainnetHandover", "whether this build takes over",
+          "org.alphadelta.app.HomeEngine", "whether a validator may use the Java engine",
           "org.alphadelta.cli.NetworkOption", "the default of an option",
           "org.alphadelta.cli.genesis.GenesisCreate", "whether the choice of accounts is needed");
 

@@ -242,7 +242,9 @@ final class NodeProcess {
     // LevelDB would not sync the directory's name, so a power cut could take the whole journal.
     disk.mkdirs(home.journal());
     disk.syncDirectory(AtomicFile.directory(home.journal()));
-    chooseEngine().prepare(home.journal());
+    LevelEngine.current().prepare(home.journal());
+    disk.mkdirs(home.temporary());
+    System.setProperty("java.io.tmpdir", home.temporary().toString());
     CompletableFuture<Void> signatures =
         CompletableFuture.runAsync(
             NodeProcess::loadNativeSignatures,
@@ -294,23 +296,6 @@ final class NodeProcess {
                         + expiry
                         + ", so clients will refuse it. Renew it and restart the node."));
     return rest;
-  }
-
-  private LevelEngine chooseEngine() {
-    NativeLibrary.prefer(home.temporary());
-    System.setProperty("java.io.tmpdir", home.temporary().toString());
-    if (!config.settings().get(ConfigKeys.JOURNAL_NATIVE)) {
-      System.setProperty(LevelEngine.PROPERTY, "off");
-    } else if (LevelEngine.current() == LevelEngine.JAVA) {
-      LogCode.STORAGE_JAVA_ENGINE.log(
-          "using the Java implementation of LevelDB, because the native library cannot be loaded. "
-              + "If "
-              + home.temporary()
-              + " is mounted noexec, link it to a directory that is not. Set "
-              + ConfigKeys.JOURNAL_NATIVE.key()
-              + " = false to hide this note.");
-    }
-    return LevelEngine.current();
   }
 
   /** Takes some tenths of a second, so it runs while the actor system starts. */

@@ -133,9 +133,15 @@ final class StartCommand extends AdnCommand {
     LateFiles.requireSecrets(config);
     awaitSpace(config, existing);
     if (config.clustered() && handedOver.filter(handover(existing)::isDue).isPresent()) {
+      requireEngine(config, handedOver);
       leaveCluster(config);
     }
     return start(HomeFiles.config(existing, context()), handedOver);
+  }
+
+  private void requireEngine(NodeConfig config, Optional<GenesisPairId> handedOver) {
+    HomeEngine.require(
+        disk, config, handedOver.map(GenesisPairId::network).orElse(config.network()));
   }
 
   private void awaitSpace(NodeConfig config, HomeLayout layout) {
@@ -150,6 +156,7 @@ final class StartCommand extends AdnCommand {
     HomeLayout existing = config.home();
     Pins pinned = HomeFiles.pins(config);
     try (HomeLock lock = HomeFiles.lock(existing)) {
+      requireEngine(config, handedOver);
       if (config.clustered()) {
 
         return startClustered(
@@ -286,6 +293,7 @@ final class StartCommand extends AdnCommand {
     Pins pinned = HomeFiles.pins(config);
     awaitSpace(config, existing);
     try (HomeLock lock = HomeFiles.lock(existing)) {
+      requireEngine(config, Optional.empty());
       MainnetHandover handover = handover(existing);
       Optional<GenesisPairId> served = handover.archived();
       served.ifPresent(pair -> HomeFiles.requireBuildRuns(pair.network(), context().build()));

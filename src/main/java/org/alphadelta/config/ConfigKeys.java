@@ -248,8 +248,7 @@ public final class ConfigKeys {
           "adn.journal.native",
           "true",
           ValueFormat.bool(),
-          "Whether the node uses LevelDB's native library. It uses the Java implementation "
-              + "if this is false, or if the library cannot be loaded.");
+          "Has no effect, and may be removed. A node always uses LevelDB's native library where one exists.");
 
   public static final Setting<LogFormat> LOG_FORMAT =
       KEYS.add(

@@ -44,7 +44,8 @@ public final class Ed25519 {
    * takes longer than a few signatures, so short commands do not call this method.
    *
    * @param folder a private directory from which programs may run; the library is unpacked there,
-   *     and the caller deletes the directory afterwards
+   *     and the caller deletes the directory afterwards. If it already holds the library, it must
+   *     be {@code java.library.path}, and nothing is written.
    * @return false if the library cannot be loaded, as on any platform but Linux on x86-64 with
    *     glibc
    */

@@ -40,6 +40,9 @@ final class NativeEd25519 {
         && "Linux".equals(System.getProperty("os.name"))
         && "amd64".equals(System.getProperty("os.arch"))) {
       System.setProperty("com.amazon.corretto.crypto.provider.tmpdir", folder.toString());
+      if (folder.resolve("libamazonCorrettoCryptoProvider.so").toFile().isFile()) {
+        System.setProperty("com.amazon.corretto.crypto.provider.useExternalLib", "true");
+      }
       try {
         engine(VERIFYING); // Fails unless the library is loaded and has passed its self-tests.
         LOADED.set(true);

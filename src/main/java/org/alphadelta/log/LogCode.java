@@ -172,7 +172,11 @@ public enum LogCode {
 
   // Storage
   STORAGE_RECOVERED(WARN, MANY, "The start has removed a write that a crash left incomplete."),
-  STORAGE_JAVA_ENGINE(WARN, FEW, "LevelDB's native library cannot be loaded."),
+  STORAGE_JAVA_ENGINE(
+      WARN,
+      FEW,
+      "LevelDB's Java engine, which is only for development, writes or has written this home."),
+  STORAGE_REPAIRED(WARN, FEW, "A database of the Java engine was made fit for the native one."),
   STORAGE_READ_FAILED(WARN, ONCE, "Data that a peer asked for cannot be read. Check the disk."),
   STORAGE_WRITE_FAILED(WARN, ONCE, "A write has failed, and will be retried. Check the disk."),
   STORAGE_MEMPOOL_DAMAGED(WARN, FEW, "Saved pending transactions cannot be read."),

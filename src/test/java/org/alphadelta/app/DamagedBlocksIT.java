@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.store.chain.ChainPointer;
@@ -38,11 +36,7 @@ class DamagedBlocksIT {
       assertThat(Adn.run("journal", "verify", "--home", sole.home().toString()).exitCode())
           .isEqualTo(ExitCode.NO);
 
-      Files.writeString(
-          sole.home().resolve("config/adn.conf"),
-          "\nadn.journal.native = " + nativeEngine + "\n",
-          StandardOpenOption.APPEND);
-      Adn.RunningNode node = sole.start();
+      Adn.RunningNode node = sole.startOn(nativeEngine ? LevelEngine.NATIVE : LevelEngine.JAVA);
       sole.until("/network/alpha/block/4", answer -> answer.status() == 200);
       SoleValidator.Answer refused = sole.get("/network/alpha/block/5");
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.google.common.collect.Lists;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
@@ -51,6 +52,7 @@ import org.alphadelta.governance.Actors;
 import org.alphadelta.harness.ChainTiming;
 import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.HomeSetup;
+import org.alphadelta.harness.Launch;
 import org.alphadelta.harness.Postgres;
 import org.alphadelta.home.MainnetHandover;
 import org.alphadelta.home.StartCheck;
@@ -70,11 +72,14 @@ import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.store.genesis.CertificateStore;
 import org.alphadelta.store.genesis.GenesisFiles;
+import org.alphadelta.store.leveldb.LevelEngine;
 import org.alphadelta.store.signing.AnchorFile;
 import org.alphadelta.wire.GenesisMessage;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -202,6 +207,39 @@ class HandoverIT {
       SoleValidator.of(late)
           .until(joiner, "/testnet/alpha/block/" + activation, a -> a.status() == 200);
     }
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void theHandoverKeepsTheNativeEngineThoughTheTemporaryFolderIsUseless(@TempDir Path own) {
+    Path home;
+    // Only a handover that inherits accounts opens a store.
+    try (SoleValidator sole = SoleValidator.inheriting(own, NetworkId.TESTNET)) {
+      home = sole.home();
+      Adn.RunningNode node = sole.started(testnet(home, "inherited"));
+      sole.runTo(sole.approve().path("activation_height").asLong());
+      assertThat(node.awaitEnd()).as(node.log()).isEqualTo(OTHER_BUILD);
+    }
+    try (Adn.RunningNode node = mainnet(home, "no-tmp", "-Djava.io.tmpdir=/proc")) {
+      SoleValidator.of(home).until(node, "/mainnet/alpha/height/latest", a -> a.status() == 200);
+      assertThat(node.log()).doesNotContain("storage.java-engine");
+    }
+  }
+
+  @Test
+  void theJavaEngineIsRefusedBeforeTheHandover() {
+    HomeLayout home = new HomeLayout(copy("java-engine"));
+    List<String> start = List.of("start", "--home", home.root().toString());
+    Launch launch =
+        Launch.ofBuiltJar()
+            .withFirst(mainnet)
+            .withOptions(List.of("-D" + LevelEngine.PROPERTY + "=off"));
+
+    Adn.Outcome refused = Adn.run(launch.adn(start, false), "start");
+
+    assertThat(refused.exitCode()).as(refused.err()).isEqualTo(ExitCode.USAGE);
+    assertThat(refused.err()).contains(LevelEngine.PROPERTY);
+    assertThat(home.archive().chains()).doesNotExist();
   }
 
   @Test
@@ -559,12 +597,14 @@ class HandoverIT {
   }
 
   /** Starts a node of the mainnet build. */
-  private static Adn.RunningNode mainnet(Path home, String log) {
+  private static Adn.RunningNode mainnet(Path home, String log, String... options) {
     Path upgrades = mainnet.resolve("org/alphadelta/app/Upgrades.class");
     return Adn.RunningNode.start(
         OtherBuild.class.getName(),
-        List.of(
-            "-D" + OtherBuild.PROPERTY + "=MAINNET", "-D" + OtherBuild.UPGRADES + "=" + upgrades),
+        Lists.asList(
+            "-D" + OtherBuild.PROPERTY + "=MAINNET",
+            "-D" + OtherBuild.UPGRADES + "=" + upgrades,
+            options),
         home,
         directory.resolve(log + ".log"));
   }

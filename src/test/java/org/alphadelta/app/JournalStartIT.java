@@ -17,7 +17,7 @@ import org.alphadelta.harness.Simulated;
 import org.alphadelta.inspect.read.Forgery;
 import org.alphadelta.inspect.read.KeyFault;
 import org.alphadelta.journal.JournalRecord;
-import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.leveldb.LevelEngine;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -118,14 +118,10 @@ class JournalStartIT {
   void doesNotServeARecordThatIsDamagedWhileTheNodeRuns() throws IOException {
     try (SoleValidator network = SoleValidator.used(directory)) {
       Path home = network.home();
-      Files.writeString(
-          new HomeLayout(home).config(),
-          "\nadn.journal.native = false\n",
-          StandardOpenOption.APPEND);
       List<JournalRecord> records = Forgery.read(journal(home));
       Forgery.clear(journal(home));
       Forgery.write(journal(home), records);
-      network.start();
+      network.startOn(LevelEngine.JAVA);
       String events = "/v1/journal/streams/genesis/events";
       assertThat(network.get(events).status()).isEqualTo(200);
 

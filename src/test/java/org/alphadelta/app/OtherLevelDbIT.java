@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +16,7 @@ import org.alphadelta.TestFiles;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.leveldb.LevelEngine;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,12 +59,10 @@ class OtherLevelDbIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"open, true", "compact, false"})
-  void theHomeVerifiesAndTheNodeStarts(String action, boolean isNative) throws Exception {
+  @CsvSource({"open, NATIVE", "compact, JAVA"})
+  void theHomeVerifiesAndTheNodeStarts(String action, LevelEngine engine) throws Exception {
     try (SoleValidator sole = SoleValidator.used(directory)) {
       HomeLayout home = new HomeLayout(sole.home());
-      Files.writeString(
-          home.config(), "\nadn.journal.native = " + isNative + "\n", StandardOpenOption.APPEND);
       SecondVerifier.Judgement before = SecondVerifier.first(home.root());
       String export = Adn.run("journal", "export", "--home", home.root().toString()).out();
       List<Path> databases = databases(home);
@@ -81,7 +79,7 @@ class OtherLevelDbIT {
           .isEqualTo(export);
       assertThat(TestFiles.contents(home.root())).isEqualTo(files);
 
-      sole.start();
+      sole.startOn(engine);
       sole.awaitAlphaBlocks(1);
       assertThat(sole.get("/network/alpha/block/1").status()).isEqualTo(200);
       assertThat(sole.get("/v1/journal/streams/governor/events").body().toString())

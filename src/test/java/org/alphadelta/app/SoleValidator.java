@@ -55,6 +55,7 @@ import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.Transaction;
 import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.leveldb.LevelEngine;
 
 /**
  * A devnet whose only validator is a process, real or simulated. Its home is a copy of a prepared
@@ -259,6 +260,13 @@ final class SoleValidator implements AutoCloseable {
   Adn.RunningNode start(List<String> options) {
     return started(
         Adn.RunningNode.start(Main.class.getName(), options, home, directory.resolve("v1.log")));
+  }
+
+  /** Starts the node like {@link #start()}, on this engine. */
+  Adn.RunningNode startOn(LevelEngine engine) {
+    return engine == LevelEngine.NATIVE
+        ? start()
+        : start(List.of("-D" + LevelEngine.PROPERTY + "=off"));
   }
 
   /** Adopts a node that was started on this home, and waits until both chains are open. */

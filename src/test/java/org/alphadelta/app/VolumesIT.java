@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -13,7 +14,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.TestVolumes;
-import org.alphadelta.config.ConfigKeys;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.harness.Directories;
 import org.alphadelta.store.disk.HomeLayout;
@@ -35,27 +35,45 @@ class VolumesIT {
     volumes.close();
   }
 
-  /** The native library has written the home, so the Java engine must read its files. */
   @Test
-  void aNodeStartsWhereNoFileMayBeExecuted() throws IOException {
+  @EnabledOnOs(value = OS.LINUX, architectures = "amd64")
+  void whereNoFileMayBeExecutedANodeNeedsTheLibrariesOfAPackage() throws IOException {
     Path home = volumes.mount(SoleValidator.used(directory).home(), "noexec,size=2g");
     Path temporary = volumes.mount(directory.resolve("tmp"), "noexec,size=10m");
     volumes.mount(new HomeLayout(home).journal(), "noexec,size=2g");
     mountAsSecret(home.resolve("keys"));
 
+    Adn.Outcome refused =
+        Adn.processWith(
+            "JAVA_TOOL_OPTIONS=-Djava.io.tmpdir=" + temporary, "start", "--home", home.toString());
+    assertThat(refused.exitCode()).as(refused.err()).isEqualTo(ExitCode.USAGE);
+    assertThat(refused.err()).contains("noexec", temporary.toString());
+
     try (Adn.RunningNode node =
         Adn.RunningNode.start(
             Main.class.getName(),
-            List.of("-Djava.io.tmpdir=" + temporary),
+            List.of("-Djava.io.tmpdir=" + temporary, "-Djava.library.path=" + installLibraries()),
             home,
             directory.resolve("noexec.log"))) {
       SoleValidator asked = SoleValidator.of(home);
       String latest = "/devnet/alpha/height/latest";
       long first = asked.until(node, latest, a -> a.status() == 200).body().path("height").asLong();
       asked.until(node, latest, a -> a.body().path("height").asLong() > first);
-      assertThat(node.log()).containsOnlyOnce(ConfigKeys.JOURNAL_NATIVE.key());
-      assertThat(node.log()).containsOnlyOnce("node.java-signatures");
+      assertThat(node.log()).doesNotContain("node.java-signatures", "storage.java-engine");
     }
+  }
+
+  private Path installLibraries() throws IOException {
+    Path folder = Files.createDirectory(directory.resolve("native"));
+    for (String entry :
+        List.of(
+            "/META-INF/native/linux64/libleveldbjni.so",
+            "/com/amazon/corretto/crypto/provider/libamazonCorrettoCryptoProvider.so")) {
+      try (InputStream library = VolumesIT.class.getResourceAsStream(entry)) {
+        Files.copy(library, folder.resolve(Path.of(entry).getFileName()));
+      }
+    }
+    return folder;
   }
 
   @Test

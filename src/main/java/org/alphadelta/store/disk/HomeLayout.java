@@ -48,6 +48,11 @@ public record HomeLayout(Path root, Path records) {
     return root.resolve("lock");
   }
 
+  /** Returns the file that exists if the last node in this home ran on LevelDB's Java engine. */
+  public Path engine() {
+    return root.resolve("engine");
+  }
+
   public Path format() {
     return root.resolve("format");
   }

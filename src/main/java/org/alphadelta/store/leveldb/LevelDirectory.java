@@ -40,6 +40,11 @@ final class LevelDirectory {
     return new LevelDirectory(directory, found).live();
   }
 
+  /** Returns the file that {@code CURRENT} names, or empty if there is none. */
+  static Optional<Path> manifestFile(Path directory) {
+    return new LevelDirectory(directory, new LevelFindings()).manifestPath();
+  }
+
   /**
    * Returns the write-ahead logs that the database still uses according to its manifest, oldest
    * first.

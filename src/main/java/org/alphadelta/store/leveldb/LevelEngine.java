@@ -13,9 +13,10 @@ import org.iq80.leveldb.Options;
 import org.iq80.leveldb.impl.Iq80DBFactory;
 
 /**
- * The LevelDB implementation of this process: native, or pure Java if the system property {@code
- * adn.leveldb.native} is {@code off} or the native library cannot be loaded. A process never uses
- * both, because they ignore each other's locks.
+ * The LevelDB implementation of this process (ADR 177). It depends only on the platform, never on
+ * whether the native library can be loaded. A developer can imitate a platform without that library
+ * by setting the system property {@code adn.leveldb.native} to {@code off}. A process never uses
+ * both engines, because they ignore each other's locks.
  */
 public enum LevelEngine {
   NATIVE,
@@ -63,7 +64,7 @@ public enum LevelEngine {
   private static final int OPEN_FILES = 202;
 
   public static LevelEngine current() {
-    return "off".equals(System.getProperty(PROPERTY, "on")) || !NativeLibrary.load()
+    return "off".equals(System.getProperty(PROPERTY, "on")) || !NativeLibrary.exists()
         ? JAVA
         : NATIVE;
   }
@@ -80,14 +81,29 @@ public enum LevelEngine {
   }
 
   /**
-   * Makes a closed database safe for this engine to open. {@link #open} does this itself. Call it
-   * before Akka opens the journal.
+   * Makes this engine ready for use. It may be called again.
+   *
+   * @throws org.alphadelta.core.OperatorError if the native library cannot be loaded
+   */
+  public void load() {
+    switch (this) {
+      case NATIVE -> NativeLibrary.load();
+      // It would map its log a megabyte at a time, and sync only the newest mapping.
+      case JAVA -> System.setProperty("leveldb.mmap", "false");
+    }
+  }
+
+  /**
+   * {@linkplain #load Loads} this engine, and makes a closed database safe for it to open. {@link
+   * #open} does this itself. Call it before Akka opens the journal.
    *
    * @throws DiskFailure if the directory is locked or cannot be written
    */
   public void prepare(Path directory) {
-    if (this == JAVA) {
-      FileNumbers.skipUsed(directory);
+    load();
+    switch (this) {
+      case NATIVE -> TableSizes.repair(directory);
+      case JAVA -> FileNumbers.skipUsed(directory);
     }
   }
 

@@ -70,6 +70,10 @@ final class LevelManifest {
     return log;
   }
 
+  long previousLog() {
+    return previousLog;
+  }
+
   /** Returns the lowest file number that was unused when the manifest was last written. */
   long nextFile() {
     return nextFile;

@@ -1,6 +1,7 @@
 package org.alphadelta.store.leveldb;
 
-import com.google.common.base.Suppliers;
+import com.google.common.base.Joiner;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,9 +9,11 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.ProcessLocal;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.FileDisk;
@@ -18,9 +21,9 @@ import org.alphadelta.store.disk.FileTree;
 import org.fusesource.leveldbjni.internal.NativeDB;
 
 /**
- * Loads LevelDB's native library, once per process, and finds a place for other native libraries. A
- * library must be unpacked into a directory whose volume is not mounted {@code noexec}. The
- * unpacked file is deleted as soon as it is loaded.
+ * Loads LevelDB's native library, once per process, and finds a place for other native libraries.
+ * The packages ship them unpacked. Otherwise, a library must be unpacked into a directory whose
+ * volume is not mounted {@code noexec}, and the file is deleted as soon as it is loaded.
  */
 public final class NativeLibrary {
   private static final String PREFIX = "adn-leveldb";
@@ -30,8 +33,11 @@ public final class NativeLibrary {
       new ProcessLocal<>(
           () -> new ArrayList<>(List.of(Path.of(System.getProperty("java.io.tmpdir")))));
 
-  private static final Supplier<Boolean> LOADED =
-      Suppliers.memoize(() -> unpack(NativeLibrary::loadFrom));
+  /** The values of {@code os.name} and {@code os.arch} for which the jar has LevelDB's library. */
+  private static final Set<String> PLATFORMS =
+      Set.of("Linux amd64", "Linux aarch64", "Linux i386", "Mac OS X x86_64");
+
+  private static final AtomicBoolean LOADED = new AtomicBoolean();
 
   private NativeLibrary() {}
 
@@ -49,21 +55,44 @@ public final class NativeLibrary {
     PLACES.get().addFirst(scratch);
   }
 
-  /**
-   * Loads the library at the first call. Returns false if no directory allows that, or if the jar
-   * has no library for this platform.
-   */
-  static boolean load() {
-    return LOADED.get();
+  /** Returns whether LevelDB has a native library for this platform. */
+  static boolean exists() {
+    return PLATFORMS.contains(System.getProperty("os.name") + " " + System.getProperty("os.arch"));
   }
 
   /**
-   * Runs {@code loader} with a new directory into which it can unpack a library, and then deletes
-   * the directory. Returns false if there is no such directory, and else the loader's result.
+   * Loads LevelDB's library, unless it is loaded.
+   *
+   * @throws OperatorError with exit code 2 if that is impossible
+   */
+  static void load() {
+    if (!LOADED.get() && !unpack(NativeLibrary::loadFrom)) {
+      throw OperatorError.usage(
+          "Cannot unpack LevelDB's native library, because these directories are mounted noexec or are not writable: "
+              + Joiner.on(", ").join(PLACES.get())
+              + ". Install a package of adn, or name another directory with ADN_JAVA_OPTS=-Djava.io.tmpdir=DIR.");
+    }
+  }
+
+  /** Returns the directory with a package's native libraries, which its launcher names. */
+  public static Optional<Path> installed() {
+    return Optional.of(new File(System.getProperty("java.library.path", "")))
+        .filter(folder -> folder.isAbsolute() && new File(folder, "libleveldbjni.so").isFile())
+        .map(File::toPath);
+  }
+
+  /**
+   * Runs {@code loader} with the {@link #installed} directory. Without one, it gets a new directory
+   * into which it can unpack a library, and which is then deleted. Returns false if there is no
+   * such directory, and else the loader's result.
    *
    * @param spares existing directories to try last
    */
   public static synchronized boolean unpack(Predicate<Path> loader, Path... spares) {
+    Optional<Path> installed = installed();
+    if (installed.isPresent()) {
+      return loader.test(installed.get());
+    }
     for (Path place : Stream.concat(PLACES.get().stream(), Stream.of(spares)).toList()) {
       Optional<Path> folder = executableFolderIn(place);
       if (folder.isPresent()) {
@@ -107,9 +136,14 @@ public final class NativeLibrary {
     System.setProperty("library.leveldbjni.path", folder.toString());
     try {
       NativeDB.LIBRARY.load();
+      LOADED.set(true);
       return true;
-    } catch (LinkageError unavailable) {
-      return false;
+    } catch (LinkageError failure) {
+      throw OperatorError.usage(
+          "Cannot load LevelDB's native library from "
+              + folder
+              + ". Check that glibc and libstdc++ are installed, and that programs may run from there. "
+              + failure.getMessage());
     }
   }
 }

@@ -110,8 +110,9 @@ public final class Sandbox extends URLClassLoader {
     public Boolean apply(String unused) {
       if (LevelEngine.current() != LevelEngine.NATIVE) {
         throw OperatorError.usage(
-            "The simulator needs LevelDB's native library, which cannot be loaded here. Use --on real.");
+            "The simulator needs LevelDB's native library, which this platform lacks. Use --on real.");
       }
+      LevelEngine.NATIVE.load();
       return NativeLibrary.unpack(Ed25519::loadNative);
     }
   }

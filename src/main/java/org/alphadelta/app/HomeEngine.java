@@ -1,0 +1,67 @@
+package org.alphadelta.app;
+
+import org.alphadelta.config.NodeConfig;
+import org.alphadelta.config.NodeConfig.NodeRole;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.log.LogCode;
+import org.alphadelta.store.disk.AtomicFile;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.FreeSpaceCheck;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.leveldb.LevelEngine;
+import org.alphadelta.store.leveldb.NativeLibrary;
+
+/** Settles the LevelDB engine of a starting node, before anything opens a database (ADR 177). */
+final class HomeEngine {
+  private HomeEngine() {}
+
+  /**
+   * Loads the engine, and records in the home whether it is the Java engine.
+   *
+   * @param network the network that the node will run, which after a handover is not the configured
+   *     one
+   * @throws OperatorError if the native library cannot be loaded, or a mainnet validator has none
+   */
+  static void require(Disk disk, NodeConfig config, NetworkId network) {
+    LevelEngine engine = LevelEngine.current();
+    if (engine == LevelEngine.JAVA
+        && network == NetworkId.MAINNET
+        && config.role() == NodeRole.VALIDATOR) {
+      throw OperatorError.usage(
+          "A mainnet validator does not run on LevelDB's Java engine, which is only for development. Use Linux on x86-64 or arm64, and do not set "
+              + LevelEngine.PROPERTY
+              + ".");
+    }
+    HomeLayout home = config.home();
+    NativeLibrary.prefer(home.temporary());
+    try {
+      engine.load();
+    } catch (OperatorError failure) {
+      FreeSpaceCheck space = FreeSpaceCheck.at(home.temporary());
+      throw space
+          .shortage()
+          .or(space::inodeShortage)
+          .map(full -> new OperatorError(ExitCode.NO_ROOM, full))
+          .orElse(failure);
+    }
+    recordEngine(disk, home, engine);
+  }
+
+  private static void recordEngine(Disk disk, HomeLayout home, LevelEngine engine) {
+    AtomicFile record = new AtomicFile(disk, home.engine());
+    if (engine == LevelEngine.JAVA) {
+      if (!disk.exists(home.engine())) {
+        record.replace(Bytes.utf8("java\n"));
+      }
+      LogCode.STORAGE_JAVA_ENGINE.log(
+          "using LevelDB's Java engine, which is only for development. A mainnet validator needs Linux on x86-64 or arm64.");
+    } else if (disk.exists(home.engine())) {
+      LogCode.STORAGE_JAVA_ENGINE.log(
+          "this home last ran on LevelDB's Java engine. The native engine takes over, and repairs each database when it first opens it.");
+      record.delete();
+    }
+  }
+}
