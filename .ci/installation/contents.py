@@ -92,6 +92,12 @@ class Contents(unittest.TestCase):
             self.assertIn("/readyz", json.loads(pages["openapi.json"])["paths"])
             self.assertIn("/v1/admin/votes", json.loads(pages["admin-openapi.json"])["paths"])
 
+    def test_the_native_libraries_are_unpacked(self):
+        for package in self.packages:
+            for library in ("leveldbjni", "pkcs11wrapper"):
+                found = self.files(package, rf"/native/(.*/)?lib{library}\.so$").values()
+                self.assertEqual([content[:4] for content in found], [b"\x7fELF"] * (2 if package.endswith(".gz") else 1), package)
+
     def test_no_library_announces_a_security_provider(self):
         """The runtime would create it at the first use of TLS, and so load the native Ed25519 library in every command."""
         for package in self.packages:

@@ -6,7 +6,7 @@ x-validator: &validator
   image: ${IMAGE:-adn:0.3.0}
   command: [start, --home, /var/lib/adn]
   read_only: true
-  # adn may unpack LevelDB's native library here.
+  # Images up to 0.3.0 may unpack LevelDB's native library here.
   tmpfs: ["/tmp:exec,mode=1777"]
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]

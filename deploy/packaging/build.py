@@ -35,6 +35,13 @@ COMPLETIONS = {
     "zsh": "usr/share/zsh/vendor-completions/_adn",
     "fish": "usr/share/fish/vendor_completions.d/adn.fish",
 }
+# The entries of the libraries' jars that are shipped unpacked, by `uname -s` and `uname -m`.
+NATIVE = {
+    "Linux-x86_64": ("META-INF/native/linux64/libleveldbjni.so", "natives/unix/linux-x86_64/release/libpkcs11wrapper.so",
+                     "com/amazon/corretto/crypto/provider/libamazonCorrettoCryptoProvider.so"),
+    "Linux-aarch64": ("META-INF/native/linux64/aarch64/libleveldbjni.so", "natives/unix/linux-aarch64/release/libpkcs11wrapper.so"),
+}
+PLATFORM = "Linux-" + os.uname().machine
 
 
 class Flavour(NamedTuple):
@@ -65,6 +72,13 @@ def class_path(jar):
     """Returns the libraries that a jar names. The directory lib/ may also hold those of earlier builds."""
     manifest = zipfile.ZipFile(io.BytesIO(jar.content)).read("META-INF/MANIFEST.MF").decode().replace("\r\n ", "")
     return [name.removeprefix("lib/") for name in re.search(r"Class-Path: (.*)", manifest)[1].split()]
+
+
+def native_libraries(jars):
+    """Returns a tree for each platform. With these files, a node needs no folder that it may both write and execute."""
+    archives = [zipfile.ZipFile(io.BytesIO(jar.content)) for jar in jars]
+    holders = {name: archive for archive in archives for name in archive.namelist() if name.endswith(".so")}
+    return {platform: {Path(name).name: File(holders[name].read(name)) for name in names} for platform, names in NATIVE.items()}
 
 
 def training_jar(tools):
@@ -115,6 +129,7 @@ class Packages:
         pages = pool.submit(reference, jdk, scratch / "reference")
         self.jars = {build: read(SOURCES / "target" / build / "adn.jar") for build in builds}
         self.lib = {name: read(SOURCES / "target/mainnet/lib" / name) for name in class_path(self.jars["mainnet"])}
+        self.native = native_libraries(self.lib.values())
         self.libraries = Libraries(maven_bom, self.lib)
         self.licences = self.libraries.licences()
         output(jdk / "bin/javac", "-Xlint:all,-restricted", "-Werror", "-XDstringConcat=inline", "-d", scratch / "entry",
@@ -123,7 +138,8 @@ class Packages:
         self.runtime, self.javadoc, self.reference = runtime.result(), api.result(), pages.result()
         base, self.system_components = system(self.runtime.libraries())
         # Both images share these layers, and so do releases with the same JDK and libraries.
-        shared = (base, under("usr/lib/adn/runtime", self.runtime.tree), under("usr/lib/adn/lib", self.lib))
+        libraries = under("lib", self.lib) | under("native", self.native.get(PLATFORM, {}))
+        shared = (base, under("usr/lib/adn/runtime", self.runtime.tree), under("usr/lib/adn", libraries))
         self.layers = list(pool.map(lambda tree: formats.layer(tree, self.time), shared))
 
     def _code(self, flavour):
@@ -135,9 +151,11 @@ class Packages:
             tree |= under(build, {"adn.jar": self.jars[build], "lib": Link("../lib"), "id": text(code + "\n")})
         return tree
 
-    def _installation(self, flavour):
+    def _installation(self, flavour, platforms):
         """Returns what the launcher script needs, and the files of deploy/."""
         tree = self._code(flavour) | under("lib", self.lib) | {"adn": read(HERE / "adn")}
+        for platform in platforms:
+            tree |= under("native/" + platform, self.native.get(platform, {}))
         tree |= under("deploy", read_tree(SOURCES / "deploy", without=HERE.name))
         tree["mainnet/adn-training.jar"] = training_jar(read(SOURCES / "target/mainnet/adn-tools.jar"))
         if "network-upgrades" not in flavour.builds:
@@ -166,7 +184,7 @@ class Packages:
 
     def tarball(self, flavour):
         name = f"{flavour.package}-{self.version}"
-        tree = self._installation(flavour)
+        tree = self._installation(flavour, NATIVE)
         sbom = self._sbom(flavour, tree)
         tree |= self._legal(sbom) | self._documents(flavour)
         tree |= {f"completions/adn.{shell}": script for shell, script in self.completions[flavour.builds[0]].items()}
@@ -174,7 +192,7 @@ class Packages:
 
     def debian(self, flavour):
         own = read_tree(HERE / "debian")
-        installation = self._installation(flavour) | under("runtime", self.runtime.tree)
+        installation = self._installation(flavour, [PLATFORM]) | under("runtime", self.runtime.tree)
         sbom = self._sbom(flavour, installation, [self.runtime.component])
         documents = self._legal(sbom) | self._documents(flavour)
         documents |= {"copyright": own.pop("copyright"), "deploy": Link("../../../lib/adn/deploy")}

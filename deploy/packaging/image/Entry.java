@@ -56,6 +56,7 @@ final class Entry {
     if (!chosen.isEmpty()) {
       add(command, chosen);
     }
+    command.add("-Djava.library.path=" + INSTALLATION + "/native");
     command.add("-Dlogback.configurationFile=" + INSTALLATION + "/conf/logback.xml");
     command.addAll(List.of("-cp", build + "/adn.jar", "org.alphadelta.app.Main"));
     command.addAll(arguments);

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.alphadelta.store.leveldb.NativeLibrary;
 
 /**
  * Builds command lines that start a node without the {@code adn} launcher script. The node uses the
@@ -55,6 +56,7 @@ public record Launch(
     List<String> options = new ArrayList<>();
     options.add(QUICK);
     options.addAll(nodeOptions(properties.getProperty("adn.java.opts", ""), javaFeature));
+    NativeLibrary.installed().ifPresent(folder -> options.add("-Djava.library.path=" + folder));
     String logging = properties.getProperty(LOGGING, "");
     if (!logging.isEmpty()) {
       options.add("-D" + LOGGING + "=" + logging);
