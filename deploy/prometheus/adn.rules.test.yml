@@ -151,7 +151,8 @@ tests:
   - name: a node that waits for space is critical until it has some
     interval: 5s
     input_series:
-      - {series: 'adn_disk_free_bytes{instance="a"}', values: 2e9 0 33554431 33554432}
+      - {series: 'adn_disk_free_bytes{instance="a"}', values: 2e9 0 5e7 33554432}
+      - {series: 'process_start_time_seconds{instance="a"}', values: 1 stale _ 15}
     promql_expr_test:
       - expr: count by (alertname, severity) (ALERTS{alertstate="firing"})
         eval_time: 10s

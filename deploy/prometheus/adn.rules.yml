@@ -13,9 +13,9 @@ groups:
           next_step: "Run 'systemctl status adn' on that machine, and read the last lines of the log."
           runbook_url: "{{ $externalLabels.adn_url }}docs/runbooks/README.md"
 
-      # A node that waits for space still responds, so AdnNodeDown does not fire.
+      # A node that waits for space still responds, so AdnNodeDown does not fire. It may wait for more than 32 MiB, and reports no start time.
       - alert: AdnDiskFull
-        expr: adn_disk_free_bytes < 32 * 1024 * 1024
+        expr: adn_disk_free_bytes < 32 * 1024 * 1024 or (adn_disk_free_bytes unless process_start_time_seconds)
         labels:
           severity: critical
         annotations:

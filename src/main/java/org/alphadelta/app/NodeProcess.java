@@ -218,7 +218,7 @@ final class NodeProcess {
     if (smallHeap.isPresent()) {
       return new Stop(ExitCode.USAGE, smallHeap.get());
     }
-    Optional<String> full = freeSpace.shortage();
+    Optional<String> full = StartSpace.shortage(home, freeSpace);
     if (full.isPresent()) {
       return new Stop(ExitCode.NO_ROOM, full.get());
     }

@@ -16,7 +16,10 @@ import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.TestVolumes;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.harness.Directories;
+import org.alphadelta.store.chain.HomeView;
 import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.leveldb.LevelEngine;
+import org.iq80.leveldb.DB;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -117,6 +120,27 @@ class VolumesIT {
     assertThat(closed.complaints()).isEmpty();
   }
 
+  @Test
+  void aStartAwaitsRoomForAMergeOnlyWhereTheDatabasesAre() throws IOException {
+    HomeLayout home = new HomeLayout(SoleValidator.used(directory).home());
+    Path signing = volumes.mount(home.signing(), "size=45m");
+    Path chains = volumes.mount(home.chains(), "size=120m");
+    Path database =
+        new HomeView(home)
+            .databases().stream().filter(Files::isDirectory).findFirst().orElseThrow();
+    try (DB db = LevelEngine.current().open(database)) {
+      for (byte key = 0; key < 30; key++) {
+        db.put(new byte[] {'?', key}, new byte[1 << 20]);
+      }
+    }
+    Path ballast = Files.write(chains.resolve("lost+found/ballast"), new byte[40 << 20]);
+
+    Adn.Outcome refused = Adn.process("start", "--home", home.root().toString());
+    assertThat(refused.exitCode()).as(refused.err()).isEqualTo(ExitCode.NO_ROOM);
+    assertThat(refused.err()).contains("the disk of " + chains).doesNotContain(signing.toString());
+    startsOnceDeleted(home.root(), ballast, "is full");
+  }
+
   /** The home's own volume has fewer free bytes, and must not get the blame. */
   @Test
   void aVolumeWithoutInodesIsNamedAndAwaited() throws IOException {
@@ -143,14 +167,18 @@ class VolumesIT {
           .doesNotContain("Free space");
     }
 
+    startsOnceDeleted(home, small, "inodes");
+  }
+
+  private void startsOnceDeleted(Path home, Path ballast, String complaint) throws IOException {
     Path log = Files.createFile(directory.resolve("waiting.log"));
     CompletableFuture<Void> freed =
         CompletableFuture.runAsync(
             () -> {
               await()
                   .atMost(Duration.ofMinutes(1))
-                  .until(() -> Files.readString(log).contains("inodes"));
-              Directories.delete(small);
+                  .until(() -> Files.readString(log).contains(complaint));
+              Directories.delete(ballast);
             });
     try (Adn.RunningNode node =
         Adn.RunningNode.start(Main.class.getName(), List.of(), home, log, "--wait-for-space")) {

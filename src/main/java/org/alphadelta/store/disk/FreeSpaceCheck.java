@@ -74,7 +74,12 @@ public record FreeSpaceCheck(List<Path> folders, int warnBelowMib) {
 
   /** Returns the reason to stop the node and the next step, or empty if there is enough space. */
   public Optional<String> shortage() {
-    return below(FLOOR_MIB, "is full").map(FreeSpaceCheck::withNextStep);
+    return shortage(0);
+  }
+
+  /** Like {@link #shortage()}, for a node that is about to write {@code plannedMib} more. */
+  public Optional<String> shortage(long plannedMib) {
+    return below(FLOOR_MIB + plannedMib, "is full").map(FreeSpaceCheck::withNextStep);
   }
 
   /**
