@@ -104,7 +104,11 @@ public record Backup(Disk disk, HomeLayout home, BackupManifest.Origin origin, H
       List<String> files = Contents.of(copy.root());
       var manifest =
           new BackupManifest(
-              new FormatFile(copy).requireReadable(), origin, chains(copy), files.size(), bytes(copy, files.stream()));
+              new FormatFile(copy).requireReadable(),
+              origin,
+              chains(copy),
+              files.size(),
+              bytes(copy, files.stream()));
       long reused =
           bytes(copy, files.stream().filter(path -> reuse.isReused(copy.root().resolve(path))));
       Bytes json = Json.write(manifest);

@@ -3,6 +3,7 @@ package org.alphadelta.chain;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -42,6 +43,11 @@ public final class MemberHeights {
   /** The same for Delta alone, whose height is repeated less often ({@link StatusPace}). */
   private static final Duration DELTA_SILENCE = Duration.ofMillis(4_500);
 
+  /**
+   * Announcements on Alpha are at most 1.5 s apart. A takeover waits longer than the journal does.
+   */
+  private static final Duration NOTABLE_SILENCE = Duration.ofSeconds(2);
+
   /** A chain without a block for this long, and for two of its intervals, counts as stalled. */
   private static final Duration STALL = Duration.ofSeconds(3);
 
@@ -71,6 +77,13 @@ public final class MemberHeights {
 
   /** The heights of this node's first and last vote on a chain. */
   public record Voted(long first, long last) {}
+
+  /**
+   * The other validators from which nothing arrives, if the rest are no quorum.
+   *
+   * @param millis the time since the last of them was heard
+   */
+  public record Silence(List<PublicKey> validators, int others, long millis) {}
 
   private record Owed(long excusedThrough, long dueMillis) {}
 
@@ -108,6 +121,23 @@ public final class MemberHeights {
 
     private boolean isKeyOf(ValidatorKeys validator, PublicKey key) {
       return validator.keyIn(committee).equals(Optional.of(key));
+    }
+
+    private Optional<Silence> findSilence(ValidatorKeys validator, long nowMillis) {
+      List<PublicKey> silent = new ArrayList<>();
+      long shortest = Long.MAX_VALUE;
+      for (PublicKey key : committee.keys()) {
+        Announced last = announced.get(key);
+        long millis = last == null ? Long.MAX_VALUE : nowMillis - last.atMillis();
+        if (millis >= NOTABLE_SILENCE.toMillis() && !isKeyOf(validator, key)) {
+          silent.add(key);
+          shortest = Math.min(shortest, millis);
+        }
+      }
+      return shortest == Long.MAX_VALUE
+              || Quorum.agreement(committee.size() - silent.size(), committee.size())
+          ? Optional.empty()
+          : Optional.of(new Silence(silent, committee.size() - 1, shortest));
     }
 
     /** Returns identities, because a validator can have different keys on Alpha and Delta. */
@@ -318,6 +348,17 @@ public final class MemberHeights {
       }
     }
     return Optional.empty();
+  }
+
+  /**
+   * Returns the silence on the newest Alpha that leaves this validator without a quorum. Returns
+   * empty if none of the silent validators was ever heard there, as just after a start.
+   */
+  public synchronized Optional<Silence> findSilence(ValidatorKeys validator) {
+    return newest().entrySet().stream()
+        .filter(one -> one.getKey().kind() == ChainKind.ALPHA && one.getValue().includes(validator))
+        .findFirst()
+        .flatMap(alpha -> alpha.getValue().findSilence(validator, clock.millis()));
   }
 
   synchronized void setClockWrong(boolean isWrong) {

@@ -1,5 +1,6 @@
 package org.alphadelta.health;
 
+import static com.google.common.base.Strings.lenientFormat;
 import static java.util.stream.Collectors.joining;
 import static org.alphadelta.core.condition.Condition.MAX_NAMED;
 
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.alphadelta.chain.MemberHeights;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.condition.Condition;
@@ -65,14 +67,21 @@ public final class ConditionRules {
     }
 
     if (facts.machine().whyMessagesAreUnread().isEmpty()) {
-      facts
-          .peers()
-          .isolation()
-          .map(
-              sentence -> Condition.of(ConditionCode.QUORUM_UNHEARD, Condition.NODE, now, sentence))
-          .ifPresent(found::add);
+      facts.peers().silence().map(silence -> describeSilence(facts, silence)).ifPresent(found::add);
     }
     return found;
+  }
+
+  private static Condition describeSilence(HealthSnapshot facts, MemberHeights.Silence silence) {
+    String sentence =
+        lenientFormat(
+            "nothing arrives from %s of the %s other validators: %s",
+            silence.validators().size(), silence.others(), addresses(facts, silence.validators()));
+    return Condition.of(
+        ConditionCode.QUORUM_UNHEARD,
+        Condition.NODE,
+        facts.nowMillis() - silence.millis(),
+        sentence);
   }
 
   static String addresses(HealthSnapshot facts, Collection<PublicKey> validators) {

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.alphadelta.chain.Freshness;
 import org.alphadelta.chain.Liveness;
+import org.alphadelta.chain.MemberHeights;
 import org.alphadelta.consensus.signing.Bar;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Labeled;
@@ -135,7 +136,7 @@ public record HealthSnapshot(
    * @param exhausted the validators that have recently exhausted their share of this node
    * @param fullPeers the number of peers that keep refusing this node a connection slot
    * @param full present if this node has recently had no slot for a peer
-   * @param isolation a sentence if this validator receives messages from too few others
+   * @param silence present if this validator receives messages from too few others
    */
   public record Peers(
       int connected,
@@ -148,7 +149,7 @@ public record HealthSnapshot(
       List<PublicKey> exhausted,
       int fullPeers,
       Optional<Slots> full,
-      Optional<String> isolation) {}
+      Optional<MemberHeights.Silence> silence) {}
 
   /**
    * Who has the connection slots of this node.

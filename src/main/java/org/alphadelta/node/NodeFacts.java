@@ -136,7 +136,7 @@ final class NodeFacts {
                 usage ->
                     new HealthSnapshot.Slots(
                         usage.reserved(), usage.untrusted(), usage.largestSubnet())),
-        keys.flatMap(setup.chains().heights()::isolation));
+        keys.flatMap(setup.chains().heights()::findSilence));
   }
 
   private HealthSnapshot.Sentries sentries(List<PeerConnection> connections) {

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.alphadelta.chain.Freshness;
 import org.alphadelta.chain.Liveness;
+import org.alphadelta.chain.MemberHeights;
 import org.alphadelta.consensus.signing.Bar;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
@@ -304,7 +305,12 @@ public final class SampleFacts {
       case NO_SEAT -> seat(true, Optional.empty());
       case QUORUM_UNHEARD ->
           with(
-              HEALTHY, "peers", with(HEALTHY.peers(), "isolation", Optional.of("it hears nobody")));
+              HEALTHY,
+              "peers",
+              with(
+                  HEALTHY.peers(),
+                  "silence",
+                  Optional.of(new MemberHeights.Silence(List.of(v(3), v(4)), 3, 2_000))));
       case NODE_PAUSED, NODE_SUSPENDED, CLOCK_JUMPED, DISK_SLOW, ACTOR_SLOW ->
           throw new IllegalArgumentException("only the watchdog observes " + code);
     };

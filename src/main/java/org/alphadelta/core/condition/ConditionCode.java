@@ -442,10 +442,10 @@ public enum ConditionCode implements Labeled {
       "Check the machine's load."),
   QUORUM_UNHEARD(
       INFO,
-      2,
-      3,
+      0,
+      0,
       "peers",
-      "For 3 s, this validator has received messages from too few others to form a quorum with them.",
+      "Other validators have been silent for 2 s, and those that this validator still hears are no quorum.",
       "Check this machine's network, and that the other validators are running."),
   NO_SEAT(
       INFO,

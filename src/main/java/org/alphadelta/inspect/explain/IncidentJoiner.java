@@ -98,7 +98,7 @@ final class IncidentJoiner {
     joiner.addStalls();
     journals.forEach(journal -> joiner.addStretches(journal, Kind.ABSENT));
     List<Incident> all = new ArrayList<>(joiner.attachObservations(joiner.gaps));
-    all.addAll(joiner.attachObservations(joiner.findInterruptions(journals)));
+    all.addAll(joiner.attachObservations(joiner.findInterruptions()));
     journals.forEach(journal -> all.addAll(journal.unrecorded));
     all.sort(Comparator.comparingLong(one -> one.span().fromMillis()));
     return all;
@@ -211,39 +211,39 @@ final class IncidentJoiner {
             .filter(one -> one.label().equals(ConditionCode.CHAIN_STALLED.label()))
             .filter(one -> !toldTimesOf(subjectOf(one)).encloses(one.span().range()));
     for (List<Observation> group : groupByBeginning(stalls)) {
-      String places =
-          group.stream()
-              .map(Observation::place)
-              .distinct()
-              .sorted()
-              .collect(Collectors.joining(", "));
       gaps.add(
           describeGroup(
-              Kind.STALLED,
-              group,
-              "blocks stopped arriving" + (places.isEmpty() ? "." : " at " + places + ".")));
+              Kind.STALLED, group, "blocks stopped arriving" + describePlaces(group) + "."));
     }
   }
 
-  private List<Draft> findInterruptions(List<ObservedJournal> journals) {
+  /** Faults that begin together are one incident, such as a power cut of all machines. */
+  private List<Draft> findInterruptions() {
     List<Draft> found = new ArrayList<>();
-    for (ObservedJournal journal : journals) {
-      Stream<Observation> untold =
-          observations.stream()
-              .filter(
-                  one ->
-                      one.origin().equals(journal.origin())
-                          && one.role().isIncident()
-                          && !toldRecords.contains(one.link()));
-      for (List<Observation> group : groupByBeginning(untold)) {
-        String labels =
-            group.stream().map(Observation::label).distinct().collect(Collectors.joining(", "));
-        String node = journal.origin().isEmpty() ? "the node" : journal.origin();
-        found.add(
-            describeGroup(Kind.INTERRUPTED, group, node + " was interrupted (" + labels + ")."));
-      }
+    Stream<Observation> untold =
+        observations.stream()
+            .filter(one -> one.role().isIncident() && !toldRecords.contains(one.link()));
+    for (List<Observation> group : groupByBeginning(untold)) {
+      String labels =
+          group.stream().map(Observation::label).distinct().collect(Collectors.joining(", "));
+      found.add(
+          describeGroup(
+              Kind.INTERRUPTED,
+              group,
+              "an interruption" + describePlaces(group) + " (" + labels + ")."));
     }
     return found;
+  }
+
+  private static String describePlaces(List<Observation> group) {
+    String places =
+        group.stream()
+            .map(Observation::place)
+            .filter(place -> !place.isEmpty())
+            .distinct()
+            .sorted()
+            .collect(Collectors.joining(", "));
+    return places.isEmpty() ? "" : " at " + places;
   }
 
   private static List<List<Observation>> groupByBeginning(Stream<Observation> some) {
@@ -319,7 +319,7 @@ final class IncidentJoiner {
               && (isOwn
                   || incident.links().contains(one.link())
                   || one.role() != Observation.Role.CONTEXT);
-      case INTERRUPTED, UNRECORDED -> overlaps && isOwn;
+      case INTERRUPTED, UNRECORDED -> overlaps && (isOwn || one.role() != Observation.Role.CONTEXT);
     };
   }
 

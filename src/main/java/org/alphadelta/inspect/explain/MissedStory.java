@@ -121,7 +121,7 @@ public record MissedStory(List<ObservedJournal> journals, List<Incident> inciden
     return String.join(" ", sentences)
         + ifAny(" The recorded observations do not fully explain %s.", unexplained, "incident")
         + ifAny(" The record is incomplete for %s.", only(Kind.UNRECORDED).size(), "period")
-        + ifAny(" Absences of %s were seen.", absent, "other validator");
+        + ifAny(" Votes of %s did not arrive for a while.", absent, "validator");
   }
 
   private Optional<String> summarizeMisses(ObservedJournal journal) {

@@ -69,17 +69,15 @@ public final class ObservedJournal {
           ConditionCode.SWAP_BLOCKED,
           ConditionCode.LEFT_BEHIND);
 
-  /** These last for days in a healthy network, and would stand beside every gap. */
-  private static final Set<ConditionCode> GOVERNANCE =
+  /** These last for a day or more, and would stand beside every gap. */
+  private static final Set<ConditionCode> LONG_LASTING =
       EnumSet.of(
+          ConditionCode.EVIDENCE_FOUND,
           ConditionCode.VOTE_NEEDED,
           ConditionCode.PROPOSAL_OPEN,
           ConditionCode.UPGRADE_SCHEDULED,
           ConditionCode.CHANGE_VOTE_NEEDED,
           ConditionCode.CHANGE_PENDING);
-
-  /** The silence that precedes {@link ConditionCode#QUORUM_UNHEARD}. */
-  private static final long SILENCE_MILLIS = 3_000;
 
   private static final String RELEASE_WITHOUT_MISSES = "0.2.0";
 
@@ -150,6 +148,10 @@ public final class ObservedJournal {
     }
     journal.observations.replaceAll(one -> journal.wasOnStandby(one) ? one.onStandby() : one);
     journal.addVacantSeat();
+    if (journal.knowsMisses) { // the takeovers say who held the seat
+      journal.observations.removeIf(
+          one -> one.label().equals(ConditionCode.NO_SEAT.label()) && journal.wasOnStandby(one));
+    }
     return journal;
   }
 
@@ -243,7 +245,7 @@ public final class ObservedJournal {
 
   private static Role classify(ConditionCode code, String sentence) {
     if (OBSTACLES.contains(code) && !sentence.startsWith(Condition.NO_RECENT_VOTE)) {
-      return code.severity() == Severity.INFO ? Role.OBSTACLE : Role.FAULT;
+      return code == ConditionCode.ACTOR_SLOW ? Role.OBSTACLE : Role.FAULT;
     }
     return code == ConditionCode.CLOCK_JUMPED ? Role.NOTABLE : Role.CONTEXT;
   }
@@ -328,7 +330,7 @@ public final class ObservedJournal {
             addUnrecorded(
                 0,
                 entry.millis(),
-                "the node had another journal, which this one replaced.",
+                "the node had another journal, which this one replaced. After a handover to mainnet, that journal is in the home's archive/, and in journal/archive.jsonl of a dump.",
                 entry.id());
           }
         }
@@ -433,7 +435,9 @@ public final class ObservedJournal {
             entry,
             "The node started again."
                 + repairs
-                + " Its previous run has no recorded stop, as after a kill, a power cut, a failed disk or a restore.");
+                + " Its previous run has no recorded stop, as after a kill, a power cut, a failed disk or a restore. It ended some time after "
+                + Timeline.time(lastAliveMillis())
+                + ".");
       }
       resumeAt(entry, repairs);
       awaitsFirstSeat = true;
@@ -488,13 +492,10 @@ public final class ObservedJournal {
         return;
       }
       Optional<ConditionCode> code = Labeled.of(ConditionCode.class, started.code());
-      if (code.filter(GOVERNANCE::contains).isEmpty()) {
+      if (code.filter(LONG_LASTING::contains).isEmpty()) {
         Role role = code.map(known -> classify(known, started.sentence())).orElse(Role.CONTEXT);
-        boolean isSilence = code.equals(Optional.of(ConditionCode.QUORUM_UNHEARD));
         conditions.put(
-            started.key(),
-            observe(started.code(), role, entry, TimeSpan.OPEN, entry.sentence())
-                .reachingBackTo(entry.millis() - (isSilence ? SILENCE_MILLIS : 0)));
+            started.key(), observe(started.code(), role, entry, TimeSpan.OPEN, entry.sentence()));
       }
     }
 

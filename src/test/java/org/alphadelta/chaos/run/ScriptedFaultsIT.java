@@ -342,7 +342,7 @@ class ScriptedFaultsIT {
         "delay, to = [v2], by = 2s",
         20,
         "v2: link-slow",
-        "v2: missed node-behind; v1 v3 v4: link-slow; *: margin-lost"),
+        "v2: missed node-behind quorum-unheard; v1 v3 v4: link-slow; *: margin-lost"),
     CORRUPT(
         RELAYED,
         "corrupt, to = [v2]",
@@ -355,6 +355,14 @@ class ScriptedFaultsIT {
         20,
         "v2: link-slow",
         "v2: missed node-behind chain-stalled quorum-unheard; v1 v3 v4: link-slow; *: margin-lost"),
+    /** It is over before a chain counts as stalled. */
+    BRIEF_PARTITION(
+        RELAYED,
+        "partition, sides = [[v1, v2]]",
+        3,
+        "v1 v2 v3 v4: quorum-unheard",
+        "*: chain-stalled missed"),
+
     PARTITION(
         RELAYED,
         "partition, sides = [[v2]]",
