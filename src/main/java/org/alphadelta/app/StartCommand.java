@@ -133,7 +133,9 @@ final class StartCommand extends AdnCommand {
     LateFiles.requireSecrets(config);
     awaitSpace(config, existing);
     if (config.clustered() && handedOver.filter(handover(existing)::isDue).isPresent()) {
-      requireEngine(config, handedOver);
+      try (HomeLock lock = HomeFiles.lock(existing)) {
+        requireEngine(config, handedOver);
+      }
       leaveCluster(config);
     }
     return start(HomeFiles.config(existing, context()), handedOver);
