@@ -114,6 +114,7 @@ final class ConditionWatch {
    * stops.
    */
   void flushBeforeStop(ValidatorNames names) {
+    watchdog.cutSlowness();
     machine.add(report(takePastChanges(), names), /* canWrite= */ true);
   }
 

@@ -54,6 +54,14 @@ public final class Watchdog implements Vitals, AutoCloseable {
   /** The root actor takes them every second, unless it hangs. */
   private static final int MAX_UNTAKEN = 64;
 
+  /**
+   * A slowness may never end, so it is reported in parts, at a rate that the journal always takes.
+   */
+  private static final long FIRST_PART_MILLIS = 30_000;
+
+  private static final long LATER_PART_MILLIS = 300_000;
+
+  private long partMillis = FIRST_PART_MILLIS;
   private final Queue<PastCondition> untaken = EvictingQueue.create(MAX_UNTAKEN);
   private InstantSource wall = InstantSource.system();
   private Optional<PauseDetector> pauses = Optional.empty();
@@ -119,9 +127,23 @@ public final class Watchdog implements Vitals, AutoCloseable {
   /** Removes and returns the pauses, clock jumps and hangs that have ended, the oldest first. */
   public synchronized List<PastCondition> takePastConditions() {
     detectPauses(); // after a thaw, the caller may run before the watchdog's thread
+    if (hang.isEmpty() && slowness.filter(open -> open.lastedMillis() >= partMillis).isPresent()) {
+      cutSlowness();
+    }
     List<PastCondition> taken = List.copyOf(untaken);
     untaken.clear();
     return taken;
+  }
+
+  /** Makes a slowness that still lasts a past condition, as far as it has come. */
+  public synchronized void cutSlowness() {
+    slowness.filter(open -> open.lastedMillis() > 0).ifPresent(untaken::add);
+    slowness =
+        slowness.map(
+            open ->
+                new PastCondition(
+                    open.condition().since(open.untilMillis()), 0, open.untilMillis()));
+    partMillis = LATER_PART_MILLIS;
   }
 
   /** Returns whether the process was paused so recently that its peers' messages may be unread. */
@@ -143,8 +165,9 @@ public final class Watchdog implements Vitals, AutoCloseable {
       long lasted = slowness.get().lastedMillis() + SAMPLE_INTERVAL.toMillis();
       slowness = Optional.of(new PastCondition(slowness.get().condition(), lasted, now));
     } else {
-      slowness.ifPresent(untaken::add);
+      cutSlowness();
       slowness = seen;
+      partMillis = FIRST_PART_MILLIS;
     }
   }
 

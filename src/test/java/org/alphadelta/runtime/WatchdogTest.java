@@ -172,4 +172,20 @@ class WatchdogTest {
         .extracting(past -> past.condition().code() + " " + past.lastedMillis())
         .containsExactly("disk-slow 20000");
   }
+
+  @Test
+  void reportsADiskThatStaysSlowInPartsAndBeforeAStop() {
+    begin(Underway.disk(HOME.current()));
+    slowCall = Optional.of(open.removeFirst());
+    List<Long> parts = new ArrayList<>();
+    for (int second = 1; second <= 400; second++) {
+      after(1);
+      if (second == 400) {
+        watchdog.cutSlowness();
+      }
+      watchdog.takePastConditions().forEach(past -> parts.add(past.lastedMillis()));
+    }
+
+    assertThat(parts).containsExactly(30_000L, 300_000L, 70_000L);
+  }
 }
