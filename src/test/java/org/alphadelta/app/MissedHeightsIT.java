@@ -20,7 +20,7 @@ class MissedHeightsIT {
   @TempDir private Path directory;
 
   @Test
-  void eachOutageGetsOneEventWithItsCause() throws IOException, InterruptedException {
+  void eachOutageGetsOneEventBesideWhatTheNodeObserved() throws IOException, InterruptedException {
     try (LiveNetwork network = LiveNetwork.found(directory, 4, ChainTiming.running(500))) {
       LiveMember victim = network.members().getFirst();
       network.members().forEach(network::start);
@@ -35,12 +35,12 @@ class MissedHeightsIT {
       Thread.sleep(Duration.ofSeconds(11));
       network.stop(network.members());
 
-      assertThat(onAlpha(victim, "Cause:"))
+      assertThat(onAlpha(victim, " missed "))
           .satisfiesExactly(
-              line -> assertThat(line).contains("Cause: paused"),
-              line -> assertThat(line).contains("Cause: down"));
+              line -> assertThat(line).contains("node-paused"),
+              line -> assertThat(line).contains("unclean-restart"));
       String heights =
-          onAlpha(victim, "Cause:").getLast().replaceAll(".*(heights \\d+ to \\d+).*", "$1");
+          onAlpha(victim, " missed ").getLast().replaceAll(".*(heights \\d+ to \\d+).*", "$1");
       assertThat(onAlpha(network.members().getLast(), "saw no vote"))
           .singleElement()
           .asString()

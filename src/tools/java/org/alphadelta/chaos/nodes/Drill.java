@@ -227,7 +227,10 @@ final class Drill {
         "whether it is ready",
         machine.ask("/readyz", ReadyJson.class).filter(ReadyJson::ready).isPresent(),
         false);
-    expect("whether its journal has a condition", machine.has("node", "condition-started"), true);
+    expect(
+        "whether its journal has the stall",
+        machine.events("node").anyMatch(one -> one.sentence().startsWith("chain-stalled")),
+        true);
     expect(
         "whether its log has the stall",
         !stage.deployment().settings().isEmpty()
