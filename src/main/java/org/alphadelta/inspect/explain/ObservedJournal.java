@@ -330,7 +330,7 @@ public final class ObservedJournal {
             addUnrecorded(
                 0,
                 entry.millis(),
-                "the node had another journal, which this one replaced. After a handover to mainnet, that journal is in the home's archive/, and in journal/archive.jsonl of a dump.",
+                "the node had another journal, which this one replaced. After a handover to mainnet, that journal is in the home's archive/, and in archive.jsonl of a dump.",
                 entry.id());
           }
         }
