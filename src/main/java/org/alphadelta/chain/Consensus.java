@@ -133,7 +133,7 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
   record Failed(Stop why) implements Notification {}
 
   /** Signing is no longer safe. The engine ignores all further input. */
-  record SafetyStop(ChainKind kind, String reason) implements Notification {}
+  record SafetyStop(ChainKind kind, String reason, boolean isOfStorage) implements Notification {}
 
   /**
    * The actors that consensus needs for blocks. The ledger builds, validates and stores blocks, and

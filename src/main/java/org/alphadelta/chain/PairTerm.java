@@ -107,11 +107,11 @@ final class PairTerm {
       halted.add(stop.kind());
       PairMonitor.ignored(rules.pair(), stop.reason());
     } else {
-      fail(
-          new Stop(
-              ExitCode.SAFETY_STOP,
-              PublicText.of("consensus has refused to continue")
-                  .withDetails(rules.pair() + ": " + stop.reason())));
+      PublicText why =
+          stop.isOfStorage()
+              ? PublicText.of("the consensus log or the signing state could not be read or written")
+              : PublicText.of("consensus has refused to continue");
+      fail(new Stop(ExitCode.SAFETY_STOP, why.withDetails(rules.pair() + ": " + stop.reason())));
     }
   }
 

@@ -343,7 +343,8 @@ final class TermEngine {
       case Effect.Withheld withheld ->
           LogCode.CHAIN_MESSAGE_WITHHELD.log(
               "withheld a message from the remote signer: {}", withheld.reason().sentence());
-      case Effect.SafetyStop stop -> pair.tell(new SafetyStop(kind, stop.reason()));
+      case Effect.SafetyStop stop ->
+          pair.tell(new SafetyStop(kind, stop.reason(), stop.isOfStorage()));
     }
   }
 

@@ -78,5 +78,5 @@ public sealed interface Effect {
    * Reports that signing is no longer safe, for example because another process uses this key. The
    * engine stops, and the process exits with code 10.
    */
-  record SafetyStop(String reason) implements Effect {}
+  record SafetyStop(String reason, boolean isOfStorage) implements Effect {}
 }

@@ -111,11 +111,12 @@ public final class Engine {
       askForMissing();
       return runner.end();
     } catch (SafetyViolation e) {
-      return stop(e.reason());
+      return stop(e.reason(), /* isOfStorage= */ false);
     } catch (IOException e) {
       return stop(
           "cannot read or write the consensus log or the signing state; check the disk: "
-              + e.getMessage());
+              + e.getMessage(),
+          /* isOfStorage= */ true);
     }
   }
 
@@ -223,10 +224,10 @@ public final class Engine {
     }
   }
 
-  private List<Effect> stop(String reason) {
+  private List<Effect> stop(String reason, boolean isOfStorage) {
     stopped = true;
     gaps().ifPresent(VoteGaps::abandon);
-    return List.of(new Effect.SafetyStop(reason));
+    return List.of(new Effect.SafetyStop(reason, isOfStorage));
   }
 
   private void take(EngineInput input) throws IOException, SafetyViolation {
