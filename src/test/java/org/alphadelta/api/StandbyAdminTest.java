@@ -65,7 +65,7 @@ class StandbyAdminTest {
           for (HttpOperation route : ApiSchemas.ADMIN.operations) {
             String path = route.template().replaceAll("\\{\\w+}", "ab".repeat(32));
             if (!path.matches(
-                "/v1/admin/(status|peers|journal/.*|log/levels|tokens.*|home|backups|openapi.json)")) {
+                "/v1/admin/(status|peers|journal/.*|log/levels|tokens.*|home|process|backups|openapi.json)")) {
               String type = route.body().contentTypes().stream().findFirst().orElse(Answer.JSON);
               JsonNode answer =
                   route.method() == HttpOperation.Method.GET

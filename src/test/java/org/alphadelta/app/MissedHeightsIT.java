@@ -20,7 +20,7 @@ class MissedHeightsIT {
   @TempDir private Path directory;
 
   @Test
-  void eachOutageGetsOneEventBesideWhatTheNodeObserved() throws IOException, InterruptedException {
+  void eachOutageStandsBesideWhatTheNodeObserved() throws IOException, InterruptedException {
     try (LiveNetwork network = LiveNetwork.found(directory, 4, ChainTiming.running(500))) {
       LiveMember victim = network.members().getFirst();
       network.members().forEach(network::start);
@@ -28,19 +28,20 @@ class MissedHeightsIT {
       network.simulated(victim).pause(true);
       Thread.sleep(Duration.ofSeconds(6));
       network.simulated(victim).pause(false);
-      Thread.sleep(Duration.ofSeconds(3));
+      Thread.sleep(Duration.ofSeconds(8));
       network.kill(victim);
       Thread.sleep(Duration.ofSeconds(16));
       network.start(victim);
       Thread.sleep(Duration.ofSeconds(11));
       network.stop(network.members());
 
-      assertThat(onAlpha(victim, " missed "))
-          .satisfiesExactly(
-              line -> assertThat(line).contains("node-paused"),
-              line -> assertThat(line).contains("unclean-restart"));
-      String heights =
-          onAlpha(victim, " missed ").getLast().replaceAll(".*(heights \\d+ to \\d+).*", "$1");
+      // A node that thaws may still vote on some of the heights that wait in its sockets.
+      List<String> missed = onAlpha(victim, " missed ");
+      assertThat(missed.subList(0, missed.size() - 1))
+          .isNotEmpty()
+          .allMatch(line -> line.contains("node-paused") && !line.contains("unclean-restart"));
+      assertThat(missed.getLast()).contains("unclean-restart").doesNotContain("node-paused");
+      String heights = missed.getLast().replaceAll(".*(heights \\d+ to \\d+).*", "$1");
       assertThat(onAlpha(network.members().getLast(), "saw no vote"))
           .singleElement()
           .asString()

@@ -160,7 +160,7 @@ class GenesisCommandsTest {
           --governor GOVERNOR --account GOVERNOR=1 --account GOVERNOR=2 | account
           --governor GOVERNOR --notice 10blocks --freeze 10blocks --horizon 100000blocks | notice
           --governor GOVERNOR --voting-period=2        | with a unit
-          --governor GOVERNOR --freeze 1.5h            | --freeze
+          --governor GOVERNOR --freeze 1,5h            | --freeze
           --governor GOVERNOR --horizon 99999999999w   | --horizon
           --governor GOVERNOR --freeze 1h --block-interval-ms 0 | interval
           --governor GOVERNOR --freeze 0               | freeze

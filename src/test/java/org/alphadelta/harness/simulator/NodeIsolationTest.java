@@ -67,9 +67,9 @@ class NodeIsolationTest {
   private static final Predicate<String> REACHES_MACHINE =
       Remembered.perText(MACHINE.asPredicate());
 
-  /** Tables whose content depends on no node, and the native modules of tokens. */
+  /** Tables whose content depends on no node, and native code, which a JVM loads once. */
   private static final List<String> SHARED_TABLES =
-      List.of("EventJson", "FrameKind", "NativeEd25519", "TokenModule");
+      List.of("EventJson", "FrameKind", "NativeEd25519", "NativeLibrary", "TokenModule");
 
   private static List<Path> classFiles() throws IOException {
     try (Stream<Path> files = Files.walk(PRODUCT)) {
