@@ -54,7 +54,12 @@ public sealed interface DutyEvent extends NodeEvent.Informational, Dated {
       @Field(7) long lastBlockMillis,
       @Field(8) Optional<String> cause,
       @Field(9) Optional<String> detail)
-      implements DutyEvent {}
+      implements DutyEvent {
+    public HeightsMissed { // the encoding omits an empty text
+      cause = cause.filter(text -> !text.isEmpty());
+      detail = detail.filter(text -> !text.isEmpty()).map(NodeEvent::cut);
+    }
+  }
 
   /**
    * This node took part in these heights, and saw no vote of another member. That member may still

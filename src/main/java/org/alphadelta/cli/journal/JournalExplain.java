@@ -108,12 +108,17 @@ final class JournalExplain extends AdnCommand {
       throw OperatorError.usage(
           "Only the topic 'missed' joins several journals. Give exactly one of --home, --node and --file.");
     }
+    List<String> notes = new ArrayList<>();
     journals =
         Json.list(
             given,
             source ->
-                new FollowedJournal(source, context().codecs(), given.size() == 1, this::say));
+                new FollowedJournal(source, context().codecs(), given.size() == 1, notes::add));
     journals.forEach(FollowedJournal::open);
+    if (journals.stream().allMatch(one -> one.journal().isEmpty())) {
+      say(String.join(" ", notes));
+      return journals.stream().mapToInt(FollowedJournal::report).max().orElseThrow();
+    }
     names =
         Suppliers.memoize(() -> ValidatorNames.agreed(Json.list(journals, FollowedJournal::names)));
     int exitCode = ExitCode.DONE;
@@ -125,6 +130,7 @@ final class JournalExplain extends AdnCommand {
       for (FollowedJournal journal : journals) {
         exitCode = Journal.worse(exitCode, journal.report());
       }
+      notes.forEach(this::say);
     }
     return exitCode;
   }
