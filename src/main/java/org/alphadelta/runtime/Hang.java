@@ -10,6 +10,8 @@ import org.alphadelta.core.condition.PastCondition;
  * @param part names it in public, so without the home's path
  */
 public record Hang(String part, int seconds, Level level) {
+  static final String DATABASE = "the database";
+
   public enum Level {
     /** Long enough to explain a stall, but no fault yet. */
     SLOW,
@@ -27,8 +29,11 @@ public record Hang(String part, int seconds, Level level) {
     return level == Level.DEAD;
   }
 
-  private boolean isOfDisk() {
-    return part.startsWith("the disk");
+  private ConditionCode classifySlowness() {
+    if (part.equals(DATABASE)) {
+      return ConditionCode.DATABASE_SLOW;
+    }
+    return part.startsWith("the disk") ? ConditionCode.DISK_SLOW : ConditionCode.ACTOR_SLOW;
   }
 
   public String sentence() {
@@ -37,7 +42,7 @@ public record Hang(String part, int seconds, Level level) {
 
   PastCondition asConditionUntil(long nowMillis) {
     long millis = 1_000L * seconds;
-    ConditionCode code = isOfDisk() ? ConditionCode.DISK_SLOW : ConditionCode.ACTOR_SLOW;
+    ConditionCode code = classifySlowness();
     return new PastCondition(
         Condition.of(
             code, Condition.NODE, nowMillis - millis, part + " responded slowly or not at all"),

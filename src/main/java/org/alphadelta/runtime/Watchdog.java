@@ -246,6 +246,7 @@ public final class Watchdog implements Vitals, AutoCloseable {
     slowDiskSeconds = call.isPresent() ? slowDiskSeconds + 1 : 0;
     soundDiskSeconds = call.isPresent() ? 0 : IntMath.saturatedAdd(soundDiskSeconds, 1);
     return call.map(one -> new Hang(part(one), slowDiskSeconds, Hang.Level.SLOW))
+        .or(() -> oldest(Kind.REMOTE, PATIENT_SECONDS))
         .or(
             () ->
                 actor.map(
@@ -277,6 +278,8 @@ public final class Watchdog implements Vitals, AutoCloseable {
       return "the actor " + operation.subject();
     } else if (operation.kind() == Kind.LONG_WORK) {
       return operation.subject();
+    } else if (operation.kind() == Kind.REMOTE) {
+      return Hang.DATABASE;
     }
     Path path = Path.of(operation.subject());
     return path.startsWith(home) && !path.equals(home)

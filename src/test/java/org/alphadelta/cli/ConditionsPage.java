@@ -50,7 +50,7 @@ final class ConditionsPage {
       ## Conditions in the journal only
 
       These conditions help to [explain missed heights and stalls](../monitoring/reading-the-journal.md). They are in the journal and the log, but have no
-      place in the status and no alert. The node can report the first five only when they are over, and the last two need no action by themselves.
+      place in the status and no alert. The node can report the first six only when they are over, and the last two need no action by themselves.
       It checks its clocks and disks once a second, so a time may be off by that much.
 
       """;

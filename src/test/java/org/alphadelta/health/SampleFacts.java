@@ -311,7 +311,7 @@ public final class SampleFacts {
                   HEALTHY.peers(),
                   "silence",
                   Optional.of(new MemberHeights.Silence(List.of(v(3), v(4)), 3, 2_000))));
-      case NODE_PAUSED, NODE_SUSPENDED, CLOCK_JUMPED, DISK_SLOW, ACTOR_SLOW ->
+      case NODE_PAUSED, NODE_SUSPENDED, CLOCK_JUMPED, DISK_SLOW, DATABASE_SLOW, ACTOR_SLOW ->
           throw new IllegalArgumentException("only the watchdog observes " + code);
     };
   }

@@ -66,6 +66,9 @@ class WatchdogTest {
     begin(Underway.remote());
     assertThat(after(3_600)).isEmpty();
     assertThat(watchdog.busy()).isFalse();
+    assertThat(watchdog.takePastConditions())
+        .extracting(past -> past.condition().code().label())
+        .containsExactly("database-slow");
     begin(Underway.disk(HOME.current()));
     assertThat(after(61)).hasValue(Hang.Level.DEAD);
   }

@@ -433,6 +433,13 @@ public enum ConditionCode implements Labeled {
       "resources",
       "For at least 2 s in a row, a disk had calls that took 250 ms or more.",
       "Check the disk that it names, and what else uses that disk."),
+  DATABASE_SLOW(
+      WARNING,
+      0,
+      0,
+      "database",
+      "The holder of a cluster's seat waited at least 2 s for one call of its database.",
+      "Check the database server, its synchronous standby, and the path to it."),
   ACTOR_SLOW(
       INFO,
       0,

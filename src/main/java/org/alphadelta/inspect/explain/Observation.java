@@ -93,7 +93,15 @@ public record Observation(
 
   Observation reachingBackTo(long millis) {
     return new Observation(
-        origin, machine, label, role, span, Math.min(millis, earliestMillis), text, events, link);
+        origin,
+        machine,
+        label,
+        role,
+        span,
+        Math.min(millis, span.fromMillis()),
+        text,
+        events,
+        link);
   }
 
   /** Returns this observation as one of a machine that was not expected to sign. */

@@ -1,5 +1,6 @@
 package org.alphadelta.inspect.explain;
 
+import com.google.common.collect.TreeMultimap;
 import com.google.common.math.LongMath;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -45,6 +46,7 @@ public final class ObservedJournal {
           ConditionCode.NODE_SUSPENDED,
           ConditionCode.NODE_STUCK,
           ConditionCode.DISK_SLOW,
+          ConditionCode.DATABASE_SLOW,
           ConditionCode.ACTOR_SLOW,
           ConditionCode.CLOCK_WRONG,
           ConditionCode.DATABASE_TROUBLE,
@@ -72,7 +74,6 @@ public final class ObservedJournal {
   /** These last for a day or more, and would stand beside every gap. */
   private static final Set<ConditionCode> LONG_LASTING =
       EnumSet.of(
-          ConditionCode.EVIDENCE_FOUND,
           ConditionCode.VOTE_NEEDED,
           ConditionCode.PROPOSAL_OPEN,
           ConditionCode.UPGRADE_SCHEDULED,
@@ -105,6 +106,10 @@ public final class ObservedJournal {
   private final Set<NodeEvent> ofMachines = new HashSet<>();
 
   private final NavigableMap<Long, NodeEvent.SeatTaken> takeoversByTime = new TreeMap<>();
+
+  /** When each machine made records in the validator's stream. */
+  private final TreeMultimap<String, Long> timesAsHolder = TreeMultimap.create();
+
   private final Map<Long, Entry> seatLossesByEpoch = new HashMap<>();
   private Optional<Address> validator = Optional.empty();
   private long beginsMillis;
@@ -146,6 +151,7 @@ public final class ObservedJournal {
     if (streams.contains(Streams.SUCCESSION)) {
       journal.readUpgrades(source, maxEvents);
     }
+    journal.observations.replaceAll(journal::narrowKill);
     journal.observations.replaceAll(one -> journal.wasOnStandby(one) ? one.onStandby() : one);
     journal.addVacantSeat();
     if (journal.knowsMisses) { // the takeovers say who held the seat
@@ -213,6 +219,15 @@ public final class ObservedJournal {
       }
     }
     open.ifPresent(observations::add);
+  }
+
+  /** A machine that was killed had still run at its last record as the holder. */
+  private Observation narrowKill(Observation one) {
+    return one.machine()
+        .map(name -> timesAsHolder.get(name).lower(one.span().fromMillis()))
+        .filter(alive -> alive > one.earliestMillis())
+        .map(one::reachingBackTo)
+        .orElse(one);
   }
 
   /** A machine counts as the holder from its takeover until the next one. */
@@ -313,6 +328,9 @@ public final class ObservedJournal {
         }
         if (!(event instanceof HomeEvent)) {
           last = Optional.of(entry);
+          if (!Streams.isOfMachine(name)) {
+            machine.ifPresent(holder -> timesAsHolder.put(holder, record.timeMillis()));
+          }
         }
       }
     }
@@ -492,7 +510,11 @@ public final class ObservedJournal {
         return;
       }
       Optional<ConditionCode> code = Labeled.of(ConditionCode.class, started.code());
-      if (code.filter(LONG_LASTING::contains).isEmpty()) {
+      if (code.equals(Optional.of(ConditionCode.EVIDENCE_FOUND))) {
+        // The condition lasts for a day, but the offence does not.
+        observations.add(
+            observe(started.code(), Role.NOTABLE, entry, entry.millis(), entry.sentence()));
+      } else if (code.filter(LONG_LASTING::contains).isEmpty()) {
         Role role = code.map(known -> classify(known, started.sentence())).orElse(Role.CONTEXT);
         conditions.put(
             started.key(), observe(started.code(), role, entry, TimeSpan.OPEN, entry.sentence()));

@@ -272,7 +272,7 @@ class ScriptedFaultsIT {
         ALONE + CLUSTER,
         "database-cut, node = v1, machine = holder",
         20,
-        "v1: database-trouble lost-seat no-seat; v1b: took-seat standby-unready",
+        "v1: database-slow database-trouble lost-seat no-seat; v1b: took-seat standby-unready",
         "v1: chain-stalled",
         "fails-over = { node = v1, within = 5s }, stays-live = [v1, v1b]"),
     // An outage of less than a second may fall between two evaluations of the conditions.
@@ -310,7 +310,7 @@ class ScriptedFaultsIT {
         ALONE + CLUSTER,
         "standby-lost, node = v1",
         15,
-        "v1: database-trouble chain-stalled",
+        "v1: database-slow database-trouble chain-stalled",
         NEW_TERM),
     TWO_PRIMARIES(
         ALONE + CLUSTER, "two-primaries, node = v1", 15, "v1 v1b: database-trouble", NEW_TERM),
@@ -324,7 +324,7 @@ class ScriptedFaultsIT {
         ALONE + CLUSTER,
         "database-write-error, node = v1, machine = holder, outcome = late",
         20,
-        "v1: lost-seat",
+        "v1: database-slow lost-seat",
         NEW_TERM),
     DATABASE_CLOCK_JUMP(ALONE + CLUSTER, "database-clock-jump, node = v1", 12, "", ""),
 

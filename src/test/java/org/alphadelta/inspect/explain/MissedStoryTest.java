@@ -257,6 +257,19 @@ class MissedStoryTest {
   }
 
   @Test
+  void aHoldersKillDoesNotExplainWhatItHasRecordedItself() {
+    BadNight shared =
+        ofValidator(1)
+            .at(0, new NodeEvent.SeatTaken("m1", 1, "free"))
+            .missed(ChainKind.ALPHA, 100, 110);
+    BadNight m1 =
+        new BadNight().at(0, new NodeEvent.JournalBegan(List.of())).starts(0, "1").starts(500, "1");
+
+    assertThat(outline(ofCluster(Map.of("node", shared, "node@m1", m1))))
+        .containsExactly("missed [] ?10", "interrupted [unclean-restart m1]");
+  }
+
+  @Test
   void withoutItsDatabaseAMachineDoesNotSayThatNothingWasMissed() {
     MissedStory story =
         ofCluster(
