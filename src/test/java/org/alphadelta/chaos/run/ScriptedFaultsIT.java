@@ -73,6 +73,9 @@ class ScriptedFaultsIT {
   /** A node samples once a second, and a slow sync ends up to 3 s after its fault. */
   private static final long PERIOD_ERROR_MILLIS = 3_000;
 
+  /** A node counts as stuck for this long after a hang, while it reads its messages. */
+  private static final long RECOVERY_MILLIS = 3_000;
+
   /** A busy computer does this to any real process. */
   private static final String OF_REAL_MACHINES = "*: node-paused disk-slow actor-slow disk-low";
 
@@ -103,7 +106,8 @@ class ScriptedFaultsIT {
     POWER_LOSS(ALONE, "power-loss, node = v1", 3, "v1: killed", ""),
     TOTAL_POWER_LOSS(TWO, "total-power-loss", 3, "v1 v2: killed", ""),
     RESTART_STORM(ALONE, "restart-storm, node = v1", 6, "v1: killed", ""),
-    PAUSE(FOUR, "pause, node = v2", 6, "v2: node-paused missed", "*: margin-lost"),
+    PAUSE(
+        FOUR, "pause, node = v2", 6, "v2: node-paused missed", "v2: chain-stalled; *: margin-lost"),
     PAUSE_OF_ONE_OF_TWO(
         TWO,
         "pause, node = v2",
@@ -497,9 +501,11 @@ class ScriptedFaultsIT {
         assertThat(traces.starts.get(trace))
             .as("start of %s: %s", trace, story)
             .anyMatch(millis -> isNear(millis, traces.faultMillis));
+        long lastedMillis =
+            1_000L * row.seconds + (trace.endsWith("node-stuck") ? RECOVERY_MILLIS : 0);
         assertThat(traces.ends.get(trace))
             .as("end of %s: %s", trace, story)
-            .anyMatch(millis -> isNear(millis, traces.faultMillis + 1_000L * row.seconds));
+            .anyMatch(millis -> isNear(millis, traces.faultMillis + lastedMillis));
       }
     }
   }
@@ -536,6 +542,11 @@ class ScriptedFaultsIT {
         case Event.OperationStarted e when e.number() == 2 -> faultMillis = entry.millis();
 
         case Event.ShutdownStarted e -> shutdownMillis = entry.millis();
+        // A real database is read only through this export.
+        case Event.JournalExported(String node, List<Claim.Seat> seats) ->
+            seats.stream()
+                .filter(seat -> isDueToFault(seat.millis()))
+                .forEach(seat -> starts.put(seat.machine() + " took-seat", seat.millis()));
         case Event.JournalRead e -> e.claims().forEach(claim -> addClaim(e, claim));
         default -> {}
       }
