@@ -27,7 +27,9 @@ import org.alphadelta.cluster.PositionText;
 import org.alphadelta.cluster.RollbackDetector;
 import org.alphadelta.consensus.message.SigningStep;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.governance.Actors;
+import org.alphadelta.harness.ChainTiming;
 import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.HomeSetup;
 import org.alphadelta.harness.Ports;
@@ -70,7 +72,11 @@ class ClusteredValidatorIT extends OnPostgres {
 
   @Test
   void signsOnWhateverIsLostAndLosesNoBlock() throws IOException {
-    SoleValidator sole = SoleValidator.found(directory);
+    // The database keeps 100 blocks for a machine that is down, so the second must start within
+    // those.
+    SoleValidator sole =
+        SoleValidator.create(
+            directory, NetworkId.DEVNET, ChainTiming.running(400).options(NetworkId.DEVNET));
     join(sole.home(), 0);
     Path home = another(sole);
     join(home, 1);
