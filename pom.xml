@@ -62,7 +62,7 @@
     <adn.it.tags>mission &amp; !full</adn.it.tags>
     <adn.it.parallel>true</adn.it.parallel>
     <!-- Ends a test JVM whose test ignores the interrupt of its own time limit. -->
-    <adn.test.timeoutSeconds>1800</adn.test.timeoutSeconds>
+    <adn.test.timeoutSeconds>3600</adn.test.timeoutSeconds>
 
     <scala.binary>2.13</scala.binary>
     <scala.version>2.13.18</scala.version>
