@@ -128,6 +128,7 @@ record OpenChain(
       stores().prepare(pair, kind, above.map(OpenChain::store));
       LevelBlockStore store =
           LevelBlockStore.open(
+              environment.node().disk(),
               environment.node().home().blocks(pair.id(), kind),
               environment.settings().retention(),
               damage -> ledgers.tell(new ChainLedger.Damaged(String.valueOf(damage.getMessage()))));

@@ -44,7 +44,9 @@ import org.alphadelta.ledger.TransactionLocation;
 import org.alphadelta.ledger.tree.StateNode;
 import org.alphadelta.ledger.tree.StateTree;
 import org.alphadelta.log.LogCode;
+import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;
+import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.store.leveldb.LevelEngine;
 import org.iq80.leveldb.WriteBatch;
@@ -61,6 +63,7 @@ import org.pcollections.TreePSet;
  * return wrong data. An empty result means that the data was never stored or has been pruned.
  */
 public final class LevelBlockStore implements BlockStore, AutoCloseable {
+  private final Disk disk;
   private final CheckedRecords database;
   private final AccountPages pages;
   private final Retention retention;
@@ -88,7 +91,9 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
   /** The heights of the blocks that change the committee; null until they are first needed. */
   private @Nullable TreePSet<Long> changeHeights;
 
-  private LevelBlockStore(CheckedRecords database, AccountPages pages, Retention retention) {
+  private LevelBlockStore(
+      Disk disk, CheckedRecords database, AccountPages pages, Retention retention) {
+    this.disk = disk;
     this.database = database;
     this.pages = pages;
     this.retention = retention;
@@ -111,7 +116,7 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
    * @throws StoreDamage if the verification finds damage
    */
   public static LevelBlockStore open(
-      Path directory, Retention retention, Consumer<StoreDamage> found) {
+      Disk disk, Path directory, Retention retention, Consumer<StoreDamage> found) {
     CheckedRecords database = CheckedRecords.open(directory, LevelEngine.Tuning.BLOCKS, found);
     return closingAtFailure(
         database,
@@ -119,7 +124,9 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
           CheckedRecords pages = CheckedRecords.open(new StoreFiles(directory).pages(), found);
           return closingAtFailure(
               pages,
-              () -> new LevelBlockStore(database, new AccountPages(pages), retention).recovered());
+              () ->
+                  new LevelBlockStore(disk, database, new AccountPages(pages), retention)
+                      .recovered());
         });
   }
 
@@ -144,7 +151,7 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
 
   /** Opens a store that reports damage only to the reader that finds it. */
   public static LevelBlockStore open(Path directory, Retention retention) {
-    return open(directory, retention, damage -> {});
+    return open(new FileDisk(), directory, retention, damage -> {});
   }
 
   /** Opens a store that keeps all blocks. */

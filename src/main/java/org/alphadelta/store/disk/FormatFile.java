@@ -21,7 +21,7 @@ import org.alphadelta.core.OperatorError;
  */
 public record FormatFile(HomeLayout home) {
   /** The format that this build writes. */
-  public static final int CURRENT = 5;
+  public static final int CURRENT = 6;
 
   /**
    * The format of 0.2.0, which needs no conversion. That release syncs the accounts with each

@@ -396,7 +396,7 @@ class DamagedRecordsTest {
   }
 
   private LevelBlockStore open(Path store) {
-    return LevelBlockStore.open(store, SHORT, reported::add);
+    return LevelBlockStore.open(new FileDisk(), store, SHORT, reported::add);
   }
 
   private Path grow(int height) {
