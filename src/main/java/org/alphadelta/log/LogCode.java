@@ -182,8 +182,13 @@ public enum LogCode {
   STORAGE_MEMPOOL_DAMAGED(WARN, FEW, "Saved pending transactions cannot be read."),
   STORAGE_PRUNED(INFO, FEW, "A chain has deleted its old blocks."),
   STORAGE_PRUNING_FAILED(WARN, FEW, "Old blocks or states cannot be deleted. Check the disk."),
-  STORAGE_INDEXED(INFO, FEW, "A chain's index by account has caught up with its blocks."),
-  STORAGE_INDEXING_FAILED(WARN, FEW, "The index by account is unfinished. A restart continues it."),
+  STORAGE_INDEX_DAMAGED(WARN, FEW, "A file of an index is damaged. The node builds it again."),
+  STORAGE_INDEXED(INFO, FEW, "A chain's indexes have caught up with its blocks."),
+  STORAGE_INDEXING(
+      INFO, FEW, "A chain's indexes lack blocks. Some lookups get status 503 for now."),
+  STORAGE_INDEXING_FAILED(WARN, FEW, "An index could not be written. The node tries again."),
+  STORAGE_PRUNED_IDS_LOST(
+      WARN, FEW, "Ids of pruned transactions are lost. Unknown ids get status 503."),
   STORAGE_SNAPSHOT_WRITTEN(INFO, FEW, "A snapshot of both chains is ready for joining nodes."),
   STORAGE_SNAPSHOT_SKIPPED(WARN, FEW, "A snapshot of the chains cannot be written."),
   STORAGE_INHERITANCE_WRITTEN(INFO, FEW, "Inherited accounts are ready for joining nodes."),

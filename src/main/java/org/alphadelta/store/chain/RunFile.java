@@ -1,0 +1,274 @@
+package org.alphadelta.store.chain;
+
+import com.google.common.collect.Iterators;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.AbstractList;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.LongStream;
+import java.util.zip.CRC32C;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.DiskFailure;
+import org.alphadelta.store.disk.DiskFile;
+import org.alphadelta.store.disk.StoreDamage;
+
+/**
+ * A run in a file that never changes, named {@code FIRST-LAST-COUNT.run} after its heights and its
+ * number of entries. The file consists of pages of 102 entries and a checksum; the last has fewer
+ * entries, possibly none. A checksum also covers the folder's name, the heights, the origin and the
+ * page's number, so a page that is misplaced or belongs to other blocks is damaged too.
+ *
+ * <p>Reads throw {@link StoreDamage} or {@link DiskFailure}.
+ */
+final class RunFile implements IndexRun {
+  static final String TEMPORARY = "run.new";
+  static final int PAGE_ENTRIES = 102;
+  static final int PAGE_BYTES = PAGE_ENTRIES * IndexEntry.BYTES + Integer.BYTES;
+
+  private static final int PAGES_PER_WRITE = 64;
+
+  /** After 16 MB of unsynced pages, a sync keeps them from delaying the sync of a block. */
+  private static final int PAGES_PER_SYNC = 64 * PAGES_PER_WRITE;
+
+  /**
+   * Hashes are spread evenly, so guesses find one in about two reads. Other keys need bisection.
+   */
+  private static final int GUESSES = 5;
+
+  /** What a file's name says. */
+  record Name(IndexRun.Heights heights, long count) {
+    private static final Pattern FORM =
+        Pattern.compile("([1-9]\\d{0,13})-([1-9]\\d{0,13})-(0|[1-9]\\d{0,13})\\.run");
+
+    static Optional<Name> parse(String text) {
+      return Optional.of(FORM.matcher(text))
+          .filter(Matcher::matches)
+          .map(
+              parts ->
+                  new Name(
+                      new IndexRun.Heights(
+                          Long.parseLong(parts.group(1)), Long.parseLong(parts.group(2))),
+                      Long.parseLong(parts.group(3))));
+    }
+
+    Path in(Path folder) {
+      return folder.resolve(heights.first() + "-" + heights.last() + "-" + count + ".run");
+    }
+  }
+
+  private final Disk disk;
+  private final Path path;
+  private final Name name;
+  private final Hash origin;
+  private final Bytes identity;
+  private Optional<DiskFile> open = Optional.empty();
+  private boolean isRetired;
+
+  RunFile(Disk disk, Path folder, Name name, Hash origin) {
+    this.disk = disk;
+    this.path = name.in(folder);
+    this.name = name;
+    this.origin = origin;
+    this.identity = identity(folder, name.heights(), origin);
+  }
+
+  /**
+   * Writes sorted entries durably, or leaves no file. Only one thread may write to a folder.
+   *
+   * @param pause runs between writes, and may throw to abort, or write another run
+   */
+  static RunFile write(
+      Disk disk,
+      Path folder,
+      IndexRun.Heights heights,
+      Hash origin,
+      Iterator<IndexEntry> entries,
+      Runnable pause) {
+    Path temporary = folder.resolve(heights.first() + "." + TEMPORARY);
+    disk.mkdirs(folder);
+    disk.delete(temporary);
+    Name name;
+    try (DiskFile file = disk.create(temporary)) {
+      name = new Name(heights, writePages(file, identity(folder, heights, origin), entries, pause));
+      file.sync();
+    } catch (RuntimeException e) {
+      disk.delete(temporary);
+      throw e;
+    }
+    disk.rename(temporary, name.in(folder));
+    disk.syncDirectory(folder);
+    return new RunFile(disk, folder, name, origin);
+  }
+
+  private static long writePages(
+      DiskFile file, Bytes identity, Iterator<IndexEntry> entries, Runnable pause) {
+    ByteBuffer buffer = ByteBuffer.allocate(PAGES_PER_WRITE * PAGE_BYTES);
+    long count = 0;
+    for (long page = 0; count == page * PAGE_ENTRIES; page++) {
+      if (!buffer.hasRemaining()) {
+        file.append(Bytes.of(buffer.array()));
+        buffer.clear();
+        if (page % PAGES_PER_SYNC == 0) {
+          file.sync();
+        }
+        pause.run();
+      }
+      int start = buffer.position();
+      for (; count < (page + 1) * PAGE_ENTRIES && entries.hasNext(); count++) {
+        IndexEntry entry = entries.next();
+        buffer.put(entry.key().toArray()).putLong(entry.position());
+      }
+      buffer.putInt(checksum(identity, page, buffer.slice(start, buffer.position() - start)));
+    }
+    file.append(Bytes.first(buffer.array(), buffer.position()));
+    return count;
+  }
+
+  private static Bytes identity(Path folder, IndexRun.Heights heights, Hash origin) {
+    return Bytes.utf8(
+        folder.getFileName() + " " + heights.first() + " " + heights.last() + " " + origin.hex());
+  }
+
+  private static int checksum(Bytes identity, long page, ByteBuffer entries) {
+    CRC32C crc = new CRC32C();
+    crc.update(identity.toArray());
+    crc.update(BlockKeys.number(page));
+    crc.update(entries);
+    return (int) crc.getValue();
+  }
+
+  @Override
+  public IndexRun.Heights heights() {
+    return name.heights();
+  }
+
+  @Override
+  public Hash origin() {
+    return origin;
+  }
+
+  long count() {
+    return name.count();
+  }
+
+  Path path() {
+    return path;
+  }
+
+  @Override
+  public Optional<IndexEntry> seek(IndexEntry target, boolean upwards) {
+    // The pages from low up to but excluding high are unread, and lie between these two entries.
+    Optional<IndexEntry> below = Optional.empty();
+    Optional<IndexEntry> above = Optional.empty();
+    long low = 0;
+    long high = Math.ceilDiv(count(), PAGE_ENTRIES);
+    for (int reads = 0; low < high; reads++) {
+      double from = below.map(RunFile::rank).orElse(0.0);
+      double width = above.map(RunFile::rank).orElse(1.0) - from;
+      double share = reads < GUESSES && width > 0 ? (rank(target) - from) / width : 0.5;
+      long number = Math.clamp(low + (long) (share * (high - low)), low, high - 1);
+      List<IndexEntry> page = readPage(number);
+      int at = Collections.binarySearch(page, target);
+      int next = -at - 1;
+      if (at >= 0) {
+        return Optional.of(target);
+      }
+      if (next > 0) {
+        below = Optional.of(page.get(next - 1));
+        low = number + 1;
+      }
+      if (next < page.size()) {
+        above = Optional.of(page.get(next));
+        high = number;
+      }
+    }
+    return upwards ? above : below;
+  }
+
+  /** Returns the share of all possible keys that are below an entry's. */
+  private static double rank(IndexEntry entry) {
+    return (BlockKeys.number(entry.key().toArray()) >>> 11) * 0x1p-53;
+  }
+
+  /** Reads all entries in order, one page at a time. */
+  Iterator<IndexEntry> entries() {
+    return Iterators.concat(
+        LongStream.rangeClosed(0, lastPage())
+            .mapToObj(page -> readPage(page).iterator())
+            .iterator());
+  }
+
+  /** Verifies every page, or only the last, which shows the file's length and its origin. */
+  void verify(boolean everyPage) {
+    try {
+      LongStream.rangeClosed(everyPage ? 0 : lastPage(), lastPage()).forEach(this::readPage);
+    } finally {
+      release();
+    }
+  }
+
+  private long lastPage() {
+    return count() / PAGE_ENTRIES;
+  }
+
+  private List<IndexEntry> readPage(long number) {
+    int size = (int) Math.min(PAGE_ENTRIES, count() - number * PAGE_ENTRIES);
+    int end = size * IndexEntry.BYTES;
+    byte[] bytes = read(number * PAGE_BYTES).toArray();
+    ByteBuffer page = ByteBuffer.wrap(bytes);
+    if (bytes.length != end + Integer.BYTES) {
+      throw new StoreDamage(path, number * PAGE_BYTES, "the file has the wrong length");
+    }
+    if (page.getInt(end) != checksum(identity, number, page.slice(0, end))) {
+      throw new StoreDamage(
+          path, number * PAGE_BYTES, "the page is damaged, or belongs to other blocks");
+    }
+    return new AbstractList<>() {
+      @Override
+      public IndexEntry get(int index) {
+        int at = index * IndexEntry.BYTES;
+        return new IndexEntry(
+            Bytes.between(bytes, at, at + Hash.LENGTH), page.getLong(at + Hash.LENGTH));
+      }
+
+      @Override
+      public int size() {
+        return size;
+      }
+    };
+  }
+
+  /** Readers take turns, because the interrupt of one closes the file for all. */
+  private synchronized Bytes read(long position) {
+    if (isRetired) {
+      throw new DiskFailure("open", path, "the file is out of use");
+    }
+    try {
+      open = open.or(() -> Optional.of(disk.open(path)));
+      return open.orElseThrow().read(position, PAGE_BYTES);
+    } catch (DiskFailure e) {
+      release();
+      throw e;
+    }
+  }
+
+  /** Closes the file until the next read. */
+  synchronized void release() {
+    Optional<DiskFile> closing = open;
+    open = Optional.empty();
+    closing.ifPresent(DiskFile::close);
+  }
+
+  /** Closes the file for ever. */
+  synchronized void retire() {
+    isRetired = true;
+    release();
+  }
+}

@@ -1,0 +1,308 @@
+package org.alphadelta.store.chain;
+
+import com.google.common.collect.Iterators;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.DiskFailure;
+import org.alphadelta.store.disk.FreeSpaceCheck;
+import org.alphadelta.store.disk.StoreClosed;
+import org.alphadelta.store.disk.StoreDamage;
+
+/**
+ * The runs of one folder, in the order of their heights. They never overlap, but may leave gaps.
+ * Any thread may search and {@link #put}, but only one at a time may change files.
+ */
+final class RunFolder {
+  /** A merge makes a run this many times as large as its largest input, so entries move rarely. */
+  private static final int GROWTH = 6;
+
+  private static final int MAX_INPUTS = 64;
+
+  /** Smaller runs count as this large when merges are chosen. */
+  private static final long SMALL_ENTRIES = 1_000;
+
+  /** A merge of fewer bytes fits into the space at which a node stops. */
+  private static final long SMALL_MERGE_BYTES = 1 << 20;
+
+  private final Disk disk;
+  private final Path folder;
+  private final Consumer<StoreDamage> found;
+  private volatile List<IndexRun> runs = List.of();
+  private volatile boolean isClosed;
+
+  /** {@code found} receives the damage of each run that is left out because of it. */
+  RunFolder(Disk disk, Path folder, Consumer<StoreDamage> found) {
+    this.disk = disk;
+    this.folder = folder;
+    this.found = found;
+  }
+
+  /** Lists the files. The result of a merge comes before the inputs that a crash has left. */
+  List<RunFile.Name> names() {
+    return disk.list(folder).stream()
+        .flatMap(name -> RunFile.Name.parse(name).stream())
+        .sorted(
+            Comparator.<RunFile.Name>comparingLong(name -> name.heights().first())
+                .thenComparingLong(name -> -name.heights().last())
+                .thenComparingLong(RunFile.Name::count))
+        .toList();
+  }
+
+  /**
+   * Takes the intact files into use, and changes none.
+   *
+   * @param origins gives the origin that a run must have, or empty if the run is of no use
+   */
+  void load(Function<IndexRun.Heights, Optional<Hash>> origins, boolean everyPage) {
+    List<IndexRun> intact = new ArrayList<>();
+    for (RunFile.Name name : names()) {
+      if (intact.isEmpty() || intact.getLast().heights().last() < name.heights().first()) {
+        origins
+            .apply(name.heights())
+            .map(origin -> new RunFile(disk, folder, name, origin))
+            .filter(run -> verify(run, everyPage))
+            .ifPresent(intact::add);
+      }
+    }
+    runs = List.copyOf(intact);
+  }
+
+  private boolean verify(RunFile run, boolean everyPage) {
+    try {
+      run.verify(everyPage);
+      return true;
+    } catch (StoreDamage damage) {
+      found.accept(damage);
+    } catch (DiskFailure failure) {
+      found.accept(StoreDamage.of(failure));
+    }
+    return false;
+  }
+
+  List<IndexRun> runs() {
+    return runs;
+  }
+
+  List<RunFile> files() {
+    return runs.stream().filter(RunFile.class::isInstance).map(RunFile.class::cast).toList();
+  }
+
+  /**
+   * Applies a query to one consistent list of runs. If a run is replaced meanwhile or cannot be
+   * read, the query is repeated without it, so the query must look for gaps.
+   */
+  <T> T search(Function<List<IndexRun>, T> query) {
+    List<IndexRun> current = runs;
+    List<IndexRun> readable = current;
+    while (!isClosed) {
+      try {
+        return query.apply(readable);
+      } catch (StoreDamage | DiskFailure failure) {
+        RunFile failed = blame(readable, failure);
+        List<IndexRun> now = runs;
+        readable =
+            (now.equals(current) ? readable : now)
+                .stream().filter(run -> !run.equals(failed)).toList();
+        current = now;
+      }
+    }
+    throw new StoreClosed(folder);
+  }
+
+  /** Returns the run that has failed, and leaves it out from now on if the file is at fault. */
+  private RunFile blame(List<? extends IndexRun> suspects, RuntimeException failure) {
+    StoreDamage damage =
+        failure instanceof DiskFailure unreadable
+            ? StoreDamage.of(unreadable)
+            : (StoreDamage) failure;
+    for (IndexRun run : suspects) {
+      if (run instanceof RunFile file && file.path().equals(damage.file())) {
+        if (!isPassing(failure) && remove(file::equals)) {
+          found.accept(damage);
+        }
+        return file;
+      }
+    }
+    throw failure;
+  }
+
+  /** An interrupt or a lack of file handles says nothing about the file. */
+  private boolean isPassing(RuntimeException failure) {
+    return failure instanceof DiskFailure unreadable
+        && (Thread.currentThread().isInterrupted()
+            || (unreadable.operation().equals("open") && disk.exists(unreadable.file())));
+  }
+
+  /** Returns an entry with this key. The newest runs come first. */
+  static Optional<IndexEntry> find(List<IndexRun> runs, Bytes key) {
+    IndexEntry least = new IndexEntry(key, 0);
+    for (IndexRun run : runs.reversed()) {
+      Optional<IndexEntry> entry = run.seek(least, true).filter(next -> next.key().equals(key));
+      if (entry.isPresent()) {
+        return entry;
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Returns at most {@code limit} keys that begin with a prefix. */
+  static List<Bytes> complete(List<IndexRun> runs, Bytes prefix, int limit) {
+    List<Bytes> keys = new ArrayList<>();
+    Bytes least = Bytes.of(Arrays.copyOf(prefix.toArray(), Hash.LENGTH));
+    for (IndexRun run : runs.reversed()) {
+      Optional<IndexEntry> next = run.seek(new IndexEntry(least, 0), true);
+      while (keys.size() < limit
+          && next.isPresent()
+          && next.get().key().slice(0, prefix.length()).equals(prefix)) {
+        keys.add(next.get().key());
+        next = run.seek(new IndexEntry(keys.getLast(), Long.MAX_VALUE), true);
+      }
+    }
+    return keys;
+  }
+
+  /** Puts a run in the place of all that it overlaps. */
+  void put(IndexRun added) {
+    replace(
+        run ->
+            run.heights().first() <= added.heights().last()
+                && added.heights().first() <= run.heights().last(),
+        List.of(added));
+  }
+
+  /** Takes runs out of use, and returns whether there were any. Their files stay. */
+  boolean remove(Predicate<IndexRun> unwanted) {
+    return replace(unwanted, List.of());
+  }
+
+  private boolean replace(Predicate<IndexRun> unwanted, List<IndexRun> added) {
+    List<IndexRun> removed = new ArrayList<>();
+    synchronized (this) {
+      List<IndexRun> kept = new ArrayList<>();
+      runs.forEach(run -> (unwanted.test(run) ? removed : kept).add(run));
+      kept.addAll(added);
+      kept.sort(Comparator.comparingLong(run -> run.heights().first()));
+      runs = List.copyOf(kept);
+    }
+    for (IndexRun run : removed) {
+      if (run instanceof RunFile file) {
+        file.retire();
+      }
+    }
+    return !removed.isEmpty();
+  }
+
+  /** Writes sorted entries durably, and {@linkplain #put puts} their run. */
+  void save(IndexRun.Heights heights, Hash origin, Iterable<IndexEntry> entries) {
+    put(RunFile.write(disk, folder, heights, origin, entries.iterator(), () -> {}));
+  }
+
+  /**
+   * Makes one merge if one is due and the disk has room, and returns whether the runs have changed.
+   *
+   * @param floor entries up to this height are left out
+   * @param pause see {@link RunFile#write}
+   */
+  boolean merge(long floor, long maxEntries, Runnable pause) {
+    List<RunFile> inputs = chooseInputs(floor, maxEntries);
+    if (inputs.isEmpty()) {
+      return false;
+    }
+    IndexRun.Heights heights =
+        new IndexRun.Heights(
+            Math.max(floor + 1, inputs.getFirst().heights().first()),
+            inputs.getLast().heights().last());
+    try {
+      Iterator<IndexEntry> all =
+          Iterators.mergeSorted(
+              inputs.stream().map(RunFile::entries).toList(),
+              Comparator.<IndexEntry>naturalOrder());
+      put(
+          RunFile.write(
+              disk,
+              folder,
+              heights,
+              inputs.getLast().origin(),
+              Iterators.filter(all, entry -> entry.height() > floor),
+              pause));
+    } catch (StoreDamage | DiskFailure failure) {
+      RunFile failed = blame(inputs, failure);
+      if (runs.contains(failed)) {
+        throw failure;
+      }
+    }
+    return true;
+  }
+
+  /** Returns the longest row of adjacent files that is worth merging, or none. */
+  private List<RunFile> chooseInputs(long floor, long maxEntries) {
+    List<RunFile> files = files().stream().filter(run -> run.heights().last() > floor).toList();
+    List<RunFile> best = List.of();
+    for (int from = 0; from < files.size(); from++) {
+      long total = 0;
+      long largest = 0;
+      long next = files.get(from).heights().first();
+      for (int to = from;
+          to < Math.min(files.size(), from + MAX_INPUTS) && files.get(to).heights().first() == next;
+          to++) {
+        long size = Math.max(SMALL_ENTRIES, files.get(to).count());
+        total += size;
+        largest = Math.max(largest, size);
+        next = files.get(to).heights().last() + 1;
+        if (to - from >= best.size()
+            && total >= GROWTH * largest
+            && total <= maxEntries
+            && hasRoom(total * IndexEntry.BYTES)) {
+          best = files.subList(from, to + 1);
+        }
+      }
+    }
+    return best;
+  }
+
+  /** A merge takes at most half of the spare room, because the other chain may merge too. */
+  private boolean hasRoom(long bytes) {
+    return bytes < SMALL_MERGE_BYTES
+        || FreeSpaceCheck.at(folder).freeBytes()
+            > 2 * bytes + ((long) FreeSpaceCheck.SPARE_MIB << 20);
+  }
+
+  /** Deletes unfinished files, and the runs that are out of use and {@code dispensable}. */
+  void deleteUnused(Predicate<IndexRun.Heights> dispensable) {
+    List<Path> used = files().stream().map(RunFile::path).toList();
+    List<String> unused =
+        disk.list(
+            folder,
+            name ->
+                !used.contains(folder.resolve(name))
+                    && RunFile.Name.parse(name)
+                        .map(run -> dispensable.test(run.heights()))
+                        .orElse(name.endsWith(RunFile.TEMPORARY)));
+    if (!unused.isEmpty()) {
+      // A killed process may have renamed their replacement without this sync.
+      disk.syncDirectory(folder);
+      unused.forEach(name -> disk.delete(folder.resolve(name)));
+      disk.syncDirectory(folder);
+    }
+  }
+
+  void release() {
+    files().forEach(RunFile::release);
+  }
+
+  void close() {
+    isClosed = true;
+    remove(run -> true);
+  }
+}
