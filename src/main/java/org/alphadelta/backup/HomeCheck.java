@@ -17,7 +17,6 @@ import org.alphadelta.inspect.read.VerificationReport;
 import org.alphadelta.inspect.verify.FileCheck;
 import org.alphadelta.inspect.verify.JournalVerifier;
 import org.alphadelta.store.chain.HomeView;
-import org.alphadelta.store.chain.RecordAudit;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
@@ -39,7 +38,7 @@ public record HomeCheck(JournalVerifier verifier) {
       // A mainnet node never writes to its archive, so nothing else would notice damage there.
       new HomeView(copy.archive())
           .stores()
-          .forEach(store -> store.check(RecordAudit::check).requireUndamaged());
+          .forEach(store -> store.audit(file -> false).requireUndamaged());
     } catch (StoreDamage damage) {
       found.add(Finding.of(damage));
     }

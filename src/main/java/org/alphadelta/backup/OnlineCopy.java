@@ -89,7 +89,7 @@ record OnlineCopy(HomeLayout from, HomeLayout to, BackupManifest.Origin origin, 
           // Without its marker, the copy would pass for a complete store.
           new FileTree(new FileDisk(), target.blocks(pair, kind)).delete();
         } else {
-          store.copyTo(target.blocks(pair, kind), this::copyDatabase);
+          store.copyTo(target.blocks(pair, kind), this::copyDatabase, reuse::copy);
         }
       }
     }

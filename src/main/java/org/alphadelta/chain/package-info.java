@@ -37,8 +37,8 @@
  *       consensus/signing/SigningOwner} signs. It refuses any message that conflicts with an
  *       earlier signature.
  *   <li><b>Commit.</b> {@code store/chain/LevelBlockStore} writes the block, its commit certificate
- *       and the new roots in one synced batch. The new pages of the accounts tree follow within a
- *       few blocks ({@code store/chain/PageReplay}).
+ *       and the new roots in one synced batch. The new pages of the accounts tree are in that
+ *       batch, or are synced before it ({@code store/chain/AccountPages}).
  *   <li><b>Feed.</b> On an observer, that batch also extends {@code store/chain/LevelAccountIndex}.
  *       {@code api/feed/FeedPage} lists an account's transfers from it, with one cursor for both
  *       chains and all generations.

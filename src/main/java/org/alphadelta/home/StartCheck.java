@@ -100,7 +100,7 @@ public final class StartCheck {
               damage -> {
                 throw new LeftChains(disk, home).withAdvice(damage);
               });
-      files.chains(LevelFiles::checkBeforeOpening);
+      files.chains(store -> store.check(LevelFiles::checkBeforeOpening));
       journal.accept(files);
       return files;
     } catch (DiskFailure failure) {

@@ -42,10 +42,7 @@ public interface BlockStore {
    */
   ChainState append(BlockBatch batch, Committee next, ChainState state);
 
-  /**
-   * Appends blocks whose execution has led to {@code after}. A store may write that state later, if
-   * it keeps what the blocks have changed.
-   */
+  /** Appends blocks whose execution has led to {@code after}. */
   default ChainState append(BlockBatch batch, ChainHead after) {
     return append(batch, after.committee(), after.state());
   }

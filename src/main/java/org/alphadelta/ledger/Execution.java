@@ -80,17 +80,10 @@ public final class Execution {
     return new Selection(taken, working.finish(), refused);
   }
 
-  /** Returns whether a block has only transfers, and keeps the committee and its parameters. */
-  public static boolean isRepeatable(Block block) {
-    return !block.header().endsEpoch()
-        && block.transactions().stream()
-            .allMatch(signed -> signed.transaction().payload() instanceof Payload.TransferPublic);
-  }
-
   /**
-   * Returns the accounts after a {@linkplain #isRepeatable repeatable} block that this node has
-   * executed before, or empty if it is invalid now. Transfers depend neither on governance nor on
-   * the other chain. No signature is verified, so the caller must compare the root.
+   * Returns the accounts after a block of transfers that this node has executed before, or empty if
+   * it is invalid now. Transfers depend neither on governance nor on the other chain. No signature
+   * is verified, so the caller must compare the root.
    */
   public static Optional<StateTree> repeat(
       StateTree accounts, Block block, Committee committee, ChainParameters parameters) {

@@ -309,7 +309,7 @@ class BackupTest extends BackupScene {
       store.initialize(new TestChains(Actors.committee(4, 1), 0).alpha.origin());
     }
     LevelBlockStore.open(blocks).close();
-    return old.relativize(TestFiles.first(new StoreFiles(blocks).pages(), ".sst")).toString();
+    return old.relativize(TestFiles.first(new StoreFiles(blocks).pages(), ".pages")).toString();
   }
 
   private Cli.Outcome create(Path next) {

@@ -1,6 +1,5 @@
 package org.alphadelta.inspect.verify;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -14,7 +13,6 @@ import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.read.StoredAnchor;
 import org.alphadelta.journal.JournalAnchor;
 import org.alphadelta.store.chain.HomeView;
-import org.alphadelta.store.chain.RecordAudit;
 import org.alphadelta.store.chain.StoreFiles;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;
@@ -62,7 +60,7 @@ public final class FileCheck {
         .filter(OtherPrograms::haveOpen)
         .map(Finding::ofOpenDatabase)
         .forEach(findings::add);
-    files.chains(RecordAudit::check);
+    files.chains(store -> store.audit(file -> false));
     files.torn.forEach(torn -> findings.add(Finding.of(torn)));
     files.restorable();
     return findings;
@@ -75,6 +73,7 @@ public final class FileCheck {
     SigningCheck.runBesideNode(home, files.genesis, files.found);
     files.view.databases().stream()
         .forEach(store -> LevelFiles.checkTables(store).damages().forEach(files::damaged));
+    files.view.stores().forEach(store -> store.auditPages(file -> false).forEach(files::damaged));
     files.restorable();
     return findings;
   }
@@ -149,9 +148,9 @@ public final class FileCheck {
    * Checks every chain's block store and consensus log, the signing states, the attestations and
    * the certificates.
    */
-  public void chains(Function<Path, LevelFiles.Report> look) {
+  public void chains(Function<StoreFiles, LevelFiles.Report> look) {
     for (StoreFiles store : view.stores()) {
-      LevelFiles.Report files = store.check(look);
+      LevelFiles.Report files = look.apply(store);
       files.damages().forEach(this::damaged);
       torn.addAll(files.torn());
     }

@@ -1,10 +1,8 @@
 package org.alphadelta.store.chain;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.ledger.Receipt;
 import org.alphadelta.ledger.tree.StateNode;
 import org.alphadelta.ledger.tree.StateNode.Branch;
@@ -28,14 +26,19 @@ public final class AccountEstimate {
 
   /** Returns the estimate for the newest state on disk, or 0 if the directory holds no store. */
   public static long of(Path directory) {
-    StoreFiles files = new StoreFiles(directory);
-    List<Stored> level = references(files.root(files.savedHeight()).stream());
+    try (StoredPages stored = new StoredPages(new StoreFiles(directory))) {
+      return estimate(stored);
+    }
+  }
+
+  private static long estimate(StoredPages stored) {
+    List<Stored> level = stored.root().stream().toList();
     double weight = 1;
     double accounts = 0;
     while (!level.isEmpty()) {
       List<Stored> sample = level.subList(0, Math.min(SAMPLE, level.size()));
       weight *= (double) level.size() / sample.size();
-      List<StateNode> ends = pages(files.pages(), sample).flatMap(AccountEstimate::ends).toList();
+      List<StateNode> ends = pages(stored, sample).flatMap(AccountEstimate::ends).toList();
       accounts += weight * ends.stream().mapToInt(AccountEstimate::accountsIn).sum();
       level = references(ends.stream());
     }
@@ -50,20 +53,10 @@ public final class AccountEstimate {
   }
 
   /** Leaves out records that a running node has deleted meanwhile. */
-  private static Stream<StateNode> pages(Path directory, List<Stored> sample) {
-    var values = StoredBlocks.values(directory, sample.stream().map(AccountEstimate::key).toList());
-    List<StateNode> pages = new ArrayList<>();
-    for (Stored reference : sample) {
-      byte[] page = values.get(Bytes.of(key(reference)));
-      if (page != null) {
-        pages.add(StateNodes.decode(page, reference));
-      }
-    }
-    return pages.stream();
-  }
-
-  private static byte[] key(Stored reference) {
-    return AccountPages.key(reference.number());
+  private static Stream<StateNode> pages(StoredPages stored, List<Stored> sample) {
+    return sample.stream()
+        .flatMap(
+            node -> stored.get(node.number()).map(page -> StateNodes.decode(page, node)).stream());
   }
 
   private static Stream<StateNode> ends(StateNode page) {

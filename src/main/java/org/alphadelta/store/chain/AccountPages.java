@@ -1,129 +1,307 @@
 package org.alphadelta.store.chain;
 
-import java.nio.ByteBuffer;
-import java.util.Arrays;
-import java.util.Collections;
-import java.util.LinkedHashMap;
+import com.google.common.collect.Lists;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
-import org.alphadelta.core.Bytes;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import org.alphadelta.core.UnsafeState;
+import org.alphadelta.store.chain.PageList.PageFile;
+import org.alphadelta.store.chain.PageList.Sweep;
+import org.alphadelta.store.chain.StateNodes.Page;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.DiskFailure;
+import org.alphadelta.store.disk.FreeSpaceCheck;
+import org.alphadelta.store.disk.StoreClosed;
+import org.alphadelta.store.disk.StoreDamage;
 import org.iq80.leveldb.WriteBatch;
 
 /**
- * The LevelDB that holds the records of a chain's accounts tree, and nothing else (ADR 162). Their
- * keys ascend, so LevelDB moves their tables down without merging them, and a new chain can share
- * the tables through hard links. {@link PageCollector} frees the space of obsolete records.
+ * The records of a chain's accounts tree (ADR 180). They are appended to {@link PageFiles} and
+ * synced before the LevelDB batch that refers to them. A small block is spared that sync: its pages
+ * <em>wait</em> in the batch itself, and a later block moves them to a file. Every page is thus as
+ * durable as its block, and opening a store has nothing to recover.
  *
- * <p>New pages may wait in memory ({@link PageReplay}). They are not written without a sync
- * instead, because LevelDB does not sync a log when it begins the next, so a power cut could leave
- * a hole. Any thread may read, but only one may add pages.
+ * <p>A file grows only in the opening that created it, and is never cut. So copies and new chains
+ * can share any file through a hard link. {@link PageCollector} frees the space of obsolete pages.
+ *
+ * <p>Any thread may read, but only one may add pages.
  */
-final class AccountPages {
-  /** The key of the last {@link Sweep}. No page has the number 0. */
-  static final byte[] SWEEP = key(0);
+final class AccountPages implements AutoCloseable {
+  /** The pages of more transactions never wait, because waiting pages are written three times. */
+  static final int SMALL_BLOCK_TRANSACTIONS = 16;
 
-  private static final Bytes PREFIX = Bytes.between(SWEEP, 0, SWEEP.length - Long.BYTES);
+  /** The most pages that wait, about 300 kB. */
+  static final int MAX_WAITING = 512;
+
+  /** A file of this size gets no more pages. A collection needs about half as much free space. */
+  static final int FILE_BYTES = 8 << 20;
+
+  /** The most pages that are appended with one sync, about 2.5 MB. */
+  static final int APPEND_PAGES = 4096;
+
+  /** The most appends to one file, because its first lookup reads a table for each of them. */
+  private static final int FILE_APPENDS = 1024;
+
+  private final CheckedRecords database;
+  private final PageFiles files;
+  private final Path folder;
+  private final long maxWaiting;
+  private final AtomicLong lastId = new AtomicLong();
+
+  /** Keeps a collection from deleting files that are being shared, and from outliving the store. */
+  private final Lock replacing = new ReentrantLock(true);
+
+  /** Changes only while a batch is filled, which one thread does at a time. */
+  private volatile PageList list = PageList.EMPTY;
+
+  private volatile boolean isClosed;
+
+  /** How many more appends the last file takes. Only the adding thread uses this. */
+  private int appendsLeft;
+
+  private AccountPages(Disk disk, CheckedRecords database, Retention retention) {
+    this.database = database;
+    this.folder = new StoreFiles(database.directory()).pages();
+    this.files = new PageFiles(disk, folder);
+    this.maxWaiting = Math.min(MAX_WAITING, PageCollector.leastGarbage(retention) / 4);
+  }
 
   /**
-   * What the last collection of garbage has found.
+   * Opens the pages of a store, after converting {@link OldPages}. It deletes the files that a
+   * crash has left unlisted.
    *
-   * @param limit the root's number in the oldest state that it kept, apart from the pinned states
-   * @param live the number of pages that were in use
+   * @throws StoreDamage if a listed file is missing or too short. Nothing is deleted then.
    */
-  record Sweep(long limit, long live) {
-    static Sweep of(Optional<byte[]> stored) {
-      return stored
-          .map(ByteBuffer::wrap)
-          .map(bytes -> new Sweep(bytes.getLong(), bytes.getLong()))
-          .orElse(new Sweep(0, 0));
-    }
-
-    byte[] encoded() {
-      return ByteBuffer.allocate(2 * Long.BYTES).putLong(limit).putLong(live).array();
-    }
+  static AccountPages open(Disk disk, CheckedRecords database, Retention retention) {
+    AccountPages pages = new AccountPages(disk, database, retention);
+    disk.mkdirs(pages.folder);
+    pages.list = database.get(BlockKeys.PAGE_FILES).map(PageList::decode).orElseGet(pages::convert);
+    pages.lastId.set(pages.list.lastId());
+    pages.list.files().forEach(pages.files::verifyLength);
+    pages.files.deleteUnlisted(pages.list, name -> true);
+    return pages;
   }
 
-  private final CheckedRecords records;
-
-  /** The pages that are not on disk yet, by key, in the order of their numbers. */
-  private final Map<Bytes, byte[]> waiting = Collections.synchronizedMap(new LinkedHashMap<>());
-
-  AccountPages(CheckedRecords records) {
-    this.records = records;
+  /** Until the batch, the old pages are untouched, and the new files mean nothing. */
+  private PageList convert() {
+    OldPages old = new OldPages(new StoreFiles(database.directory()), database::get);
+    List<Page> unsaved = old.recover();
+    files.deleteUnlisted(list, name -> name.endsWith(PageFile.SUFFIX));
+    old.readSaved(this::append);
+    append(unsaved);
+    database.commit(batch -> put(batch.delete(BlockKeys.UNSAVED), list.with(old.sweep())));
+    return list;
   }
 
-  /** Returns the pages that are on disk. */
-  CheckedRecords records() {
-    return records;
-  }
-
-  /** Returns a page from memory or from disk. The caller must not change it. */
-  Optional<byte[]> get(byte[] key) {
-    return Optional.ofNullable(waiting.get(Bytes.of(key))).or(() -> records.get(key));
-  }
-
-  /** Keeps the pages that {@code filling} adds in memory until the next {@link #commit}. */
-  <T> T postpone(Function<WriteBatch, T> filling) {
-    return filling.apply(batchInto(waiting));
-  }
-
-  /** Returns a batch that only collects pages. */
-  static WriteBatch batchInto(Map<Bytes, byte[]> pages) {
-    return new WriteBatch() {
-      @Override
-      public WriteBatch put(byte[] key, byte[] page) {
-        pages.put(Bytes.of(key), page);
-        return this;
-      }
-
-      @Override
-      public WriteBatch delete(byte[] key) {
-        throw new UnsupportedOperationException("only a collection deletes pages");
-      }
-
-      @Override
-      public void close() {}
-    };
-  }
-
-  /** Writes the waiting pages and those that {@code filling} adds, in one synced batch. */
-  <T> T commit(Function<WriteBatch, T> filling) {
-    T result =
-        records.commit(
-            batch -> {
-              waiting.forEach((key, page) -> batch.put(key.toArray(), page));
-              return filling.apply(batch);
-            });
-    waiting.clear();
-    return result;
-  }
-
-  void flush() {
-    if (!waiting.isEmpty()) {
-      commit(batch -> batch);
-    }
-  }
-
+  /** Returns the key of a waiting page. */
   static byte[] key(long number) {
     return BlockKeys.stateNode(LevelState.ACCOUNTS, number);
   }
 
-  /** Returns the numbers of at most {@code most} stored pages, ascending from {@code first}. */
-  List<Long> numbers(long first, int most) {
-    return records.keys(PREFIX, Bytes.of(key(first)), most).stream()
-        .map(Bytes::toArray)
-        .map(key -> BlockKeys.number(Arrays.copyOfRange(key, PREFIX.length(), key.length)))
-        .toList();
+  /** Returns a page, or empty if the store does not have it. */
+  Optional<byte[]> get(long number) {
+    while (true) {
+      requireOpen();
+      // A page moves only after the list has changed, so a miss counts if its entry is still there.
+      Optional<PageFile> file = list.fileOf(number);
+      try {
+        Optional<byte[]> page =
+            file.isPresent() ? files.find(file.get(), number) : database.get(key(number));
+        if (page.isPresent() || file.equals(list.fileOf(number))) {
+          return page;
+        }
+      } catch (StoreDamage damage) {
+        if (file.equals(list.fileOf(number))) {
+          throw file.isPresent() ? database.report(damage) : damage;
+        }
+      }
+    }
   }
 
-  /** Returns the highest number of a page, or 0. The Java engine cannot seek backwards. */
-  long lastNumber() {
-    long last = 0;
-    for (long step = 1L << 62; step > 0; step >>= 1) {
-      last += numbers(last + step, 1).isEmpty() ? 0 : step;
+  /** Reports damage that the caller found in a page, and returns the exception to throw. */
+  StoreDamage damaged(long number, String what) {
+    Path place = list.fileOf(number).map(files::path).orElse(database.directory());
+    return database.report(PageFiles.damage(place, 0, "account page " + number + " " + what));
+  }
+
+  /**
+   * Adds the pages that follow the newest one. They are durable when the batch is.
+   *
+   * @param mayWait whether saving a sync is worth more than writing the pages only once
+   */
+  WriteBatch add(WriteBatch batch, List<Page> pages, boolean mayWait) {
+    if (pages.isEmpty()) {
+      return batch;
     }
-    return last;
+    if (pages.getFirst().number() <= list.lastPage()) {
+      throw new UnsafeState(folder + " already has page " + pages.getFirst().number());
+    }
+    if (mayWait && pages.getLast().number() - list.lastPage() <= maxWaiting) {
+      pages.forEach(page -> batch.put(key(page.number()), page.bytes()));
+      return batch;
+    }
+    List<Page> all = read(list.lastPage() + 1, pages.getFirst().number() - 1);
+    all.forEach(waiting -> batch.delete(key(waiting.number())));
+    all.addAll(pages);
+    append(all);
+    return put(batch, list);
+  }
+
+  private List<Page> read(long first, long last) {
+    return LongStream.rangeClosed(first, last)
+        .mapToObj(
+            number ->
+                new Page(number, get(number).orElseThrow(() -> damaged(number, "is missing"))))
+        .collect(Collectors.toCollection(ArrayList::new));
+  }
+
+  private void append(List<Page> pages) {
+    for (List<Page> part : Lists.partition(pages, APPEND_PAGES)) {
+      boolean isFull = appendsLeft == 0 || list.files().getLast().length() >= FILE_BYTES;
+      appendsLeft = (isFull ? FILE_APPENDS : appendsLeft) - 1;
+      list = list.with(files.append(isFull ? newFile() : list.files().getLast(), part));
+    }
+  }
+
+  private PageFile newFile() {
+    return PageFile.empty(lastId.incrementAndGet());
+  }
+
+  /** If the batch fails, the database takes no other, so the list cannot stay ahead of it. */
+  private WriteBatch put(WriteBatch batch, PageList next) {
+    list = next;
+    return batch.put(BlockKeys.PAGE_FILES, next.encoded());
+  }
+
+  /** Deletes the pages of a store whose initialization was interrupted. None of them waits. */
+  void clear() {
+    List<PageFile> old = closeFilesUpTo(Long.MAX_VALUE);
+    if (!old.isEmpty()) {
+      database.commit(
+          batch -> put(batch, new PageList(list.lastId(), 0, PageList.EMPTY.sweep(), List.of())));
+      old.forEach(files::delete);
+    }
+  }
+
+  /**
+   * Gives an empty store the pages of another one, up to a root. The source may go on meanwhile.
+   *
+   * @param share makes a file durable under a second name
+   */
+  void inherit(AccountPages source, long root, BiConsumer<Path, Path> share) {
+    source.replacing.lock();
+    try {
+      PageList shared = source.list.endingAt(root);
+      List<Page> waiting = source.read(shared.lastPage() + 1, root);
+      for (PageFile file : shared.files()) {
+        source.requireOpen();
+        share.accept(source.files.path(file), files.path(file));
+      }
+      files.syncNames();
+      lastId.set(shared.lastId());
+      database.commit(batch -> add(put(batch, shared), waiting, false));
+    } finally {
+      source.replacing.unlock();
+    }
+  }
+
+  Sweep sweep() {
+    return list.sweep();
+  }
+
+  void noteSweep(Sweep sweep) {
+    database.commit(batch -> put(batch, list.with(sweep)));
+  }
+
+  /**
+   * Returns the files that can hold the pages up to this number, and appends to none of them again.
+   * Only the adding thread may call this.
+   */
+  List<PageFile> closeFilesUpTo(long number) {
+    PageList now = list;
+    List<PageFile> closed = now.filesUpTo(number);
+    if (closed.size() == now.files().size()) {
+      appendsLeft = 0;
+    }
+    return closed;
+  }
+
+  /** Reads closed files, and reports the damage that this finds. */
+  <T> T readFiles(Function<PageFiles, T> reading) {
+    requireOpen();
+    try {
+      return reading.apply(files);
+    } catch (StoreDamage damage) {
+      requireOpen();
+      throw database.report(damage);
+    }
+  }
+
+  /** Deletes closed files. If they have pages to keep, they must be neighbours. */
+  void replace(List<PageFile> old, List<Page> kept) {
+    if (old.isEmpty()) {
+      return;
+    }
+    replacing.lock();
+    try {
+      requireOpen();
+      Optional<PageFile> written = kept.isEmpty() ? Optional.empty() : Optional.of(write(kept));
+      database.commit(
+          batch -> {
+            PageList rest = list.without(old);
+            return put(batch, written.map(rest::with).orElse(rest));
+          });
+      old.forEach(files::delete);
+    } finally {
+      replacing.unlock();
+    }
+  }
+
+  /** It frees more than it takes, so it may use all the room above that at which the node stops. */
+  private PageFile write(List<Page> pages) {
+    long mib = Math.ceilDiv(pages.stream().mapToLong(page -> page.bytes().length).sum(), 1 << 20);
+    Optional<String> full =
+        new FreeSpaceCheck(folder, (int) (FreeSpaceCheck.FLOOR_MIB + mib + 1)).warning();
+    if (full.isPresent()) {
+      throw new DiskFailure("find room in", folder, full.get());
+    }
+    PageFile file = newFile();
+    try {
+      return files.append(file, pages);
+    } catch (DiskFailure failure) {
+      files.delete(file); // The disk may be full.
+      throw failure;
+    }
+  }
+
+  private void requireOpen() {
+    if (isClosed) {
+      throw new StoreClosed(folder);
+    }
+  }
+
+  /** Frees the open files. The next read opens them again. */
+  void release() {
+    files.release();
+  }
+
+  /** Waits until a collection has finished its current file. */
+  @Override
+  public void close() {
+    isClosed = true;
+    replacing.lock();
+    try {
+      files.close();
+    } finally {
+      replacing.unlock();
+    }
   }
 }

@@ -29,7 +29,13 @@ final class BlockKeys {
   /** The key of the proof with which a store began, if it holds inherited accounts at height 0. */
   static final byte[] INHERITANCE = {'m', 'i'};
 
-  /** The key of the {@link PageReplay.Mark}. A store that was closed has none. */
+  /** The key of the {@link PageList}. */
+  static final byte[] PAGE_FILES = {'m', 'f'};
+
+  /**
+   * Only a crash of release 0.3.0 leaves this key. It holds the last height whose {@link OldPages}
+   * are saved, and the parameters of the later blocks.
+   */
   static final byte[] UNSAVED = {'m', 'u'};
 
   static final byte[] PRUNED = {'m', 'p'};
@@ -100,14 +106,6 @@ final class BlockKeys {
       return (key[0] == 'b' ? "block " : "header ") + ByteBuffer.wrap(key).getLong(1);
     }
     return "the record with key " + Bytes.of(key).hex();
-  }
-
-  /**
-   * Returns the key of the leaves that a batch has changed, while its pages wait. The batch ends
-   * {@code distance} blocks after the height in {@link #UNSAVED}.
-   */
-  static byte[] unsavedLeaves(long distance) {
-    return numbered('u', distance);
   }
 
   static byte[] block(long height) {

@@ -115,7 +115,11 @@ final class CheckedRecords implements AutoCloseable {
 
   /** Reports damage that the caller found in a record, and returns the exception to throw. */
   StoreDamage damaged(byte[] key, String what) {
-    StoreDamage damage = damage(directory(), key, what);
+    return report(damage(directory(), key, what));
+  }
+
+  /** Like {@link #damaged}, for any file of the store. */
+  StoreDamage report(StoreDamage damage) {
     found.accept(damage);
     return damage;
   }
@@ -133,11 +137,6 @@ final class CheckedRecords implements AutoCloseable {
             });
     cache.remember(version.get(), cached);
     return result;
-  }
-
-  /** Like {@link #commit}, but {@linkplain LevelDatabase#apart apart} from all other batches. */
-  <T> T commitApart(Function<WriteBatch, T> filling) {
-    return database.apart(() -> commit(filling));
   }
 
   /** Like {@link LevelDatabase#compact}, for the records in a key range and their witnesses. */

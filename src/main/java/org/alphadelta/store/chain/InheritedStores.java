@@ -19,12 +19,10 @@ import org.alphadelta.genesis.SourceAccounts;
 import org.alphadelta.ledger.tree.StateTree;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;
-import org.alphadelta.store.disk.DiskFile;
 import org.alphadelta.store.disk.FileTree;
 import org.alphadelta.store.disk.FreeSpaceCheck;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.StoreDamage;
-import org.alphadelta.store.leveldb.LevelCopy;
 
 /**
  * Creates the block stores of chains that begin with the accounts of another chain (ADR 162). The
@@ -97,7 +95,7 @@ public final class InheritedStores {
    * Creates the store of the chain that inherits these accounts, unless it {@linkplain #isReady is
    * ready}. The source chain may go on meanwhile.
    *
-   * @param source accounts in a {@link LevelBlockStore}, whose proof is already verified
+   * @param source accounts in an open {@link LevelBlockStore}, whose proof is already verified
    * @throws IllegalArgumentException if the accounts do not have the proven root
    */
   public void fromSource(GenesisPair target, SourceAccounts source) {
@@ -109,8 +107,11 @@ public final class InheritedStores {
     build(
         target.id(),
         proof.kind(),
-        Optional.of(((LevelBlockStore) source.store()).files()),
-        store -> store.inherit(genesis, store.adopt(source.tree()), proof));
+        store ->
+            store.inherit(
+                genesis,
+                store.adopt((LevelBlockStore) source.store(), source.tree(), this::share),
+                proof));
   }
 
   /**
@@ -123,7 +124,6 @@ public final class InheritedStores {
     build(
         target.id(),
         proof.kind(),
-        Optional.empty(),
         store -> store.inherit(genesis, load(store, proof.root()), proof));
   }
 
@@ -158,16 +158,14 @@ public final class InheritedStores {
       build(
           pair.id(),
           kind,
-          alpha.map(LevelBlockStore::files),
-          store -> store.begin(genesis, List.of(store.adopt(same.get()))));
+          store ->
+              store.begin(
+                  genesis, List.of(store.adopt(alpha.orElseThrow(), same.get(), this::share))));
     }
   }
 
-  private void build(
-      GenesisPairId pair,
-      ChainKind kind,
-      Optional<StoreFiles> shared,
-      Consumer<LevelBlockStore> begin) {
+  private void build(GenesisPairId pair, ChainKind kind, Consumer<LevelBlockStore> begin) {
+
     if (isReady(pair, kind)) {
       return;
     }
@@ -179,45 +177,21 @@ public final class InheritedStores {
     }
     new FileTree(disk, blocks).deleteAllBut(StoreFiles.UNFINISHED);
     requireRoom(blocks);
-    shared.ifPresent(source -> share(source.pages(), new StoreFiles(blocks).pages()));
-    try (LevelBlockStore store = LevelBlockStore.open(blocks)) {
+    try (LevelBlockStore store =
+        LevelBlockStore.open(disk, blocks, Retention.STANDARD, damage -> {})) {
       begin.accept(store);
     }
     disk.syncDirectory(blocks);
     new FileTree(disk, mark).delete();
   }
 
-  private void share(Path from, Path to) {
-    disk.mkdirs(to);
+  private void share(Path file, Path to) {
     try {
-      if (!canLink(from, to)) {
-        requireRoom(to, new FileTree(disk, from).bytes());
-      }
-      new LevelCopy(from, to).updateWithLinks();
-      for (String name : disk.list(to)) {
-        syncUnlessLinked(to.resolve(name));
-      }
-    } catch (IOException e) {
-      throw new DiskFailure("copy the accounts to", to, e);
-    }
-    disk.syncDirectory(to);
-  }
-
-  private static boolean canLink(Path from, Path to) {
-    try {
-      Files.delete(Files.createLink(to.resolve("probe"), from.resolve("CURRENT")));
-      return true;
+      Files.createLink(to, file);
     } catch (IOException | UnsupportedOperationException otherVolume) {
-      return false;
-    }
-  }
-
-  /** LevelDB has synced every table that its manifest lists. */
-  private void syncUnlessLinked(Path file) {
-    if (FileTree.links(file) == 1) {
-      try (DiskFile copy = disk.open(file)) {
-        copy.sync();
-      }
+      FileTree original = new FileTree(disk, file);
+      requireRoom(to.resolveSibling(""), original.bytes());
+      original.copyTo(to);
     }
   }
 }

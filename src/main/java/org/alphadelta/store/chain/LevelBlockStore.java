@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -33,7 +34,6 @@ import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.BlockBatch;
 import org.alphadelta.ledger.BlockStore;
 import org.alphadelta.ledger.CertifiedBlock;
-import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.ChainOrigin;
 import org.alphadelta.ledger.ChainState;
 import org.alphadelta.ledger.CommittedBlock;
@@ -44,8 +44,8 @@ import org.alphadelta.ledger.TransactionLocation;
 import org.alphadelta.ledger.tree.StateNode;
 import org.alphadelta.ledger.tree.StateTree;
 import org.alphadelta.log.LogCode;
+import org.alphadelta.store.chain.PageList.Sweep;
 import org.alphadelta.store.disk.Disk;
-import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.store.leveldb.LevelEngine;
@@ -55,9 +55,8 @@ import org.pcollections.TreePSet;
 
 /**
  * Stores one chain's blocks and recent states in LevelDB. New blocks are synced before {@link
- * #append} returns, and a crash keeps all or none. Opening restores their states ({@link
- * PageReplay}). Any thread may read, but only one may append. Blocks must be validated before they
- * are appended.
+ * #append} returns, and a crash keeps all or none. Any thread may read, but only one may append.
+ * Blocks must be validated before they are appended.
  *
  * <p>Every read is verified ({@link CheckedRecords}) and throws {@link StoreDamage} rather than
  * return wrong data. An empty result means that the data was never stored or has been pruned.
@@ -68,7 +67,7 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
   private final AccountPages pages;
   private final Retention retention;
   private final LevelState state;
-  private final PageReplay replay;
+
   private final BlockRecords blocks;
   private final BlockPruning pruning;
   private final LevelAccountIndex index;
@@ -77,7 +76,7 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
   private volatile boolean isClosed;
 
   /** The last collection of garbage. Empty while one runs. */
-  private volatile Optional<AccountPages.Sweep> swept;
+  private volatile Optional<Sweep> swept;
 
   /** Each Delta block needs the committee of its anchor, which is rarely another one. */
   private volatile Optional<Map.Entry<Hash, Committee>> lastCommittee = Optional.empty();
@@ -97,9 +96,8 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
     this.database = database;
     this.pages = pages;
     this.retention = retention;
-    this.swept = Optional.of(AccountPages.Sweep.of(pages.records().get(AccountPages.SWEEP)));
+    this.swept = Optional.of(pages.sweep());
     this.state = new LevelState(database::get, database::damaged, pages, retention);
-    this.replay = new PageReplay(database, pages, state, retention);
     this.blocks = new BlockRecords(database::get, database::damaged);
     this.pruning = new BlockPruning(database::get, blocks, retention);
     this.index = new LevelAccountIndex(database::get, database::damaged);
@@ -120,19 +118,9 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
     CheckedRecords database = CheckedRecords.open(directory, LevelEngine.Tuning.BLOCKS, found);
     return closingAtFailure(
         database,
-        () -> {
-          CheckedRecords pages = CheckedRecords.open(new StoreFiles(directory).pages(), found);
-          return closingAtFailure(
-              pages,
-              () ->
-                  new LevelBlockStore(disk, database, new AccountPages(pages), retention)
-                      .recovered());
-        });
-  }
-
-  private LevelBlockStore recovered() {
-    replay.recover(files());
-    return this;
+        () ->
+            new LevelBlockStore(
+                disk, database, AccountPages.open(disk, database, retention), retention));
   }
 
   private static LevelBlockStore closingAtFailure(
@@ -171,6 +159,7 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
                 database.directory(), Bytes.of(present.get()), genesis));
       }
     } else {
+      pages.clear();
       database.commit(batch -> found(batch, origin));
     }
     return origin.in(origin.state().in(state.trees(0)));
@@ -202,25 +191,29 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
    * @param beforeBatch may throw to abort
    */
   StateTree load(int mapping, ChunkLoader chunks, Runnable beforeBatch) {
-    CheckedRecords records = mapping == LevelState.ACCOUNTS ? pages.records() : database;
+    if (mapping == LevelState.ACCOUNTS) {
+      pages.clear();
+    }
     StateTree tree =
         state.load(
             mapping,
             chunks,
             filling -> {
               beforeBatch.run();
-              return records.commit(filling);
+              database.commit(filling);
             });
     if (mapping == LevelState.ACCOUNTS) {
       // All these pages are live, which a collection need not find out.
-      AccountPages.Sweep none = new AccountPages.Sweep(0, LevelState.number(tree.root()));
-      records.commit(batch -> batch.put(AccountPages.SWEEP, none.encoded()));
+      Sweep none = new Sweep(0, LevelState.number(tree.root()));
+      pages.noteSweep(none);
       swept = Optional.of(none);
     }
     return tree;
   }
 
-  StateTree adopt(StateTree accounts) {
+  /** Gives a new store the accounts of another; see {@link AccountPages#inherit}. */
+  StateTree adopt(LevelBlockStore source, StateTree accounts, BiConsumer<Path, Path> share) {
+    pages.inherit(source.pages, LevelState.number(accounts.root()), share);
     return state.adopt(accounts);
   }
 
@@ -284,21 +277,12 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
   private WriteBatch found(WriteBatch batch, ChainOrigin origin) {
     batch.put(BlockKeys.ORIGIN, origin.genesis().hash().bytes().toArray());
     putCommittee(batch, origin.founders());
-    state.put(batch, 0, 0, origin.state(), pages::commit);
+    state.put(batch, 0, 0, origin.state(), false);
     return batch.put(BlockKeys.HEAD, BlockKeys.number(0));
   }
 
   @Override
   public ChainState append(BlockBatch added, Committee next, ChainState after) {
-    return append(added, next, after, false);
-  }
-
-  @Override
-  public ChainState append(BlockBatch added, ChainHead after) {
-    return append(added, after.committee(), after.state(), true);
-  }
-
-  private ChainState append(BlockBatch added, Committee next, ChainState after, boolean mayWait) {
     CertifiedBlock block = added.last();
     Header header = block.block().header();
     if (header.height() == height && isStored(header)) {
@@ -317,7 +301,8 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
           }
           SplitProof.of(block, next, after).ifPresent(split -> putSplit(batch, split));
           CommitteeChange.of(block, next).ifPresent(change -> putChanges(batch, List.of(change)));
-          replay.put(batch, added, after, mayWait);
+          boolean isSmall = added.transactions().size() <= AccountPages.SMALL_BLOCK_TRANSACTIONS;
+          state.put(batch, height, header.height(), after, isSmall);
           pruning.put(batch, indexed, height, header.height());
           return batch.put(BlockKeys.HEAD, BlockKeys.number(header.height()));
         });
@@ -340,12 +325,11 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
                 state
                     .collector(last, PageCollector.dueAt(last, retention))
                     .ifPresent(
-                        collector ->
-                            collect(collector, new AccountPages.Sweep(newestPage, last.live()))));
+                        collector -> collect(collector, new Sweep(newestPage, last.live()))));
   }
 
   /** After a failure, {@code postponed} says when to try again. */
-  private void collect(PageCollector collector, AccountPages.Sweep postponed) {
+  private void collect(PageCollector collector, Sweep postponed) {
     swept = Optional.empty();
     inBackground(
         "page-collector",
@@ -499,14 +483,10 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
 
   @Override
   public Optional<ChainState> state(long at) {
-    return at >= 1 && at <= height
+    return at >= 1 && at <= height && state.keeps(at)
         ? header(at)
             .map(Header::chain)
-            .flatMap(
-                chain ->
-                    state
-                        .keptTrees(at)
-                        .map(trees -> ChainState.lazy(chain.network(), chain.kind(), trees)))
+            .map(chain -> ChainState.lazy(chain.network(), chain.kind(), state.trees(at)))
         : Optional.empty();
   }
 
@@ -655,23 +635,15 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
             });
   }
 
-  /**
-   * Syncs the waiting pages, waits for running reads and closes the store. Later calls are refused.
-   */
+  /** Waits for running reads and closes the store. Later calls are refused. */
   @Override
   public void close() {
     isClosed = true;
+    clearCaches();
     try {
-      replay.save();
-    } catch (UnsafeState | DiskFailure unwritable) {
-      // Nothing is lost: the next opening restores the pages, as after a crash.
+      pages.close();
     } finally {
-      clearCaches();
-      try {
-        pages.records().close();
-      } finally {
-        database.close();
-      }
+      database.close();
     }
   }
 
@@ -680,8 +652,8 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
    * stays usable: the next read opens it again.
    */
   public void releaseIfUnused() {
-    boolean released = pages.records().releaseIfUnused();
-    if (database.releaseIfUnused() && released) {
+    if (database.releaseIfUnused()) {
+      pages.release();
       clearCaches();
     }
   }

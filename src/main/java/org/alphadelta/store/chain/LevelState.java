@@ -26,6 +26,8 @@ import org.alphadelta.ledger.tree.StatePart;
 import org.alphadelta.ledger.tree.StateReader;
 import org.alphadelta.ledger.tree.StateReader.Descent;
 import org.alphadelta.ledger.tree.StateTree;
+import org.alphadelta.store.chain.PageList.Sweep;
+import org.alphadelta.store.chain.StateNodes.Page;
 import org.alphadelta.store.disk.StoreDamage;
 import org.iq80.leveldb.WriteBatch;
 
@@ -89,18 +91,7 @@ final class LevelState {
 
   /** Returns the state trees after a block. Height 0 is the genesis. */
   List<StateTree> trees(long height) {
-    return keptTrees(height)
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "the store does not have the state of height " + height));
-  }
-
-  /** Like {@link #trees}, or empty. It reads once, because a new block may drop the state. */
-  Optional<List<StateTree>> keptTrees(long height) {
-    return database
-        .apply(BlockKeys.stateRoots(height))
-        .map(roots -> StateNodes.trees(roots, mapping -> reader(mapping, height)));
+    return StateNodes.trees(roots(height), mapping -> reader(mapping, height));
   }
 
   /** Returns whether the state after this block is still stored. */
@@ -123,6 +114,15 @@ final class LevelState {
     };
   }
 
+  private byte[] roots(long height) {
+    return database
+        .apply(BlockKeys.stateRoots(height))
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    "the store does not have the state of height " + height));
+  }
+
   private PackedPage page(int mapping, Stored stored, long height) {
     PackedPage cached = cache.get(mapping, stored.number());
     if (cached != null) {
@@ -142,19 +142,19 @@ final class LevelState {
       int mapping, Stored stored, long height, BiFunction<byte[], StateNode, T> use) {
     byte[] key = BlockKeys.stateNode(mapping, stored.number());
     boolean isAccounts = mapping == ACCOUNTS;
-    Optional<byte[]> bytes = isAccounts ? pages.get(key) : database.apply(key);
-    BiFunction<byte[], String, StoreDamage> damage =
-        isAccounts ? pages.records()::damaged : damaged;
+    Optional<byte[]> bytes = isAccounts ? pages.get(stored.number()) : database.apply(key);
+    Function<String, StoreDamage> damage =
+        what -> isAccounts ? pages.damaged(stored.number(), what) : damaged.apply(key, what);
     if (bytes.isEmpty()) {
       // Read after the node, because a new block may have pruned this state in the meantime.
       throw height < dropped() && !pinned().contains(height)
           ? new IllegalArgumentException("this state is no longer kept: " + stored)
-          : damage.apply(key, "is missing from the state of height " + height);
+          : damage.apply("is missing from the state of height " + height);
     }
     try {
       return use.apply(bytes.get(), StateNodes.decode(bytes.get(), stored));
     } catch (IllegalArgumentException other) {
-      throw damage.apply(key, "is not part of the state: " + other.getMessage());
+      throw damage.apply("is not part of the state: " + other.getMessage());
     }
   }
 
@@ -162,7 +162,7 @@ final class LevelState {
    * Returns a collection of the accounts' garbage, if the states up to the page {@code dueAt} are
    * no longer kept. Call it between two blocks.
    */
-  Optional<PageCollector> collector(AccountPages.Sweep last, long dueAt) {
+  Optional<PageCollector> collector(Sweep last, long dueAt) {
     long oldest = dropped();
     if (oldest == 0 || number(trees(oldest).getFirst().root()) < dueAt) {
       return Optional.empty();
@@ -213,19 +213,18 @@ final class LevelState {
    * deletes tree nodes that belong only to states too old to keep.
    *
    * @param previous the height of the newest stored state. The heights in between get no state.
-   * @param toPages takes the new pages of the accounts
+   * @param isSmall whether the new pages of the accounts may wait in the batch
    */
-  void put(WriteBatch batch, long previous, long height, ChainState state, To toPages) {
+  void put(WriteBatch batch, long previous, long height, ChainState state, boolean isSmall) {
     evictObsolete(state);
     List<StateNode> roots = new ArrayList<>();
     List<StateTree> before = height == 0 ? List.of() : trees(previous);
     for (int mapping = 0; mapping < state.trees().size(); mapping++) {
       long last = before.isEmpty() ? 0 : number(before.get(mapping).root());
       StateNode root = state.trees().get(mapping).root();
-      roots.add(
-          mapping == ACCOUNTS
-              ? putAccounts(root, last, toPages)
-              : new Writing(mapping, last, Optional.of(cache)).put(batch, root, 0));
+      Writing writing = new Writing(mapping, last, Optional.of(cache));
+      roots.add(writing.put(root, 0));
+      putPages(batch, writing, isSmall);
     }
     batch.put(BlockKeys.stateRoots(height), StateNodes.roots(roots));
     byte[] replaced = replaced(state);
@@ -238,19 +237,14 @@ final class LevelState {
     drop(batch, height - kept);
   }
 
-  /**
-   * Like {@link #putAccounts}, without a store. {@link LostPages} needs the same numbers for the
-   * same tree, also from a later release.
-   */
-  static StateNode putLostPages(WriteBatch batch, StateNode root, long last) {
-    return new Writing(ACCOUNTS, last, Optional.empty()).put(batch, root, 0);
-  }
-
-  /** Writes the new pages of an accounts tree after the page {@code last}, and returns its root. */
-  private StateNode putAccounts(StateNode root, long last, To to) {
-    return root instanceof Branch || root instanceof Leaf
-        ? to.write(batch -> new Writing(ACCOUNTS, last, Optional.of(cache)).put(batch, root, 0))
-        : root;
+  private WriteBatch putPages(WriteBatch batch, Writing writing, boolean mayWait) {
+    List<Page> added = writing.takePages();
+    if (writing.mapping == ACCOUNTS) {
+      return pages.add(batch, added, mayWait);
+    }
+    added.forEach(
+        page -> batch.put(BlockKeys.stateNode(writing.mapping, page.number()), page.bytes()));
+    return batch;
   }
 
   /**
@@ -276,8 +270,7 @@ final class LevelState {
 
   /**
    * Writes a state tree that is too large for memory, and returns the stored tree. The subtrees are
-   * written first, and a final batch writes the top of the tree. Keys ascend throughout, so LevelDB
-   * never has to merge the tables.
+   * written first, and a final batch writes the top of the tree.
    */
   StateTree load(int mapping, ChunkLoader chunks, To to) {
     // Bypass the cache. These nodes are not read soon, and caching them would burden the garbage
@@ -290,40 +283,32 @@ final class LevelState {
                 part -> {
                   StateOutline section = chunks.chunksOf(part);
                   StateNode below = section.subtree(part, load(section, chunks, writing, to));
-                  return to.write(batch -> writing.put(batch, below, part.depth()));
+                  return writing.put(below, part.depth());
                 })
             : outline.tree(load(outline, chunks, writing, to));
-    StateNode root = to.write(batch -> writing.put(batch, top, 0));
+    StateNode root = writing.put(top, 0);
+    to.write(batch -> putPages(batch, writing, false));
     return StateTree.stored(root, reader(mapping, 0));
   }
 
   /** Writes the chunks of an outline, and returns a function that yields their roots in turn. */
-  private static Function<StatePart, StateNode> load(
+  private Function<StatePart, StateNode> load(
       StateOutline outline, ChunkLoader chunks, Writing writing, To to) {
     Deque<StateNode> written = new ArrayDeque<>();
     for (List<StatePart> parts : Lists.partition(outline.parts(), PARTS_PER_BATCH)) {
-      to.write(
-          batch -> {
-            parts.forEach(part -> written.add(writing.put(batch, chunks.next(), part.depth())));
-            return written.getLast();
-          });
+      parts.forEach(part -> written.add(writing.put(chunks.next(), part.depth())));
+      to.write(batch -> putPages(batch, writing, false));
     }
     return part -> written.remove();
   }
 
-  /**
-   * Returns a tree of another store, whose pages this store has received. The root is verified, and
-   * written again after all those pages. New pages thus continue the numbers, and the other store's
-   * later pages count as garbage.
-   */
+  /** Returns a tree of another store, whose pages this store has received. The root is verified. */
   StateTree adopt(StateTree accounts) {
     if (!(accounts.root() instanceof Stored root)) {
       return StateTree.EMPTY;
     }
-    StateNode page = read(ACCOUNTS, root, 0);
-    Writing writing = new Writing(ACCOUNTS, pages.lastNumber(), Optional.empty());
-    return StateTree.stored(
-        pages.records().commit(batch -> writing.put(batch, page, 0)), reader(ACCOUNTS, 0));
+    read(ACCOUNTS, root, 0);
+    return StateTree.stored(root, reader(ACCOUNTS, 0));
   }
 
   /**
@@ -344,19 +329,17 @@ final class LevelState {
     batch.put(BlockKeys.DROPPED, BlockKeys.number(height));
   }
 
-  /**
-   * Writes one LevelDB batch to the database. It calls {@code filling}, which adds state tree nodes
-   * to the batch, and returns the node that {@code filling} returned.
-   */
+  /** Writes one LevelDB batch, which {@code filling} fills. */
   interface To {
-    StateNode write(Function<WriteBatch, StateNode> filling);
+    void write(Function<WriteBatch, WriteBatch> filling);
   }
 
   /**
-   * Adds the unsaved nodes of one state tree to LevelDB write batches, and gives the new records
-   * consecutive numbers.
+   * Encodes the unsaved nodes of one state tree, and gives the new records consecutive numbers.
+   * {@link OldPages} needs the numbers that release 0.3.0 gave.
    */
-  private static final class Writing {
+  static final class Writing {
+    private final List<Page> added = new ArrayList<>();
     private final int mapping;
     private final Optional<PageCache> cache;
     private long last;
@@ -368,42 +351,46 @@ final class LevelState {
     }
 
     /**
-     * Writes a state tree node and its new descendants to the batch, and returns a reference to the
-     * node's record. An empty or already stored node is returned unchanged. So is a folded node,
-     * which stays inside its parent's record.
+     * Encodes a state tree node and its new descendants, and returns a reference to the node's
+     * record. An empty or already stored node is returned unchanged. So is a folded node, which
+     * stays inside its parent's record.
      */
-    StateNode put(WriteBatch batch, StateNode node, int depth) {
+    StateNode put(StateNode node, int depth) {
       if (node instanceof Branch branch) {
-        return add(batch, page(batch, branch, depth));
+        return add(page(branch, depth));
       }
-      return node instanceof Leaf ? add(batch, node) : node;
+      return node instanceof Leaf ? add(node) : node;
     }
 
     /**
      * Groups a branch and the next few tree levels below it into a page, which is stored as one
-     * record. Deeper nodes are written to the batch first, and the returned page refers to their
-     * records.
+     * record. Deeper nodes are encoded first, and the returned page refers to their records.
      */
-    private Branch page(WriteBatch batch, Branch branch, int depth) {
+    private Branch page(Branch branch, int depth) {
       return new Branch(
-          child(batch, branch.zero(), depth + 1),
-          child(batch, branch.one(), depth + 1),
-          branch.hash());
+          child(branch.zero(), depth + 1), child(branch.one(), depth + 1), branch.hash());
     }
 
-    private StateNode child(WriteBatch batch, StateNode node, int depth) {
+    private StateNode child(StateNode node, int depth) {
       if (node instanceof Branch branch && depth % StateNodes.PAGE_LEVELS != 0) {
-        return page(batch, branch, depth);
+        return page(branch, depth);
       }
-      return node instanceof Leaf leaf && StateNodes.isSmall(leaf) ? leaf : put(batch, node, depth);
+      return node instanceof Leaf leaf && StateNodes.isSmall(leaf) ? leaf : put(node, depth);
     }
 
-    private Stored add(WriteBatch batch, StateNode node) {
+    private Stored add(StateNode node) {
       last++;
       byte[] record = StateNodes.encode(node);
-      batch.put(BlockKeys.stateNode(mapping, last), record);
+      added.add(new Page(last, record));
       cache.ifPresent(recent -> recent.put(mapping, last, new PackedPage(record, node)));
       return new Stored(last, node.hash());
+    }
+
+    /** Returns the records that were encoded since the last call. */
+    List<Page> takePages() {
+      List<Page> taken = List.copyOf(added);
+      added.clear();
+      return taken;
     }
   }
 

@@ -1,20 +1,21 @@
 package org.alphadelta.store.chain;
 
-import com.google.common.primitives.ImmutableLongArray;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.Function;
-import java.util.stream.LongStream;
 import org.alphadelta.ledger.tree.StateNode;
 import org.alphadelta.ledger.tree.StateNode.Branch;
 import org.alphadelta.ledger.tree.StateNode.Stored;
-import org.alphadelta.store.chain.AccountPages.Sweep;
-import org.alphadelta.store.leveldb.LevelEngine;
+import org.alphadelta.store.chain.PageFiles.Slot;
+import org.alphadelta.store.chain.PageList.PageFile;
+import org.alphadelta.store.chain.PageList.Sweep;
+import org.alphadelta.store.chain.StateNodes.Page;
 
 /**
- * One collection of garbage in {@link AccountPages}, by mark and sweep (ADR 162). Deleting a few
- * pages with every block would make LevelDB rewrite the pages around them again and again. A
- * collection deletes many at once, in the order of their keys, and has that range compacted once.
+ * One collection of garbage in {@link AccountPages}, by mark and sweep (ADR 180). It deletes the
+ * files without a live page, and then rewrites the files that are mostly garbage, one at a time. So
+ * it needs only a few megabytes of free space.
  *
  * <p>A page is written after its children, and each tree is derived from the one before it. So the
  * pages of a tree that are no newer than an earlier root are pages of that earlier tree. Blocks can
@@ -29,18 +30,11 @@ final class PageCollector {
 
   private static final int MAX_AWAITED_PAGES = 32 * 1024;
 
-  /** The number of pages that are judged together. They fill about half a table. */
-  private static final int RANGE_PAGES = 8 * 1024;
-
-  /** A range with no greater share of garbage is left alone, and its tables stay shared. */
+  /** A file with no greater share of garbage is left alone, and stays shared. */
   private static final double MIN_GARBAGE = 0.5;
 
-  /**
-   * The number of deletions after which a batch is written. Each batch makes LevelDB rewrite the
-   * live pages before it, so it is large, although a block may have to wait for it. The Java engine
-   * holds the batch on the heap.
-   */
-  private final int batchPages = (LevelEngine.current() == LevelEngine.NATIVE ? 256 : 64) * 1024;
+  /** Neighbours are joined up to this size, so that small files do not add up. */
+  private static final int JOINED_BYTES = AccountPages.FILE_BYTES / 2;
 
   private static final int BITS_PER_PAGE = 32;
 
@@ -51,7 +45,7 @@ final class PageCollector {
   private final Function<Stored, StateNode> reader;
   private final List<Stored> roots;
   private final long limit;
-  private final long lastLimit;
+  private final List<PageFile> files;
 
   /**
    * One bit stands for many page numbers if there are more numbers than bits. Some garbage then
@@ -63,7 +57,7 @@ final class PageCollector {
   private long live;
 
   /**
-   * Prepares a collection. Its marks take at most a sixteenth of the heap.
+   * Prepares a collection, between two blocks. Its marks take at most a sixteenth of the heap.
    *
    * @param reader reads and verifies a page
    * @param roots the accounts trees to keep, oldest first. All later trees are kept too.
@@ -74,8 +68,8 @@ final class PageCollector {
     this.reader = reader;
     this.roots = List.copyOf(roots);
     this.limit = roots.getLast().number();
-    this.lastLimit = last.limit();
-    long wanted = Math.min(limit, BITS_PER_PAGE * (last.live() + limit - lastLimit));
+    this.files = pages.closeFilesUpTo(limit);
+    long wanted = Math.min(limit, BITS_PER_PAGE * (last.live() + limit - last.limit()));
     long most = Math.min(Runtime.getRuntime().maxMemory() / 2, Integer.MAX_VALUE / 2);
     this.bits = (int) (Math.min(wanted, most) + limit % VARIED_BITS + 1);
     this.marks = new BitSet(bits);
@@ -83,14 +77,15 @@ final class PageCollector {
 
   /** Returns the page number that the oldest kept state must reach for the next collection. */
   static long dueAt(Sweep last, Retention retention) {
-    long least =
-        PAGES_PER_STATE * Math.min(retention.states(), MAX_AWAITED_PAGES / PAGES_PER_STATE);
-    return last.limit() + Math.max(least, GROWTH * last.live());
+    return last.limit() + Math.max(leastGarbage(retention), GROWTH * last.live());
   }
 
-  /**
-   * Blocks until the garbage is deleted and its space is free. Damage leaves all pages in place.
-   */
+  /** Returns the least number of new pages between two collections. */
+  static long leastGarbage(Retention retention) {
+    return PAGES_PER_STATE * Math.min(retention.states(), MAX_AWAITED_PAGES / PAGES_PER_STATE);
+  }
+
+  /** Blocks until the garbage is deleted and its space is free. A failure loses no live page. */
   Sweep run() {
     long marked = 0;
     for (Stored root : roots) {
@@ -98,7 +93,8 @@ final class PageCollector {
       marked = root.number();
     }
     Sweep sweep = new Sweep(limit, live);
-    sweep(sweep);
+    rewrite(deleteDeadFiles());
+    pages.noteSweep(sweep);
     return sweep;
   }
 
@@ -117,57 +113,67 @@ final class PageCollector {
     return (int) (number % bits);
   }
 
-  /**
-   * Returns the next pages to judge. Above the last collection, no number is missing, so LevelDB
-   * need not list them.
-   */
-  private long[] range(long first) {
-    LongStream numbers =
-        first > lastLimit
-            ? LongStream.range(first, first + RANGE_PAGES)
-            : pages.numbers(first, RANGE_PAGES).stream().mapToLong(Long::longValue);
-    return numbers.filter(number -> number <= limit).toArray();
+  private boolean isLive(Slot slot) {
+    return slot.number() > limit || marks.get(bit(slot.number()));
   }
 
-  private void sweep(Sweep sweep) {
-    long next = 1;
-    while (next <= limit) {
-      ImmutableLongArray.Builder batch = ImmutableLongArray.builder();
-      int size = 0;
-      while (next <= limit && size < batchPages) {
-        long[] stored = range(next);
-        next = (stored.length == 0 ? limit : stored[stored.length - 1]) + 1;
-        long[] garbage = LongStream.of(stored).filter(number -> !marks.get(bit(number))).toArray();
-        if (garbage.length <= MIN_GARBAGE * stored.length) {
-          break;
-        }
-        batch.addAll(garbage);
-        size += garbage.length;
-      }
-      if (size > 0) {
-        ImmutableLongArray garbage = batch.build();
-        delete(garbage, sweep);
-        pages
-            .records()
-            .compact(AccountPages.key(garbage.get(0)), AccountPages.key(garbage.get(size - 1)));
-      }
+  /** The bytes of a file's live pages. */
+  private record Usage(PageFile file, int liveBytes) {
+    boolean isMostlyGarbage() {
+      return liveBytes < (1 - MIN_GARBAGE) * file.length();
     }
-    if (!Sweep.of(pages.records().get(AccountPages.SWEEP)).equals(sweep)) {
-      delete(ImmutableLongArray.of(), sweep);
+
+    boolean isSmall() {
+      return file.length() < JOINED_BYTES / 2;
     }
   }
 
-  /**
-   * The record of the sweep shows a copier of the store that pages have gone. It comes last,
-   * because the file check needs the database's last change, and a compaction drops deletions.
-   */
-  private void delete(ImmutableLongArray garbage, Sweep sweep) {
-    pages
-        .records()
-        .commitApart(
-            batch -> {
-              garbage.forEach(number -> batch.delete(AccountPages.key(number)));
-              return batch.put(AccountPages.SWEEP, sweep.encoded());
-            });
+  /** Returns the files that remain. */
+  private List<Usage> deleteDeadFiles() {
+    List<PageFile> dead = new ArrayList<>();
+    List<Usage> used = new ArrayList<>();
+    for (PageFile file : files) {
+      int liveBytes = liveSlots(file).stream().mapToInt(Slot::length).sum();
+      if (liveBytes == 0) {
+        dead.add(file);
+      } else {
+        used.add(new Usage(file, liveBytes));
+      }
+    }
+    pages.replace(dead, List.of());
+    return used;
+  }
+
+  private List<Slot> liveSlots(PageFile file) {
+    return pages.readFiles(stored -> stored.slots(file)).stream().filter(this::isLive).toList();
+  }
+
+  private void rewrite(List<Usage> used) {
+    List<Usage> neighbours = new ArrayList<>();
+    for (Usage next : used) {
+      boolean stays = !next.isMostlyGarbage() && !next.isSmall();
+      if (stays
+          || neighbours.stream().mapToInt(Usage::liveBytes).sum() + next.liveBytes()
+              > JOINED_BYTES) {
+        join(neighbours);
+        neighbours.clear();
+      }
+      if (!stays) {
+        neighbours.add(next);
+      }
+    }
+    join(neighbours);
+  }
+
+  private void join(List<Usage> neighbours) {
+    if (neighbours.size() == 1 && !neighbours.getFirst().isMostlyGarbage()) {
+      return;
+    }
+    List<PageFile> old = neighbours.stream().map(Usage::file).toList();
+    List<Page> kept = new ArrayList<>();
+    for (PageFile file : old) {
+      liveSlots(file).forEach(slot -> kept.add(pages.readFiles(stored -> stored.read(file, slot))));
+    }
+    pages.replace(old, kept);
   }
 }

@@ -19,10 +19,10 @@ import org.alphadelta.ledger.tree.StateReader;
 import org.alphadelta.ledger.tree.StateTree;
 
 /**
- * The format in which state tree nodes are stored in LevelDB. A record holds either one large leaf
- * or a page, which is a subtree of a few levels, written in preorder. The lowest nodes of a page
- * are empty nodes, small leaves, or references to other records. A reference consists of an 8-byte
- * record number and a hash.
+ * The format in which state tree nodes are stored. A record holds either one large leaf or a page,
+ * which is a subtree of a few levels, written in preorder. The lowest nodes of a page are empty
+ * nodes, small leaves, or references to other records. A reference consists of an 8-byte record
+ * number and a hash.
  */
 final class StateNodes {
   /**
@@ -64,7 +64,15 @@ final class StateNodes {
 
   static final int REFERENCE = Long.BYTES + Hash.LENGTH;
 
+  /** An encoded record with its number. Nobody may change the array. */
+  record Page(long number, byte[] bytes) {}
+
   private StateNodes() {}
+
+  /** Returns the root of the accounts tree from the output of {@link #roots}. */
+  static StateNode accountsRoot(byte[] roots) {
+    return reference(ByteBuffer.wrap(roots));
+  }
 
   /** Encodes the record number and hash of each state tree root, in order. */
   static byte[] roots(List<StateNode> roots) {
@@ -96,8 +104,8 @@ final class StateNodes {
   }
 
   /**
-   * Encodes one LevelDB record of the state tree. A leaf is encoded alone. A branch is encoded
-   * together with its descendants, down to those that are stored in other records.
+   * Encodes one record of the state tree. A leaf is encoded alone. A branch is encoded together
+   * with its descendants, down to those that are stored in other records.
    */
   static byte[] encode(StateNode node) {
     if (node instanceof Leaf leaf) {

@@ -90,7 +90,8 @@ public record LevelCopy(Path from, Path to) {
     }
   }
 
-  private static void link(Path table, Path link) throws IOException {
+  /** Links a file, or copies it if the file system refuses that. */
+  public static void link(Path table, Path link) throws IOException {
     try {
       Files.createLink(link, table);
     } catch (IOException | UnsupportedOperationException otherVolume) {

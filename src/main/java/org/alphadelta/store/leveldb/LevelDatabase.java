@@ -208,31 +208,6 @@ public final class LevelDatabase implements AutoCloseable {
   }
 
   /**
-   * Gives the batches of {@code commits} a table of their own, while other writers wait. A table
-   * with both old and new keys would make LevelDB rewrite all records between them.
-   */
-  public <T> T apart(Supplier<T> commits) {
-    return whileOpen(
-        db -> {
-          Compaction.flush(db); // Other writers need not wait for the bulk of the buffer.
-          return holding(
-              committing,
-              () -> {
-                flush(db);
-                T result = commits.get();
-                flush(db);
-                return result;
-              });
-        });
-  }
-
-  private void flush(DB db) {
-    try (Underway call = Underway.disk(directory)) {
-      Compaction.flush(db);
-    }
-  }
-
-  /**
    * Frees the disk space of the deleted records from key {@code first} to key {@code last}. It
    * blocks until LevelDB has rewritten that range. Other threads can read and write meanwhile.
    */

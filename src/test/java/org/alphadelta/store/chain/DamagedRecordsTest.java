@@ -155,14 +155,15 @@ class DamagedRecordsTest {
   }
 
   @Test
-  void findsAPageThatIsChangedOrLost() throws IOException {
+  void findsAWaitingPageThatIsChangedOrLost() throws IOException {
     Path store = grow(HEIGHT);
-    SortedMap<Bytes, byte[]> pages = records(new StoreFiles(store).pages());
+    SortedMap<Bytes, byte[]> pages =
+        records(store).headMap(Bytes.of(AccountPages.key(Long.MAX_VALUE)));
     byte[] key = pages.lastKey().toArray();
     List<Consumer<DB>> damages =
         List.of(db -> db.put(key, flipped(pages.get(pages.lastKey()), 0)), db -> db.delete(key));
     for (Consumer<DB> damage : damages) {
-      edit(new StoreFiles(store).pages(), damage);
+      edit(store, damage);
 
       assertThat(new StoreFiles(store).check(LevelFiles::checkBeforeOpening).damages()).hasSize(1);
       assertThatThrownBy(() -> answers(store)).isInstanceOf(StoreDamage.class);
@@ -182,20 +183,20 @@ class DamagedRecordsTest {
   void aCopyThatACollectionOvertakesIsFoundAndRepeated() throws IOException {
     StoreFiles store = new StoreFiles(grow(HEIGHT));
     StoreFiles copy = new StoreFiles(directory.resolve("copy"));
-    List<Integer> damages = new ArrayList<>();
+    List<Path> copied = new ArrayList<>();
     store.copyTo(
         copy.directory(),
         (from, to) -> {
-          if (from.equals(store.pages()) && damages.isEmpty()) {
+          new LevelCopy(from, to).updateWithLinks();
+          if (copied.isEmpty()) {
             assertThat(OpenState.collect(grow(HEIGHT + 1))).isNotEmpty();
           }
-          new LevelCopy(from, to).updateWithLinks();
-          if (from.equals(store.pages())) {
-            damages.add(copy.check(LevelFiles::checkBeforeOpening).damages().size());
-          }
-        });
+          copied.add(from);
+        },
+        LevelCopy::link);
 
-    assertThat(damages).containsExactly(1, 0);
+    assertThat(copied).hasSize(2);
+    assertThat(copy.audit(file -> false).damages()).isEmpty();
   }
 
   @ParameterizedTest

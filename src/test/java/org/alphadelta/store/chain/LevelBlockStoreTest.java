@@ -162,9 +162,11 @@ class LevelBlockStoreTest {
       grow(store, 40);
       await()
           .ignoreExceptions()
-          .until(() -> StoredBlocks.newest(store.files().pages(), AccountPages.SWEEP).isPresent());
+          .until(() -> !Files.exists(store.files().pages().resolve("000001.pages")));
     }
-    assertThat(stateNodes("a/pages")).isLessThan(30);
+    try (OpenState state = new OpenState(directory.resolve("a"), Retention.STANDARD)) {
+      assertThat(state.numbers()).hasSizeLessThan(30);
+    }
     try (LevelBlockStore store = open("a")) {
       assertThat(ChainHead.restore(chains.alpha.origin(), store)).isEqualTo(chains.alpha);
       assertThat(store.state().account(Actors.v(2)))
@@ -196,22 +198,6 @@ class LevelBlockStoreTest {
     assertThat(directory.resolve("LOG"))
         .content(StandardCharsets.UTF_8)
         .doesNotContain("Compacting");
-  }
-
-  @Test
-  void deletingOldPagesRewritesNoNewOnes() throws IOException {
-    byte[] old = AccountPages.key(1);
-    try (CheckedRecords pages = CheckedRecords.open(directory, damage -> {})) {
-      pages.commit(batch -> batch.put(AccountPages.key(2), new byte[1]));
-      pages.compact(old, old);
-      Path table = TestFiles.first(directory, ".sst");
-      pages.commit(batch -> batch.put(AccountPages.key(3), new byte[1]));
-      pages.commitApart(batch -> batch.delete(old));
-      pages.commit(batch -> batch.put(AccountPages.key(4), new byte[1]));
-      pages.compact(old, AccountPages.key(2));
-
-      assertThat(table).exists();
-    }
   }
 
   @Test

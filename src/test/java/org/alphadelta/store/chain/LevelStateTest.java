@@ -24,6 +24,7 @@ import org.alphadelta.ledger.tree.StateNode.Branch;
 import org.alphadelta.ledger.tree.StateNode.Leaf;
 import org.alphadelta.ledger.tree.StateNode.Stored;
 import org.alphadelta.ledger.tree.StateTree;
+import org.alphadelta.store.chain.StateNodes.Page;
 import org.alphadelta.store.disk.StoreDamage;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -58,7 +59,7 @@ class LevelStateTest {
   private static ChainState store(OpenState open, long height, ChainState state) {
     open.database.commit(
         batch -> {
-          open.level.put(batch, height - 1, height, state, open.pages::commit);
+          open.level.put(batch, height - 1, height, state, false);
           return batch;
         });
     return state.in(open.level.trees(height));
@@ -96,7 +97,7 @@ class LevelStateTest {
         }
       }
     }
-    assertThat(new StoreFiles(directory).check(RecordAudit::check).damages()).isEmpty();
+    assertThat(new StoreFiles(directory).audit(file -> false).damages()).isEmpty();
     try (OpenState cold = open()) {
       Set<Long> needed = new HashSet<>();
       for (int height = HEIGHTS; height >= HEIGHTS - KEPT.states(); height--) {
@@ -113,9 +114,11 @@ class LevelStateTest {
     SortedMap<PublicKey, Account> all = changes(new Random(1), 200, 1_000_000);
     try (OpenState open = open()) {
       ChainState state = store(open, 0, ChainState.of(DEVNET, DELTA, all));
-      CheckedRecords records = open.pages.records();
-      byte[] other = records.get(AccountPages.key(2)).orElseThrow();
-      records.commit(batch -> batch.put(AccountPages.key(1), other));
+      List<Page> pages =
+          open.numbers().stream()
+              .map(number -> new Page(number, open.pages.get(Math.max(2, number)).orElseThrow()))
+              .toList();
+      open.pages.replace(open.list().files(), pages);
       open.level.clearCache();
 
       assertThatThrownBy(() -> all.keySet().stream().map(state::account).toList())
@@ -170,7 +173,7 @@ class LevelStateTest {
       ChainState state = store(open, 0, ChainState.of(DEVNET, DELTA, all));
       open.level.clearCache();
       all.forEach((owner, account) -> assertThat(state.account(owner)).isEqualTo(account));
-      open.pages.records().close();
+      open.pages.close();
       all.replaceAll((owner, account) -> new Account(7, 1));
 
       assertThat(state.with(all, GovernanceState.EMPTY))

@@ -2,6 +2,12 @@ package org.alphadelta.store.chain;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.FileTree;
 
 /** The states in a block store's directory, without its blocks. */
 final class OpenState implements AutoCloseable {
@@ -10,8 +16,17 @@ final class OpenState implements AutoCloseable {
   final LevelState level;
 
   OpenState(Path directory, Retention retention) {
+    this(new FileDisk(), directory, retention);
+  }
+
+  OpenState(Disk disk, Path directory, Retention retention) {
     database = CheckedRecords.open(directory, damage -> {});
-    pages = new AccountPages(CheckedRecords.open(new StoreFiles(directory).pages(), damage -> {}));
+    try {
+      pages = AccountPages.open(disk, database, retention);
+    } catch (RuntimeException | Error e) {
+      database.close();
+      throw e;
+    }
     level = new LevelState(database::get, database::damaged, pages, retention);
   }
 
@@ -23,20 +38,51 @@ final class OpenState implements AutoCloseable {
     }
   }
 
+  /** Puts a closed store's pages up to a height where releases 0.2.0 and 0.3.0 had them. */
+  static void makePagesOld(Path directory, long saved) {
+    Path folder = new StoreFiles(directory).pages();
+    Map<Long, byte[]> kept = new TreeMap<>();
+    try (OpenState state = new OpenState(directory, Retention.STANDARD)) {
+      long root = LevelState.number(state.level.trees(saved).getFirst().root());
+      List<Long> numbers = state.numbers();
+      numbers.stream()
+          .filter(number -> number <= root)
+          .forEach(number -> kept.put(number, state.pages.get(number).orElseThrow()));
+      byte[] head = state.database.get(BlockKeys.HEAD).orElseThrow();
+      state.database.commit(
+          batch -> {
+            numbers.forEach(number -> batch.delete(AccountPages.key(number)));
+            return batch.delete(BlockKeys.PAGE_FILES).put(BlockKeys.HEAD, head);
+          });
+    }
+    new FileTree(new FileDisk(), folder).delete();
+    try (CheckedRecords old = CheckedRecords.open(folder, damage -> {})) {
+      old.commit(
+          batch -> {
+            kept.forEach((number, page) -> batch.put(AccountPages.key(number), page));
+            return batch;
+          });
+    }
+  }
+
   void collect() {
-    level
-        .collector(AccountPages.Sweep.of(pages.records().get(AccountPages.SWEEP)), 1)
-        .orElseThrow()
-        .run();
+    level.collector(pages.sweep(), 1).orElseThrow().run();
   }
 
   List<Long> numbers() {
-    return pages.numbers(1, Integer.MAX_VALUE);
+    return LongStream.rangeClosed(1, list().lastPage() + AccountPages.MAX_WAITING)
+        .filter(number -> pages.get(number).isPresent())
+        .boxed()
+        .toList();
+  }
+
+  PageList list() {
+    return PageList.decode(database.get(BlockKeys.PAGE_FILES).orElseThrow());
   }
 
   @Override
   public void close() {
-    pages.records().close();
+    pages.close();
     database.close();
   }
 }

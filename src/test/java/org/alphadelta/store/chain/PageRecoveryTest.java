@@ -8,12 +8,14 @@ import java.io.IOException;
 import java.lang.ref.Reference;
 import java.lang.ref.WeakReference;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import org.alphadelta.Records;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.governance.Actors;
+import org.alphadelta.harness.InterceptedDisk;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.BlockBatch;
 import org.alphadelta.ledger.CertifiedBlock;
@@ -26,15 +28,16 @@ import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.TestChains;
 import org.alphadelta.ledger.tree.StateNode;
 import org.alphadelta.runtime.Pairs;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.StoreDamage;
-import org.alphadelta.store.leveldb.LevelCopy;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Every write is synced, so a copy of an open store is what a power cut leaves. */
-class PageReplayTest {
+class PageRecoveryTest {
   private static final int HEIGHT = 7;
 
   @TempDir private Path directory;
@@ -69,15 +72,10 @@ class PageReplayTest {
     return LevelBlockStore.open(directory.resolve("running"), retention);
   }
 
-  private StoreFiles copy(StoreFiles blocks, StoreFiles pages) throws IOException {
-    StoreFiles copy = new StoreFiles(directory.resolve("copy" + copies++));
-    new LevelCopy(blocks.directory(), copy.directory()).updateWithLinks();
-    new LevelCopy(pages.pages(), copy.pages()).updateWithLinks();
-    return copy;
-  }
-
   private StoreFiles cut(LevelBlockStore store) throws IOException {
-    return copy(store.files(), store.files());
+    StoreFiles copy = new StoreFiles(directory.resolve("copy" + copies++));
+    store.files().linkTo(copy.directory());
+    return copy;
   }
 
   private static List<StateNode.Leaf> accounts(ChainState state) {
@@ -85,12 +83,11 @@ class PageReplayTest {
   }
 
   private void assertRecovers(StoreFiles files, long height) {
-    assertThat(files.check(RecordAudit::check).damages()).isEmpty();
+    assertThat(files.audit(file -> false).damages()).isEmpty();
     assertThat(AccountEstimate.of(files.directory())).isPositive();
     try (LevelBlockStore store = LevelBlockStore.open(files.directory())) {
-      assertThat(files.savedHeight()).isEqualTo(height);
-      assertThat(StoredBlocks.newest(files.directory(), BlockKeys.unsavedLeaves(1))).isEmpty();
-      assertThat(files.check(RecordAudit::check).damages()).isEmpty();
+      assertThat(store.height()).isEqualTo(height);
+      assertThat(files.audit(file -> false).damages()).isEmpty();
       for (ChainHead head : chains.alphaHeads) {
         store
             .state(head.height())
@@ -101,23 +98,18 @@ class PageReplayTest {
 
   @ParameterizedTest
   @CsvSource({"2, 0, 1", "1000, 2, 1", "5, 0, 2"})
-  void restoresEveryKeptStateAfterAPowerCutAtAnyWrite(int states, int blocks, int batch)
-      throws IOException {
+  void aCopyHasEveryKeptState(int states, int blocks, int batch) throws IOException {
     pay(HEIGHT);
     try (LevelBlockStore store = open(new Retention(states, blocks, 0))) {
       grow(store, 1, 1);
       for (int height = 1 + batch; height <= HEIGHT; height += batch) {
-        StoreFiles before = cut(store);
         grow(store, height, batch);
-        if (store.files().savedHeight() == height) {
-          assertRecovers(copy(before, store.files()), height - batch);
-        }
         assertRecovers(cut(store), height);
       }
     }
   }
 
-  /** A later release must restore this one's backups, whose roots name pages that still wait. */
+  /** The roots in a backup of 0.3.0 name pages that must be made again. */
   @Test
   void theNumbersOfPagesNeverChange() {
     pay(40);
@@ -135,35 +127,12 @@ class PageReplayTest {
         TestChains.sign(chains.delta, Actors.pair(1), TestChains.pay(Actors.v(9), 1)));
     try (LevelBlockStore store = open(Retention.STANDARD)) {
       append(store, chains.delta.origin(), chains.deltaBlocks);
-      assertThat(store.files().savedHeight()).isZero();
       try (LevelBlockStore restored =
-          LevelBlockStore.open(cutAsOldRelease(store, chains.delta.parameters()).directory())) {
+          LevelBlockStore.open(
+              crashOfOldRelease(store, 0, chains.delta.parameters()).directory())) {
         assertThat(accounts(restored.state())).isEqualTo(accounts(chains.delta.state()));
       }
     }
-  }
-
-  @Test
-  void syncsPagesAfterTheMostBlocksAndWhenItCloses() throws IOException {
-    int most = PageReplay.MAX_BLOCKS;
-    pay(1);
-    chains.alphaTo(most + 1);
-    pay(most + 2);
-    StoreFiles files;
-    try (LevelBlockStore store = open(Retention.STANDARD)) {
-      files = store.files();
-      grow(store, most, 1);
-      assertThat(files.savedHeight()).isZero();
-      assertRecovers(cut(store), most);
-      grow(store, most + 2, 1);
-      assertThat(files.savedHeight()).isEqualTo(most + 1);
-      // This empties the cache, so the newest pages must come from those that wait.
-      store.releaseIfUnused();
-      store.releaseIfUnused();
-      assertThat(accounts(store.state())).isEqualTo(accounts(chains.alpha.state()));
-    }
-    assertThat(files.savedHeight()).isEqualTo(most + 2);
-    assertRecovers(files, most + 2);
   }
 
   @Test
@@ -190,10 +159,10 @@ class PageReplayTest {
   }
 
   @Test
-  void syncsPagesAfterTheMostTransfers() {
+  void onlyALargeBlockSyncsAPageFile() {
     pay(1);
     chains.alphaBlock(
-        IntStream.range(0, PageReplay.MAX_TRANSFERS)
+        IntStream.rangeClosed(0, AccountPages.SMALL_BLOCK_TRANSACTIONS)
             .mapToObj(
                 i ->
                     TestChains.sign(
@@ -202,57 +171,31 @@ class PageReplayTest {
                         i / 3,
                         TestChains.pay(Actors.v(4), 1)))
             .toArray(SignedTransaction[]::new));
-    try (LevelBlockStore store = open(Retention.STANDARD)) {
+    List<String> operations = new ArrayList<>();
+    Disk watched =
+        InterceptedDisk.of(
+            new FileDisk(),
+            (operation, path) -> {
+              if (path.startsWith(new StoreFiles(directory).pages())
+                  && operation.startsWith("sync")) {
+                operations.add(operation);
+              }
+            });
+    try (LevelBlockStore store =
+        LevelBlockStore.open(watched, directory, Retention.STANDARD, damage -> {})) {
+      store.initialize(chains.alpha.origin());
+      operations.clear();
+      grow(store, 1, 1);
+      assertThat(operations).isEmpty();
       grow(store, 2, 1);
-      assertThat(store.files().savedHeight()).isEqualTo(2);
+      assertThat(operations).containsExactly("sync");
     }
-  }
-
-  @Test
-  void syncsPagesWithGovernanceAndWithTheSplit() {
-    int split = 20;
-    TestChains voted = new TestChains(Actors.committee(4, 1), 0);
-    voted.splitAt(split);
-    voted.alphaBlocks.subList(0, 2).forEach(chains::acceptAlpha);
-    pay(split);
-    try (LevelBlockStore store = open(Retention.STANDARD)) {
-      grow(store, split - 1, 1);
-      assertThat(store.files().savedHeight()).isEqualTo(2);
-      grow(store, split, 1);
-      assertThat(store.files().savedHeight()).isEqualTo(split);
-    }
-  }
-
-  @Test
-  void doesNotTakeTheLeftoversOfACrashForNewPages() throws IOException {
-    pay(HEIGHT);
-    StoreFiles early;
-    try (LevelBlockStore store = open(Retention.STANDARD)) {
-      grow(store, 1, 1);
-      early = cut(store);
-      grow(store, HEIGHT, 1);
-    }
-    StoreFiles ahead = copy(early, new StoreFiles(directory.resolve("running")));
-    try (LevelBlockStore store = LevelBlockStore.open(ahead.directory())) {
-      grow(store, 3, 2);
-      assertRecovers(cut(store), 3);
-    }
-  }
-
-  @Test
-  void theLossOfSyncedPagesIsDamage() throws IOException {
-    pay(5);
-    try (LevelBlockStore store = open(new Retention(2, 0, 0))) {
-      grow(store, 1, 1);
-      StoreFiles early = cut(store);
-      grow(store, 5, 1);
-      assertThat(copy(store.files(), early).check(RecordAudit::check).damages()).hasSize(1);
-    }
+    assertThat(StoredBlocks.newest(directory, AccountPages.key(2))).isEmpty();
   }
 
   /** The faulty release has let a sender spend more than it had. */
   @Test
-  void restoresAFinalBlockThatThisReleaseWouldRefuse() throws IOException {
+  void opensACrashedStoreWithAFinalBlockThatThisReleaseWouldRefuse() throws IOException {
     pay(1);
     Block honest = chains.alphaBlocks.getFirst().block();
     List<SignedTransaction> overdraft =
@@ -269,69 +212,66 @@ class PageReplayTest {
           BlockBatch.of(
               TestChains.certify(chains.alpha.chain(), wrong, chains.alpha.committee().keys())),
           chains.alpha);
-      assertThat(store.files().savedHeight()).isZero();
 
       assertRecovers(cut(store), 1);
     }
   }
 
-  /** A state from memory has only unsaved leaves, although most of them have their old values. */
-  @Test
-  void restoresPagesThatWereWrittenAgainWithoutAChange() throws IOException {
-    pay(4);
-    try (LevelBlockStore store = open(Retention.STANDARD)) {
-      grow(store, 3, 1);
-      store.append(BlockBatch.of(chains.alphaBlocks.getLast()), chains.alpha);
+  /** Returns a copy whose pages are as 0.3.0 left them, after it had saved them up to a height. */
+  private StoreFiles crashOfOldRelease(
+      LevelBlockStore store, long saved, ChainParameters parameters) throws IOException {
+    StoreFiles copy = cut(store);
+    OpenState.makePagesOld(copy.directory(), saved);
+    byte[] mark =
+        Bytes.join(List.of(Bytes.of(BlockKeys.number(saved)), parameters.canonical())).toArray();
+    try (CheckedRecords records = CheckedRecords.open(copy.directory(), damage -> {})) {
+      records.commit(batch -> batch.put(BlockKeys.UNSAVED, mark));
+    }
+    return copy;
+  }
 
-      assertRecovers(cut(store), 4);
+  @ParameterizedTest
+  @CsvSource({"0, 1", "1, 2", "7, 1"})
+  void executesTheBlocksWhosePagesTheOldReleaseHasLost(int saved, int batch) throws IOException {
+    pay(HEIGHT);
+    try (LevelBlockStore store = open(Retention.STANDARD)) {
+      grow(store, 1, 1);
+      grow(store, HEIGHT, batch);
+      StoreFiles old = crashOfOldRelease(store, saved, chains.alpha.parameters());
+      assertThat(old.bytesToConvertPages()).isPositive();
+
+      assertRecovers(old, HEIGHT);
+
+      assertThat(new FileDisk().list(old.pages())).containsExactly("000001.pages");
+      assertThat(StoredBlocks.newest(old.directory(), BlockKeys.UNSAVED)).isEmpty();
     }
   }
 
   @Test
-  void theLossOfChangedLeavesIsDamage() throws IOException {
+  void theCheckRefusesAnOldStoreWhoseBlocksNowGiveOtherAccounts() throws IOException {
+    pay(1);
+    try (LevelBlockStore store = open(Retention.STANDARD)) {
+      grow(store, 1, 1);
+      ChainParameters dearer = new ChainParameters(400, 5, 8, 2, 100, 3, 2, 0, 0, 0);
+      assertRefused(crashOfOldRelease(store, 0, dearer));
+    }
+  }
+
+  @Test
+  void theLossOfPagesThatTheOldReleaseHadSavedIsDamage() throws IOException {
     pay(2);
     try (LevelBlockStore store = open(Retention.STANDARD)) {
       grow(store, 2, 1);
-      assertRefused(cutWithoutLeaves(store, Optional.empty()));
+      StoreFiles old = cut(store);
+      OpenState.makePagesOld(old.directory(), 1);
+      assertRefused(old);
     }
   }
 
-  @Test
-  void executesTheBlocksOfTheOldReleaseUnlessTheyNowGiveOtherAccounts() throws IOException {
-    pay(6);
-    try (LevelBlockStore store = open(Retention.STANDARD)) {
-      grow(store, 2, 1);
-      grow(store, 6, 2);
-
-      assertRecovers(cutAsOldRelease(store, chains.alpha.parameters()), 6);
-      ChainParameters dearer = new ChainParameters(400, 5, 8, 2, 100, 3, 2, 0, 0, 0);
-      assertRefused(cutAsOldRelease(store, dearer));
-    }
-  }
-
-  private StoreFiles cutAsOldRelease(LevelBlockStore store, ChainParameters parameters)
-      throws IOException {
-    return cutWithoutLeaves(store, Optional.of(parameters));
-  }
-
-  private StoreFiles cutWithoutLeaves(LevelBlockStore store, Optional<ChainParameters> parameters)
-      throws IOException {
-    StoreFiles cut = cut(store);
-    try (CheckedRecords records = CheckedRecords.open(cut.directory(), damage -> {})) {
-      records.commit(
-          batch -> {
-            for (long height = 1; height <= store.height(); height++) {
-              batch.delete(BlockKeys.unsavedLeaves(height));
-            }
-            return batch.put(BlockKeys.UNSAVED, new PageReplay.Mark(0, parameters).encoded());
-          });
-    }
-    return cut;
-  }
-
-  private static void assertRefused(StoreFiles cut) {
-    assertThat(cut.check(RecordAudit::check).damages()).hasSize(1);
-    assertThatThrownBy(() -> LevelBlockStore.open(cut.directory())).isInstanceOf(StoreDamage.class);
-    assertThat(cut.savedHeight()).isZero();
+  private static void assertRefused(StoreFiles old) {
+    List<String> before = new FileDisk().list(old.pages());
+    assertThat(old.audit(file -> false).damages()).hasSize(1);
+    assertThatThrownBy(() -> LevelBlockStore.open(old.directory())).isInstanceOf(StoreDamage.class);
+    assertThat(new FileDisk().list(old.pages())).isEqualTo(before);
   }
 }

@@ -1,0 +1,220 @@
+package org.alphadelta.store.chain;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.chain.ChainParameters;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.CommittedBlock;
+import org.alphadelta.ledger.Execution;
+import org.alphadelta.ledger.tree.StateNode;
+import org.alphadelta.ledger.tree.StateTree;
+import org.alphadelta.store.chain.PageList.PageFile;
+import org.alphadelta.store.chain.PageList.Sweep;
+import org.alphadelta.store.chain.StateNodes.Page;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.StoreDamage;
+import org.alphadelta.store.disk.Underway;
+import org.alphadelta.store.leveldb.LevelCopy;
+import org.alphadelta.store.leveldb.LevelFiles;
+
+/**
+ * Reads the account pages of a store that has no {@link PageList} yet, and changes no file.
+ * Releases 0.2.0 and 0.3.0 kept them in a second LevelDB in the folder {@code pages}. A new store
+ * has none.
+ *
+ * <p>Release 0.3.0 held the pages of its newest blocks in memory, and noted that under {@link
+ * BlockKeys#UNSAVED}. After its crash, only executing those blocks gives the pages back. The checks
+ * of a home do that too, so they pass only if the conversion will.
+ */
+final class OldPages {
+  /** Release 0.3.0 never left more blocks than this without their pages. */
+  private static final int MAX_UNSAVED_BLOCKS = 64;
+
+  private final StoreFiles store;
+  private final Function<byte[], Optional<byte[]>> records;
+  private final Function<byte[], Optional<byte[]>> pages;
+  private final long height;
+
+  /** The newest height whose pages are on disk. */
+  private final long saved;
+
+  /** Takes a reader of the store's main LevelDB. */
+  OldPages(StoreFiles store, Function<byte[], Optional<byte[]>> records) {
+    this.store = store;
+    this.records = records;
+    this.pages = StoredPages.records(store.pages());
+    this.height = number(BlockKeys.HEAD);
+    this.saved =
+        records
+            .apply(BlockKeys.UNSAVED)
+            .map(BlockKeys::number)
+            .filter(
+                mark -> height - mark <= MAX_UNSAVED_BLOCKS && get(rootNumber(height)).isEmpty())
+            .orElse(height);
+  }
+
+  private long number(byte[] key) {
+    return records.apply(key).map(BlockKeys::number).orElse(0L);
+  }
+
+  private Optional<StateNode> root(long at) {
+    return records.apply(BlockKeys.stateRoots(at)).map(StateNodes::accountsRoot);
+  }
+
+  private long rootNumber(long at) {
+    return root(at).map(LevelState::number).orElse(0L);
+  }
+
+  Optional<StateNode> savedRoot() {
+    return root(saved);
+  }
+
+  Optional<byte[]> get(long number) {
+    return pages.apply(AccountPages.key(number));
+  }
+
+  /** The last collection left its result in place of page 0. */
+  Sweep sweep() {
+    return get(0)
+        .map(ByteBuffer::wrap)
+        .map(bytes -> new Sweep(bytes.getLong(), bytes.getLong()))
+        .orElse(PageList.EMPTY.sweep());
+  }
+
+  /**
+   * Verifies that pages and blocks belong together. A root is written after its tree, so the newest
+   * root shows that no write is lost.
+   */
+  void requireMatch() {
+    boolean hasBlocks = LevelCopy.isDatabase(store.directory());
+    if (LevelCopy.isDatabase(store.pages()) ? !hasBlocks : hasPageFiles()) {
+      throw damage("the blocks of these accounts are missing");
+    }
+    if (rootNumber(saved) > 0 && get(rootNumber(saved)).isEmpty()) {
+      throw damage("the accounts of height " + saved + " are missing");
+    }
+    if (rootNumber(saved) > 0 && sweep().limit() > rootNumber(number(BlockKeys.DROPPED))) {
+      throw damage("the accounts are newer than the blocks, which end at height " + height);
+    }
+  }
+
+  private boolean hasPageFiles() {
+    return !new FileDisk().list(store.pages(), name -> name.endsWith(PageFile.SUFFIX)).isEmpty();
+  }
+
+  /**
+   * Returns the pages that a crash of 0.3.0 has lost.
+   *
+   * @throws StoreDamage if other pages are lost, or if the blocks do not lead to the stored roots
+   */
+  List<Page> recover() {
+    requireMatch();
+    if (saved == height) {
+      return List.of();
+    }
+    Set<Long> heights =
+        LongStream.rangeClosed(saved + 1, height).boxed().collect(Collectors.toSet());
+    Map<Long, CommittedBlock> blocks = StoredBlocks.read(store.directory(), heights).blocks();
+    SortedMap<Long, Page> found = new TreeMap<>();
+    StateNode root = savedRoot().orElseThrow(() -> differs(saved));
+    StateTree tree = tree(root, found);
+    for (long at : new TreeSet<>(heights)) {
+      CommittedBlock block = Optional.ofNullable(blocks.get(at)).orElseThrow(() -> differs(at));
+      tree = execute(block.block(), tree).orElseThrow(() -> differs(at));
+      // Only the last block of a batch has a state.
+      Optional<StateNode> expected = root(at);
+      if (expected.isPresent()) {
+        LevelState.Writing writing =
+            new LevelState.Writing(LevelState.ACCOUNTS, LevelState.number(root), Optional.empty());
+        root = writing.put(tree.root(), 0);
+        if (!root.equals(expected.get())) {
+          throw differs(at);
+        }
+        writing.takePages().forEach(page -> found.put(page.number(), page));
+        tree = tree(root, found);
+      }
+    }
+    return List.copyOf(found.values());
+  }
+
+  private StateTree tree(StateNode root, Map<Long, Page> recovered) {
+    return StateTree.stored(
+        root,
+        node ->
+            StoredPages.decode(
+                store.pages(),
+                node,
+                Optional.ofNullable(recovered.get(node.number()))
+                    .map(Page::bytes)
+                    .or(() -> get(node.number()))));
+  }
+
+  private Optional<StateTree> execute(Block block, StateTree before) {
+    byte[] mark = records.apply(BlockKeys.UNSAVED).orElseThrow();
+    ChainParameters parameters =
+        ChainParameters.CODEC.decode(Bytes.between(mark, Long.BYTES, mark.length)).orThrow();
+    return records
+        .apply(BlockKeys.committee(block.header().committee()))
+        .map(stored -> Committee.CODEC.decode(Bytes.of(stored)).orThrow())
+        .flatMap(committee -> Execution.repeat(before, block, committee, parameters));
+  }
+
+  /**
+   * Passes on the saved pages in ascending order, a few megabytes at a time. It leaves out later
+   * pages, to which no block refers.
+   *
+   * @throws StoreDamage if any byte of the old database is damaged
+   */
+  void readSaved(Consumer<List<Page>> to) {
+    long last = rootNumber(saved);
+    if (last == 0) {
+      return;
+    }
+    List<Page> part = new ArrayList<>();
+    AtomicLong previous = new AtomicLong();
+    LevelFiles.checkBlocks(
+            store.pages(),
+            entry -> {
+              byte[] key = entry.key();
+              long number = ByteBuffer.wrap(key).getLong(key.length - Long.BYTES);
+              boolean isNewestVersion = previous.getAndSet(number) != number;
+              if (isNewestVersion && number <= last && entry.value().isPresent()) {
+                part.add(
+                    new Page(
+                        number, CheckedRecords.content(entry.file(), key, entry.value().get())));
+              }
+              if (part.size() == AccountPages.APPEND_PAGES) {
+                to.accept(part);
+                part.clear();
+                Underway.progress();
+              }
+            })
+        .requireUndamaged();
+    to.accept(part);
+  }
+
+  private StoreDamage differs(long at) {
+    return damage(
+        "the previous release did not save the accounts of block "
+            + at
+            + ", and this release executes that block differently. Start and stop the previous release once");
+  }
+
+  private StoreDamage damage(String what) {
+    return PageFiles.damage(store.pages(), 0, what);
+  }
+}

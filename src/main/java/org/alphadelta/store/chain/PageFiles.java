@@ -1,0 +1,326 @@
+package org.alphadelta.store.chain;
+
+import com.google.common.collect.Lists;
+import com.google.common.primitives.Ints;
+import com.google.common.primitives.Longs;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.zip.CRC32C;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.Sha256;
+import org.alphadelta.store.chain.PageList.PageFile;
+import org.alphadelta.store.chain.StateNodes.Page;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.DiskFailure;
+import org.alphadelta.store.disk.DiskFile;
+import org.alphadelta.store.disk.OpenFiles;
+import org.alphadelta.store.disk.ReadOnlyDisk;
+import org.alphadelta.store.disk.StoreDamage;
+
+/**
+ * Reads and writes the files in a store's folder {@code pages}. A file is a sequence of groups, and
+ * its pages' numbers ascend. A group is a table followed by the pages that it describes:
+ *
+ * <pre>
+ * count (4 bytes)
+ * for each page: number (8), length (4), CRC-32C of the page (4)
+ * CRC-32C of the table so far (4)
+ * the pages
+ * </pre>
+ *
+ * <p>Written bytes never change. Thread-safe, but each file has one writer. Reads throw {@link
+ * StoreDamage} with the offset of the damaged table or page.
+ */
+final class PageFiles implements AutoCloseable {
+  /** A lookup reads one table, of 2 kB at most, and then its page. */
+  private static final int GROUP_PAGES = 128;
+
+  private static final int ENTRY_BYTES = Long.BYTES + 2 * Integer.BYTES;
+
+  private static final int OPEN_FILES = 64;
+
+  /** The place of a page in its file. */
+  record Slot(long number, int offset, int length, int checksum) {}
+
+  private record Table(List<Slot> slots, int checksum) {
+    int end() {
+      return slots.getLast().offset() + slots.getLast().length();
+    }
+  }
+
+  /** The first page and the offset of each group in the first {@code length} bytes of a file. */
+  private static final class Groups {
+    static final Groups NONE = new Groups(List.of(), List.of(), 0, 0);
+
+    final long[] firsts;
+    final int[] offsets;
+    final int length;
+    final int checksum;
+
+    Groups(List<Long> firsts, List<Integer> offsets, int length, int checksum) {
+      this.firsts = Longs.toArray(firsts);
+      this.offsets = Ints.toArray(offsets);
+      this.length = length;
+      this.checksum = checksum;
+    }
+  }
+
+  private final Disk disk;
+  private final Path folder;
+  private final OpenFiles open;
+
+  /** By file id, from its first lookup on. They take about 200 kB for each GB of large groups. */
+  private final Map<Long, Groups> groups = new ConcurrentHashMap<>();
+
+  PageFiles(Disk disk, Path folder) {
+    this.disk = disk;
+    this.folder = folder;
+    this.open = new OpenFiles(disk, OPEN_FILES);
+  }
+
+  Path path(PageFile file) {
+    return folder.resolve(file.name());
+  }
+
+  /** Appends pages durably, and returns the file's new entry. An empty file is created first. */
+  PageFile append(PageFile file, List<Page> pages) {
+    boolean isNew = file.length() == 0;
+    int length = file.length();
+    int checksum = file.checksum();
+    try (DiskFile target = isNew ? disk.create(path(file)) : disk.open(path(file))) {
+      for (List<Page> group : Lists.partition(pages, GROUP_PAGES)) {
+        int pageBytes = group.stream().mapToInt(page -> page.bytes().length).sum();
+        ByteBuffer bytes =
+            ByteBuffer.allocate(tableBytes(group.size()) + pageBytes).putInt(group.size());
+        for (Page page : group) {
+          int size = page.bytes().length;
+          bytes.putLong(page.number()).putInt(size).putInt(checksum(page.bytes(), size));
+        }
+        int ofTable = checksum(bytes.array(), bytes.position());
+        bytes.putInt(ofTable);
+        group.forEach(page -> bytes.put(page.bytes()));
+        target.write(length, Bytes.of(bytes.array()));
+        length += bytes.capacity();
+        checksum = combine(checksum, ofTable);
+      }
+      target.sync();
+    }
+    if (isNew) {
+      syncNames();
+    }
+    return new PageFile(file.id(), pages.getLast().number(), length, checksum);
+  }
+
+  void syncNames() {
+    disk.syncDirectory(folder);
+  }
+
+  /** Returns a page, or empty if the file does not hold it. */
+  Optional<byte[]> find(PageFile file, long number) {
+    Groups known = groupsOf(file);
+    int found = Arrays.binarySearch(known.firsts, number);
+    int group = found >= 0 ? found : -found - 2;
+    if (group >= 0) {
+      for (Slot slot : readTable(file, known.offsets[group]).slots()) {
+        if (slot.number() == number) {
+          return Optional.of(read(file, slot).bytes());
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Lists the pages of a file that no longer grows. */
+  List<Slot> slots(PageFile file) {
+    List<Slot> slots = new ArrayList<>();
+    scan(file, Groups.NONE, table -> slots.addAll(table.slots()));
+    slots.removeIf(slot -> slot.number() > file.last());
+    return slots;
+  }
+
+  Page read(PageFile file, Slot slot) {
+    return verified(file, slot, readBytes(file, slot.offset(), slot.length()));
+  }
+
+  /** Verifies every byte of a file. */
+  void verify(PageFile file) {
+    scan(
+        file,
+        Groups.NONE,
+        table -> {
+          int start = table.slots().getFirst().offset();
+          byte[] pages = readBytes(file, start, table.end() - start);
+          for (Slot slot : table.slots()) {
+            int from = slot.offset() - start;
+            verified(file, slot, Arrays.copyOfRange(pages, from, from + slot.length()));
+          }
+        });
+  }
+
+  /** Returns a hash of a file's tables, which describe all of it, or empty if they do not. */
+  static Optional<Hash> digest(Path path) {
+    Long id = Longs.tryParse(String.valueOf(path.getFileName()).replace(PageFile.SUFFIX, ""));
+    if (id == null) {
+      return Optional.empty();
+    }
+    PageFile file = new PageFile(id, 0, Ints.saturatedCast(path.toFile().length()), 0);
+    try (PageFiles files = new PageFiles(new ReadOnlyDisk(), path.resolveSibling(""))) {
+      List<Bytes> tables = new ArrayList<>();
+      int at = 0;
+      do {
+        Table table = files.readTable(file, at);
+        tables.add(Bytes.of(files.readBytes(file, at, tableBytes(table.slots().size()))));
+        at = table.end();
+      } while (at < file.length());
+      return at == file.length() ? Optional.of(Sha256.plain(Bytes.join(tables))) : Optional.empty();
+    } catch (StoreDamage | DiskFailure unreadable) {
+      return Optional.empty();
+    }
+  }
+
+  /** Verifies that a file exists and is long enough, without opening it. */
+  void verifyLength(PageFile file) {
+    if (!disk.exists(path(file))) {
+      throw damage(path(file), 0, "the file is missing");
+    }
+    long size = path(file).toFile().length();
+    if (size < file.length()) {
+      throw cutShort(file, size);
+    }
+  }
+
+  private Page verified(PageFile file, Slot slot, byte[] page) {
+    if (checksum(page, page.length) != slot.checksum()) {
+      throw damage(
+          path(file),
+          slot.offset(),
+          "account page " + slot.number() + " does not match its checksum");
+    }
+    return new Page(slot.number(), page);
+  }
+
+  private Groups groupsOf(PageFile file) {
+    Groups known = groups.getOrDefault(file.id(), Groups.NONE);
+    if (known.length < file.length()) {
+      known = scan(file, known, table -> {});
+      groups.put(file.id(), known);
+    }
+    return known;
+  }
+
+  /** Reads the tables that follow the known groups. */
+  private Groups scan(PageFile file, Groups known, Consumer<Table> each) {
+    List<Long> firsts = new ArrayList<>(Longs.asList(known.firsts));
+    List<Integer> offsets = new ArrayList<>(Ints.asList(known.offsets));
+    int at = known.length;
+    int checksum = known.checksum;
+    while (at < file.length()) {
+      Table table = readTable(file, at);
+      each.accept(table);
+      firsts.add(table.slots().getFirst().number());
+      offsets.add(at);
+      checksum = combine(checksum, table.checksum());
+      at = table.end();
+    }
+    if (checksum != file.checksum()) {
+      throw damage(path(file), 0, "the file holds other account pages than this store wrote");
+    }
+    return new Groups(firsts, offsets, at, checksum);
+  }
+
+  private Table readTable(PageFile file, int at) {
+    int most = Math.clamp((long) file.length() - at, Integer.BYTES, tableBytes(GROUP_PAGES));
+    ByteBuffer bytes = ByteBuffer.wrap(readBytes(file, at, most));
+    int count = bytes.getInt();
+    int size = tableBytes(count);
+    int covered = size - Integer.BYTES;
+    if (count < 1
+        || count > GROUP_PAGES
+        || size > bytes.limit()
+        || bytes.getInt(covered) != checksum(bytes.array(), covered)) {
+      throw damage(path(file), at, "a table of account pages does not match its checksum");
+    }
+    List<Slot> slots = new ArrayList<>(count);
+    for (int offset = at + size; slots.size() < count; offset += slots.getLast().length()) {
+      slots.add(new Slot(bytes.getLong(), offset, bytes.getInt(), bytes.getInt()));
+    }
+    return new Table(slots, bytes.getInt(covered));
+  }
+
+  private byte[] readBytes(PageFile file, int at, int length) {
+    try {
+      Bytes bytes = open.read(path(file), at, length);
+      if (bytes.length() < length) {
+        throw cutShort(file, path(file).toFile().length());
+      }
+      return bytes.toArray();
+    } catch (DiskFailure failure) {
+      verifyLength(file);
+      throw failure;
+    }
+  }
+
+  private StoreDamage cutShort(PageFile file, long size) {
+    return damage(
+        path(file), size, "the file ends here, but " + file.length() + " bytes were written");
+  }
+
+  static StoreDamage damage(Path file, long offset, String what) {
+    return new StoreDamage(file, offset, what + "; see docs/monitoring/damage.md");
+  }
+
+  private static int tableBytes(int count) {
+    return 2 * Integer.BYTES + count * ENTRY_BYTES;
+  }
+
+  private static int checksum(byte[] bytes, int length) {
+    CRC32C crc = new CRC32C();
+    crc.update(bytes, 0, length);
+    return (int) crc.getValue();
+  }
+
+  private static int combine(int earlier, int next) {
+    return 31 * earlier + next;
+  }
+
+  /** A deletion needs no sync: a file that comes back is not listed, and is deleted again. */
+  void delete(PageFile file) {
+    disk.delete(path(file));
+    open.release();
+    groups.remove(file.id());
+  }
+
+  /** Deletes the files with the chosen names, unless they are listed. */
+  void deleteUnlisted(PageList list, Predicate<String> chosen) {
+    Set<String> listed = list.files().stream().map(PageFile::name).collect(Collectors.toSet());
+    for (String name : disk.list(folder, chosen)) {
+      if (!listed.contains(name) && !Files.isDirectory(folder.resolve(name))) {
+        disk.delete(folder.resolve(name));
+      }
+    }
+  }
+
+  /** Frees the open files and the memory. The next read takes them again. */
+  void release() {
+    open.release();
+    groups.clear();
+  }
+
+  @Override
+  public void close() {
+    open.close();
+    groups.clear();
+  }
+}

@@ -1,0 +1,192 @@
+package org.alphadelta.store.chain;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.alphadelta.ledger.tree.StateNode;
+import org.alphadelta.ledger.tree.StateNode.Stored;
+import org.alphadelta.store.chain.PageList.PageFile;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.ReadOnlyDisk;
+import org.alphadelta.store.disk.StoreDamage;
+import org.alphadelta.store.disk.Underway;
+import org.alphadelta.store.leveldb.LevelCopy;
+import org.alphadelta.store.leveldb.LevelEntries;
+import org.alphadelta.store.leveldb.LevelFiles;
+import org.alphadelta.store.leveldb.LevelLog;
+
+/**
+ * Reads, checks and copies the {@link AccountPages} of a store without opening it, whether or not
+ * it has been converted. It sees the store as it was when this object was made. Every method throws
+ * {@link StoreDamage} for the damage that it meets.
+ */
+final class StoredPages implements AutoCloseable {
+  private final StoreFiles store;
+  private final Function<byte[], Optional<byte[]>> records;
+  private final PageList list;
+  private final Optional<OldPages> old;
+  private final PageFiles files;
+
+  StoredPages(StoreFiles store) {
+    this.store = store;
+    this.records = records(store.directory());
+    Optional<PageList> listed = records.apply(BlockKeys.PAGE_FILES).map(PageList::decode);
+    this.list = listed.orElse(PageList.EMPTY);
+    this.old = listed.isPresent() ? Optional.empty() : Optional.of(new OldPages(store, records));
+    this.files = new PageFiles(new ReadOnlyDisk(), store.pages());
+  }
+
+  /** Returns a reader of the checked records in a LevelDB's files. */
+  static Function<byte[], Optional<byte[]>> records(Path directory) {
+    Function<byte[], Optional<byte[]>> stored =
+        LevelEntries.reader(directory, LevelLog.Content.OF_PEERS);
+    return key -> stored.apply(key).map(value -> CheckedRecords.content(directory, key, value));
+  }
+
+  /** Returns the store's list, or empty if it has none that can be read. */
+  private static Optional<PageList> listOf(StoreFiles store) {
+    try {
+      return StoredBlocks.newest(store.directory(), BlockKeys.PAGE_FILES).map(PageList::decode);
+    } catch (StoreDamage reportedByTheCheck) {
+      return Optional.empty();
+    }
+  }
+
+  /** Returns whether the pages are still in a LevelDB of their own. */
+  static boolean areOld(StoreFiles store) {
+    return !new FileDisk().list(store.pages(), name -> !name.endsWith(PageFile.SUFFIX)).isEmpty()
+        && listOf(store).isEmpty();
+  }
+
+  /** Returns the root of the newest accounts on disk, or empty if there are none. */
+  Optional<Stored> root() {
+    Optional<StateNode> root =
+        old.isPresent()
+            ? old.get().savedRoot()
+            : records
+                .apply(BlockKeys.HEAD)
+                .flatMap(head -> records.apply(BlockKeys.stateRoots(BlockKeys.number(head))))
+                .map(StateNodes::accountsRoot);
+    return root.filter(Stored.class::isInstance).map(Stored.class::cast);
+  }
+
+  /** Returns a page, or empty if it is missing. A running node may have moved it. */
+  Optional<byte[]> get(long number) {
+    if (old.isPresent()) {
+      return old.get().get(number);
+    }
+    Optional<PageFile> file = list.fileOf(number);
+    return file.isEmpty()
+        ? records.apply(AccountPages.key(number))
+        : file.filter(listed -> Files.exists(files.path(listed)))
+            .flatMap(listed -> files.find(listed, number));
+  }
+
+  /** Decodes a page that must exist, and verifies its hash. */
+  static StateNode decode(Path place, Stored node, Optional<byte[]> page) {
+    try {
+      return StateNodes.decode(page.orElseThrow(() -> missing(place, node.number())), node);
+    } catch (IllegalArgumentException other) {
+      throw PageFiles.damage(place, 0, String.valueOf(other.getMessage()));
+    }
+  }
+
+  private static StoreDamage missing(Path place, long number) {
+    return PageFiles.damage(place, 0, "account page " + number + " is missing");
+  }
+
+  /** Verifies that a stopped store can be opened and has lost no write. It reads little. */
+  void check() {
+    if (old.isPresent()) {
+      old.get().recover();
+      return;
+    }
+    list.files().forEach(files::verifyLength);
+    Optional<Stored> root = root();
+    if (root.isPresent()) {
+      for (long waiting = list.lastPage() + 1; waiting <= root.get().number(); waiting++) {
+        if (get(waiting).isEmpty()) {
+          throw missing(store.directory(), waiting);
+        }
+      }
+      decode(store.pages(), root.get(), get(root.get().number()));
+    }
+  }
+
+  /** Verifies every byte of a store's page files, and lists the damage. The node may be running. */
+  static List<LevelFiles.Damage> audit(StoreFiles store, Predicate<Path> isSkipped) {
+    List<LevelFiles.Damage> damages = new ArrayList<>();
+    for (PageFile file : listOf(store).orElse(PageList.EMPTY).files()) {
+      try (PageFiles files = new PageFiles(new ReadOnlyDisk(), store.pages())) {
+        Underway.progress();
+        if (!isSkipped.test(files.path(file))) {
+          files.verify(file);
+        }
+      } catch (StoreDamage damage) {
+        if (isListed(store, file)) {
+          damages.add(new LevelFiles.Damage(damage.file(), damage.offset(), damage.what()));
+        }
+      }
+    }
+    return damages;
+  }
+
+  private static boolean isListed(StoreFiles store, PageFile file) {
+    return listOf(store).orElse(PageList.EMPTY).files().stream()
+        .anyMatch(listed -> listed.id() == file.id());
+  }
+
+  /**
+   * Gives a copy of a store the pages that its LevelDB refers to, and removes all others.
+   *
+   * @return false if a collection has overtaken the copy, whose LevelDB must then be copied again
+   */
+  static boolean copy(
+      StoreFiles from, StoreFiles to, StoreFiles.DatabaseCopy databases, LevelCopy.Copier copier)
+      throws IOException {
+    Optional<PageList> list = listOf(to);
+    if (list.isEmpty()) {
+      databases.update(from.pages(), to.pages());
+      return oldPagesMatch(to) || !oldPagesMatch(from);
+    }
+    Files.createDirectories(to.pages());
+    try (PageFiles copies = new PageFiles(new FileDisk(), to.pages())) {
+      copies.deleteUnlisted(list.get(), name -> true);
+    }
+    Optional<PageFile> lost = Optional.empty();
+    for (PageFile file : list.get().files()) {
+      Path copy = to.pages().resolve(file.name());
+      try {
+        if (copy.toFile().length() < file.length()) {
+          Underway.progress();
+          Files.deleteIfExists(copy);
+          copier.copy(from.pages().resolve(file.name()), copy);
+        }
+      } catch (NoSuchFileException collected) {
+        lost = Optional.of(file);
+      }
+    }
+    // The loss of a file that is still listed is damage, which the copy shares.
+    return lost.isEmpty() || isListed(from, lost.get());
+  }
+
+  private static boolean oldPagesMatch(StoreFiles store) {
+    try (StoredPages pages = new StoredPages(store)) {
+      pages.old.ifPresent(OldPages::requireMatch);
+      return true;
+    } catch (StoreDamage mismatch) {
+      return false;
+    }
+  }
+
+  @Override
+  public void close() {
+    files.close();
+  }
+}
