@@ -73,10 +73,10 @@ import org.alphadelta.runtime.Term;
 import org.alphadelta.runtime.UpgradeProtocol;
 import org.alphadelta.runtime.Watchdog;
 import org.alphadelta.store.chain.ChainDirectory;
+import org.alphadelta.store.chain.HomeConversion;
 import org.alphadelta.store.disk.AtomicFile;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;
-import org.alphadelta.store.disk.FormatFile;
 import org.alphadelta.store.disk.FreeSpaceCheck;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.Underway;
@@ -228,7 +228,10 @@ final class NodeProcess {
     } catch (OperatorError e) {
       return new Stop(ExitCode.USAGE, String.valueOf(e.getMessage()));
     }
-    new FormatFile(home).raise(disk);
+    new HomeConversion(disk, home).run(indexesAccounts());
+    if (indexesAccounts()) {
+      new HomeConversion(disk, home.archive()).runForReader();
+    }
     disk.mkdirs(AtomicFile.directory(home.recentLog()));
     LogAppender.copyTo(home.recentLog());
     ProcessReport.saveSettings(config);
@@ -492,6 +495,7 @@ final class NodeProcess {
             config.settings().get(ConfigKeys.MEMPOOL_LIFETIME),
             StartSettings.retention(config.settings())
                 .withAccountIndex(indexesAccounts())
+                .withAllCertificates(config.settings().get(ConfigKeys.ALL_CERTIFICATES))
                 .withAllHistory(config.settings().get(ConfigKeys.ALL_HISTORY)),
             nodeKey.publicKey(),
             clock,

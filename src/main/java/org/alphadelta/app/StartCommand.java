@@ -40,6 +40,7 @@ import org.alphadelta.home.StartCheck;
 import org.alphadelta.log.LogAppender;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.runtime.UpgradeProtocol;
+import org.alphadelta.store.chain.HomeConversion;
 import org.alphadelta.store.chain.Retention;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;
@@ -175,6 +176,9 @@ final class StartCommand extends AdnCommand {
       try (KeySource source = KeySource.open(config, nodeKey)) {
 
         HomeFiles.origin(config).ifPresent(SigningOrigin::require);
+        if (handedOver.filter(handover(existing)::isDue).isPresent()) {
+          new HomeConversion(disk, existing).run(false); // The handover opens the stores.
+        }
         Retention retention = StartSettings.retention(config.settings());
         long now = wiring.clock().millis();
         Pins pins =

@@ -173,9 +173,19 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
   /** A reader on any thread has found damage in the block store. The node must stop. */
   record Damaged(String reason) implements Notification {}
 
-  /** The chain's newest state together with its block store. */
-  public record View(Genesis genesis, ChainHead head, BlockStore store, long signedHeight)
+  /**
+   * The chain's newest state together with its block store.
+   *
+   * @param signed this validator's newest precommit in a certificate, if any. The store may have
+   *     dropped that certificate since.
+   */
+  public record View(Genesis genesis, ChainHead head, BlockStore store, List<SignedVote> signed)
       implements HeadView {
+    /** Returns the height of {@link #signed}, or 0. */
+    public long signedHeight() {
+      return signed.isEmpty() ? 0 : signed.getFirst().vote().height();
+    }
+
     /** Spares the hash of the genesis header. */
     @Override
     public ChainId chain() {
@@ -211,7 +221,7 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
 
   private SharedBlocks shared = SharedBlocks.NONE;
   private ChainHead head;
-  private long signedHeight;
+  private List<SignedVote> signed;
 
   /**
    * A certified block that has failed. If the node goes on, the fetcher offers it again and again.
@@ -252,7 +262,7 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
         || lacksRules()) {
       return; // without a head, the pair neither signs nor serves clients
     }
-    this.signedHeight = own.newest(store, head.height());
+    this.signed = own.newest(store, head.height());
     recordHistory();
     tell(List.of(), List.of(), List.of());
   }
@@ -461,8 +471,9 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
       recordHistory();
     }
     executor.advanced(head);
-    if (!own.in(batch.last().certificate()).isEmpty()) {
-      signedHeight = head.height();
+    List<SignedVote> votes = own.in(batch.last().certificate());
+    if (!votes.isEmpty()) {
+      signed = votes;
     }
     if (!lacksRules()) {
       tell(batch.transactions(), shown, signers);
@@ -521,7 +532,7 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
   }
 
   private View view() {
-    return new View(genesis, head, store, signedHeight);
+    return new View(genesis, head, store, signed);
   }
 
   private void warn(String what) {

@@ -160,7 +160,7 @@ record OpenChain(
       ChainHead head = loaded.head();
       Genesis genesis = pair.of(head.kind());
       pruneBacklog(loaded.store(), head.chain());
-      loaded.store().indexBacklog(head.chain());
+      loaded.store().indexBacklog();
       Consensus.Blocks blocks =
           blocks(new StoredChain(genesis, head, loaded.store(), loaded.alpha()));
       OpenChain chain =

@@ -14,7 +14,6 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.genesis.Trust;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
-import org.alphadelta.ledger.OwnSignatures;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.runtime.Stop;
 import org.alphadelta.runtime.Term;
@@ -145,9 +144,10 @@ final class PairTerm {
     }
     phases.put(kind, Phase.READY);
     OpenChain chain = chains.get(kind);
-    OwnSignatures own = new OwnSignatures(chains.opener().environment()::holds);
-    chain.store().certified(views.get(kind).orElseThrow().signedHeight()).stream()
-        .flatMap(newest -> own.in(newest.certificate()).stream())
+    views
+        .get(kind)
+        .orElseThrow()
+        .signed()
         .forEach(vote -> chain.consensus().tell(new Consensus.OwnSeen(vote)));
     chain.mempool().tell(new Mempool.SignFor(term));
   }

@@ -24,15 +24,16 @@ public final class OwnSignatures {
   }
 
   /**
-   * Returns the height of the latest block that this validator signed, or 0 if it signed none of
-   * the recent blocks.
+   * Returns the precommit for the latest block that this validator signed, or nothing if it signed
+   * none of the recent blocks.
    */
-  public long newest(BlockStore store, long height) {
+  public List<SignedVote> newest(BlockStore store, long height) {
     for (long h = height; h > 0 && h > height - BlockStore.RECENT_BLOCKS; h--) {
-      if (store.certified(h).filter(b -> !in(b.certificate()).isEmpty()).isPresent()) {
-        return h;
+      List<SignedVote> votes = store.certified(h).map(b -> in(b.certificate())).orElse(List.of());
+      if (!votes.isEmpty()) {
+        return votes;
       }
     }
-    return 0;
+    return List.of();
   }
 }

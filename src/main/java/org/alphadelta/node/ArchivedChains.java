@@ -79,13 +79,13 @@ public final class ArchivedChains implements AutoCloseable {
       LevelBlockStore store = openCopy(pair.id(), kind);
       try {
         ChainHead head = ChainHead.restore(store.begun(pair.of(kind)).orElseThrow(), store);
-        views.put(chain, new ChainLedger.View(pair.of(kind), head, store, 0));
+        views.put(chain, new ChainLedger.View(pair.of(kind), head, store, List.of()));
       } catch (RuntimeException e) {
         store.close();
         throw e;
       }
       stores.add(store);
-      store.indexBacklog(chain);
+      store.indexBacklog();
     }
     return Optional.ofNullable(views.get(chain));
   }

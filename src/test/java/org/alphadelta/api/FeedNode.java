@@ -115,7 +115,7 @@ final class FeedNode implements AutoCloseable {
                   era.pair().of(kind),
                   ChainHead.restore(store.initialize(era.head(kind).origin()), store),
                   store,
-                  0);
+                  List.of());
             });
     ChainHead head = view.head();
     List<CertifiedBlock> blocks = era.blocks(kind).stream().limit(height).toList();
@@ -144,7 +144,7 @@ final class FeedNode implements AutoCloseable {
   void indexBacklog() {
     views.forEach(
         (chain, view) -> {
-          ((LevelBlockStore) view.store()).indexBacklog(chain);
+          ((LevelBlockStore) view.store()).indexBacklog();
           Awaitility.await()
               .pollInterval(Duration.ofMillis(5))
               .until(() -> view.accountIndex().orElseThrow().height() == view.height());

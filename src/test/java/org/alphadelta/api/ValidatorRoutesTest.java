@@ -4,6 +4,7 @@ import static org.alphadelta.governance.Actors.v;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
 import java.util.Optional;
 import org.alphadelta.api.http.HttpServer;
 import org.alphadelta.chain.ChainLedger;
@@ -36,7 +37,8 @@ class ValidatorRoutesTest {
     SimStore store = new SimStore();
     chains.storeAlpha(store);
     servers.node.ledger =
-        Optional.of(new ChainLedger.View(ChangedUpgrade.SOURCE.alpha(), chains.alpha, store, 0));
+        Optional.of(
+            new ChainLedger.View(ChangedUpgrade.SOURCE.alpha(), chains.alpha, store, List.of()));
     String account = TestChains.accountKey(ChainKind.ALPHA, v(1)).key();
     JsonNode entry =
         servers.getJson(
@@ -58,7 +60,8 @@ class ValidatorRoutesTest {
     chains.alphaTo(15);
     SimStore store = new SimStore();
     chains.storeAlpha(store);
-    servers.node.ledger = Optional.of(new ChainLedger.View(pair.alpha(), chains.alpha, store, 0));
+    servers.node.ledger =
+        Optional.of(new ChainLedger.View(pair.alpha(), chains.alpha, store, List.of()));
 
     JsonNode rows = servers.getJson("/network/alpha/signatures").path("validators");
 

@@ -76,7 +76,7 @@ class InheritedTreesTest {
       LedgerStep step = Ledger.apply(head, block, chains.view, TestChains.VERIFIER);
       head = ((LedgerStep.Applied) step).storeIn(store);
     }
-    return new ChainLedger.View(pair.of(kind), head, store, 0);
+    return new ChainLedger.View(pair.of(kind), head, store, List.of());
   }
 
   private ChainLedger.View source(ChainKind kind, TestChains chains) {

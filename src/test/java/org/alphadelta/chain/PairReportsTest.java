@@ -45,7 +45,7 @@ class PairReportsTest extends ActorSystemTest {
 
   private ChainLedger.View view(ChainKind kind) {
     ChainHead head = kind == ChainKind.ALPHA ? chains.alpha : chains.delta;
-    return new ChainLedger.View(PAIR.of(kind), head, new SimStore(), 0);
+    return new ChainLedger.View(PAIR.of(kind), head, new SimStore(), List.of());
   }
 
   @Test

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import akka.Done;
 import akka.actor.CoordinatedShutdown;
 import akka.actor.typed.ActorRef;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -65,7 +66,7 @@ class SnapshotWriterTest extends ActorSystemTest {
   private void alphaAdvanced(SimStore store) {
     writer.tell(
         new SnapshotWriter.Advanced(
-            ChainKind.ALPHA, new ChainLedger.View(PAIR.alpha(), chains.alpha, store, 0)));
+            ChainKind.ALPHA, new ChainLedger.View(PAIR.alpha(), chains.alpha, store, List.of())));
   }
 
   private void deltaAdvances(int blocks) {
@@ -78,7 +79,7 @@ class SnapshotWriterTest extends ActorSystemTest {
     delta.append(block, chains.delta.committee(), chains.delta.state());
     writer.tell(
         new SnapshotWriter.Advanced(
-            ChainKind.DELTA, new ChainLedger.View(PAIR.delta(), chains.delta, delta, 0)));
+            ChainKind.DELTA, new ChainLedger.View(PAIR.delta(), chains.delta, delta, List.of())));
   }
 
   @Test
@@ -88,7 +89,7 @@ class SnapshotWriterTest extends ActorSystemTest {
         () ->
             views.update(
                 ChainKind.ALPHA,
-                new ChainLedger.View(PAIR.alpha(), chains.alpha, alpha, 0),
+                new ChainLedger.View(PAIR.alpha(), chains.alpha, alpha, List.of()),
                 life.kit.system().ignoreRef());
     chains.alphaTo(9);
     update.run();
@@ -161,7 +162,8 @@ class SnapshotWriterTest extends ActorSystemTest {
               alphaAdvanced();
               writer.tell(
                   new SnapshotWriter.Advanced(
-                      ChainKind.DELTA, new ChainLedger.View(PAIR.delta(), chains.delta, delta, 0)));
+                      ChainKind.DELTA,
+                      new ChainLedger.View(PAIR.delta(), chains.delta, delta, List.of())));
               return done.call();
             });
   }

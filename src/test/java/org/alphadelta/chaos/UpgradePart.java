@@ -5,6 +5,7 @@ import static org.alphadelta.harness.ProposedUpgrade.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ import org.alphadelta.harness.OperatorCommands;
 import org.alphadelta.harness.ProposedUpgrade;
 import org.alphadelta.home.MainnetHandover;
 import org.alphadelta.store.chain.LevelBlockStore;
+import org.alphadelta.store.chain.StoreFiles;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 
@@ -177,7 +179,7 @@ record UpgradePart(LiveNetwork network, LiveMember node, BooleanSupplier pursue,
           new HomeLayout(node.home()).blocks(network.pair(), kind).resolve("CURRENT"))) {
         try (LevelBlockStore store = openCopy(network, node, kind)) {
           LongStream.rangeClosed(1, store.height())
-              .forEach(height -> blocks.add(store.encoded(height).orElseThrow()));
+              .forEach(height -> blocks.add(store.encodedAsLinked(height).orElseThrow()));
         }
       }
     }
@@ -194,7 +196,11 @@ record UpgradePart(LiveNetwork network, LiveMember node, BooleanSupplier pursue,
   private static LevelBlockStore openCopy(LiveNetwork network, LiveMember node, ChainKind kind) {
     Path scratch = network.directory().resolve("scratch");
     Directories.delete(scratch);
-    Directories.copy(new HomeLayout(node.home()).blocks(network.pair(), kind), scratch);
+    try {
+      new StoreFiles(new HomeLayout(node.home()).blocks(network.pair(), kind)).linkTo(scratch);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
     return LevelBlockStore.open(scratch);
   }
 }

@@ -120,7 +120,8 @@ class StateMigratorTest extends ActorSystemTest {
     }
     heads.put(kind, head);
     migrator.tell(
-        new StateMigrator.SourceAdvanced(new ChainLedger.View(PAIR.of(kind), head, store, 0)));
+        new StateMigrator.SourceAdvanced(
+            new ChainLedger.View(PAIR.of(kind), head, store, List.of())));
   }
 
   private void awaits(ChainKind kind, Stage stage) {

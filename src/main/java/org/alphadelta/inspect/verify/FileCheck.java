@@ -73,7 +73,7 @@ public final class FileCheck {
     SigningCheck.runBesideNode(home, files.genesis, files.found);
     files.view.databases().stream()
         .forEach(store -> LevelFiles.checkTables(store).damages().forEach(files::damaged));
-    files.view.stores().forEach(store -> store.auditPages(file -> false).forEach(files::damaged));
+    files.view.stores().forEach(store -> store.auditFiles(file -> false).forEach(files::damaged));
     files.restorable();
     return findings;
   }

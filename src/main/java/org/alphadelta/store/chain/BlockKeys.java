@@ -1,12 +1,10 @@
 package org.alphadelta.store.chain;
 
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.PublicKey;
 import org.alphadelta.ledger.TransactionLocation;
 
 /**
@@ -42,10 +40,10 @@ final class BlockKeys {
 
   static final byte[] PRUNED_HEADERS = {'m', 'e'};
 
-  /** The key of the height of the newest block that {@link HeaderPruning} has found to be kept. */
+  /** The key of the height of the newest block that {@link BlockPruning} has found to be kept. */
   static final byte[] LAST_KEPT = {'m', 'k'};
 
-  /** The key of the number of transactions that {@link PrunedTransactions} has received. */
+  /** The key of the number of transactions that an unconverted store has pruned. */
   static final byte[] PRUNED_TRANSACTIONS = {'m', 't'};
 
   /**
@@ -54,16 +52,26 @@ final class BlockKeys {
    */
   static final byte[] DROPPED = {'m', 'd'};
 
+  /** The key of the {@link Segments.End}. A store of 0.2.0 or 0.3.0 has none. */
+  static final byte[] SEGMENTS = {'m', 'l'};
+
+  /** The key of the {@link CertificateWindow}. */
+  static final byte[] WINDOW = {'m', 'w'};
+
   /**
-   * The key of the number of bytes that {@link BacklogPruning} has deleted. It exists only until
-   * their disk space is free.
+   * The key of an empty record, which says that {@link BlockConversion} has old records to remove.
    */
-  static final byte[] BACKLOG = {'m', 'b'};
+  static final byte[] CONVERTING = {'m', 'v'};
 
-  /** The key of the newest height in the index by account. */
-  static final byte[] INDEXED = {'m', 'a'};
+  /** How the keys of an unconverted store's indexes begin. */
+  static final List<byte[]> OLD_INDEXES =
+      Stream.of("a", "i", "n", "p", "t").map(kind -> Bytes.utf8(kind).toArray()).toList();
 
-  /** The key of the height above which {@link #newAccounts} have been noted. */
+  /** The keys under which an unconverted store notes its progress in indexing and pruning. */
+  static final List<byte[]> OLD_MARKS =
+      List.of(new byte[] {'m', 'a'}, new byte[] {'m', 'b'}, PRUNED_TRANSACTIONS);
+
+  /** The key of the height above which new accounts have been noted. */
   static final byte[] INDEXABLE = {'m', 'n'};
 
   /**
@@ -139,26 +147,14 @@ final class BlockKeys {
     return Stream.of("i", "t").map(kind -> Bytes.join(List.of(Bytes.utf8(kind), prefix))).toList();
   }
 
-  /** Returns the key of one slot in the ring of {@link PrunedTransactions}. */
+  /** Returns the key of one slot in an unconverted store's ring of pruned transactions. */
   static byte[] prunedTransaction(long slot) {
     return numbered('p', slot);
   }
 
-  /**
-   * Returns the first and the last key of the block hashes, transactions and accounts that start
-   * with a byte in a range.
-   */
-  static List<List<byte[]>> indexes(int fromByte, int toByte) {
-    return List.of(
-        range('i', fromByte, toByte), range('t', fromByte, toByte), range('a', fromByte, toByte));
-  }
-
-  private static List<byte[]> range(char kind, int fromByte, int toByte) {
-    byte[] last = new byte[1 + Hash.LENGTH];
-    Arrays.fill(last, (byte) 0xff);
-    last[0] = (byte) kind;
-    last[1] = (byte) toByte;
-    return List.of(new byte[] {(byte) kind, (byte) fromByte}, last);
+  /** Returns the key of a certificate in the {@link CertificateWindow}. */
+  static byte[] certificate(long height) {
+    return numbered('w', height);
   }
 
   /** Returns the key of the proof of a validator change. The first change has the index 0. */
@@ -166,23 +162,7 @@ final class BlockKeys {
     return numbered('v', index);
   }
 
-  /** Returns the key of the range of numbers that an account's index entries have. */
-  static byte[] accountSpan(PublicKey owner) {
-    return ByteBuffer.allocate(1 + PublicKey.LENGTH)
-        .put((byte) 'a')
-        .put(owner.bytes().toArray())
-        .array();
-  }
-
-  /** Returns the key of the height of a block with transfers from or to an account. */
-  static byte[] accountEntry(PublicKey owner, long number) {
-    return ByteBuffer.allocate(1 + PublicKey.LENGTH + Long.BYTES)
-        .put(accountSpan(owner))
-        .putLong(number)
-        .array();
-  }
-
-  /** Returns the key of the bitmap of a block's transfers that created an account, if any did. */
+  /** Returns an unconverted store's key of {@link SegmentRecord#newAccounts}. */
   static byte[] newAccounts(long height) {
     return numbered('n', height);
   }

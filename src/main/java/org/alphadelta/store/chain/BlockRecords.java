@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.consensus.message.VoteSignature;
 import org.alphadelta.core.Bytes;
@@ -30,7 +29,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Converts between a {@link CommittedBlock} and its record in the store. The record omits the
- * header and the signers' keys, because headers and committees have their own records.
+ * header and the signers' keys, because headers and committees have their own records. A {@link
+ * SegmentRecord} holds the certificate and the transactions apart, without the first byte.
  *
  * <pre>
  * 1 byte         the format: 1, or 2 if there is no certificate and the transactions follow
@@ -50,6 +50,9 @@ final class BlockRecords {
   private final Function<byte[], Optional<byte[]>> database;
   private final BiFunction<byte[], String, StoreDamage> damaged;
   private volatile @Nullable Members lastUsed;
+
+  /** The packed parts of a record. The certificate is empty if the block has none. */
+  record Body(Bytes certificate, Bytes transactions) {}
 
   private record Members(Hash committee, List<PublicKey> keys) {}
 
@@ -73,6 +76,21 @@ final class BlockRecords {
    * @throws UnsafeState if the certificate is for another block or names a non-member
    */
   static byte[] pack(CertifiedBlock certified, List<PublicKey> members) {
+    return Bytes.join(
+            List.of(
+                Bytes.of(FORMAT),
+                packCertificate(certified, members),
+                transactions(certified.block())))
+        .toArray();
+  }
+
+  /** Returns the record of a block without a certificate. */
+  static byte[] pack(Block linked) {
+    return Bytes.join(List.of(Bytes.of(LINKED), transactions(linked))).toArray();
+  }
+
+  /** Like {@link #pack(CertifiedBlock, List)}, for the certificate alone. */
+  static Bytes packCertificate(CertifiedBlock certified, List<PublicKey> members) {
     Block block = certified.block();
     CommitCertificate certificate = certified.certificate();
     if (certificate.height() != block.height() || !certificate.value().equals(block.hash())) {
@@ -89,26 +107,15 @@ final class BlockRecords {
       signers.set(index);
     }
     byte[] bitmap = signers.toByteArray();
-    Bytes transactions = transactions(block);
-    int start = 2 + Integer.BYTES + bitmap.length + signers.cardinality() * Signature.LENGTH;
-    byte[] record = new byte[start + transactions.length()];
-    ByteBuffer out = ByteBuffer.wrap(record);
-    out.put(FORMAT).putInt(certificate.round()).put((byte) bitmap.length).put(bitmap);
+    ByteBuffer out =
+        ByteBuffer.allocate(
+            Integer.BYTES + 1 + bitmap.length + signers.cardinality() * Signature.LENGTH);
+    out.putInt(certificate.round()).put((byte) bitmap.length).put(bitmap);
     certificate.signatures().forEach(vote -> out.put(vote.signature().bytes().toArray()));
-    transactions.copyTo(record, start);
-    return record;
+    return Bytes.of(out.array());
   }
 
-  /** Returns the record of a block without a certificate. */
-  static byte[] pack(Block linked) {
-    Bytes transactions = transactions(linked);
-    byte[] record = new byte[1 + transactions.length()];
-    record[0] = LINKED;
-    transactions.copyTo(record, 1);
-    return record;
-  }
-
-  private static Bytes transactions(Block block) {
+  static Bytes transactions(Block block) {
     CanonicalWriter body = new CanonicalWriter();
     block.transactions().forEach(transaction -> body.message(2, transaction));
     return body.toBytes();
@@ -119,37 +126,52 @@ final class BlockRecords {
    *
    * @throws StoreDamage if the header or the committee is missing, or does not fit the record
    */
-  Bytes unpack(long height, byte[] record) {
-    return unpack(height, record, () -> header(height), true);
+  Bytes unpack(long height, byte[] record, boolean withCertificate) {
+    Body body = split(height, record);
+    return join(
+        height,
+        required(BlockKeys.header(height)),
+        withCertificate ? body.certificate() : Bytes.EMPTY,
+        body.transactions());
   }
 
-  /** Like {@link #unpack(long, byte[])}, for a caller that has read the header already. */
-  Bytes unpack(long height, byte[] record, Supplier<Bytes> ofHeader, boolean withCertificate) {
+  Body split(long height, byte[] record) {
     try {
       ByteBuffer in = ByteBuffer.wrap(record);
       byte format = in.get();
-
-      if (format != FORMAT && format != LINKED) {
+      if (format == FORMAT) {
+        skipCertificate(in);
+      } else if (format != LINKED) {
         throw damaged.apply(BlockKeys.block(height), "has the unknown format " + format);
       }
-      Bytes header = ofHeader.get();
-      Optional<CommitCertificate> certificate = Optional.empty();
-      if (format == FORMAT && withCertificate) {
-        certificate = Optional.of(certificate(Header.CODEC.decode(header).orThrow(), in));
-      } else if (format == FORMAT) {
-        skipCertificate(in);
-      }
+      return new Body(
+          Bytes.between(record, 1, in.position()),
+          Bytes.between(record, in.position(), record.length));
+    } catch (BufferUnderflowException | IllegalArgumentException e) {
+      throw misfit(height);
+    }
+  }
+
+  /** Like {@link #unpack}, given the parts. */
+  Bytes join(long height, Bytes header, Bytes certificate, Bytes transactions) {
+    try {
       Bytes block =
-          Bytes.join(
-              List.of(
-                  new CanonicalWriter().element(1, header).toBytes(),
-                  Bytes.between(record, in.position(), record.length)));
+          Bytes.join(List.of(new CanonicalWriter().element(1, header).toBytes(), transactions));
       CanonicalWriter whole = new CanonicalWriter().element(1, block);
-      certificate.ifPresent(own -> whole.message(2, own));
+      if (!certificate.isEmpty()) {
+        whole.message(
+            2,
+            certificate(
+                Header.CODEC.decode(header).orThrow(), ByteBuffer.wrap(certificate.toArray())));
+      }
       return whole.toBytes();
     } catch (BufferUnderflowException | IllegalArgumentException e) {
-      throw damaged.apply(BlockKeys.block(height), "does not fit its header and committee");
+      throw misfit(height);
     }
+  }
+
+  private StoreDamage misfit(long height) {
+    return damaged.apply(BlockKeys.block(height), "does not fit its header and committee");
   }
 
   private static void skipCertificate(ByteBuffer in) {
@@ -184,12 +206,8 @@ final class BlockRecords {
     return members.keys();
   }
 
-  /** Returns the canonical bytes of a header that must exist. */
-  Bytes header(long height) {
-    return required(BlockKeys.header(height));
-  }
-
-  private Bytes required(byte[] key) {
+  /** Returns a record that must exist. */
+  Bytes required(byte[] key) {
     return Bytes.of(database.apply(key).orElseThrow(() -> damaged.apply(key, "is missing")));
   }
 

@@ -3,21 +3,21 @@ package org.alphadelta.store.chain;
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.UnsafeState;
 import org.alphadelta.core.chain.AncestorProof;
 import org.alphadelta.core.chain.BlockId;
@@ -30,7 +30,6 @@ import org.alphadelta.genesis.Genesis;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.Inheritance;
 import org.alphadelta.ledger.AccountIndex;
-import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.BlockBatch;
 import org.alphadelta.ledger.BlockStore;
 import org.alphadelta.ledger.CertifiedBlock;
@@ -54,24 +53,32 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePSet;
 
 /**
- * Stores one chain's blocks and recent states in LevelDB. New blocks are synced before {@link
- * #append} returns, and a crash keeps all or none. Any thread may read, but only one may append.
- * Blocks must be validated before they are appended.
+ * Stores one chain's blocks in {@link Segments}, and commits them with their state in one LevelDB
+ * batch. New blocks are synced before {@link #append} returns, and a crash keeps all or none. Any
+ * thread may read, but only one may append. Blocks must be validated before they are appended.
  *
  * <p>Every read is verified ({@link CheckedRecords}) and throws {@link StoreDamage} rather than
  * return wrong data. An empty result means that the data was never stored or has been pruned.
  */
 public final class LevelBlockStore implements BlockStore, AutoCloseable {
-  private final Disk disk;
+
+  /** After a failure, pruning is tried again when so many blocks have been added. */
+  private static final int PRUNING_RETRY_BLOCKS = 100;
+
   private final CheckedRecords database;
   private final AccountPages pages;
   private final Retention retention;
   private final LevelState state;
 
-  private final BlockRecords blocks;
+  private final Segments segments;
+  private final BlockReader blocks;
+  private final BlockWriter writer;
   private final BlockPruning pruning;
-  private final LevelAccountIndex index;
-  private final boolean isIndexing;
+  private final BlockIndexes indexes;
+
+  /** The height from which pruning may be started. None is high enough while it runs. */
+  private final AtomicLong pruneFrom = new AtomicLong();
+
   private volatile long height;
   private volatile boolean isClosed;
 
@@ -91,23 +98,31 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
   private @Nullable TreePSet<Long> changeHeights;
 
   private LevelBlockStore(
-      Disk disk, CheckedRecords database, AccountPages pages, Retention retention) {
-    this.disk = disk;
+      Disk disk,
+      CheckedRecords database,
+      BlockReader blocks,
+      AccountPages pages,
+      Retention retention) {
+
     this.database = database;
     this.pages = pages;
     this.retention = retention;
     this.swept = Optional.of(pages.sweep());
     this.state = new LevelState(database::get, database::damaged, pages, retention);
-    this.blocks = new BlockRecords(database::get, database::damaged);
-    this.pruning = new BlockPruning(database::get, blocks, retention);
-    this.index = new LevelAccountIndex(database::get, database::damaged);
-    this.isIndexing = retention.accountIndex();
+
+    this.segments = blocks.segments();
+    this.blocks = blocks;
+    this.writer = new BlockWriter(blocks, retention);
+    this.indexes =
+        BlockIndexes.of(disk, database, this, this::indexable, blocks::newAccounts, retention);
+    this.pruning = new BlockPruning(database, blocks, retention, indexes::rememberUpTo);
     this.height = get(BlockKeys.HEAD).map(BlockKeys::number).orElse(0L);
   }
 
   /**
    * Opens a chain's store, or creates an empty one. Opening verifies LevelDB's manifest, logs and
-   * table indexes. The data inside the tables is verified only when it is read.
+   * table indexes. The data inside the tables is verified only when it is read. An unfinished
+   * append is cut off, and the store of an earlier release is converted.
    *
    * @param found receives each damage that a read finds, on the reading thread. The read also
    *     throws it.
@@ -115,20 +130,40 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
    */
   public static LevelBlockStore open(
       Disk disk, Path directory, Retention retention, Consumer<StoreDamage> found) {
-    CheckedRecords database = CheckedRecords.open(directory, LevelEngine.Tuning.BLOCKS, found);
-    return closingAtFailure(
-        database,
-        () ->
-            new LevelBlockStore(
-                disk, database, AccountPages.open(disk, database, retention), retention));
+    return open(disk, directory, retention, found, (step, done, total) -> {});
   }
 
-  private static LevelBlockStore closingAtFailure(
-      CheckedRecords records, Supplier<LevelBlockStore> opening) {
+  static LevelBlockStore open(
+      Disk disk,
+      Path directory,
+      Retention retention,
+      Consumer<StoreDamage> found,
+      BlockConversion.Progress progress) {
+    CheckedRecords database = CheckedRecords.open(directory, LevelEngine.Tuning.BLOCKS, found);
+    Segments segments = new Segments(disk, new StoreFiles(directory).segments());
+    List<Runnable> closings = new ArrayList<>(List.of(segments::close, database::close));
     try {
-      return opening.get();
+      BlockReader blocks =
+          new BlockReader(
+              database::get, segments, new BlockRecords(database::get, database::damaged), found);
+      database.get(BlockKeys.SEGMENTS).map(Segments.End::decode).ifPresent(segments::load);
+      blocks.requireNoLostCommit();
+      if (segments.isLoaded()) {
+        segments.cutUnfinished();
+      }
+      // The blocks are converted last, so they show whether a store's conversion is complete.
+      AccountPages pages = AccountPages.open(disk, database, retention);
+      closings.addFirst(pages::close);
+      boolean isConverted = new BlockConversion(disk, database, blocks).run(progress);
+      LevelBlockStore store = new LevelBlockStore(disk, database, blocks, pages, retention);
+      closings.addFirst(store.indexes::close);
+      store.indexes.open();
+      if (isConverted) {
+        store.indexes.catchUp();
+      }
+      return store;
     } catch (RuntimeException e) {
-      records.close();
+      closings.forEach(Runnable::run);
       throw e;
     }
   }
@@ -250,19 +285,21 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
             .filter(committee -> committee.hash().equals(header.committee()))
             .findFirst()
             .orElseThrow(() -> new UnsafeState("the snapshot's committee is unknown"));
-    database.commit(
-        batch -> {
-          batch.put(BlockKeys.ORIGIN, genesis.hash().bytes().toArray());
-          putCommittee(batch, genesis.parameters().committee());
-          putBlock(batch, after.block().block(), BlockRecords.pack(after.block(), signers.keys()));
-          TreeRecords.begin(batch, after.ancestors(), header);
-          putChanges(batch, changes);
-          after.split().ifPresent(split -> putSplit(batch, split));
-          state.begin(batch, first, header.height(), loaded);
-          batch.put(BlockKeys.PRUNED, BlockKeys.number(header.height() - 1));
-          batch.put(BlockKeys.PRUNED_HEADERS, BlockKeys.number(header.height() - 1));
-          return batch.put(BlockKeys.HEAD, BlockKeys.number(header.height()));
-        });
+    // After a crash, the first block is then an unfinished append like any other.
+    database.commit(batch -> beginSegments(batch, genesis.hash(), header.height() - 1));
+    indexes.beginAfter(genesis.hash(), header.height() - 1);
+    Segments.Tail tail =
+        database.commit(
+            batch -> {
+              batch.put(BlockKeys.ORIGIN, genesis.hash().bytes().toArray());
+              putCommittee(batch, genesis.parameters().committee());
+              putChanges(batch, changes);
+              after.split().ifPresent(split -> putSplit(batch, split));
+              state.begin(batch, first, header.height(), loaded);
+              return writer.begin(batch, after, signers);
+            });
+    segments.publish(tail);
+    indexes.add(List.of(after.block().block()));
     height = header.height();
     return begun(genesis).orElseThrow();
   }
@@ -278,7 +315,13 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
     batch.put(BlockKeys.ORIGIN, origin.genesis().hash().bytes().toArray());
     putCommittee(batch, origin.founders());
     state.put(batch, 0, 0, origin.state(), false);
+    beginSegments(batch, origin.genesis().hash(), 0);
     return batch.put(BlockKeys.HEAD, BlockKeys.number(0));
+  }
+
+  private WriteBatch beginSegments(WriteBatch batch, Hash genesis, long after) {
+    segments.load(Segments.End.after(genesis, after));
+    return batch.put(BlockKeys.SEGMENTS, segments.end().encode());
   }
 
   @Override
@@ -289,23 +332,29 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
       return after.in(state.trees(height));
     }
     requireNext(added, next);
-    List<PublicKey> members = blocks.members(header);
-    database.commit(
-        batch -> {
-          added.linked().forEach(linked -> putBlock(batch, linked, BlockRecords.pack(linked)));
-          putBlock(batch, block.block(), BlockRecords.pack(block, members));
-          LevelAccountIndex.Changes indexed = putIndex(batch, added.blocks());
-          TreeRecords.put(batch, added.blocks(), this::subtrees);
-          if (header.endsEpoch()) {
-            putCommittee(batch, next);
-          }
-          SplitProof.of(block, next, after).ifPresent(split -> putSplit(batch, split));
-          CommitteeChange.of(block, next).ifPresent(change -> putChanges(batch, List.of(change)));
-          boolean isSmall = added.transactions().size() <= AccountPages.SMALL_BLOCK_TRANSACTIONS;
-          state.put(batch, height, header.height(), after, isSmall);
-          pruning.put(batch, indexed, height, header.height());
-          return batch.put(BlockKeys.HEAD, BlockKeys.number(header.height()));
-        });
+    List<BitSet> newAccounts =
+        NewAccounts.of(
+            added.blocks(), newest.orElseGet(() -> lazyState(header.chain(), state.trees(height))));
+    Optional<SplitProof> split = SplitProof.of(block, next, after);
+    Segments.Tail tail =
+        database.commit(
+            batch -> {
+              if (get(BlockKeys.INDEXABLE).isEmpty()) {
+                batch.put(BlockKeys.INDEXABLE, BlockKeys.number(height));
+              }
+              if (header.endsEpoch()) {
+                putCommittee(batch, next);
+              }
+              split.ifPresent(proof -> putSplit(batch, proof));
+              CommitteeChange.of(block, next)
+                  .ifPresent(change -> putChanges(batch, List.of(change)));
+              boolean isSmall =
+                  added.transactions().size() <= AccountPages.SMALL_BLOCK_TRANSACTIONS;
+              state.put(batch, height, header.height(), after, isSmall);
+              return writer.append(batch, added, newAccounts, split.isPresent(), this::subtrees);
+            });
+    segments.publish(tail);
+    indexes.add(added.blocks());
     if (!header.nextCommittee().equals(header.committee())) {
       noteChange(header.height());
     }
@@ -314,6 +363,7 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
     ChainState appended = after.in(state.trees(height));
     newest = Optional.of(appended);
     collectIfDue(LevelState.number(appended.trees().getFirst().root()));
+    pruneBacklog(() -> {}, this::logPruningFailure);
     return appended;
   }
 
@@ -344,22 +394,15 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
         });
   }
 
-  private LevelAccountIndex.Changes putIndex(WriteBatch batch, List<Block> added) {
-    ChainId chain = added.getFirst().header().chain();
-    LevelAccountIndex.Changes changes = index.in(batch);
-    changes.noteNewAccounts(
-        added,
-        newest.orElseGet(
-            () -> ChainState.lazy(chain.network(), chain.kind(), state.trees(height))));
-    if (isIndexing && index.height() == height) {
-      added.forEach(changes::add);
-    }
-    return changes;
+  /** Returns the height above which the store knows which transfers have created an account. */
+  private long indexable() {
+    long head = height; // Read first, because the next append writes the record.
+    return get(BlockKeys.INDEXABLE).map(BlockKeys::number).orElse(head);
   }
 
   @Override
   public Optional<AccountIndex> accountIndex() {
-    return isIndexing ? Optional.of(index) : Optional.empty();
+    return indexes.byAccount();
   }
 
   @Override
@@ -393,49 +436,33 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
   }
 
   private Optional<Bytes> encoded(long at, boolean withCertificate) {
-    // Read the header first, because pruning may delete it at any moment after its block.
-    return encodedHeader(at)
-        .flatMap(
-            header ->
-                stored(at, BlockKeys.block(at), pruning::pruned)
-                    .map(record -> blocks.unpack(at, record, () -> header, withCertificate)));
+    return at < 1 || at > height ? Optional.empty() : blocks.encoded(at, withCertificate);
   }
 
   @Override
   public Optional<Header> header(long at) {
-    return encodedHeader(at).map(value -> decoded(value, Header.CODEC));
-  }
-
-  private Optional<Bytes> encodedHeader(long at) {
-    return stored(at, BlockKeys.header(at), pruning.headers()::pruned).map(Bytes::of);
+    return at < 1 || at > height
+        ? Optional.empty()
+        : blocks.header(at).map(value -> decoded(value, Header.CODEC));
   }
 
   @Override
   public Optional<Hash> hash(long at) {
-    return header(at).map(Header::hash).or(() -> pruning.headers().hash(at));
-  }
-
-  /** Reads the block or header of a height. Both must exist unless the height has been pruned. */
-  private Optional<byte[]> stored(long at, byte[] key, LongSupplier pruned) {
-    if (at < 1 || at > height) {
-      return Optional.empty();
-    }
-    Optional<byte[]> value = get(key);
-    if (value.isEmpty() && at > pruned.getAsLong()) {
-      throw database.damaged(key, "is missing");
-    }
-    return value;
+    return header(at)
+        .map(Header::hash)
+        .or(() -> get(BlockPruning.hashesOf(at)).flatMap(group -> BlockPruning.hashIn(group, at)));
   }
 
   @Override
   public List<Hash> subtrees(long at) {
-    byte[] key = BlockKeys.subtrees(at);
-    return TreeRecords.unpack(get(key).orElseThrow(() -> database.damaged(key, "is missing")));
+    return blocks
+        .subtrees(at)
+        .orElseThrow(() -> database.damaged(BlockKeys.subtrees(at), "is missing"));
   }
 
   @Override
   public Optional<AncestorProof> prove(long at, long under) {
-    Optional<Header> ancestor = at < under ? header(at).filter(this::isInTree) : Optional.empty();
+    Optional<Header> ancestor = at < under && blocks.isInTree(at) ? header(at) : Optional.empty();
     Optional<Header> known = ancestor.flatMap(any -> header(under));
     try {
       return known.map(
@@ -443,37 +470,28 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
               AncestorProof.of(
                   BlockId.of(ancestor.orElseThrow()),
                   top,
-                  end -> TreeRecords.unpack(get(BlockKeys.subtrees(end)).orElseThrow())));
+                  end -> blocks.subtrees(end).orElseThrow()));
     } catch (NoSuchElementException missing) {
-      if (isInTree(ancestor.orElseThrow()) && isInTree(known.orElseThrow())) {
+      if (blocks.isInTree(at) && blocks.isInTree(under)) {
         throw database.damaged(BlockKeys.header(at), "lacks a node of its proof");
       }
       return Optional.empty(); // Pruning has overtaken this call.
     }
   }
 
-  /** A header is not if it has just been pruned, or if it came as the split of a snapshot. */
-  private boolean isInTree(Header header) {
-    return get(BlockKeys.heightOf(header.hash())).isPresent();
-  }
-
   @Override
   public Optional<CommittedBlock> block(Hash hash) {
-    return get(BlockKeys.heightOf(hash)).map(BlockKeys::number).flatMap(this::block);
+    return indexes.heightOf(hash).flatMap(this::block);
   }
 
   @Override
   public Optional<TransactionLocation> transaction(Hash id) {
-    return get(BlockKeys.transaction(id)).map(BlockKeys::place);
+    return indexes.transaction(id);
   }
 
   @Override
   public List<Hash> completions(Bytes prefix, int limit) {
-    return BlockKeys.abbreviated(prefix).stream()
-        .flatMap(start -> database.keys(start, start, limit).stream())
-        .filter(key -> key.length() == 1 + Hash.LENGTH)
-        .map(key -> Hash.of(key.slice(1, key.length()).toArray()))
-        .toList();
+    return indexes.completions(prefix, limit);
   }
 
   @Override
@@ -483,11 +501,12 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
 
   @Override
   public Optional<ChainState> state(long at) {
-    return at >= 1 && at <= height && state.keeps(at)
-        ? header(at)
-            .map(Header::chain)
-            .map(chain -> ChainState.lazy(chain.network(), chain.kind(), state.trees(at)))
-        : Optional.empty();
+    return header(at)
+        .flatMap(header -> state.findTrees(at).map(trees -> lazyState(header.chain(), trees)));
+  }
+
+  private static ChainState lazyState(ChainId chain, List<StateTree> trees) {
+    return ChainState.lazy(chain.network(), chain.kind(), trees);
   }
 
   @Override
@@ -589,34 +608,45 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
 
   /**
    * Starts to delete the blocks that are too old to keep, and to free their disk space, on a
-   * background thread. Appending a block deletes too few to catch up with a backlog. Does nothing
-   * if there is no backlog. Work that was interrupted continues at the next call.
+   * background thread. Each append does so too. Does nothing if there is no backlog. Work that was
+   * interrupted continues at the next call.
    *
    * @param done runs when the space is free
-   * @param stopped receives the reason if the store fails or is closed first
+   * @param stopped receives the reason if the store fails
    */
   public void pruneBacklog(Runnable done, Consumer<RuntimeException> stopped) {
-    BacklogPruning backlog = new BacklogPruning(database, pruning, this::height);
-    if (backlog.isDue()) {
-      inBackground("block-pruning", backlog::run, done, stopped);
+
+    long from = pruneFrom.get();
+    if (height >= from && pruning.isDue(height) && pruneFrom.compareAndSet(from, Long.MAX_VALUE)) {
+      inBackground(
+          "block-pruning",
+          this::prune,
+          () -> {
+            pruneFrom.set(0);
+            if (!isClosed) {
+              done.run();
+            }
+          },
+          failure -> {
+            pruneFrom.set(height + PRUNING_RETRY_BLOCKS);
+            stopped.accept(failure);
+          });
     }
   }
 
-  /**
-   * If the index by account is on but lacks blocks, adds them on a background thread and logs the
-   * outcome.
-   */
-  public void indexBacklog(ChainId chain) {
-    BacklogIndexing backlog = new BacklogIndexing(database, index, blocks);
-    if (isIndexing && backlog.isDue()) {
-      inBackground(
-          "account-index",
-          backlog::run,
-          () -> LogCode.STORAGE_INDEXED.log("{} has indexed its blocks by account", chain),
-          failure ->
-              LogCode.STORAGE_INDEXING_FAILED.log(
-                  "{} stopped indexing its blocks: {}", chain, failure.getMessage()));
-    }
+  /** Blocks until all that is too old to keep is deleted. */
+  public void prune() {
+    pruning.run(this::height);
+  }
+
+  private void logPruningFailure(RuntimeException failure) {
+    LogCode.STORAGE_PRUNING_FAILED.log(
+        "{} keeps its old blocks for now: {}", files().segments(), failure.getMessage());
+  }
+
+  /** If an index lacks blocks, adds them on a background thread and logs the outcome. */
+  public void indexBacklog() {
+    indexes.startWork();
   }
 
   private static void inBackground(
@@ -639,8 +669,11 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
   @Override
   public void close() {
     isClosed = true;
-    clearCaches();
     try {
+      pruning.close();
+      indexes.close();
+      clearCaches();
+      segments.close();
       pages.close();
     } finally {
       database.close();
@@ -662,6 +695,8 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
   private void clearCaches() {
     newest = Optional.empty();
     state.clearCache();
+    segments.release();
+    indexes.release();
   }
 
   private boolean isStored(Header header) {
@@ -685,18 +720,6 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
               "the block does not extend the stored chain: found height %s with parent %s and next"
                   + " committee %s, expected %s with parent %s and next committee %s",
               header.height(), header.previous(), next.hash(), height + 1, parent, nextCommittee));
-    }
-  }
-
-  private static void putBlock(WriteBatch batch, Block block, byte[] record) {
-    Header header = block.header();
-    batch.put(BlockKeys.block(header.height()), record);
-    batch.put(BlockKeys.header(header.height()), header.canonical().toArray());
-    batch.put(BlockKeys.heightOf(block.hash()), BlockKeys.number(header.height()));
-    for (int i = 0; i < block.transactions().size(); i++) {
-      Hash id = block.transactions().get(i).id();
-      batch.put(
-          BlockKeys.transaction(id), BlockKeys.place(new TransactionLocation(header.height(), i)));
     }
   }
 

@@ -94,6 +94,13 @@ final class LevelState {
     return StateNodes.trees(roots(height), mapping -> reader(mapping, height));
   }
 
+  /** Like {@link #trees}, for a state that may be dropped at any moment. */
+  Optional<List<StateTree>> findTrees(long height) {
+    return database
+        .apply(BlockKeys.stateRoots(height))
+        .map(roots -> StateNodes.trees(roots, mapping -> reader(mapping, height)));
+  }
+
   /** Returns whether the state after this block is still stored. */
   boolean keeps(long height) {
     return database.apply(BlockKeys.stateRoots(height)).isPresent();

@@ -13,9 +13,15 @@ import org.alphadelta.genesis.Genesis;
  * @param snapshots the number of Alpha heights between snapshots, or 0 for no snapshots
  * @param accountIndex whether the kept blocks are indexed by account
  * @param allHistory whether the node must never start from a snapshot
+ * @param allCertificates whether every stored certificate stays for as long as its block
  */
 public record Retention(
-    long states, long blocks, long snapshots, boolean accountIndex, boolean allHistory) {
+    long states,
+    long blocks,
+    long snapshots,
+    boolean accountIndex,
+    boolean allHistory,
+    boolean allCertificates) {
   public static final Retention STANDARD = new Retention(1_000, 0, 0);
 
   /** A node that comes no later than this after the start of a chain is never late. */
@@ -32,15 +38,34 @@ public record Retention(
 
   /** Creates settings without an index by account. */
   public Retention(long states, long blocks, long snapshots) {
-    this(states, blocks, snapshots, false, false);
+    this(states, blocks, snapshots, false, false, false);
   }
 
   public Retention withAccountIndex(boolean isOn) {
-    return new Retention(states, blocks, snapshots, isOn, allHistory);
+    return new Retention(states, blocks, snapshots, isOn, allHistory, allCertificates);
   }
 
   public Retention withAllHistory(boolean isOn) {
-    return new Retention(states, blocks, snapshots, accountIndex, isOn);
+    return new Retention(states, blocks, snapshots, accountIndex, isOn, allCertificates);
+  }
+
+  public Retention withAllCertificates(boolean isOn) {
+    return new Retention(states, blocks, snapshots, accountIndex, allHistory, isOn);
+  }
+
+  /**
+   * Returns how many blocks pruning spares. A joining node may still be syncing from the previous
+   * snapshot.
+   */
+  long keptBlocks() {
+    return Math.max(blocks, 2 * snapshots);
+  }
+
+  /**
+   * Returns the number of blocks that closes a segment, and so the step in which blocks are pruned.
+   */
+  long segmentBlocks() {
+    return blocks == 0 ? Segments.MAX_BLOCKS : Math.clamp(keptBlocks() / 8, 1, Segments.MAX_BLOCKS);
   }
 
   /**

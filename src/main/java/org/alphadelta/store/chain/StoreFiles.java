@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.alphadelta.core.Hash;
 import org.alphadelta.store.chain.PageList.PageFile;
 import org.alphadelta.store.disk.ClosedFile;
@@ -18,8 +19,8 @@ import org.alphadelta.store.leveldb.LevelCopy;
 import org.alphadelta.store.leveldb.LevelFiles;
 
 /**
- * The files of a {@link LevelBlockStore}: one LevelDB in {@code directory}, and the {@link
- * AccountPages} in its folder {@code pages}.
+ * The files of a {@link LevelBlockStore}: one LevelDB in {@code directory}, the {@link Segments} in
+ * its folder {@code segments}, and the {@link AccountPages} in its folder {@code pages}.
  */
 public record StoreFiles(Path directory) {
   /** The name of an empty file that marks a store that {@link InheritedStores} is building. */
@@ -31,6 +32,11 @@ public record StoreFiles(Path directory) {
   /** Creates or updates the copy of one LevelDB. */
   public interface DatabaseCopy {
     void update(Path from, Path to) throws IOException;
+  }
+
+  /** Returns the folder with the blocks. */
+  public Path segments() {
+    return directory.resolve("segments");
   }
 
   /** Returns the folder with the accounts. */
@@ -58,6 +64,17 @@ public record StoreFiles(Path directory) {
     return StoredPages.areOld(this) ? new FileTree(new FileDisk(), pages()).bytes() * 3 / 2 : 0;
   }
 
+  /** Returns whether opening this closed store would convert it, or finish doing so. */
+  boolean needsConversion() {
+    return !isUnfinished() && LevelCopy.isDatabase(directory) && BlockConversion.isDue(directory);
+  }
+
+  /** Returns the free bytes that the rest of the conversion needs. It reads all old blocks. */
+  long bytesToConvert() {
+    long written = new FileTree(new FileDisk(), segments()).bytes();
+    return Math.max(0, BlockConversion.countNewBytes(directory) - written) + bytesToConvertPages();
+  }
+
   /** Returns a hash that tells a store's file from all others, if that takes little reading. */
   public static Optional<Hash> digest(Path file) {
     return file.toString().endsWith(PageFile.SUFFIX)
@@ -75,7 +92,10 @@ public record StoreFiles(Path directory) {
       torn.addAll(report.torn());
     }
     if (damages.isEmpty() && !isUnfinished()) {
-      mismatch().ifPresent(damages::add);
+      damages.addAll(asDamages(StoredSegments.check(directory)));
+      if (damages.isEmpty()) {
+        mismatch().ifPresent(damages::add);
+      }
     }
     return new LevelFiles.Report(damages, torn);
   }
@@ -84,13 +104,24 @@ public record StoreFiles(Path directory) {
   public LevelFiles.Report audit(Predicate<Path> isVouchedFor) {
     LevelFiles.Report report = check(RecordAudit::check);
     return report.damages().isEmpty()
-        ? new LevelFiles.Report(auditPages(isVouchedFor), report.torn())
+        ? new LevelFiles.Report(auditFiles(isVouchedFor), report.torn())
         : report;
   }
 
-  /** Like {@link #audit}, for the page files alone. The node may be running. */
-  public List<LevelFiles.Damage> auditPages(Predicate<Path> isVouchedFor) {
-    return isUnfinished() ? List.of() : StoredPages.audit(this, isVouchedFor);
+  /** Like {@link #audit}, for the files outside LevelDB. The node may be running. */
+  public List<LevelFiles.Damage> auditFiles(Predicate<Path> isVouchedFor) {
+    return isUnfinished()
+        ? List.of()
+        : Stream.concat(
+                asDamages(StoredSegments.audit(directory, isVouchedFor.negate())).stream(),
+                StoredPages.audit(this, isVouchedFor).stream())
+            .toList();
+  }
+
+  private static List<LevelFiles.Damage> asDamages(List<StoreDamage> found) {
+    return found.stream()
+        .map(one -> new LevelFiles.Damage(one.file(), one.offset(), one.what()))
+        .toList();
   }
 
   /**
@@ -102,7 +133,8 @@ public record StoreFiles(Path directory) {
     StoreFiles target = new StoreFiles(to);
     for (int attempt = 0; attempt < COPY_ATTEMPTS; attempt++) {
       databases.update(directory, to);
-      if (StoredPages.copy(this, target, databases, closed)) {
+      if (StoredPages.copy(this, target, databases, closed)
+          && StoredSegments.copy(directory, to, closed)) {
         return;
       }
     }

@@ -10,9 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.BlockTree;
@@ -33,9 +31,9 @@ import org.alphadelta.store.leveldb.LevelEntries;
 import org.alphadelta.store.leveldb.LevelLog;
 
 /**
- * Selected blocks of a chain, read directly from its LevelDB files, because opening LevelDB would
- * change them. This is safe while the node is running. Every method throws {@link StoreDamage} if a
- * record that it reads does not match its checksum.
+ * Selected blocks of a chain, read directly from its files, because opening LevelDB would change
+ * them. This is safe while the node is running. Every method throws {@link StoreDamage} if a record
+ * that it reads does not match its checksum.
  */
 public record StoredBlocks(SortedMap<Long, CommittedBlock> blocks) {
   public StoredBlocks {
@@ -57,35 +55,25 @@ public record StoredBlocks(SortedMap<Long, CommittedBlock> blocks) {
    * omitted.
    */
   public static StoredBlocks read(Path directory, Set<Long> heights) {
-    List<byte[]> keys =
-        heights.stream()
-            .flatMap(at -> Stream.of(BlockKeys.block(at), BlockKeys.header(at)))
-            .toList();
-    SortedMap<Long, CommittedBlock> blocks = new TreeMap<>();
-    Map<Bytes, byte[]> values = values(directory, keys);
-    BlockRecords records =
-        new BlockRecords(
-            key -> Optional.ofNullable(values.get(Bytes.of(key))).or(() -> newest(directory, key)),
-            (key, what) -> CheckedRecords.damage(directory, key, what));
-    for (long height : new TreeSet<>(heights)) { // in order, so that each committee is read once
-      Optional.ofNullable(values.get(Bytes.of(BlockKeys.block(height))))
-          .flatMap(value -> CommittedBlock.CODEC.decode(records.unpack(height, value)).toOptional())
-          .ifPresent(block -> blocks.put(height, block));
-    }
-    return new StoredBlocks(blocks);
+    return new StoredBlocks(
+        StoredSegments.read(
+            directory,
+            heights,
+            at -> List.of(BlockKeys.block(at), BlockKeys.header(at), BlockKeys.certificate(at)),
+            (blocks, at) ->
+                blocks
+                    .encoded(at, true)
+                    .flatMap(value -> CommittedBlock.CODEC.decode(value).toOptional())));
   }
 
   /** Returns the headers at these heights, unless they are pruned. */
   public static Map<Long, Header> headers(Path directory, Set<Long> heights) {
-    Map<Long, Header> headers = new TreeMap<>();
-    for (byte[] value :
-        values(directory, heights.stream().map(BlockKeys::header).toList()).values()) {
-      Header.CODEC
-          .decode(Bytes.of(value))
-          .toOptional()
-          .ifPresent(header -> headers.put(header.height(), header));
-    }
-    return headers;
+    return StoredSegments.read(
+        directory,
+        heights,
+        at -> List.of(BlockKeys.header(at)),
+        (blocks, at) ->
+            blocks.header(at).flatMap(value -> Header.CODEC.decode(value).toOptional()));
   }
 
   /** Returns the block hashes at these heights, as far as {@link LevelBlockStore#hash} has them. */
@@ -94,24 +82,24 @@ public record StoredBlocks(SortedMap<Long, CommittedBlock> blocks) {
     headers(directory, heights).forEach((height, header) -> hashes.put(height, header.hash()));
     List<Long> pruned = heights.stream().filter(height -> !hashes.containsKey(height)).toList();
     Map<Bytes, byte[]> groups =
-        values(directory, pruned.stream().map(HeaderPruning::hashesOf).toList());
-    HeaderPruning old = new HeaderPruning(key -> Optional.ofNullable(groups.get(Bytes.of(key))));
-    pruned.forEach(height -> old.hash(height).ifPresent(hash -> hashes.put(height, hash)));
+        values(directory, pruned.stream().map(BlockPruning::hashesOf).toList());
+    for (long height : pruned) {
+      Optional.ofNullable(groups.get(Bytes.of(BlockPruning.hashesOf(height))))
+          .flatMap(group -> BlockPruning.hashIn(group, height))
+          .ifPresent(hash -> hashes.put(height, hash));
+    }
     return hashes;
   }
 
   /** Returns the tree of blocks 1 to {@code height}, or empty if the store lacks that height. */
   public static Optional<BlockTree> tree(Path directory, long height) {
-    List<byte[]> keys = BlockTree.ends(height).stream().map(BlockKeys::subtrees).toList();
-    Map<Bytes, byte[]> records = values(directory, keys);
-    return records.size() < keys.size()
+    List<Long> ends = BlockTree.ends(height);
+    Map<Long, List<Hash>> nodes =
+        StoredSegments.read(
+            directory, ends, at -> List.of(BlockKeys.subtrees(at)), BlockReader::subtrees);
+    return nodes.size() < ends.size()
         ? Optional.empty()
-        : Optional.of(
-            BlockTree.read(
-                height,
-                end ->
-                    TreeRecords.unpack(
-                        Objects.requireNonNull(records.get(Bytes.of(BlockKeys.subtrees(end)))))));
+        : Optional.of(BlockTree.read(height, end -> Objects.requireNonNull(nodes.get(end))));
   }
 
   /** Returns the committees that the stored validator changes prove, without an upgrade's split. */

@@ -1,5 +1,6 @@
 package org.alphadelta.store.chain;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,42 +21,43 @@ import org.iq80.leveldb.WriteBatch;
 final class TreeRecords {
   private TreeRecords() {}
 
-  /** Adds the records of the next blocks. {@code stored} reads an earlier record. */
-  static void put(WriteBatch batch, List<Block> blocks, LongFunction<List<Hash>> stored) {
-    Map<Long, List<Hash>> added = new HashMap<>();
+  /** Returns the records of the next blocks. {@code stored} reads an earlier record. */
+  static List<Bytes> complete(List<Block> blocks, LongFunction<List<Hash>> stored) {
+    Map<Long, List<Hash>> known = new HashMap<>();
+    List<Bytes> records = new ArrayList<>();
     for (Block block : blocks) {
       List<Hash> roots =
           BlockTree.completedBy(
               new BlockId(block.height(), block.hash()),
-              end -> added.computeIfAbsent(end, stored::apply));
-      added.put(block.height(), roots);
-      put(batch, block.height(), roots);
+              end -> known.computeIfAbsent(end, stored::apply));
+      known.put(block.height(), roots);
+      records.add(Bytes.of(pack(roots)));
     }
+    return records;
   }
 
-  /** Adds the records with which a store begins at the block of a snapshot. */
-  static void begin(WriteBatch batch, BlockTree ancestors, Header header) {
+  /** Adds the records of a snapshot's ancestors to a batch, and returns that of its block. */
+  static Bytes begin(WriteBatch batch, BlockTree ancestors, Header header) {
     LongFunction<List<Hash>> frontier = end -> List.of(ancestors.subtree(end));
-    BlockTree.ends(ancestors.height()).forEach(end -> put(batch, end, frontier.apply(end)));
-    put(batch, header.height(), BlockTree.completedBy(BlockId.of(header), frontier));
-  }
-
-  private static void put(WriteBatch batch, long height, List<Hash> roots) {
-    batch.put(BlockKeys.subtrees(height), pack(roots));
+    BlockTree.ends(ancestors.height())
+        .forEach(end -> batch.put(BlockKeys.subtrees(end), pack(frontier.apply(end))));
+    return Bytes.of(pack(BlockTree.completedBy(BlockId.of(header), frontier)));
   }
 
   /**
-   * Deletes the records that no proof needs once the header at {@code height} is pruned. Each
-   * subtree that this block completes replaces its left half, unless a kept block lies in it.
+   * Returns the heights whose records no proof needs once the header at {@code height} is pruned.
+   * Each subtree that this block completes replaces its left half, unless a kept block lies in it.
    *
    * @param lastKept the newest kept block up to {@code height}, or 0
    */
-  static void prune(WriteBatch batch, long height, long lastKept) {
+  static List<Long> replacedBy(long height, long lastKept) {
+    List<Long> replaced = new ArrayList<>();
     for (long half = 1;
         half < Long.lowestOneBit(height) && lastKept <= height - 2 * half;
         half *= 2) {
-      batch.delete(BlockKeys.subtrees(height - half));
+      replaced.add(height - half);
     }
+    return replaced;
   }
 
   static byte[] pack(List<Hash> hashes) {

@@ -88,8 +88,8 @@ class KeyRetentionTest {
 
   /** Leaves out the key's credits, which no test here moves. */
   private List<String> reasons(int key) {
-    LedgerView alpha = new ChainLedger.View(PAIR.alpha(), chains.alpha, new SimStore(), 0);
-    LedgerView delta = new ChainLedger.View(PAIR.delta(), chains.delta, new SimStore(), 0);
+    LedgerView alpha = new ChainLedger.View(PAIR.alpha(), chains.alpha, new SimStore(), List.of());
+    LedgerView delta = new ChainLedger.View(PAIR.delta(), chains.delta, new SimStore(), List.of());
     List<PublicKey> own = List.of(Actors.v(key), Actors.v(NEW));
     KeyRetention retention =
         new KeyRetention(own, alpha, Optional.of(delta), List.of(alpha), genesis, false);

@@ -45,7 +45,8 @@ class BlockRecordsTest {
       List<PublicKey> all = committee(size).keys();
       for (List<PublicKey> signers : List.of(all, all.subList(size / 3, size), all.subList(0, 1))) {
         CertifiedBlock block = block(committee(size), signers, transfer, transfer);
-        assertThat(records.unpack(1, BlockRecords.pack(block, all))).isEqualTo(block.canonical());
+        assertThat(records.unpack(1, BlockRecords.pack(block, all), true))
+            .isEqualTo(block.canonical());
       }
     }
   }
@@ -56,7 +57,7 @@ class BlockRecordsTest {
     CertifiedBlock block = block(committee(40), all.subList(13, 40));
     byte[] record = BlockRecords.pack(block, all);
     assertThat(record).hasSize(11 + 27 * Signature.LENGTH);
-    assertThat(records.unpack(1, record)).isEqualTo(block.canonical());
+    assertThat(records.unpack(1, record, true)).isEqualTo(block.canonical());
   }
 
   @Test
@@ -79,7 +80,7 @@ class BlockRecordsTest {
     for (byte[] key : List.of(BlockKeys.header(1), BlockKeys.committee(committee.hash()))) {
       byte[] record = BlockRecords.pack(block(committee, committee.keys()), committee.keys());
       database.remove(Bytes.of(key));
-      assertThatThrownBy(() -> records.unpack(1, record))
+      assertThatThrownBy(() -> records.unpack(1, record, true))
           .isInstanceOf(StoreDamage.class)
           .hasMessageContaining(BlockKeys.describe(key));
     }
@@ -93,7 +94,7 @@ class BlockRecordsTest {
     byte[] unknown = right.clone();
     unknown[0] = 3;
     for (byte[] record : List.of(beyond, unknown, Arrays.copyOf(right, right.length - 1))) {
-      assertThatThrownBy(() -> records.unpack(1, record)).isInstanceOf(StoreDamage.class);
+      assertThatThrownBy(() -> records.unpack(1, record, true)).isInstanceOf(StoreDamage.class);
     }
   }
 

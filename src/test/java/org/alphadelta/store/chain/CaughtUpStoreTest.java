@@ -104,6 +104,7 @@ class CaughtUpStoreTest {
     try (LevelBlockStore store = open("pruned", new Retention(10, 10, 0).withAccountIndex(true))) {
       catchUp(store, CHAINS.inMemory(ChainKind.ALPHA), BlockBatch.MAX_BLOCKS);
 
+      store.prune();
       assertThat(store.pruned()).isEqualTo(HEIGHT - 10);
       assertThat(LongStream.rangeClosed(1, HEIGHT - 10).filter(at -> store.block(at).isPresent()))
           .containsExactly(6L, (long) SPLIT); // the votes

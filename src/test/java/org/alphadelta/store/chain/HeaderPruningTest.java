@@ -43,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 class HeaderPruningTest {
   private static final Retention SHORT = new Retention(3, 5, 0);
   private static final GenesisPair PAIR = Pairs.testnet(4);
-  private static final int PRUNED = 4 * HeaderPruning.GROUP;
+  private static final int PRUNED = 4 * BlockPruning.GROUP;
   private static final int HEIGHT = PRUNED + 10;
   private static final TestChains CHAINS = Pairs.chains(PAIR);
   private static final List<Long> CHANGES = new ArrayList<>();
@@ -61,6 +61,7 @@ class HeaderPruningTest {
     CHAINS.alphaTo(HEIGHT);
     try (LevelBlockStore store = LevelBlockStore.open(alpha, SHORT)) {
       CHAINS.storeAlpha(store);
+      store.prune();
       store.changes().forEach(change -> CHANGES.add(change.header().height()));
     }
   }
@@ -131,7 +132,7 @@ class HeaderPruningTest {
 
   @Test
   void aStoreThatBeganFromASnapshotProvesAndPrunesFromThere() {
-    int first = PRUNED - HeaderPruning.GROUP - 5;
+    int first = PRUNED - BlockPruning.GROUP - 5;
     try (LevelBlockStore store = LevelBlockStore.open(directory.resolve("blocks"), SHORT)) {
       ChainOrigin origin = begin(store, CHAINS, first);
       ChainHead head = ChainHead.restore(origin, store);
@@ -142,6 +143,7 @@ class HeaderPruningTest {
                         head, block, new StoredAlphaView(origin, store), TestChains.VERIFIER))
                 .storeIn(store);
         if (head.height() == first + 7 || head.height() == HEIGHT) {
+          store.prune();
           assertProves(store, withHeaders(store));
         }
       }
@@ -189,13 +191,15 @@ class HeaderPruningTest {
       while (chains.delta.height() < HEIGHT) {
         store.append(chains.deltaBlock(), chains.delta.committee(), chains.delta.state());
       }
+      store.prune();
+      assertThat(store.files().segments().toFile().list()).hasSize(HEIGHT - PRUNED);
     }
     try (CheckedRecords records = CheckedRecords.open(directory, damage -> {})) {
       // Tree records, hashes, headers, and the index by hash
       assertThat(
               Stream.of("e", "g", "h", "i")
                   .map(kind -> records.keys(Bytes.utf8(kind), Bytes.utf8(kind), HEIGHT).size()))
-          .containsExactly(11, 0, 10, 10);
+          .containsExactly(1, 0, 0, 0);
     }
   }
 }

@@ -9,11 +9,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongPredicate;
-import java.util.stream.Stream;
 import org.alphadelta.Records;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.genesis.Genesis;
 import org.alphadelta.genesis.GenesisPair;
@@ -77,6 +74,7 @@ class RetentionTest {
   }
 
   private Set<Long> kept(LevelBlockStore store) {
+    store.prune();
     Set<Long> kept = new TreeSet<>();
     for (long height = 1; height <= store.height(); height++) {
       assertThat(store.header(height)).isPresent();
@@ -161,6 +159,7 @@ class RetentionTest {
   void aPrunedTransactionKeepsItsHeight() {
     try (LevelBlockStore store = LevelBlockStore.open(directory.resolve("blocks"), SHORT)) {
       chains.storeAlpha(store);
+      store.prune();
       Block first =
           chains.alphaBlocks.stream()
               .map(CertifiedBlock::block)
@@ -175,30 +174,11 @@ class RetentionTest {
   }
 
   @Test
-  void onlyTheNewestPrunedTransactionsStayInTheIndex() {
-    List<Hash> ids =
-        Stream.of("a", "b", "c", "d", "e").map(Bytes::utf8).map(Sha256::plain).toList();
-    try (CheckedRecords records = CheckedRecords.open(directory, damage -> {})) {
-      ids.forEach(id -> records.commit(batch -> batch.put(BlockKeys.transaction(id), new byte[1])));
-      for (List<Hash> pruned : List.of(ids.subList(0, 3), ids.subList(3, 4), ids.subList(4, 5))) {
-        records.commit(
-            batch -> {
-              new PrunedTransactions(records::get, 2).put(batch, pruned);
-              return batch;
-            });
-      }
-
-      assertThat(ids)
-          .filteredOn(id -> records.get(BlockKeys.transaction(id)).isPresent())
-          .isEqualTo(ids.subList(3, 5));
-    }
-  }
-
-  @Test
   void keepsTheBlocksAfterTheNewestSnapshot() {
     Retention snapshots = new Retention(3, 5, 10);
     try (LevelBlockStore store = LevelBlockStore.open(directory.resolve("blocks"), snapshots)) {
       chains.storeAlpha(store);
+      store.prune();
       for (long height = store.height() - 19; height <= store.height(); height++) {
         assertThat(store.block(height)).isPresent();
       }
@@ -236,6 +216,7 @@ class RetentionTest {
       for (int height = 1; height <= chains.alpha.height(); height++) {
         append(store, height);
         if (height % 7 == 0) {
+          store.prune();
           Directories.copy(running, directory.resolve("killed-" + height));
         }
       }

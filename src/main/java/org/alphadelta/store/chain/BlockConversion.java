@@ -1,0 +1,203 @@
+package org.alphadelta.store.chain;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.CommittedBlock;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.StoreDamage;
+import org.alphadelta.store.leveldb.LevelEntries;
+import org.alphadelta.store.leveldb.LevelLog;
+
+/**
+ * Moves the blocks that 0.2.0 or 0.3.0 kept in LevelDB to {@link Segments}, with every certificate.
+ * One batch commits the segments, after they are synced and read back. A crash before it makes the
+ * conversion begin again, and after it only the removal of the old records is repeated.
+ */
+record BlockConversion(Disk disk, CheckedRecords database, BlockReader blocks) {
+  private static final int APPEND_BYTES = 4 << 20;
+  private static final int KEYS_PER_BATCH = 4096;
+
+  /** Deleting takes space until LevelDB compacts, so that is done after this many batches. */
+  private static final int BATCHES_PER_COMPACTION = 64;
+
+  /** At least what a segment or an index adds to the value of an old record, in bytes. */
+  private static final int FRAMING = 32;
+
+  /** Receives how far a step has come. It is called often. */
+  interface Progress {
+    void report(String step, long done, long total);
+  }
+
+  /** Returns whether opening a closed store would convert it, or finish doing so. */
+  static boolean isDue(Path directory) {
+    Set<Bytes> present =
+        StoredBlocks.values(
+                directory, List.of(BlockKeys.HEAD, BlockKeys.SEGMENTS, BlockKeys.CONVERTING))
+            .keySet();
+    return present.equals(Set.of(Bytes.of(BlockKeys.HEAD)))
+        || present.contains(Bytes.of(BlockKeys.CONVERTING));
+  }
+
+  /**
+   * Reads a closed store, and returns the size of its future segments and indexes, which are not
+   * compressed.
+   */
+  static long countNewBytes(Path directory) {
+    AtomicLong bytes = new AtomicLong();
+    LevelEntries.walk(
+        directory,
+        LevelLog.Content.OF_PEERS,
+        new LevelEntries.Range(BlockKeys.block(0), BlockKeys.change(0)),
+        entry -> {
+          entry.value().ifPresent(value -> bytes.addAndGet(value.length + FRAMING));
+          return true;
+        });
+    return bytes.get();
+  }
+
+  /** Does whatever is left of the conversion, and returns whether anything was. */
+  boolean run(Progress progress) {
+    if (database.get(BlockKeys.SEGMENTS).isEmpty()) {
+      database.get(BlockKeys.ORIGIN).ifPresent(genesis -> copyBlocks(Hash.of(genesis), progress));
+    }
+    if (database.get(BlockKeys.CONVERTING).isEmpty()) {
+      return false;
+    }
+    removeOldRecords(progress);
+    return true;
+  }
+
+  private void copyBlocks(Hash genesis, Progress progress) {
+    Segments segments = blocks.segments();
+    long base = blocks.number(BlockKeys.PRUNED_HEADERS);
+    long head = blocks.number(BlockKeys.HEAD);
+    segments.delete(segments.list());
+    segments.load(Segments.End.after(genesis, base));
+    List<SegmentRecord> records = new ArrayList<>();
+    long bytes = 0;
+    for (long height = base + 1; height <= head; height++) {
+      records.add(readOld(height));
+      bytes += records.getLast().summary().length() + records.getLast().transactions().length();
+      if (height == head
+          || bytes >= APPEND_BYTES
+          || records.size() >= Math.max(Segments.FIRST_BLOCKS, height / 2)) {
+        segments.publish(segments.write(records, Segments.MAX_BLOCKS));
+        records.clear();
+        bytes = 0;
+        progress.report("copying blocks", height - base, head - base);
+      }
+    }
+    for (StoreDamage damage : segments.check(base, file -> true)) {
+      throw damage;
+    }
+    PrunedIds.convert(disk, database.directory(), database::get);
+    database.commit(
+        batch ->
+            batch
+                .put(BlockKeys.SEGMENTS, segments.end().encode())
+                .put(BlockKeys.WINDOW, CertificateWindow.after(head).encode())
+                .put(BlockKeys.CONVERTING, new byte[0]));
+  }
+
+  /** A pruned block may still have its header. Nobody reads the rest of such a record. */
+  private SegmentRecord readOld(long height) {
+    BlockRecords old = blocks.records();
+    BlockRecords.Body body =
+        height > blocks.number(BlockKeys.PRUNED)
+            ? old.split(height, old.required(BlockKeys.block(height)).toArray())
+            : new BlockRecords.Body(Bytes.EMPTY, Bytes.EMPTY);
+    Bytes newAccounts =
+        body.transactions().isEmpty()
+            ? Bytes.EMPTY
+            : database.get(BlockKeys.newAccounts(height)).map(Bytes::of).orElse(Bytes.EMPTY);
+    return new SegmentRecord(
+        old.required(BlockKeys.header(height)),
+        old.required(BlockKeys.subtrees(height)),
+        newAccounts,
+        body.certificate(),
+        Bytes.EMPTY,
+        body.transactions());
+  }
+
+  private void removeOldRecords(Progress progress) {
+    long pruned = blocks.number(BlockKeys.PRUNED);
+    long base = blocks.number(BlockKeys.PRUNED_HEADERS);
+    Set<Bytes> kept = keysOfKeptBlocks(pruned);
+    List<byte[]> starts =
+        new ArrayList<>(
+            List.of(
+                BlockKeys.block(pruned + 1),
+                BlockKeys.header(base + 1),
+                BlockKeys.subtrees(base + 1)));
+    starts.addAll(BlockKeys.OLD_INDEXES);
+    for (int i = 0; i < starts.size(); i++) {
+      Optional<Bytes> next = Optional.of(Bytes.of(starts.get(i)));
+      while (next.isPresent()) {
+        progress.report("freeing the space of the old records", i, starts.size());
+        next = removeFrom(next.get(), kept);
+      }
+    }
+    database.commit(
+        batch -> {
+          BlockKeys.OLD_MARKS.forEach(batch::delete);
+          return batch.delete(BlockKeys.CONVERTING);
+        });
+  }
+
+  /** Returns the keys of the headers and index entries of the blocks that pruning has spared. */
+  private Set<Bytes> keysOfKeptBlocks(long pruned) {
+    Set<Bytes> kept = new HashSet<>();
+    for (long height = nextBlock(1); height <= pruned; height = nextBlock(height + 1)) {
+      Block block =
+          CommittedBlock.CODEC
+              .decode(blocks.encoded(height, false).orElseThrow())
+              .orThrow()
+              .block();
+      kept.add(Bytes.of(BlockKeys.header(height)));
+      kept.add(Bytes.of(BlockKeys.heightOf(block.hash())));
+      block
+          .transactions()
+          .forEach(signed -> kept.add(Bytes.of(BlockKeys.transaction(signed.id()))));
+    }
+    return kept;
+  }
+
+  private long nextBlock(long from) {
+    Bytes first = Bytes.of(BlockKeys.block(from));
+    return database.keys(first.slice(0, 1), first, 1).stream()
+        .map(key -> BlockKeys.number(key.slice(1, key.length()).toArray()))
+        .findFirst()
+        .orElse(Long.MAX_VALUE);
+  }
+
+  /** Removes records of one kind and frees their space. Returns where to go on, if any are left. */
+  private Optional<Bytes> removeFrom(Bytes first, Set<Bytes> kept) {
+    Bytes next = first;
+    for (int i = 0; i < BATCHES_PER_COMPACTION; i++) {
+      List<Bytes> keys = database.keys(first.slice(0, 1), next, KEYS_PER_BATCH);
+      if (keys.isEmpty()) {
+        database.compact(first.toArray(), new byte[] {(byte) (first.at(0) + 1)});
+        return Optional.empty();
+      }
+      database.commit(
+          batch -> {
+            keys.stream()
+                .filter(key -> !kept.contains(key))
+                .map(Bytes::toArray)
+                .forEach(batch::delete);
+            return batch;
+          });
+      next = Bytes.join(List.of(keys.getLast(), Bytes.of((byte) 0)));
+    }
+    database.compact(first.toArray(), next.toArray());
+    return Optional.of(next);
+  }
+}

@@ -1,0 +1,133 @@
+package org.alphadelta.store.chain;
+
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.UnsafeState;
+import org.alphadelta.ledger.CommittedBlock;
+import org.alphadelta.store.disk.DiskFailure;
+import org.alphadelta.store.disk.StoreDamage;
+
+/**
+ * Finds the parts of a stored block. They are in the {@link Segments}, unless {@link BlockPruning}
+ * has passed them or the store is not converted yet: then LevelDB has whatever is kept.
+ *
+ * <p>Any thread may read. An empty result means that the part is pruned or was never stored.
+ *
+ * @param database reads the value of a key
+ * @param found receives the damage of a segment before it is thrown
+ */
+record BlockReader(
+    Function<byte[], Optional<byte[]>> database,
+    Segments segments,
+    BlockRecords records,
+    Consumer<StoreDamage> found) {
+
+  Optional<Bytes> header(long height) {
+    return summary(height).map(SegmentRecord::header).or(() -> get(BlockKeys.header(height)));
+  }
+
+  Optional<List<Hash>> subtrees(long height) {
+    return summary(height)
+        .map(SegmentRecord::subtrees)
+        .or(() -> get(BlockKeys.subtrees(height)))
+        .map(packed -> TreeRecords.unpack(packed.toArray()));
+  }
+
+  BitSet newAccounts(long height) {
+    return BitSet.valueOf(
+        read(height, BlockKeys.PRUNED, false)
+            .map(SegmentRecord::newAccounts)
+            .orElse(Bytes.EMPTY)
+            .toArray());
+  }
+
+  /** Returns the canonical bytes of a {@link CommittedBlock}. It decodes no transaction. */
+  Optional<Bytes> encoded(long height, boolean withCertificate) {
+    return read(height, BlockKeys.PRUNED, true)
+        .map(
+            record ->
+                records.join(
+                    height,
+                    record.header(),
+                    withCertificate ? certificate(height, record) : Bytes.EMPTY,
+                    record.transactions()))
+        .or(
+            () ->
+                database
+                    .apply(BlockKeys.block(height))
+                    .map(kept -> records.unpack(height, kept, withCertificate)));
+  }
+
+  private Bytes certificate(long height, SegmentRecord record) {
+    if (!record.certificate().isEmpty()) {
+      return record.certificate();
+    }
+    Optional<Bytes> recent =
+        height > window().expired() ? get(BlockKeys.certificate(height)) : Optional.empty();
+    return recent
+        .or(() -> summary(height + 1).map(SegmentRecord::previousCertificate))
+        .orElse(Bytes.EMPTY);
+  }
+
+  /**
+   * Throws {@link StoreDamage} if the segments have blocks that no crash explains. Nobody may be
+   * appending.
+   */
+  void requireNoLostCommit() {
+    if (segments.isLoaded()) {
+      segments.requireNoLaterCommit();
+    } else if (get(BlockKeys.block(number(BlockKeys.HEAD))).isEmpty()) {
+      // Only an interrupted conversion leaves segments without an end.
+      segments.requireNone();
+    }
+  }
+
+  CertificateWindow window() {
+    return database
+        .apply(BlockKeys.WINDOW)
+        .map(CertificateWindow::decode)
+        .orElse(CertificateWindow.after(0));
+  }
+
+  /** Returns whether a block can be proven. The split that came with a snapshot cannot. */
+  boolean isInTree(long height) {
+    return height > number(BlockKeys.PRUNED_HEADERS)
+        || database.apply(BlockKeys.block(height)).isPresent();
+  }
+
+  /** Returns a block's record without its transactions, if a segment has it. */
+  Optional<SegmentRecord> summary(long height) {
+    return read(height, BlockKeys.PRUNED_HEADERS, false);
+  }
+
+  private Optional<SegmentRecord> read(long height, byte[] pruned, boolean withTransactions) {
+    if (!segments.isLoaded() || height <= number(pruned) || height > segments.end().height()) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(segments.read(height, withTransactions));
+    } catch (StoreDamage damage) {
+      if (height <= number(pruned)) {
+        return Optional.empty(); // Pruning has overtaken this call.
+      }
+      found.accept(damage);
+      throw damage;
+    } catch (DiskFailure failure) {
+      throw new UnsafeState("cannot " + failure.getMessage(), failure);
+    }
+  }
+
+  /** Returns the number in a record of LevelDB, or 0 if there is none. */
+  long number(byte[] key) {
+    return database.apply(key).map(BlockKeys::number).orElse(0L);
+  }
+
+  private Optional<Bytes> get(byte[] key) {
+    return database.apply(key).map(Bytes::of);
+  }
+}

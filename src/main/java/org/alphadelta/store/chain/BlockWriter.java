@@ -1,0 +1,100 @@
+package org.alphadelta.store.chain;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.function.LongFunction;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.Header;
+import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.BlockBatch;
+import org.alphadelta.ledger.StateSnapshot;
+import org.iq80.leveldb.WriteBatch;
+
+/**
+ * Writes blocks to the segments, and adds what commits them to a LevelDB batch. Call it inside
+ * {@link CheckedRecords#commit}, which refuses all writes after a failure.
+ */
+record BlockWriter(BlockReader stored, Retention retention) {
+
+  /**
+   * Syncs the next blocks. {@linkplain Segments#publish Publish} the result after the commit.
+   *
+   * @param newAccounts for each block, the transfers that created an account
+   * @param isSplit whether the last block is the split of an upgrade
+   * @param subtrees reads the tree nodes of an earlier block
+   */
+  Segments.Tail append(
+      WriteBatch batch,
+      BlockBatch added,
+      List<BitSet> newAccounts,
+      boolean isSplit,
+      LongFunction<List<Hash>> subtrees) {
+    List<Block> blocks = added.blocks();
+    List<Bytes> nodes = TreeRecords.complete(blocks, subtrees);
+    Bytes certificate =
+        BlockRecords.packCertificate(
+            added.last(), stored.records().members(blocks.getLast().header()));
+    CertificateWindow window = stored.window();
+    Bytes previous =
+        window.needsHeadBefore(added)
+            ? stored.records().required(BlockKeys.certificate(added.first().height() - 1))
+            : Bytes.EMPTY;
+    List<SegmentRecord> records = new ArrayList<>();
+    for (int i = 0; i < blocks.size(); i++) {
+      Bytes header = blocks.get(i).header().canonical();
+      Bytes transactions = BlockRecords.transactions(blocks.get(i));
+      boolean isLast = i == blocks.size() - 1;
+      if (isLast) {
+        window =
+            window.plus(
+                added,
+                header.length() + transactions.length(),
+                isSplit || retention.allCertificates());
+      }
+      records.add(
+          new SegmentRecord(
+              header,
+              nodes.get(i),
+              Bytes.of(newAccounts.get(i).toByteArray()),
+              isLast && window.isNewestLasting() ? certificate : Bytes.EMPTY,
+              i == 0 ? previous : Bytes.EMPTY,
+              transactions));
+    }
+    if (!window.isNewestLasting()) {
+      batch.put(BlockKeys.certificate(added.height()), certificate.toArray());
+    }
+    if (!retention.allCertificates()) {
+      // Readers see the old head until the commit is over.
+      window = window.expire(batch, added.first().height() - 1, stored.number(BlockKeys.DROPPED));
+    }
+    return write(batch, records, window);
+  }
+
+  /** Like {@link #append}, for the block with which a store begins at a snapshot. */
+  Segments.Tail begin(WriteBatch batch, StateSnapshot snapshot, Committee signers) {
+    Header header = snapshot.header();
+    SegmentRecord record =
+        new SegmentRecord(
+            header.canonical(),
+            TreeRecords.begin(batch, snapshot.ancestors(), header),
+            Bytes.EMPTY,
+            BlockRecords.packCertificate(snapshot.block(), signers.keys()),
+            Bytes.EMPTY,
+            BlockRecords.transactions(snapshot.block().block()));
+    batch.put(BlockKeys.PRUNED, BlockKeys.number(header.height() - 1));
+    batch.put(BlockKeys.PRUNED_HEADERS, BlockKeys.number(header.height() - 1));
+    return write(batch, List.of(record), CertificateWindow.after(header.height()));
+  }
+
+  private Segments.Tail write(
+      WriteBatch batch, List<SegmentRecord> records, CertificateWindow window) {
+    Segments.Tail tail = stored.segments().write(records, retention.segmentBlocks());
+    batch.put(BlockKeys.WINDOW, window.encode());
+    batch.put(BlockKeys.SEGMENTS, tail.end().encode());
+    batch.put(BlockKeys.HEAD, BlockKeys.number(tail.end().height()));
+    return tail;
+  }
+}

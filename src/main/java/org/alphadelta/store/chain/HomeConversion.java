@@ -1,0 +1,143 @@
+package org.alphadelta.store.chain;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.UnsafeState;
+import org.alphadelta.log.LogCode;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.DiskFailure;
+import org.alphadelta.store.disk.FormatFile;
+import org.alphadelta.store.disk.FreeSpaceCheck;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.HomeLock;
+import org.alphadelta.store.disk.StoreDamage;
+import org.alphadelta.store.disk.Volumes;
+
+/**
+ * Brings a home to this build's format at its first start. There is no way back, so all that could
+ * stop the conversion is checked while the old release can still open the home.
+ */
+public final class HomeConversion {
+  private static final long MIB = 1 << 20;
+  private static final Duration REPORT_EVERY = Duration.ofSeconds(10);
+
+  private final Disk disk;
+  private final HomeLayout home;
+  private final ToLongFunction<Path> freeBytes;
+  private final Consumer<String> progress;
+
+  public HomeConversion(Disk disk, HomeLayout home) {
+    this(disk, home, Volumes::freeBytes, line -> LogCode.STORAGE_CONVERTING.log("{}", line));
+  }
+
+  HomeConversion(
+      Disk disk, HomeLayout home, ToLongFunction<Path> freeBytes, Consumer<String> progress) {
+    this.disk = disk;
+    this.home = home;
+    this.freeBytes = freeBytes;
+    this.progress = progress;
+  }
+
+  /**
+   * Raises the format, and converts each store that needs it. The caller holds the home's lock.
+   * After a crash, the next call continues.
+   *
+   * @param indexesAccounts whether to build the index by account too
+   * @throws StoreDamage if such a store is damaged. Nothing is changed then.
+   * @throws OperatorError with exit code 12, likewise, if the disk has too little space
+   */
+  public void run(boolean indexesAccounts) {
+
+    List<StoreFiles> due = findDue();
+    if (!due.isEmpty()) {
+      progress.accept(
+          lenientFormat(
+              "checking the %s block stores of %s before their conversion to format %s",
+              due.size(), home.root(), FormatFile.CURRENT));
+    }
+    requireRoom(due);
+    due.forEach(store -> store.audit(file -> false).requireUndamaged());
+    new FormatFile(home).raise(disk);
+    Retention retention = Retention.STANDARD.withAccountIndex(indexesAccounts);
+    for (StoreFiles store : due) {
+      LevelBlockStore.open(disk, store.directory(), retention, damage -> {}, new Report(store))
+          .close();
+    }
+    if (!due.isEmpty()) {
+      LogCode.STORAGE_CONVERTED.log(
+          "{} is converted to format {}", home.root(), FormatFile.CURRENT);
+    }
+  }
+
+  /**
+   * Converts the archive of a node that reads it, unless another process is serving it. A failure
+   * is only logged, because the node can also convert the copies that it reads, after each start.
+   */
+  public void runForReader() {
+    try {
+      if (!findDue().isEmpty() && HomeLock.heldBy(home).isEmpty()) {
+        try (HomeLock lock = HomeLock.require(home)) {
+          run(true);
+        }
+      }
+    } catch (OperatorError | UnsafeState | DiskFailure failure) {
+      LogCode.STORAGE_WRITE_FAILED.log("the archive is not converted: {}", failure.getMessage());
+    }
+  }
+
+  private List<StoreFiles> findDue() {
+    return new HomeView(home).stores().stream().filter(StoreFiles::needsConversion).toList();
+  }
+
+  /** The old records may be linked elsewhere, so their space does not count as freed. */
+  private void requireRoom(List<StoreFiles> due) {
+    Map<Object, Long> needed = new HashMap<>();
+    due.forEach(
+        store ->
+            needed.merge(Volumes.identity(store.directory()), store.bytesToConvert(), Long::sum));
+    for (StoreFiles store : due) {
+      long neededMib =
+          Math.ceilDiv(needed.getOrDefault(Volumes.identity(store.directory()), 0L), MIB)
+              + FreeSpaceCheck.SPARE_MIB;
+      long freeMib = freeBytes.applyAsLong(store.directory()) / MIB;
+      if (freeMib < neededMib) {
+        throw new OperatorError(
+            ExitCode.NO_ROOM,
+            lenientFormat(
+                "Converting this home needs %s MiB on the disk of %s, which has %s MiB free. Free some space and start again; see docs/reference/formats.md.",
+                neededMib, store.directory(), freeMib));
+      }
+    }
+  }
+
+  /** Reports the beginning of each step, and then every {@link #REPORT_EVERY}. */
+  private final class Report implements BlockConversion.Progress {
+    private final Path name;
+    private String lastStep = "";
+    private long lastNanos;
+
+    Report(StoreFiles store) {
+      this.name = home.root().relativize(store.directory());
+    }
+
+    @Override
+    public void report(String step, long done, long total) {
+      long now = MonotonicClock.system().nanos();
+      if (!step.equals(lastStep) || now - lastNanos >= REPORT_EVERY.toNanos()) {
+        lastStep = step;
+        lastNanos = now;
+        progress.accept(lenientFormat("%s: %s, %s of %s", name, step, done, total));
+      }
+    }
+  }
+}

@@ -1,0 +1,203 @@
+package org.alphadelta.store.chain;
+
+import com.google.common.primitives.ImmutableIntArray;
+import com.google.common.primitives.Ints;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.store.disk.Checksum;
+import org.alphadelta.store.disk.ClosedFile;
+import org.alphadelta.store.disk.DiskFile;
+import org.alphadelta.store.disk.StoreDamage;
+
+/**
+ * The format of a file with the blocks from the height {@code first} on. Numbers are big endian.
+ *
+ * <pre>
+ * for each block  its frame: the lengths of the next two pieces (4 bytes each), and one byte
+ *                   that is 1 if the block is the first of an append
+ *                 its {@linkplain SegmentRecord#summary summary}
+ *                 its transactions
+ * once closed     for each block, the position of its frame (4 bytes)
+ *                 the number of blocks (4 bytes)
+ *                 the footer of a {@link ClosedFile}
+ * </pre>
+ *
+ * <p>Each piece but the footer is followed by the CRC-32C of the chain's genesis hash, the height
+ * and the piece, so that a misplaced record or file is damage too. Reads throw {@link StoreDamage}
+ * with the position of the piece, or with the size of a file that ends too early.
+ */
+record SegmentFile(Path path, DiskFile file, Hash genesis, long first) {
+  private static final int CHECKSUM = Integer.BYTES;
+  private static final int FRAME = 2 * Integer.BYTES + 1 + CHECKSUM;
+  private static final int NUMBER = Integer.BYTES + CHECKSUM;
+  private static final int READ_AHEAD = 1 << 15;
+
+  /** The lengths are in bytes, and include the checksums. */
+  private record Frame(int summary, int transactions, boolean beginsAppend) {
+    static Frame of(Bytes content) {
+      ByteBuffer in = ByteBuffer.wrap(content.toArray());
+      return new Frame(in.getInt(), in.getInt(), in.get() == 1);
+    }
+
+    Bytes encode() {
+      return Bytes.of(
+          ByteBuffer.allocate(FRAME - CHECKSUM)
+              .putInt(summary)
+              .putInt(transactions)
+              .put((byte) (beginsAppend ? 1 : 0))
+              .array());
+    }
+
+    int recordBytes() {
+      return FRAME + summary + transactions;
+    }
+  }
+
+  Bytes encode(long height, SegmentRecord record, boolean beginsAppend) {
+    Bytes summary = record.summary();
+    Bytes transactions = record.transactions();
+    Frame frame =
+        new Frame(summary.length() + CHECKSUM, transactions.length() + CHECKSUM, beginsAppend);
+    return withChecksums(height, frame.encode(), summary, transactions);
+  }
+
+  /** Closes the segment, given the positions of its records. The caller syncs it. */
+  void appendTable(ImmutableIntArray positions) {
+    List<Bytes> table = new ArrayList<>();
+    for (int i = 0; i < positions.length(); i++) {
+      table.add(withChecksums(first + i, number(positions.get(i))));
+    }
+    table.add(withChecksums(first, number(positions.length())));
+    file.append(Bytes.join(table));
+    ClosedFile.appendFooter(file);
+  }
+
+  SegmentRecord read(long height, long position, boolean withTransactions) {
+    Frame frame = Frame.of(readPiece(height, position, FRAME));
+    return SegmentRecord.of(
+        readPiece(height, position + FRAME, frame.summary()),
+        withTransactions
+            ? readPiece(height, position + FRAME + frame.summary(), frame.transactions())
+            : Bytes.EMPTY);
+  }
+
+  /**
+   * Returns the positions of the records up to {@code last}, which must take {@code length} bytes.
+   */
+  ImmutableIntArray scan(long last, int length) {
+    if (file.size() < length) {
+      throw damage(path, file.size(), "the file ends here, but it had " + length + " bytes");
+    }
+    ImmutableIntArray.Builder positions = ImmutableIntArray.builder();
+    Bytes buffer = Bytes.EMPTY;
+    int bufferStart = 0;
+    int at = 0;
+    for (long height = first; height <= last; height++) {
+      if (at + FRAME > bufferStart + buffer.length()) {
+        bufferStart = at;
+        buffer = file.read(at, READ_AHEAD);
+      }
+      positions.add(at);
+      Bytes frame =
+          buffer.slice(at - bufferStart, Math.min(buffer.length(), at - bufferStart + FRAME));
+      at += Frame.of(requirePiece(height, at, frame, FRAME)).recordBytes();
+    }
+    if (at != length) {
+      throw damage(path, at, "block " + last + " ends here, but it ended at byte " + length);
+    }
+    return positions.build();
+  }
+
+  /** Returns whether a second append follows the one that begins with this height and position. */
+  boolean hasTwoAppendsFrom(long height, long position) {
+    long at = position;
+    for (long next = height; ; next++) {
+      Optional<Frame> frame = content(next, file.read(at, FRAME), FRAME).map(Frame::of);
+      if (frame.isEmpty() || (next > height && frame.get().beginsAppend())) {
+        return frame.isPresent();
+      }
+      at += frame.get().recordBytes();
+    }
+  }
+
+  /** Returns the height of the last block in a closed segment. */
+  long readLast() {
+    return first + readNumber(first, readFooter().length() - NUMBER) - 1;
+  }
+
+  /** Returns the position of a record in a closed segment that ends with the block {@code last}. */
+  int locate(long height, long last) {
+    return readNumber(height, file.size() - ClosedFile.FOOTER_BYTES - NUMBER * (last - height + 2));
+  }
+
+  /** Like {@link #readLast}, but verifies every byte. */
+  long verifyClosed() {
+    long last = readLast();
+    for (long height = first; height <= last; height++) {
+      read(height, locate(height, last), true);
+    }
+    if (!readFooter().matches(file)) {
+      throw damage(path, 0, "the file does not match its digest");
+    }
+    return last;
+  }
+
+  private ClosedFile readFooter() {
+    return ClosedFile.read(file)
+        .orElseThrow(
+            () ->
+                damage(
+                    path,
+                    Math.max(0, file.size() - ClosedFile.FOOTER_BYTES),
+                    "the file is cut short, or its footer has changed"));
+  }
+
+  private int readNumber(long height, long position) {
+    return Ints.fromByteArray(readPiece(height, position, NUMBER).toArray());
+  }
+
+  private Bytes readPiece(long height, long position, int length) {
+    return requirePiece(height, position, file.read(position, length), length);
+  }
+
+  private Bytes requirePiece(long height, long position, Bytes piece, int length) {
+    if (piece.length() < length) {
+      throw damage(path, file.size(), "the file ends before the end of block " + height);
+    }
+    return content(height, piece, length)
+        .orElseThrow(
+            () -> damage(path, position, "block " + height + " does not match its checksum"));
+  }
+
+  private Optional<Bytes> content(long height, Bytes piece, int length) {
+    return piece.length() < length
+        ? Optional.empty()
+        : Optional.of(piece.slice(0, length - CHECKSUM))
+            .filter(
+                content ->
+                    checksum(height, content).equals(piece.slice(length - CHECKSUM, length)));
+  }
+
+  private Bytes withChecksums(long height, Bytes... pieces) {
+    return Bytes.join(
+        Stream.of(pieces).flatMap(piece -> Stream.of(piece, checksum(height, piece))).toList());
+  }
+
+  private Bytes checksum(long height, Bytes content) {
+    return number(Checksum.of(genesis.bytes(), Bytes.of(BlockKeys.number(height)), content));
+  }
+
+  private static Bytes number(int value) {
+    return Bytes.of(Ints.toByteArray(value));
+  }
+
+  static StoreDamage damage(Path path, long position, String what) {
+    return new StoreDamage(path, position, what + "; see docs/monitoring/damage.md");
+  }
+}

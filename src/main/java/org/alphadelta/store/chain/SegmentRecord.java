@@ -1,0 +1,42 @@
+package org.alphadelta.store.chain;
+
+import com.google.common.primitives.Ints;
+import java.nio.ByteBuffer;
+import java.util.stream.Stream;
+import org.alphadelta.core.Bytes;
+
+/**
+ * What a segment holds of one block. The parts are packed by {@link BlockRecords} and {@link
+ * TreeRecords}, and an absent part is empty.
+ *
+ * @param newAccounts the bitmap of the transfers that created an account
+ * @param previousCertificate that of the block before; see {@link CertificateWindow}
+ */
+record SegmentRecord(
+    Bytes header,
+    Bytes subtrees,
+    Bytes newAccounts,
+    Bytes certificate,
+    Bytes previousCertificate,
+    Bytes transactions) {
+
+  /** Returns all parts but the transactions, each after its length in 4 bytes. */
+  Bytes summary() {
+    return Bytes.join(
+        Stream.of(header, subtrees, newAccounts, certificate, previousCertificate)
+            .flatMap(part -> Stream.of(Bytes.of(Ints.toByteArray(part.length())), part))
+            .toList());
+  }
+
+  static SegmentRecord of(Bytes summary, Bytes transactions) {
+    ByteBuffer in = ByteBuffer.wrap(summary.toArray());
+    return new SegmentRecord(
+        readPart(in), readPart(in), readPart(in), readPart(in), readPart(in), transactions);
+  }
+
+  private static Bytes readPart(ByteBuffer in) {
+    byte[] part = new byte[in.getInt()];
+    in.get(part);
+    return Bytes.of(part);
+  }
+}

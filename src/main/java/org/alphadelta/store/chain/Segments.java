@@ -1,0 +1,338 @@
+package org.alphadelta.store.chain;
+
+import com.google.common.base.Strings;
+import com.google.common.base.Suppliers;
+import com.google.common.primitives.ImmutableIntArray;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.LongStream;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Digits;
+import org.alphadelta.core.Hash;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.DiskFailure;
+import org.alphadelta.store.disk.DiskFile;
+import org.alphadelta.store.disk.OpenFiles;
+import org.alphadelta.store.disk.StoreDamage;
+
+/**
+ * A chain's blocks in the {@link SegmentFile}s of one folder. Blocks are appended to the open
+ * segment, and count once the caller has committed the new {@link End} to LevelDB. Bytes beyond it
+ * are an unfinished append, and anything wrong before it is damage.
+ *
+ * <p>Any thread may read, one may append, and one may delete. Source:
+ * docs/adr/0178-blocks-in-segment-files.md.
+ */
+final class Segments implements AutoCloseable {
+  /** A segment is closed by the append that reaches this many bytes or {@link #MAX_BLOCKS}. */
+  static final int MAX_BYTES = 16 << 20;
+
+  static final int MAX_BLOCKS = 16_384;
+
+  /** A chain's first segments double from this size, so that short chains close segments too. */
+  static final int FIRST_BLOCKS = 64;
+
+  private static final int IDLE_FILES = 4;
+  private static final String SUFFIX = ".blocks";
+  private static final Pattern NAME = Pattern.compile("[0-9]{12,18}\\.blocks");
+
+  /**
+   * Where the committed blocks end.
+   *
+   * @param first the first height of the open segment. All earlier segments are closed.
+   * @param length its committed bytes. With 0, it need not exist.
+   */
+  record End(Hash genesis, long height, long first, int length) {
+    static End after(Hash genesis, long height) {
+      return new End(genesis, height, height + 1, 0);
+    }
+
+    static End decode(byte[] value) {
+      ByteBuffer in = ByteBuffer.wrap(value).position(Hash.LENGTH);
+      return new End(
+          Hash.of(Arrays.copyOf(value, Hash.LENGTH)), in.getLong(), in.getLong(), in.getInt());
+    }
+
+    byte[] encode() {
+      return ByteBuffer.allocate(Hash.LENGTH + 2 * Long.BYTES + Integer.BYTES)
+          .put(genesis.bytes().toArray())
+          .putLong(height)
+          .putLong(first)
+          .putInt(length)
+          .array();
+    }
+  }
+
+  /** An end, with the positions of the records in its open segment. */
+  record Tail(End end, Supplier<ImmutableIntArray> positions) {}
+
+  private final Disk disk;
+  private final Path folder;
+  private final OpenFiles files;
+
+  /** The first heights of the segments. */
+  private final NavigableSet<Long> firsts = new ConcurrentSkipListSet<>();
+
+  private volatile Optional<Tail> tail = Optional.empty();
+
+  /** Reads nothing, and has no blocks until {@link #load} is called. */
+  Segments(Disk disk, Path folder) {
+    this.disk = disk;
+    this.folder = folder;
+    this.files = new OpenFiles(disk, IDLE_FILES);
+  }
+
+  /** Makes the blocks up to a committed end readable. It changes no file. */
+  void load(End end) {
+    firsts.clear();
+    firsts.addAll(list());
+    tail = Optional.of(new Tail(end, Suppliers.memoize(() -> scan(end))));
+  }
+
+  private ImmutableIntArray scan(End end) {
+    return end.length() == 0
+        ? ImmutableIntArray.of()
+        : use(end.first(), open -> open.scan(end.height(), end.length()));
+  }
+
+  /** Returns false for a store without a genesis, and for one that is not converted yet. */
+  boolean isLoaded() {
+    return tail.isPresent();
+  }
+
+  End end() {
+    return tail.orElseThrow().end();
+  }
+
+  /** Returns the first heights of the files in the folder, whether or not they are committed. */
+  List<Long> list() {
+    return disk.list(folder, NAME.asMatchPredicate()).stream()
+        .map(name -> Digits.toLong(name.replace(SUFFIX, "")))
+        .sorted()
+        .toList();
+  }
+
+  Path path(long first) {
+    return folder.resolve(Strings.padStart(Long.toString(first), 12, '0') + SUFFIX);
+  }
+
+  /** Returns the last height of the segment with this block, or empty if that segment is open. */
+  Optional<Long> lastOfClosed(long height) {
+    long open = end().first();
+    return height >= open
+        ? Optional.empty()
+        : Optional.of(Math.min(open, Objects.requireNonNullElse(firsts.higher(height), open)) - 1);
+  }
+
+  /**
+   * Reads a committed block.
+   *
+   * @throws StoreDamage also if its segment has been deleted
+   */
+  SegmentRecord read(long height, boolean withTransactions) {
+    Tail now = tail.orElseThrow();
+    long open = now.end().first();
+    if (height >= open) {
+      int position = now.positions().get().get((int) (height - open));
+      return use(open, file -> file.read(height, position, withTransactions));
+    }
+    return use(
+        firstOf(height),
+        file -> {
+          long last = file.readLast();
+          if (height > last) {
+            throw missing(last + 1);
+          }
+          return file.read(height, file.locate(height, last), withTransactions);
+        });
+  }
+
+  private long firstOf(long height) {
+    return Objects.requireNonNullElse(firsts.floor(height), height);
+  }
+
+  /**
+   * Writes and syncs the next blocks. Commit the result's end, and then {@link #publish} it. After
+   * a failure, the store must be opened again.
+   *
+   * @param maxBlocks closes the segment if it has this many blocks
+   */
+  Tail write(List<SegmentRecord> records, long maxBlocks) {
+    End end = end();
+    Path path = path(end.first());
+    boolean isNew = end.length() == 0;
+    if (isNew) {
+      disk.mkdirs(folder);
+    }
+    try (DiskFile file = isNew ? disk.create(path) : disk.open(path)) {
+      SegmentFile segment = new SegmentFile(path, file, end.genesis(), end.first());
+      if (file.size() != end.length()) {
+        throw SegmentFile.damage(path, file.size(), "another program has changed the file's size");
+      }
+      Tail next = writeRecords(segment, records);
+      ImmutableIntArray positions = next.positions().get();
+      if (next.end().length() >= MAX_BYTES
+          || positions.length() >= Math.min(maxBlocks, Math.max(FIRST_BLOCKS, end.first() - 1))) {
+        segment.appendTable(positions);
+        next = new Tail(End.after(end.genesis(), next.end().height()), ImmutableIntArray::of);
+      }
+      file.sync();
+      if (isNew) {
+        disk.syncDirectory(folder);
+      }
+      return next;
+    }
+  }
+
+  private Tail writeRecords(SegmentFile segment, List<SegmentRecord> records) {
+    End end = end();
+    ImmutableIntArray before = tail.orElseThrow().positions().get();
+    ImmutableIntArray.Builder positions =
+        ImmutableIntArray.builder(before.length() + records.size()).addAll(before);
+    List<Bytes> encoded = new ArrayList<>();
+    long height = end.height();
+    int length = end.length();
+    for (SegmentRecord record : records) {
+      positions.add(length);
+      encoded.add(segment.encode(++height, record, encoded.isEmpty()));
+      length += encoded.getLast().length();
+    }
+    segment.file().write(end.length(), Bytes.join(encoded));
+    return new Tail(
+        new End(end.genesis(), height, end.first(), length),
+        Suppliers.ofInstance(positions.build()));
+  }
+
+  void publish(Tail committed) {
+    firsts.add(end().first());
+    tail = Optional.of(committed);
+  }
+
+  /**
+   * Durably removes what a crash has left beyond the end. First call {@link #requireNoLaterCommit}.
+   */
+  void cutUnfinished() {
+    End end = end();
+    Path path = path(end.first());
+    if (!tail.orElseThrow().positions().get().isEmpty()) {
+      try (DiskFile file = disk.open(path)) {
+        if (file.size() > end.length()) {
+          file.truncate(end.length());
+          file.sync();
+        }
+      }
+    } else if (disk.exists(path)) {
+      delete(List.of(end.first()));
+    }
+  }
+
+  /**
+   * Throws {@link StoreDamage} if more than one append lies beyond the end. LevelDB has then lost a
+   * commit, and these may be the only copies of final blocks. Nobody may be appending.
+   */
+  void requireNoLaterCommit() {
+    End end = end();
+    if (firsts.higher(end.first()) != null
+        || (firsts.contains(end.first())
+            && use(end.first(), open -> open.hasTwoAppendsFrom(end.height() + 1, end.length())))) {
+      throw SegmentFile.damage(
+          path(end.first()),
+          end.length(),
+          "final blocks follow, but the LevelDB beside this folder ends at height " + end.height());
+    }
+  }
+
+  /** Throws {@link StoreDamage} if there is a segment. Call it if LevelDB knows of no block. */
+  void requireNone() {
+    if (!list().isEmpty()) {
+      throw SegmentFile.damage(folder, 0, "the LevelDB of these blocks is missing or out of date");
+    }
+  }
+
+  /** Returns the first heights of the closed segments that have no block above a height. */
+  List<Long> closedUpTo(long height) {
+    return firsts.headSet(height, true).stream()
+        .filter(first -> lastOfClosed(first).filter(last -> last <= height).isPresent())
+        .toList();
+  }
+
+  /** Durably deletes segments, oldest first. */
+  void delete(List<Long> segments) {
+    for (long first : segments) {
+      disk.delete(path(first));
+      disk.syncDirectory(folder);
+      firsts.remove(first);
+      files.release();
+    }
+  }
+
+  /**
+   * Checks that the files have all blocks above {@code pruned}, and returns the first damage of
+   * each.
+   *
+   * @param isReadWhole selects the files of which every byte is verified, and not only the framing
+   */
+  List<StoreDamage> check(long pruned, Predicate<Path> isReadWhole) {
+    List<StoreDamage> found = new ArrayList<>();
+    long height = pruned + 1;
+    while (height <= end().height()) {
+      Optional<Long> closed = lastOfClosed(height);
+      long first = closed.isPresent() ? firstOf(height) : end().first();
+      long last = closed.orElse(end().height());
+      try {
+        boolean isWhole = isReadWhole.test(path(first));
+        if (closed.isPresent()) {
+          checkClosed(first, last, isWhole);
+        } else {
+          LongStream.rangeClosed(isWhole ? first : last, last).forEach(at -> read(at, true));
+        }
+      } catch (StoreDamage damage) {
+        found.add(damage);
+      }
+      height = last + 1;
+    }
+    return found;
+  }
+
+  private void checkClosed(long first, long last, boolean isWhole) {
+    long found = use(first, isWhole ? SegmentFile::verifyClosed : SegmentFile::readLast);
+    if (found < last) {
+      throw missing(found + 1);
+    }
+  }
+
+  private <T> T use(long first, Function<SegmentFile, T> reading) {
+    Path path = path(first);
+    try {
+      return files.read(
+          path, file -> reading.apply(new SegmentFile(path, file, end().genesis(), first)));
+    } catch (DiskFailure failure) {
+      throw disk.exists(path) ? failure : missing(first);
+    }
+  }
+
+  private StoreDamage missing(long height) {
+    return SegmentFile.damage(path(height), 0, "the segment with block " + height + " is missing");
+  }
+
+  /** Closes the files. The next read opens them again. */
+  void release() {
+    files.release();
+  }
+
+  @Override
+  public void close() {
+    files.close();
+  }
+}
