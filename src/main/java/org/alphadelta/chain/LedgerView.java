@@ -16,6 +16,7 @@ import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainState;
 import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.CommitteeChange;
+import org.alphadelta.ledger.IndexUnavailable;
 import org.alphadelta.ledger.SplitProof;
 
 /**
@@ -102,9 +103,18 @@ public interface LedgerView {
     return height > splitHeight().orElse(Long.MAX_VALUE);
   }
 
-  /** Returns whether the chain has split, and no block up to the split holds a transaction. */
+  /**
+   * Returns whether the chain has split, and no block up to the split holds a transaction that was
+   * in the mempool a moment ago. An incomplete index does not make this fail, because a client that
+   * gets an error for an accepted transfer may pay again.
+   */
   default boolean missedSplit(Hash transaction) {
-    return splitHeight().isPresent() && isAfterSplit(heightOf(transaction).orElse(height() + 1));
+    try {
+      return splitHeight().isPresent() && isAfterSplit(heightOf(transaction).orElse(height() + 1));
+    } catch (IndexUnavailable olderBlocks) {
+      // Only a block of this moment could hold it, and new blocks are indexed at once.
+      return true;
+    }
   }
 
   /** Returns the block at a height. The newest block always has a certificate. */
@@ -122,12 +132,16 @@ public interface LedgerView {
     return block(height).map(CommittedBlock::canonical);
   }
 
-  /** Returns the height of the block that contains a transaction. The block may be pruned. */
+  /**
+   * Returns the height of the block that contains a transaction. The block may be pruned.
+   *
+   * @throws IndexUnavailable if the node cannot tell, as may any lookup by hash
+   */
   Optional<Long> heightOf(Hash transaction);
 
   /**
    * Returns the block hashes and transaction ids that may begin with these bytes, at most {@code
-   * limit} of each. Look each up to be sure.
+   * limit}. Look each up to be sure.
    */
   default List<Hash> completions(Bytes prefix, int limit) {
     return List.of();

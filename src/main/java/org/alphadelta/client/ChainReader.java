@@ -52,6 +52,21 @@ public record ChainReader(NodeHttpClient node, ChainId id) {
   }
 
   /**
+   * Like {@link #status}, but also empty if the node's index cannot tell. It is for callers that
+   * prove the outcome, and conclude nothing from an empty result.
+   */
+  public Optional<TransactionStatusJson> hint(Hash transaction) {
+    try {
+      return status(transaction);
+    } catch (OperatorError failure) {
+      if (NodeHttpClient.isIndexUnavailable(failure)) {
+        return Optional.empty();
+      }
+      throw failure;
+    }
+  }
+
+  /**
    * Returns a block whose transactions match its header. The header is not verified.
    *
    * @throws OperatorError with exit code 4 if the node lacks it, or 3 if it sends another

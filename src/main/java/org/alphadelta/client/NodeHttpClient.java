@@ -306,6 +306,11 @@ public final class NodeHttpClient {
     return failure.lines().getFirst().startsWith(NOT_READY + "chain-not-open:");
   }
 
+  /** Returns whether a lookup failed because a part of the node's index is missing. */
+  static boolean isIndexUnavailable(OperatorError failure) {
+    return failure.lines().getFirst().startsWith(NOT_READY + "index-");
+  }
+
   /** Formats an RFC 9457 problem document as one line. */
   private static String problem(Response response) {
     try {

@@ -141,12 +141,14 @@ public interface BlockStore {
 
   /**
    * Returns the block height and index of the transaction with this id. The block may be pruned.
+   *
+   * @throws IndexUnavailable if the store cannot tell, as may any lookup by hash
    */
   Optional<TransactionLocation> transaction(Hash id);
 
   /**
    * Returns the block hashes and transaction ids that may begin with these bytes, at most {@code
-   * limit} of each. Look each up to be sure.
+   * limit}. Look each up to be sure.
    */
   default List<Hash> completions(Bytes prefix, int limit) {
     return List.of();

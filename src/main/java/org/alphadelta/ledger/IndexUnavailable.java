@@ -1,7 +1,9 @@
 package org.alphadelta.ledger;
 
+import java.util.Iterator;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * A lookup cannot tell whether something exists, because a part of an index is missing. This never
@@ -43,11 +45,11 @@ public final class IndexUnavailable extends RuntimeException {
    *
    * @throws IndexUnavailable if none has a result, and one could not tell
    */
-  public static <T> Optional<T> firstOf(Iterable<Supplier<Optional<T>>> lookups) {
+  public static <T> Optional<T> firstOf(Stream<Supplier<Optional<T>>> lookups) {
     Optional<IndexUnavailable> unknown = Optional.empty();
-    for (Supplier<Optional<T>> lookup : lookups) {
+    for (Iterator<Supplier<Optional<T>>> rest = lookups.iterator(); rest.hasNext(); ) {
       try {
-        Optional<T> found = lookup.get();
+        Optional<T> found = rest.next().get();
         if (found.isPresent()) {
           return found;
         }

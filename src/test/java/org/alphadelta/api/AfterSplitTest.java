@@ -8,14 +8,20 @@ import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.RequestApi.BatchRequestJson;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.SplitChains;
 import org.alphadelta.ledger.TestChains;
+import org.alphadelta.ledger.pool.DropReasons;
 import org.alphadelta.ledger.pool.TransactionFate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every answer about an old chain says what does not count. See also {@link EventTopicsTest}. */
 class AfterSplitTest {
@@ -23,7 +29,10 @@ class AfterSplitTest {
   private static final String MARK = "after_split";
 
   private static SplitView serve(ChainKind kind, boolean pruned) {
-    SplitView view = new SplitView(kind, pruned);
+    return serve(new SplitView(kind, pruned));
+  }
+
+  private static SplitView serve(SplitView view) {
     servers.node.ledger = Optional.of(view);
     servers.node.feed().advanced(SplitChains.PAIR.id(), view, true);
     return view;
@@ -80,8 +89,24 @@ class AfterSplitTest {
   }
 
   @Test
-  void aSenderLearnsThatItsTransferWillNotCount() {
-    SplitView view = serve(ChainKind.ALPHA, false);
+  void anIncompleteIndexServesHitsAndDeniesNothing() {
+    SplitView view = serve(new SplitView(ChainKind.ALPHA, false, true));
+    Hash id = Sha256.plain(Bytes.utf8("dropped here, and perhaps paid elsewhere"));
+    servers.node.fates = List.of(new TransactionFate.Dropped(id, DropReasons.EXPIRED));
+    for (String route :
+        List.of("/network/alpha/transaction/", "/network/alpha/block/", "/v1/search?q=")) {
+      var answer = servers.get(route + id.hex());
+      assertThat(answer.statusCode()).as(route).isEqualTo(503);
+      assertThat(LoopbackServers.json(answer).path("code").asText()).isEqualTo("index-building");
+      Hash known = route.contains("block") ? view.headHash() : view.lateTransfer().id();
+      assertThat(servers.get(route + known.hex()).statusCode()).as(route).isEqualTo(200);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aSenderLearnsThatItsTransferWillNotCount(boolean isIndexing) {
+    SplitView view = serve(new SplitView(ChainKind.ALPHA, false, isIndexing));
     SignedTransaction signed =
         TestChains.sign(view.head(), Actors.pair(4), TestChains.pay(Actors.v(1), 1));
     servers.node.fates = List.of(new TransactionFate.Pending(signed.id(), signed, 1000));

@@ -13,11 +13,29 @@ import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.BlockStore;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
+import org.alphadelta.ledger.CommittedBlock;
+import org.alphadelta.ledger.IndexUnavailable;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.SplitChains;
 
 /** One of the {@link SplitChains}. Only its newest block is after the split. */
-record SplitView(ChainKind kind, boolean pruned) implements HeadView {
+record SplitView(ChainKind kind, boolean pruned, boolean isIndexing) implements HeadView {
+  SplitView(ChainKind kind, boolean pruned) {
+    this(kind, pruned, false);
+  }
+
+  private <T> Optional<T> miss() {
+    if (isIndexing) {
+      throw IndexUnavailable.building(1, 2);
+    }
+    return Optional.empty();
+  }
+
+  @Override
+  public Optional<CommittedBlock> block(Hash hash) {
+    return store().block(hash).or(this::miss);
+  }
+
   private List<CertifiedBlock> blocks() {
     return kind == ChainKind.ALPHA ? CHAINS.alphaBlocks : CHAINS.deltaBlocks;
   }
@@ -51,6 +69,7 @@ record SplitView(ChainKind kind, boolean pruned) implements HeadView {
         .map(CertifiedBlock::block)
         .filter(block -> block.transactions().stream().anyMatch(one -> one.id().equals(id)))
         .map(Block::height)
-        .findFirst();
+        .findFirst()
+        .or(this::miss);
   }
 }

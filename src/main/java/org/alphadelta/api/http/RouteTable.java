@@ -12,6 +12,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import org.alphadelta.journal.JournalDamage;
 import org.alphadelta.journal.JournalUnavailable;
+import org.alphadelta.ledger.IndexUnavailable;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.store.disk.StoreClosed;
 import org.alphadelta.store.disk.StoreDamage;
@@ -140,6 +141,15 @@ public final class RouteTable {
               Status.UNEXPECTED,
               "store-damaged",
               "The node's copy of this data is damaged. Ask another node.")
+          .answer();
+    }
+    if (cause instanceof IndexUnavailable unknown) {
+      return Problem.of(
+              Status.UNAVAILABLE,
+              unknown.isBuilding() ? "index-building" : "index-damaged",
+              String.valueOf(unknown.getMessage()))
+          .withHint(
+              unknown.isBuilding() ? "Try again later, or ask another node." : "Ask another node.")
           .answer();
     }
     if (cause instanceof StoreClosed) {

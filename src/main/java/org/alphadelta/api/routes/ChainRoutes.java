@@ -4,7 +4,6 @@ import static org.alphadelta.api.http.RouteTable.await;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import org.alphadelta.api.http.Answer;
@@ -39,6 +38,7 @@ import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.BlockLimits;
 import org.alphadelta.ledger.CommittedBlock;
+import org.alphadelta.ledger.IndexUnavailable;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.pool.TransactionFate;
 import org.alphadelta.metrics.MempoolMetrics;
@@ -210,24 +210,33 @@ public record ChainRoutes(NodeClient client) {
 
   /**
    * Looks in the chain, then in the mempool, and then in the chain again and in its predecessors,
-   * because a block may have taken the transaction out of the mempool in between.
+   * because a block may have taken the transaction out of the mempool in between. It says "dropped"
+   * or "unknown" only if every chain is sure that it lacks the transaction.
    */
   private Answer transaction(Call call) {
     Hash id = call.hash("id");
     boolean withProof = call.flag("proof");
-    Function<LedgerView, Optional<Answer>> lookup = view -> inChain(view, id, withProof);
-    Optional<Answer> found = lookup.apply(client.chain(call));
-    if (found.isPresent()) {
-      return found.get();
+    try {
+      Optional<Answer> found = inChain(client.chain(call), id, withProof);
+      if (found.isPresent()) {
+        return found.get();
+      }
+    } catch (IndexUnavailable unknown) {
+      // The mempool or another chain may know it. If not, the second lookup fails likewise.
     }
     Optional<TransactionStatusJson> unconfirmed =
         await(client.node().fate(call.chain(), id)).flatMap(this::unconfirmed);
     return unconfirmed
         .filter(status -> status.dropped().isEmpty())
         .map(Answer::ok)
-        .or(() -> client.generations(call).map(lookup).flatMap(Optional::stream).findFirst())
+        .or(() -> inAnyChain(call, id, withProof))
         .or(() -> unconfirmed.map(Answer::ok))
         .orElseThrow(() -> unknownTransaction(id));
+  }
+
+  private Optional<Answer> inAnyChain(Call call, Hash id, boolean withProof) {
+    return IndexUnavailable.firstOf(
+        client.generations(call).map(view -> () -> inChain(view, id, withProof)));
   }
 
   private static Optional<Answer> inChain(LedgerView view, Hash id, boolean withProof) {

@@ -19,6 +19,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Generates the OpenAPI 3.1 document of a port from its operations and their JSON records. */
 public final class OpenApi {
+  /** The operations that read an index of the blocks. */
+  private static final List<String> INDEXED =
+      List.of("getBlock", "getTransaction", "listTransfers", "search");
+
   private final boolean isAdmin;
   private final List<HttpOperation> operations;
   private @Nullable Answer cached;
@@ -117,6 +121,15 @@ public final class OpenApi {
       ObjectNode notReady = response(json, "503", "The node is not ready or did not respond");
       content(notReady, Answer.JSON, schemas.of(ReadyJson.class));
       content(notReady, Answer.PROBLEM_JSON, schemas.of(ProblemJson.class));
+    }
+    if (INDEXED.contains(contract.id())) {
+      content(
+          response(
+              json,
+              "503",
+              "The node cannot tell, for example because of index-building or index-damaged. This never means 'not found'"),
+          Answer.PROBLEM_JSON,
+          schemas.of(ProblemJson.class));
     }
     content(
         response(json, "4XX", "The request was refused"),

@@ -23,6 +23,8 @@ import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.ledger.Account;
+import org.alphadelta.ledger.IndexUnavailable;
+import org.alphadelta.ledger.pool.TransactionFate;
 import org.alphadelta.node.NodePort;
 import org.alphadelta.node.PairSelector;
 
@@ -42,20 +44,28 @@ public record SearchRoutes(NodePort node) {
     String text = Call.brief(call.text("q").orElse(""));
     List<GenesisPairId> pairs = await(node.pairs());
     List<MatchJson> matches = new ArrayList<>();
+    List<IndexUnavailable> unknown = new ArrayList<>();
     for (GenesisPairId pair : pairs.reversed()) {
       for (ChainKind kind : ChainKind.values()) {
         Optional<LedgerView> view = await(node.view(PairSelector.of(pair), kind));
         view.ifPresent(
-            open -> readings(open, text).forEach(one -> matches.addAll(inChain(open, one))));
+            open ->
+                readings(open, text).forEach(one -> matches.addAll(inChain(open, one, unknown))));
         if (matches.isEmpty() && pair.equals(pairs.getFirst())) {
-          view.flatMap(open -> inMempool(open, text)).ifPresent(matches::add);
+          view.flatMap(open -> inMempool(open, text, unknown.isEmpty())).ifPresent(matches::add);
         }
       }
+    }
+    if (matches.isEmpty() && !unknown.isEmpty()) {
+      throw unknown.getFirst();
     }
     return Answer.ok(new MatchesJson(matches));
   }
 
-  /** Returns the text itself, and the hashes that it may abbreviate. */
+  /**
+   * Returns the text itself, and the hashes that it may abbreviate. Fails if an index is
+   * incomplete, because one hash of several would look unique.
+   */
   private static Stream<String> readings(LedgerView view, String text) {
     List<Hash> hashes =
         text.matches("[0-9a-f]{8,63}")
@@ -66,15 +76,21 @@ public record SearchRoutes(NodePort node) {
         Stream.of(text), hashes.stream().map(Hash::hex).filter(hex -> hex.startsWith(text)));
   }
 
-  private static List<MatchJson> inChain(LedgerView view, String text) {
+  private static List<MatchJson> inChain(
+      LedgerView view, String text, List<IndexUnavailable> unknown) {
     List<MatchJson> found = new ArrayList<>();
     Optional<Hash> hash = parsed(() -> Hash.ofHex(text));
     parsed(() -> Digits.toLong(text))
-        .or(() -> hash.flatMap(view::block).map(one -> one.block().height()))
+        .or(() -> lookUp(() -> hash.flatMap(view::block), unknown).map(one -> one.block().height()))
         .filter(height -> height >= 1 && height <= view.height())
         .ifPresent(height -> found.add(match("block", view, height, view.isAfterSplit(height))));
-    hash.filter(id -> view.heightOf(id).filter(height -> height <= view.height()).isPresent())
-        .ifPresent(id -> found.add(match("transaction", view, id.hex(), view.missedSplit(id))));
+    lookUp(() -> hash.flatMap(view::heightOf), unknown)
+        .filter(height -> height <= view.height())
+        .ifPresent(
+            height ->
+                found.add(
+                    match(
+                        "transaction", view, hash.orElseThrow().hex(), view.isAfterSplit(height))));
     hash.filter(id -> view.chain().kind() == ChainKind.ALPHA)
         .filter(id -> view.state().governance().proposal(id).isPresent())
         .ifPresent(id -> found.add(match("proposal", view, id.hex(), false)));
@@ -87,6 +103,17 @@ public record SearchRoutes(NodePort node) {
     return found;
   }
 
+  /** A whole hash names one thing, so a match elsewhere makes up for an incomplete index. */
+  private static <T> Optional<T> lookUp(
+      Supplier<Optional<T>> lookup, List<IndexUnavailable> unknown) {
+    try {
+      return lookup.get();
+    } catch (IndexUnavailable e) {
+      unknown.add(e);
+      return Optional.empty();
+    }
+  }
+
   /** Every hash looks like a key, so a key matches only if the chain knows it. */
   private static boolean isKnown(LedgerView view, PublicKey key) {
     Account account = view.state().account(key);
@@ -95,9 +122,10 @@ public record SearchRoutes(NodePort node) {
         || view.nextCommittee().keys().contains(key);
   }
 
-  private Optional<MatchJson> inMempool(LedgerView view, String text) {
+  private Optional<MatchJson> inMempool(LedgerView view, String text, boolean isInNoBlock) {
     return parsed(() -> Hash.ofHex(text))
         .flatMap(id -> await(node.fate(view.chain().kind(), id)))
+        .filter(fate -> isInNoBlock || fate instanceof TransactionFate.Pending)
         .map(fate -> match("transaction", view, fate.id().hex(), view.missedSplit(fate.id())));
   }
 

@@ -144,7 +144,7 @@ record Delivery(OutcomeProver prover, Payer payer, boolean waits, Shell shell) {
         && prover
             .chains()
             .reader(sent.chain())
-            .status(sent.id())
+            .hint(sent.id())
             .filter(known -> known.status() == TransactionStatus.PENDING)
             .flatMap(TransactionStatusJson::transaction)
             .filter(held -> held.afterSplit().isEmpty())

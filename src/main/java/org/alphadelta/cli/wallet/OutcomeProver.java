@@ -31,7 +31,7 @@ record OutcomeProver(ProvenChains chains, Deadline deadline) {
 
   private Optional<TxOutcome> onOwnChain(Transaction sent) {
     Optional<Long> claimed =
-        chains.reader(sent.chain()).status(sent.id()).flatMap(TransactionStatusJson::height);
+        chains.reader(sent.chain()).hint(sent.id()).flatMap(TransactionStatusJson::height);
     ProvenChain chain = chains.prove(sent.chain(), sent.sender());
     if (claimed.isPresent() && !chain.isAfterSplit(claimed.get()) && key(sent).isEmpty()) {
       return Optional.of(inBlock(chain, claimed.get(), sent.id()));

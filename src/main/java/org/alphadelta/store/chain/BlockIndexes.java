@@ -249,7 +249,7 @@ final class BlockIndexes {
     return ask(
         () ->
             IndexUnavailable.firstOf(
-                List.of(
+                Stream.of(
                     () ->
                         hashes
                             .find(block.bytes())
@@ -262,7 +262,7 @@ final class BlockIndexes {
     return ask(
         () ->
             IndexUnavailable.firstOf(
-                List.of(
+                Stream.of(
                     () -> hashes.find(id.bytes()).flatMap(IndexEntry::transaction),
                     () ->
                         prunedIds.find(id.bytes(), store.pruned()).flatMap(IndexEntry::transaction),
@@ -320,13 +320,15 @@ final class BlockIndexes {
     }
   }
 
-  /** Blocks until all gaps are filled, and no run waits to be saved or merged. */
+  /**
+   * Blocks until all gaps are filled and all runs saved and merged, as far as the disk has room.
+   */
   void catchUp() {
     synchronized (working) {
       isQueued.set(false);
       pause();
-      boolean hasGaps = derived.stream().anyMatch(index -> !index.gaps().isEmpty());
-      if (hasGaps) {
+      boolean hadGaps = hasGaps();
+      if (hadGaps) {
         LogCode.STORAGE_INDEXING.log("{} is indexing its blocks, the newest first", directory);
       }
       for (boolean isDue = true; isDue; ) {
@@ -336,10 +338,17 @@ final class BlockIndexes {
           isDue |= index.work(this::pause);
         }
       }
-      if (hasGaps) {
+      if (hasGaps()) {
+        LogCode.STORAGE_INDEXING_FAILED.log(
+            "{} needs more free space to index its blocks", directory);
+      } else if (hadGaps) {
         LogCode.STORAGE_INDEXED.log("{} has indexed its blocks", directory);
       }
     }
+  }
+
+  private boolean hasGaps() {
+    return derived.stream().anyMatch(index -> !index.gaps().isEmpty());
   }
 
   /** Long work must neither delay a stop nor let full runs pile up in memory. */

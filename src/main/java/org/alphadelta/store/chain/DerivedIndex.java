@@ -116,7 +116,8 @@ final class DerivedIndex {
     long pruned = floor.getAsLong();
     folder.remove(run -> run instanceof RunFile && run.heights().last() <= pruned);
     folder.deleteUnused(run -> true);
-    return folder.merge(pruned, Long.MAX_VALUE, pause) || fillGap();
+    return folder.merge(pruned, Long.MAX_VALUE, pause)
+        || (folder.hasRoom((long) runWeight * IndexEntry.BYTES) && fillGap());
   }
 
   /** Reads one run's blocks. The newest come first, because clients ask for them most. */

@@ -271,8 +271,8 @@ final class RunFolder {
     return best;
   }
 
-  /** A merge takes at most half of the spare room, because the other chain may merge too. */
-  private boolean hasRoom(long bytes) {
+  /** Work that can wait takes at most half of the spare room, because there are two chains. */
+  boolean hasRoom(long bytes) {
     return bytes < SMALL_MERGE_BYTES
         || FreeSpaceCheck.at(folder).freeBytes()
             > 2 * bytes + ((long) FreeSpaceCheck.SPARE_MIB << 20);

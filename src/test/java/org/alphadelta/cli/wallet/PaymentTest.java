@@ -137,6 +137,19 @@ class PaymentTest extends WalletFixture {
   }
 
   @Test
+  void aNodeThatBuildsItsIndexTakesAndProvesAPaymentButDeniesNone() {
+    node.isIndexing = true;
+    node.onOffer(lost -> {});
+
+    node.pay("key", PAY).exitsWith(0);
+
+    assertThat(node.offeredNumbers()).containsExactly(0L);
+    assertThat(node.received()).isEqualTo(250);
+    assertThat(node.type("tx show " + node.offered.getFirst().id()).exitsWith(5).err())
+        .contains("index-building");
+  }
+
+  @Test
   void aTransferThatTheNodeDeniesAndKeepsIsPaidOnce() {
     node.hasIndex = false;
     node.refuse("sequence-taken", signed -> node.chains().alphaBlock(signed));

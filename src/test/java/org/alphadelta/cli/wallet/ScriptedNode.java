@@ -64,6 +64,7 @@ import org.alphadelta.ledger.ChainState;
 import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.CommitteeChange;
 import org.alphadelta.ledger.Draft;
+import org.alphadelta.ledger.IndexUnavailable;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.SplitProof;
@@ -115,6 +116,7 @@ final class ScriptedNode implements AutoCloseable {
   volatile long oldestState;
   volatile long oldestBlock;
   volatile boolean hasIndex = true;
+  volatile boolean isIndexing;
   volatile Optional<Account> available = Optional.empty();
 
   final Path home;
@@ -465,6 +467,9 @@ final class ScriptedNode implements AutoCloseable {
 
     @Override
     public Optional<Long> heightOf(Hash id) {
+      if (node.isIndexing) {
+        throw IndexUnavailable.building(1, 2);
+      }
       return shown()
           .map(CertifiedBlock::block)
           .filter(

@@ -1,0 +1,488 @@
+package org.alphadelta.store.chain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.PrimitiveIterator;
+import java.util.Queue;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.alphadelta.Records;
+import org.alphadelta.chaos.engine.FaultyDisk;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Sha256;
+import org.alphadelta.governance.Actors;
+import org.alphadelta.ledger.AccountIndex;
+import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.CommittedBlock;
+import org.alphadelta.ledger.IndexUnavailable;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.TestChains;
+import org.alphadelta.ledger.Transaction;
+import org.alphadelta.ledger.TransactionLocation;
+import org.alphadelta.runtime.Pairs;
+import org.alphadelta.store.disk.DiskFailure;
+import org.alphadelta.store.disk.Faults;
+import org.alphadelta.store.disk.FileDisk;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Compares the indexes with a list of blocks, on a disk in memory. The test runs their work. */
+class BlockIndexesTest {
+  private static final Path STORE = Path.of("/store");
+  private static final Hash GENESIS = Sha256.plain(Bytes.utf8("genesis"));
+  private static final Hash UNKNOWN = Sha256.plain(Bytes.utf8("unknown"));
+  private static final List<PublicKey> OWNERS = IntStream.range(5, 9).mapToObj(Actors::v).toList();
+  private static final Block MODEL = model();
+  private static final List<Block> BLOCKS = chain(300, 1);
+
+  private FaultyDisk disk = new FaultyDisk();
+  private final Chain chain = new Chain();
+  private final Queue<Runnable> tasks = new ArrayDeque<>();
+  private BlockIndexes indexes = open();
+
+  private static final class Chain implements BlockIndexes.Source {
+    List<Block> blocks = BLOCKS;
+    volatile int height;
+    volatile int pruned;
+
+    @Override
+    public long height() {
+      return height;
+    }
+
+    @Override
+    public long pruned() {
+      return pruned;
+    }
+
+    @Override
+    public Optional<CommittedBlock> block(long at) {
+      return at > pruned && at <= height
+          ? Optional.of(CommittedBlock.linked(blocks.get((int) at - 1)))
+          : Optional.empty();
+    }
+
+    @Override
+    public Optional<Hash> hash(long at) {
+      return block(at).map(one -> one.block().hash());
+    }
+
+    @Override
+    public long indexable() {
+      return 0;
+    }
+
+    @Override
+    public BitSet newAccounts(long at) {
+      return new BitSet();
+    }
+
+    @Override
+    public Optional<byte[]> record(byte[] key) {
+      return Optional.of(GENESIS.bytes().toArray())
+          .filter(any -> Arrays.equals(key, BlockKeys.ORIGIN));
+    }
+
+    @Override
+    public List<Bytes> keys(Bytes prefix, int limit) {
+      return List.of();
+    }
+  }
+
+  private static Block model() {
+    TestChains chains = Pairs.chains(Pairs.testnet(4));
+    Pairs.include(chains, 1, TestChains.pay(Actors.v(2), 1));
+    return chains.alphaBlocks.getLast().block();
+  }
+
+  /** Block h has h % 3 transfers. Three blocks fill a run. */
+  private static List<Block> chain(int length, long seed) {
+    Random random = new Random(seed);
+    SignedTransaction signed = MODEL.transactions().getFirst();
+    return LongStream.rangeClosed(1, length)
+        .mapToObj(
+            at ->
+                new Block(
+                    Records.with(Records.with(MODEL.header(), "height", at), "timeMillis", seed),
+                    Stream.generate(
+                            () ->
+                                TestChains.pay(
+                                    OWNERS.get(random.nextInt(4)), random.nextLong(1, 1L << 50)))
+                        .limit(at % 3)
+                        .map(
+                            pay ->
+                                new SignedTransaction(
+                                    new Transaction(MODEL.header().chain(), Actors.v(1), 0, pay),
+                                    signed.signature()))
+                        .toList()))
+        .toList();
+  }
+
+  private BlockIndexes open() {
+    tasks.clear();
+    BlockIndexes opened = new BlockIndexes(disk, STORE, chain, true, 27, tasks::add);
+    opened.open();
+    return opened;
+  }
+
+  private void restart(FaultyDisk next) {
+    disk = next;
+    indexes = open();
+  }
+
+  private void append(int count) {
+    indexes.add(chain.blocks.subList(chain.height, chain.height + count));
+    chain.height += count;
+  }
+
+  private void prune(int height) {
+    indexes.rememberUpTo(height);
+    chain.pruned = height;
+  }
+
+  private void work() {
+    while (!tasks.isEmpty()) {
+      tasks.remove().run();
+    }
+  }
+
+  /** Asks everything. No answer may be wrong. Returns the number that were unavailable. */
+  private int compare() {
+    int unavailable = countUnavailable(() -> indexes.transaction(UNKNOWN), Optional.empty());
+    for (Block block : chain.blocks.subList(0, chain.height + 2)) {
+      boolean isStored = block.height() <= chain.height;
+      if (block.height() > chain.pruned) {
+        unavailable +=
+            countUnavailable(
+                () -> indexes.heightOf(block.hash()),
+                Optional.of(block.height()).filter(any -> isStored));
+        unavailable += countUnavailable(() -> indexes.transaction(block.hash()), Optional.empty());
+      }
+      for (int i = 0; i < block.transactions().size(); i++) {
+        Hash id = block.transactions().get(i).id();
+        unavailable +=
+            countUnavailable(
+                () -> indexes.transaction(id),
+                Optional.of(new TransactionLocation(block.height(), i)).filter(any -> isStored));
+        unavailable +=
+            countUnavailable(
+                () -> indexes.completions(id.bytes().slice(0, 4), 2),
+                isStored ? List.of(id) : List.of());
+      }
+    }
+    for (PublicKey owner : OWNERS) {
+      unavailable +=
+          countUnavailable(() -> accounts().upFrom(owner, 1).boxed().toList(), heightsOf(owner));
+      unavailable +=
+          countUnavailable(
+              () -> accounts().downFrom(owner, Long.MAX_VALUE).boxed().toList(),
+              heightsOf(owner).reversed());
+    }
+    return unavailable;
+  }
+
+  private AccountIndex accounts() {
+    return indexes.byAccount().orElseThrow();
+  }
+
+  private List<Long> heightsOf(PublicKey owner) {
+    return chain.blocks.subList(chain.pruned, chain.height).stream()
+        .filter(
+            block ->
+                block.transactions().stream()
+                    .anyMatch(one -> AccountIndex.parties(one).contains(owner)))
+        .map(Block::height)
+        .toList();
+  }
+
+  private static <T> int countUnavailable(Supplier<T> lookup, T expected) {
+    try {
+      assertThat(lookup.get()).isEqualTo(expected);
+      return 0;
+    } catch (IndexUnavailable unknown) {
+      return 1;
+    }
+  }
+
+  private void assertHeals() {
+    compare();
+    work();
+    assertThat(compare()).isZero();
+    indexes.catchUp();
+    assertThat(checkOffline()).isEmpty();
+  }
+
+  /** Returns the files and folders that the offline check names. */
+  private List<Path> checkOffline() {
+    List<Path> named = new ArrayList<>();
+    IndexFiles files = new IndexFiles(disk, STORE);
+    files.checkPrunedIds(GENESIS, chain.pruned, true).forEach(damage -> named.add(damage.file()));
+    files.checkDerived(
+        chain.pruned,
+        heights ->
+            heights.stream()
+                .filter(at -> at <= chain.height)
+                .collect(Collectors.toMap(at -> at, at -> chain.hash(at).orElseThrow())),
+        damage -> named.add(damage.file()),
+        (folder, sentence) -> named.add(folder));
+    return named;
+  }
+
+  private List<Path> runs(String folder) {
+    return new RunFolder(disk, STORE.resolve(folder), damage -> {})
+        .names().stream().map(name -> name.in(STORE.resolve(folder))).toList();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3})
+  void agreesWithTheBlocksThroughAppendsMergesPruningAndRestarts(int seed) {
+    Random random = new Random(seed);
+    while (chain.height < 200) {
+      append(1 + random.nextInt(6));
+      switch (random.nextInt(8)) {
+        case 0, 1 -> prune(Math.min(chain.height - 1, chain.pruned + random.nextInt(20)));
+        case 2 -> {
+          indexes.close();
+          restart(disk);
+        }
+        case 3 -> {
+          restart(disk.afterPowerLoss(random));
+          assertHeals();
+        }
+        default -> work();
+      }
+      assertThat(compare()).isZero();
+    }
+    indexes.catchUp();
+    assertThat(disk.files()).as("merged and deleted").hasSizeLessThan(3 * 6);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {BlockIndexes.HASHES, BlockIndexes.ACCOUNTS, PrunedIds.FOLDER})
+  void noFlippedBitCutOrDeletionGivesAWrongAnswer(String folder) {
+    append(6);
+    prune(1);
+    indexes.close();
+    FaultyDisk intact = disk;
+    Path file = runs(folder).getFirst();
+    int size = disk.read(file, RunFile.PAGE_BYTES).orElseThrow().length();
+    for (int fault = 0; fault <= 9 * size; fault++) {
+      restart(intact.copy());
+      if (fault < 8 * size) {
+        disk.flip(file, fault / 8, fault % 8);
+      } else if (fault < 9 * size) {
+        disk.open(file).truncate(fault - 8L * size);
+      } else {
+        disk.delete(file);
+      }
+      if (disk.exists(file)) {
+        assertThat(checkOffline()).contains(file);
+      }
+      assertThat(compare()).isPositive();
+      if (!folder.equals(PrunedIds.FOLDER)) {
+        assertHeals();
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {BlockIndexes.HASHES, BlockIndexes.ACCOUNTS})
+  void deletedRunsArePlacedAndRebuilt(String folder) {
+    append(15);
+    indexes.close();
+    runs(folder).subList(1, 4).forEach(disk::delete);
+    assertThat(checkOffline()).containsExactly(STORE.resolve(folder));
+    restart(disk);
+    assertThat(compare()).isPositive();
+    assertThat(indexes.transaction(firstId(1))).as("a hit needs no other run").isPresent();
+    assertThat(accounts().upFrom(OWNERS.getFirst(), 16).count()).isZero();
+    assertHeals();
+  }
+
+  private static Hash firstId(int height) {
+    return BLOCKS.get(height - 1).transactions().getFirst().id();
+  }
+
+  @Test
+  void runsOfOtherBlocksAreNotBelieved() {
+    append(15);
+    indexes.close();
+    chain.blocks = chain(20, 2);
+    chain.height = 10;
+    assertThat(checkOffline()).containsAll(runs(BlockIndexes.HASHES).subList(0, 3));
+    restart(disk);
+    append(5);
+    assertHeals();
+    assertThat(indexes.transaction(firstId(13))).isEmpty();
+  }
+
+  @Test
+  void aMergeGivesDamageNoNewChecksum() {
+    append(15);
+    work();
+    disk.flip(runs(BlockIndexes.HASHES).get(1), 3, 0);
+    append(3);
+    work();
+    assertThat(runs(BlockIndexes.HASHES)).hasSize(1);
+    assertThat(compare()).isZero();
+  }
+
+  @Test
+  void lostPrunedIdsStayUnavailableUntilTheOperatorGivesThemUp() {
+    append(9);
+    prune(3);
+    prune(6);
+    indexes.close();
+    disk.delete(runs(PrunedIds.FOLDER).getFirst());
+    restart(disk);
+    prune(7);
+    indexes.catchUp();
+    assertThat(checkOffline()).containsExactly(STORE.resolve(PrunedIds.FOLDER));
+    assertThatThrownBy(() -> indexes.transaction(firstId(1))).isInstanceOf(IndexUnavailable.class);
+    Path forget = STORE.resolve(PrunedIds.FOLDER).resolve(PrunedIds.FORGET);
+    disk.create(forget).close();
+    restart(disk);
+    assertThat(indexes.transaction(firstId(1))).isEmpty();
+    assertThat(indexes.transaction(firstId(4))).isPresent();
+    assertThat(checkOffline()).isEmpty();
+    assertThat(disk.exists(forget)).isFalse();
+  }
+
+  @Test
+  void forgetsOnlyTheOldestPrunedIds() {
+    chain.height = 90;
+    PrunedIds ids = new PrunedIds(disk, STORE, 6, damage -> {});
+    for (; chain.pruned < 60; chain.pruned += 3) {
+      ids.remember(chain, GENESIS, chain.pruned + 3);
+    }
+    assertThat(ids.find(firstId(55).bytes(), 60)).isPresent();
+    assertThat(ids.find(firstId(53).bytes(), 60)).isEmpty();
+    assertThat(runs(PrunedIds.FOLDER)).hasSize(3);
+  }
+
+  @Test
+  void convertsTheRingOfAnOlderRelease() {
+    int count = BlockIndexes.RUN_WEIGHT + 100;
+    Function<byte[], Optional<byte[]>> old =
+        key ->
+            Optional.of(
+                switch (key[0]) {
+                  case 'p' -> Arrays.copyOfRange(key, 1, 1 + Hash.LENGTH);
+                  case 't' ->
+                      BlockKeys.place(
+                          new TransactionLocation(1 + ByteBuffer.wrap(key).getLong(1) / 7, 0));
+                  default -> chain.record(key).orElse(BlockKeys.number(count));
+                });
+    PrunedIds.convert(disk, STORE, old);
+    PrunedIds.convert(disk, STORE, old);
+    chain.pruned = count;
+    chain.height = count;
+    restart(disk.afterPowerLoss(new Random(1)));
+    for (long slot = count - 200; slot < count; slot++) {
+      assertThat(indexes.transaction(Hash.of(Arrays.copyOf(BlockKeys.number(slot), Hash.LENGTH))))
+          .contains(new TransactionLocation(1 + slot / 7, 0));
+    }
+    assertThat(indexes.transaction(UNKNOWN)).isEmpty();
+  }
+
+  @Test
+  void aPowerCutAtAnyStepLosesNothing() throws IOException {
+    Faults.everywhere(
+        fresh -> {
+          chain.height = 0;
+          chain.pruned = 0;
+          restart(fresh);
+          append(18);
+          IntStream.rangeClosed(1, 5).forEach(this::prune);
+          work();
+        },
+        same -> {
+          append(4);
+          work();
+          prune(7);
+          indexes.close();
+        },
+        (how, next) -> {
+          disk = next;
+          assertThat(checkOffline()).as(how).isEmpty();
+          restart(next);
+          prune(8);
+          restart(disk.afterPowerLoss(new Random(how.hashCode())));
+          assertHeals();
+          assertThat(disk.files()).allMatch(file -> file.toString().endsWith(".run"));
+        });
+  }
+
+  @Test
+  void aFullDiskStopsOnlyPruning() {
+    disk.fill(0);
+    append(9);
+    work();
+    assertThatThrownBy(() -> prune(3)).isInstanceOf(DiskFailure.class);
+    assertThat(compare()).isZero();
+    indexes.close();
+    assertThat(disk.files()).isEmpty();
+  }
+
+  @Test
+  void aFeedThatPruningOrDamageOvertakesSkipsNothing() {
+    append(15);
+    work();
+    PublicKey sender = Actors.v(1);
+    PrimitiveIterator.OfLong pruned = accounts().upFrom(sender, 1).iterator();
+    PrimitiveIterator.OfLong damaged = accounts().upFrom(sender, 8).iterator();
+    assertThat(List.of(pruned.nextLong(), damaged.nextLong())).containsExactly(1L, 8L);
+    disk.flip(runs(BlockIndexes.ACCOUNTS).get(3), 0, 0);
+    assertThatThrownBy(damaged::nextLong).isInstanceOf(IndexUnavailable.class);
+    prune(3);
+    work();
+    assertThat(pruned.nextLong()).isZero();
+  }
+
+  @Test
+  void readersBesideMergesAndPruningFindEverything(@TempDir Path directory) {
+    indexes =
+        new BlockIndexes(
+            new FileDisk(), directory, chain, true, 27, work -> new Thread(work).start());
+    append(3);
+    CompletableFuture<Void> writer =
+        CompletableFuture.runAsync(
+            () -> {
+              while (chain.height < BLOCKS.size()) {
+                append(3);
+                prune(chain.height / 2);
+              }
+            });
+    for (Random random = new Random(1); !writer.isDone(); ) {
+      assertThat(indexes.transaction(firstId(1 + 3 * random.nextInt(chain.height / 3))))
+          .isPresent();
+      assertThat(indexes.transaction(UNKNOWN)).isEmpty();
+    }
+    writer.join();
+    Thread.currentThread().interrupt();
+    assertThatThrownBy(() -> indexes.transaction(UNKNOWN)).isInstanceOf(IndexUnavailable.class);
+    assertThat(Thread.interrupted()).isTrue();
+    assertThat(indexes.transaction(UNKNOWN)).as("an interrupt drops no run").isEmpty();
+    indexes.close();
+  }
+}
