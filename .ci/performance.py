@@ -82,6 +82,7 @@ MEASURED = {
     "collector": f"{MILLION} --set adn.state.keep-heights=100 --warm-up 60 --seconds 180",
     **{f"member-{size}": f"{MEMBER} {size}" for size in COMMITTEES},
     **{f"idle-{size}": f"{IDLE} {size}" for size in COMMITTEES},
+    **{f"growth-{size}": f"store idle --committee {size}" for size in COMMITTEES},
 }
 RUNS = COMPARED | MEASURED
 LOADS = {
@@ -383,14 +384,14 @@ MEMBER_ROWS = [
     Row("bytes received per transfer", "member", "received_bytes_per_tx"),
     Row("traffic received, kbit/s", "member", "received_kbit"),
     Row("idle: traffic received, kbit/s", "idle", "received_kbit"),
-    Row("idle: disk growth, MB a day", "idle", "disk_mb_per_day"),
+    Row("idle: disk growth, MB a day", "growth", "disk_mb_per_day"),
 ]
 RENT_ROWS = [
     Row("cores", "member", "cores_per_validator", lambda busy, _: 2 * math.ceil(4 * busy / 2)),
     Row("memory, GiB", "member", "anonymous_mb", lambda mib, _: math.ceil(1 + 2 * mib / 1024)),
     Row("link in each direction, Mbit/s", "member", "received_kbit", link_mbit),
     Row("traffic in each direction, GB a month", "member", "received_kbit", lambda kbit, _: math.ceil(kbit / 8e6 * 86400 * 30)),
-    Row("SSD for a year of empty blocks, GB", "idle", "disk_mb_per_day", lambda mb, _: math.ceil(mb * 365 / 1e3)),
+    Row("SSD for a year of empty blocks, GB", "growth", "disk_mb_per_day", lambda mb, _: math.ceil(mb * 365 / 1e3)),
 ]
 
 

@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
     description =
         "Measure the CPU time, traffic and memory of one validator in a committee of any size. "
             + "This process plays the other members, each over its own connection. The chains have "
-            + "default timing. With --rate 0, it also measures how fast an idle network fills the disk.",
+            + "default timing.",
     footer = {
       "  adn bench member --committee 40 --rate 1000",
       "  adn bench member --committee 100 --rate 0 --warm-up 5"
@@ -50,12 +50,11 @@ final class MemberBench extends Benchmark {
           "Transfers a second on Alpha, spread over all members (default: ${DEFAULT-VALUE}).")
   private int rate = 1_000;
 
-  @JsonInclude(JsonInclude.Include.NON_ABSENT)
+  
   record Report(
       int committee,
       int rate,
-      @JsonUnwrapped LoadedNetwork.Measured measured,
-      Optional<BigDecimal> diskMbPerDay) {}
+      @JsonUnwrapped LoadedNetwork.Measured measured) {}
 
   @Override
   void checkOptions() {
@@ -101,31 +100,12 @@ final class MemberBench extends Benchmark {
       rest.add(new RestSubmitChannel(new RestConnection(network.members().getFirst().restPort())));
     }
     entries.add(rest);
-    List<StoreSize> before = rate == 0 ? StoreSize.ofBothChains(network) : List.of();
     LoadedNetwork loaded =
         new LoadedNetwork(network, network.members(), network.members(), senders);
     try (BlockWatch watch = loaded.watch(played::decided);
         LoadGenerator clients = new LoadGenerator(senders, entries)) {
       clients.offer(rate);
-      LoadedNetwork.Measured measured = loaded.measure(watch, clients, run);
-      return new Report(
-          committee,
-          rate,
-          measured,
-          rate == 0 ? Optional.of(StoreSize.megabytesPerDay(before, network)) : Optional.empty());
-    }
+      return new Report(committee, rate, loaded.measure(watch, clients, run));}
   }
 
-  /** Submits to the played members. All sending threads share it. */
-  private record PlayedEntry(PlayedCommittee played) implements SubmitChannel {
-
-    @Override
-    public List<SignedTransaction> send(List<SignedTransaction> transfers) {
-      transfers.forEach(played::enter);
-      return List.of();
-    }
-
-    @Override
-    public void close() {}
   }
-}

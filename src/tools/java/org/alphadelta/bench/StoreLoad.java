@@ -1,0 +1,97 @@
+package org.alphadelta.bench;
+
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.FileTree;
+import org.alphadelta.ledger.StoredAlphaView;
+import org.alphadelta.ledger.ChainHead;
+import org.alphadelta.store.chain.Retention;
+import org.alphadelta.store.chain.LevelBlockStore;
+import com.google.common.util.concurrent.Uninterruptibles;
+import java.time.Duration;
+import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.DoubleSummaryStatistics;
+import java.util.ArrayList;
+import java.util.List;
+/** Fills one chain's store with transfers in this process, and counts what goes to the disk. */
+final class StoreLoad implements AutoCloseable {
+  /** The transfers in a typical block of four validators under heavy load. */
+  static final int BLOCK_TRANSFERS = 500;
+
+  private static final int SAMPLE_BLOCKS = 50;
+  private static final int MAX_UNCOLLECTED_TRANSFERS = 3_000_000;
+  private static final Duration QUIET = Duration.ofSeconds(2);
+
+  /**
+   * The cost of some successive transfers.
+   *
+   * @param keptBytesPerTx the mean of the store's size, divided by all transfers up to that moment
+   * @param collections how often the garbage among the account pages was collected
+   */
+  record Stretch(int transfers, BigDecimal writtenBytesPerTx, BigDecimal keptBytesPerTx, int collections) {}
+
+  private final Path directory;
+  private final LevelBlockStore store;
+  private final UnsignedBlocks blocks;
+  private ChainHead head;
+
+  StoreLoad(Path directory, int accounts, Retention retention) {
+    this.directory = directory;
+    this.store = LevelBlockStore.open(directory, retention);
+    this.blocks = new UnsignedBlocks(accounts);
+    this.head = ChainHead.genesis(store.initialize(BenchChain.origin(accounts)));
+  }
+
+  /**
+   * Appends at least so many transfers.
+   *
+   * @param untilCollected whether to go on to the end of a collection, so that whole cycles count
+   */
+  Stretch append(int least, boolean untilCollected) throws IOException {
+    long before = awaitWrittenBytes();
+    DoubleSummaryStatistics kept = new DoubleSummaryStatistics();
+    int transfers = 0;
+    int collections = 0;
+    boolean collected = false;
+    while (transfers < least || (untilCollected && !collected)) {
+      if (transfers - least > MAX_UNCOLLECTED_TRANSFERS) {
+        throw new IOException("the store has not collected its garbage");
+      }
+      head = blocks.append(head, store, new StoredAlphaView(head.origin(), store), 0, BLOCK_TRANSFERS);
+      transfers += BLOCK_TRANSFERS;
+      collected = awaitCollector();
+      collections += collected ? 1 : 0;
+      if (head.height() % SAMPLE_BLOCKS == 0 || transfers == least) {
+        kept.accept((double) new FileTree(new FileDisk(), directory).bytes() / (head.height() * BLOCK_TRANSFERS));
+      }
+    }
+    return new Stretch(transfers, Rounded.ratio(0, (double) (awaitWrittenBytes() - before), transfers), Rounded.to(0, kept.getAverage()), collections);
+  }
+
+  /** Returns whether a collection was running. Waiting makes it independent of the machine's load. */
+  private static boolean awaitCollector() {
+    Thread[] threads = new Thread[2 * Thread.activeCount()];
+    Optional<Thread> collector = Arrays.stream(threads, 0, Thread.enumerate(threads)).filter(thread -> thread.getName().equals("page-collector")).findAny();
+    collector.ifPresent(Uninterruptibles::joinUninterruptibly);
+    return collector.isPresent();
+  }
+
+  /** Returns what this process has written, as soon as the merges in the background have ended. */
+  private static long awaitWrittenBytes() throws IOException {
+    long self = ProcessHandle.current().pid();
+    long written;
+    do {
+      written = Consumption.of(self).diskBytes();
+      Uninterruptibles.sleepUninterruptibly(QUIET);
+    } while (Consumption.of(self).diskBytes() != written);
+    return written;
+  }
+
+  @Override
+  public void close() {
+    store.close();
+  }
+}
