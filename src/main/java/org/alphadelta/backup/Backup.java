@@ -36,7 +36,7 @@ import org.alphadelta.store.signing.SigningHold;
 import org.alphadelta.store.signing.SigningOrigin;
 
 /**
- * Creates a backup: it copies the home to a scratch directory, checks the whole copy, and gives it
+ * Creates a backup: it copies the home to a scratch directory, checks the copy, and gives it
  * its final name. An ordinary backup neither locks nor changes the home.
  *
  * <p>The backup for a move retires the home. It gets its manifest only after that, so no crash
@@ -88,27 +88,25 @@ public record Backup(Disk disk, HomeLayout home, BackupManifest.Origin origin, H
    * it.
    *
    * @param scratch an empty directory on the same volume
+ * @param verifies whether to read the shared segments and page files too. A move always does, because it gives up the home.
    * @throws OperatorError with exit code 3 if the home is damaged, or 12 if the volume is too full
    */
-  public Made writeTo(Path directory, Path scratch) throws IOException {
+  public Made writeTo(Path directory, Path scratch, boolean verifies) throws IOException {
     Path unfinished =
         Files.createDirectory(scratch.resolve("unfinished"), SyncedFiles.mode("rwx------"));
     HomeLayout copy = new HomeLayout(unfinished.resolve(StoredBackup.HOME));
     Optional<Path> earlier =
         FileReuse.earlierBackup(directory.resolveSibling("").normalize(), unfinished, origin);
     FileReuse reuse = new FileReuse(copy, earlier);
-    Room room = new Room().add(directory, newBytes(reuse));
+    if (!verifies && origin.moveTo().isEmpty()) { earlier.ifPresent(reuse::trust); }
+Room room = new Room().add(directory, newBytes(reuse));
     room.require();
     try {
       cut(new OnlineCopy(home, copy, origin, reuse));
       List<String> files = Contents.of(copy.root());
       var manifest =
           new BackupManifest(
-              new FormatFile(copy).requireReadable(),
-              origin,
-              chains(copy),
-              files.size(),
-              bytes(copy, files.stream()));
+              new FormatFile(copy).requireReadable(), origin, chains(copy), files.size(), bytes(copy, files.stream()));
       long reused =
           bytes(copy, files.stream().filter(path -> reuse.isReused(copy.root().resolve(path))));
       Bytes json = Json.write(manifest);
@@ -182,6 +180,7 @@ public record Backup(Disk disk, HomeLayout home, BackupManifest.Origin origin, H
     for (int made = 1; made < ATTEMPTS && !isSettled(findings, before); made++) {
       Uninterruptibles.sleepUninterruptibly(PAUSE);
       before = findings;
+if (findings.stream().flatMap(one -> one.file().stream()).anyMatch(cut.reuse()::isUnread)) { cut.reuse().distrust(); }
       findings = attempt(cut);
     }
     if (!findings.stream().allMatch(HomeCheck::isDoubt)) {
@@ -208,7 +207,7 @@ public record Backup(Disk disk, HomeLayout home, BackupManifest.Origin origin, H
     try {
       cut.prepare();
       cut.update();
-      return check.findings(cut.to(), origin);
+      return check.findings(cut.to(), origin, cut.reuse()::isUnread);
     } catch (StoreDamage damage) {
       return List.of(Finding.of(damage));
     }

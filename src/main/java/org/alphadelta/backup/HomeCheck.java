@@ -1,5 +1,6 @@
 package org.alphadelta.backup;
 
+import java.util.function.Predicate;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,16 +30,19 @@ import org.alphadelta.store.genesis.GenesisSummary;
  * it removes incomplete writes from the copy.
  */
 public record HomeCheck(JournalVerifier verifier) {
-  /** Returns the problems of the copy, the gravest first. */
-  List<Finding> findings(HomeLayout copy, BackupManifest.Origin origin) {
+  /** Returns the problems of the copy, the gravest first.
+ *
+ * @param isVouchedFor selects the segments and page files that an earlier check has read
+ */
+  List<Finding> findings(HomeLayout copy, BackupManifest.Origin origin, Predicate<Path> isVouchedFor) {
     List<Finding> found = new ArrayList<>();
     try {
       start(new FileDisk(), copy, origin);
-      found.addAll(origin.clustered() ? ofMachine(copy.follower()) : ofWhole(copy));
+      found.addAll(origin.clustered() ? ofMachine(copy.follower(), isVouchedFor) : ofWhole(copy, isVouchedFor));
       // A mainnet node never writes to its archive, so nothing else would notice damage there.
       new HomeView(copy.archive())
           .stores()
-          .forEach(store -> store.audit(file -> false).requireUndamaged());
+          .forEach(store -> store.audit(isVouchedFor).requireUndamaged());
     } catch (StoreDamage damage) {
       found.add(Finding.of(damage));
     }
@@ -76,16 +80,16 @@ public record HomeCheck(JournalVerifier verifier) {
   }
 
   /** A machine's own journal need not mention the chains that an upgrade has started. */
-  private static List<Finding> ofMachine(HomeLayout follower) {
-    List<Finding> found = new ArrayList<>(FileCheck.ofStopped(follower));
+  private static List<Finding> ofMachine(HomeLayout follower, Predicate<Path> isVouchedFor) {
+    List<Finding> found = new ArrayList<>(FileCheck.ofStopped(follower, isVouchedFor));
     if (StoppedJournal.read(follower) instanceof StoppedJournal.Read(StoppedJournal journal)) {
       found.addAll(journal.findings(follower));
     }
     return found;
   }
 
-  private List<Finding> ofWhole(HomeLayout home) {
-    List<Finding> found = new ArrayList<>(FileCheck.ofStopped(home));
+  private List<Finding> ofWhole(HomeLayout home, Predicate<Path> isVouchedFor) {
+    List<Finding> found = new ArrayList<>(FileCheck.ofStopped(home, isVouchedFor));
     if (!(StoppedJournal.read(home) instanceof StoppedJournal.Read(StoppedJournal journal))) {
       return found;
     }

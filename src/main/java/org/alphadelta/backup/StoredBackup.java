@@ -1,5 +1,8 @@
 package org.alphadelta.backup;
 
+import org.alphadelta.core.Hash;
+import java.util.HashMap;
+import java.util.Map;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.io.MoreFiles;
 import java.io.BufferedReader;
@@ -59,7 +62,15 @@ public final class StoredBackup {
     return backup;
   }
 
-  /** Returns the directory's name. Its path would tell the journal's readers about this machine. */
+  /** Returns the SHA-256 that a backup lists for each of its files, and reads none of them. */
+static Map<Path, Hash> listedHashes(Path directory) throws IOException {
+  Map<Path, Hash> hashes = new HashMap<>();
+  HomeLayout home = new HomeLayout(directory.resolve(HOME));
+  new StoredBackup(directory, manifestOf(directory)).forEach(entry -> hashes.put(home.root().resolve(entry.path()), entry.sha256()));
+  return hashes;
+}
+
+/** Returns the directory's name. Its path would tell the journal's readers about this machine. */
   String name() {
     return String.valueOf(directory.toAbsolutePath().normalize().getFileName());
   }
@@ -160,7 +171,7 @@ public final class StoredBackup {
    */
   public List<String> rehearse(Path scratch, HomeCheck check) throws IOException {
     HomeLayout copy = link(path -> true, scratch);
-    List<Finding> findings = check.findings(copy, manifest.origin());
+    List<Finding> findings = check.findings(copy, manifest.origin(), file -> false);
     if (!findings.stream().allMatch(HomeCheck::isDoubt)) {
       throw invalid(HomeCheck.sentence(findings.getFirst(), copy));
     }

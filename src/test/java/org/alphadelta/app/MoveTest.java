@@ -94,7 +94,7 @@ class MoveTest extends BackupScene {
       Path scratch = Files.createDirectory(directory.resolve("scratch" + operations));
       try {
         new Backup(dyingAfter(operations), new HomeLayout(old), origin, CHECK)
-            .writeTo(backup, scratch);
+            .writeTo(backup, scratch, false);
       } catch (Killed killed) {
         Path left = scratch.resolve("unfinished");
         if (!isHeld(old)) {

@@ -66,7 +66,10 @@ final class BackupCreate extends AdnCommand {
               + "node must be stopped. This home is retired and signs no more.")
   private Optional<String> moveTo = Optional.empty();
 
-  @Mixin private final ConfirmOption confirmation = new ConfirmOption();
+  @Option(names = "--verify", description = "Also read and check the blocks and accounts that the newest backup already has. Files that are damaged there are copied again.")
+private boolean verifies;
+
+@Mixin private final ConfirmOption confirmation = new ConfirmOption();
 
   @Override
   protected int run() throws IOException, ConfigException {
@@ -134,7 +137,7 @@ final class BackupCreate extends AdnCommand {
     progress().busy("Copying and checking");
 
     try (ScratchFolder scratch = ScratchFolder.onTheDiskOf(folder())) {
-      Backup.Made made = backup.writeTo(directory, scratch.path());
+      Backup.Made made = backup.writeTo(directory, scratch.path(), verifies);
       progress().erase();
       made.suspects().stream()
           .findFirst()

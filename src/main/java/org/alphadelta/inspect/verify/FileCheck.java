@@ -1,5 +1,7 @@
 package org.alphadelta.inspect.verify;
 
+import java.nio.file.Path;
+import java.util.function.Predicate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -53,14 +55,17 @@ public final class FileCheck {
   }
 
   /** Checks a stopped node's files other than its journal, with every byte of its block stores. */
-  public static List<Finding> ofStopped(HomeLayout home) {
+  public static List<Finding> ofStopped(HomeLayout home) { return ofStopped(home, file -> false); }
+
+/** Leaves out the content of the segments and page files that the caller vouches for. */
+public static List<Finding> ofStopped(HomeLayout home, Predicate<Path> isVouchedFor) {
     List<Finding> findings = new ArrayList<>();
     FileCheck files = new FileCheck(home, damage -> findings.add(Finding.of(damage)));
     files.view.databases().stream()
         .filter(OtherPrograms::haveOpen)
         .map(Finding::ofOpenDatabase)
         .forEach(findings::add);
-    files.chains(store -> store.audit(file -> false));
+    files.chains(store -> store.audit(isVouchedFor));
     files.torn.forEach(torn -> findings.add(Finding.of(torn)));
     files.restorable();
     return findings;

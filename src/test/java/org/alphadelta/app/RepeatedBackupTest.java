@@ -1,0 +1,141 @@
+package org.alphadelta.app;
+
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.harness.Directories;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.chain.StoreFiles;
+import org.alphadelta.store.chain.LevelBlockStore;
+import org.alphadelta.TestFiles;
+import org.alphadelta.governance.Actors;
+import org.alphadelta.ledger.TestChains;
+import org.alphadelta.NotInMainnetBuild;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+import jdk.jfr.consumer.RecordedEvent;
+import jdk.jfr.consumer.RecordingFile;
+import jdk.jfr.Recording;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.List;
+/** Tests what a backup reads of the files that the backup before it has. */
+@Tag("slow")
+@NotInMainnetBuild
+class RepeatedBackupTest extends BackupScene {
+  private static final int HEIGHT = 70;
+
+  private final TestChains chains = new TestChains(TestChains.origins(Actors.committee(4, 1), 0, 2_000));
+  private Path store;
+  private Path second;
+
+  /** A closed segment and a page file, relative to the home. */
+  private List<Path> files;
+
+  @BeforeEach
+  void backUpAChain() throws IOException {
+    second = directory.resolve("second");
+    store = new HomeLayout(old).blocks("first", ChainKind.ALPHA);
+    chains.alphaTo(HEIGHT);
+    storeChain(chains);
+    Path segments = new StoreFiles(store).segments();
+    files = List.of(
+        old.relativize(segments.resolve(new FileDisk().list(segments).getFirst())),
+        old.relativize(TestFiles.first(new StoreFiles(store).pages(), ".pages")));
+    backUp();
+  }
+
+  private void storeChain(TestChains chain) {
+    try (LevelBlockStore blocks = LevelBlockStore.open(store)) {
+      chain.storeAlpha(blocks);
+    }
+  }
+
+  @Test
+  void closedFilesAreReadAgainOnlyOnRequest() throws IOException {
+    Map<Path, Long> daily = countReadBytes("backup create %s --home %s", second);
+    Map<Path, Long> verified = countReadBytes("backup create %s --home %s --verify", directory.resolve("third"));
+    for (Path file : files) {
+      long size = Files.size(old.resolve(file));
+      assertThat(daily.get(file)).as("%s of %s bytes", file, size).isLessThan(size / 4);
+      assertThat(verified.get(file)).isGreaterThan(2 * size);
+      assertThat(Files.isSameFile(in(second, file), in(backup, file))).isTrue();
+    }
+    Directories.delete(backup);
+    restore(second, fresh).exitsWith(0);
+    try (LevelBlockStore blocks = LevelBlockStore.open(fresh.resolve(old.relativize(store)))) {
+      for (int height = 1; height <= HEIGHT; height++) {
+        assertThat(blocks.block(height).orElseThrow().block()).isEqualTo(chains.alphaBlocks.get(height - 1).block());
+      }
+    }
+  }
+
+  /** Counts each file in the home and in all backups together. */
+  private Map<Path, Long> countReadBytes(String command, Path target) throws IOException {
+    Path events = directory.resolve("reads.jfr");
+    try (Recording recording = new Recording()) {
+      recording.enable("jdk.FileRead").withoutThreshold().withoutStackTrace().with("throttle", "off");
+      recording.start();
+      cli.type(command, target, old).exitsWith(0);
+      recording.stop();
+      recording.dump(events);
+    }
+    Map<Path, Long> bytes = new HashMap<>();
+    for (RecordedEvent read : RecordingFile.readAllEvents(events)) {
+      Path path = Path.of(String.valueOf(read.getString("path")));
+      files.stream().filter(file -> path.startsWith(directory) && path.endsWith(file))
+          .forEach(file -> bytes.merge(file, read.getLong("bytesRead"), Long::sum));
+    }
+    return bytes;
+  }
+
+  @Test
+  void sharedDamageIsFoundAndEndsWithAVerifyingBackup() throws IOException {
+    TestFiles.flipBit(in(backup, files.getFirst()), 1_000);
+    cli.type("backup create %s --home %s", second, old).exitsWith(0);
+    cli.type("backup verify %s", second).isRefused(ExitCode.NO, files.getFirst().toString());
+
+    Path third = directory.resolve("third");
+    cli.type("backup create %s --home %s --verify", third, old).exitsWith(0);
+    cli.type("backup verify %s", third).exitsWith(0);
+  }
+
+  @Test
+  void aMoveInheritsNoDamage() throws IOException {
+    TestFiles.flipBit(in(backup, files.getFirst()), 1_000);
+    move(second, old, ticket(fresh)).exitsWith(0);
+    cli.type("backup verify %s", second).exitsWith(0);
+  }
+
+  @Test
+  void damageThatTheCheckMeetsInASharedFileIsNotBlamedOnTheHome() throws IOException {
+    Path pages = in(backup, files.getLast());
+    TestFiles.flipBit(pages, (int) Files.size(pages) - 1); // in the root, which every check reads
+    assertThat(cli.type("backup create %s --home %s", second, old).exitsWith(0).err()).contains("note: " + pages);
+    cli.type("backup verify %s", second).exitsWith(0);
+  }
+
+  @Test
+  void aSegmentOfTheSameNameAndSizeWithOtherSignersIsCopied() throws IOException {
+    List<PublicKey> signers = chains.alpha.committee().keys().subList(1, 5);
+    chains.alphaBlocks.replaceAll(one -> TestChains.certify(chains.alpha.chain(), one.block(), signers));
+    Directories.delete(store);
+    storeChain(chains);
+    Path segment = files.getFirst();
+    assertThat(old.resolve(segment)).hasSize(Files.size(in(backup, segment)));
+    assertThat(Files.mismatch(old.resolve(segment), in(backup, segment))).isNotNegative();
+
+    cli.type("backup create %s --home %s", second, old).exitsWith(0);
+    assertThat(in(second, segment)).hasSameBinaryContentAs(old.resolve(segment));
+  }
+
+  private static Path in(Path backup, Path file) {
+    return backup.resolve("home").resolve(file);
+  }
+}
