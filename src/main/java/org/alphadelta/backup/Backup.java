@@ -36,8 +36,8 @@ import org.alphadelta.store.signing.SigningHold;
 import org.alphadelta.store.signing.SigningOrigin;
 
 /**
- * Creates a backup: it copies the home to a scratch directory, checks the copy, and gives it
- * its final name. An ordinary backup neither locks nor changes the home.
+ * Creates a backup: it copies the home to a scratch directory, checks the copy, and gives it its
+ * final name. An ordinary backup neither locks nor changes the home.
  *
  * <p>The backup for a move retires the home. It gets its manifest only after that, so no crash
  * leaves both a home that can sign and a backup that lets another home sign.
@@ -88,7 +88,8 @@ public record Backup(Disk disk, HomeLayout home, BackupManifest.Origin origin, H
    * it.
    *
    * @param scratch an empty directory on the same volume
- * @param verifies whether to read the shared segments and page files too. A move always does, because it gives up the home.
+   * @param verifies whether to read the shared segments and page files too. A move always does,
+   *     because it gives up the home.
    * @throws OperatorError with exit code 3 if the home is damaged, or 12 if the volume is too full
    */
   public Made writeTo(Path directory, Path scratch, boolean verifies) throws IOException {
@@ -98,15 +99,21 @@ public record Backup(Disk disk, HomeLayout home, BackupManifest.Origin origin, H
     Optional<Path> earlier =
         FileReuse.earlierBackup(directory.resolveSibling("").normalize(), unfinished, origin);
     FileReuse reuse = new FileReuse(copy, earlier);
-    if (!verifies && origin.moveTo().isEmpty()) { earlier.ifPresent(reuse::trust); }
-Room room = new Room().add(directory, newBytes(reuse));
+    if (!verifies && origin.moveTo().isEmpty()) {
+      earlier.ifPresent(reuse::trust);
+    }
+    Room room = new Room().add(directory, newBytes(reuse));
     room.require();
     try {
       cut(new OnlineCopy(home, copy, origin, reuse));
       List<String> files = Contents.of(copy.root());
       var manifest =
           new BackupManifest(
-              new FormatFile(copy).requireReadable(), origin, chains(copy), files.size(), bytes(copy, files.stream()));
+              new FormatFile(copy).requireReadable(),
+              origin,
+              chains(copy),
+              files.size(),
+              bytes(copy, files.stream()));
       long reused =
           bytes(copy, files.stream().filter(path -> reuse.isReused(copy.root().resolve(path))));
       Bytes json = Json.write(manifest);
@@ -180,7 +187,9 @@ Room room = new Room().add(directory, newBytes(reuse));
     for (int made = 1; made < ATTEMPTS && !isSettled(findings, before); made++) {
       Uninterruptibles.sleepUninterruptibly(PAUSE);
       before = findings;
-if (findings.stream().flatMap(one -> one.file().stream()).anyMatch(cut.reuse()::isUnread)) { cut.reuse().distrust(); }
+      if (findings.stream().flatMap(one -> one.file().stream()).anyMatch(cut.reuse()::isUnread)) {
+        cut.reuse().distrust();
+      }
       findings = attempt(cut);
     }
     if (!findings.stream().allMatch(HomeCheck::isDoubt)) {

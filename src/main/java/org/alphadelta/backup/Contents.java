@@ -41,16 +41,22 @@ final class Contents {
               + "|(journal|mempool|params|state)/[^/]+"
               + "|chains/(current|[^/]+/(genesis\\.pair|attestations|dropped))"
               + "|chains/[^/]+/(alpha|delta)/(consensus\\.log|blocks/(pages/)?[^/]+)"
- + "|chains/[^/]+/(alpha|delta)/blocks/(segments/[^/]+\\.blocks|pruned-ids/[^/]+\\.run)"
+              + "|chains/[^/]+/(alpha|delta)/blocks/(segments/[^/]+\\.blocks|pruned-ids/[^/]+\\.run)"
               + "|genesis\\.cache|upgrade-info\\.json|format)");
 
-  /** A store's tables, segments, pages and runs, and the files whose name is the hash of their content. */
+  /**
+   * A store's tables, segments, pages and runs, and the files whose name is the hash of their
+   * content.
+   */
   private static final Pattern IMMUTABLE =
       Pattern.compile(".*\\.(sst|ldb|blocks|pages|run)|(archive/)?(params|state)/[^.]*");
 
   private Contents() {}
 
-  /** Returns whether nothing writes to a copy of this file, as long as its store is not opened. In a home, the newest segment and page file still grow. */
+  /**
+   * Returns whether nothing writes to a copy of this file, as long as its store is not opened. In a
+   * home, the newest segment and page file still grow.
+   */
   static boolean isImmutable(String path) {
     return IMMUTABLE.matcher(path).matches();
   }

@@ -1,7 +1,5 @@
 package org.alphadelta.backup;
 
-import org.alphadelta.store.disk.DiskFailure;
-import org.alphadelta.store.chain.StoreFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -22,6 +20,8 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.store.chain.StoreFiles;
+import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 
@@ -31,8 +31,9 @@ import org.alphadelta.store.disk.HomeLayout;
  * bytes.
  *
  * <p>A name and a size prove nothing, because a store uses its names again after a restore. Files
- * with a {@linkplain StoreFiles#digest digest} are compared by it, and stay unread otherwise. All others are compared byte by byte.
-*/
+ * with a {@linkplain StoreFiles#digest digest} are compared by it, and stay unread otherwise. All
+ * others are compared byte by byte.
+ */
 final class FileReuse {
   private static final Pattern PATH =
       Pattern.compile("(?:archive/)?(?<chain>chains/[^/]+/[^/]+/)?(?<rest>.*)");
@@ -45,9 +46,9 @@ final class FileReuse {
   private final SortedSet<Path> suspects = new TreeSet<>();
 
   /** The SHA-256 of each file of the earlier backup that may be linked unread. */
-private final Map<Path, Hash> trusted = new HashMap<>();
+  private final Map<Path, Hash> trusted = new HashMap<>();
 
-/** Takes the home inside the new backup, and the directory of an earlier backup. */
+  /** Takes the home inside the new backup, and the directory of an earlier backup. */
   FileReuse(HomeLayout copy, Optional<Path> earlier) {
     this.copy = copy;
     this.earlier = earlier.map(backup -> new HomeLayout(backup.resolve(StoredBackup.HOME)));
@@ -82,26 +83,27 @@ private final Map<Path, Hash> trusted = new HashMap<>();
   }
 
   /** Relies on the check that the earlier backup passed when it was made, if its list is whole. */
-void trust(Path backup) {
-  try {
-    trusted.putAll(StoredBackup.listedHashes(backup));
-  } catch (IOException | OperatorError damaged) {
-    // Every file is then compared byte by byte.
+  void trust(Path backup) {
+    try {
+      trusted.putAll(StoredBackup.listedHashes(backup));
+    } catch (IOException | OperatorError damaged) {
+      // Every file is then compared byte by byte.
+    }
   }
-}
 
-/**
- * Removes the unread links, so that the next copy compares every byte. Otherwise damage to the earlier backup would pass for damage to the home.
- */
-void distrust() throws IOException {
-  trusted.clear();
-  for (Path link : stored.keySet().stream().filter(this::isUnread).toList()) {
-    Files.deleteIfExists(link);
-    stored.remove(link);
+  /**
+   * Removes the unread links, so that the next copy compares every byte. Otherwise damage to the
+   * earlier backup would pass for damage to the home.
+   */
+  void distrust() throws IOException {
+    trusted.clear();
+    for (Path link : stored.keySet().stream().filter(this::isUnread).toList()) {
+      Files.deleteIfExists(link);
+      stored.remove(link);
+    }
   }
-}
 
-/** Returns whether a file of the home will probably take no room. This reads no content. */
+  /** Returns whether a file of the home will probably take no room. This reads no content. */
   boolean expects(String path, long size) {
     return Contents.isImmutable(path) && candidates(path, size).findAny().isPresent();
   }
@@ -113,31 +115,34 @@ void distrust() throws IOException {
    */
   void copy(Path file, Path to) throws IOException {
     Files.deleteIfExists(to);
-for (Path candidate : candidates(copy.root().relativize(to).toString(), Files.size(file)).toList()) {
-  Hash listed = trusted.get(candidate);
-  if (listed != null && linksUnread(candidate, to, file)) {
-    stored.put(to, new Stored(listed, true, true));
-    return;
+    for (Path candidate :
+        candidates(copy.root().relativize(to).toString(), Files.size(file)).toList()) {
+      Hash listed = trusted.get(candidate);
+      if (listed != null && linksUnread(candidate, to, file)) {
+        stored.put(to, new Stored(listed, true, true));
+        return;
+      }
+    }
+    compareOrCopy(file, to);
   }
-}
-compareOrCopy(file, to);
-}
 
-private static boolean linksUnread(Path candidate, Path link, Path original) {
-  try {
-    Optional<Hash> digest = StoreFiles.digest(original);
-    if (digest.isEmpty() || !digest.equals(StoreFiles.digest(candidate)) || Files.isSameFile(candidate, original)) {
+  private static boolean linksUnread(Path candidate, Path link, Path original) {
+    try {
+      Optional<Hash> digest = StoreFiles.digest(original);
+      if (digest.isEmpty()
+          || !digest.equals(StoreFiles.digest(candidate))
+          || Files.isSameFile(candidate, original)) {
+        return false;
+      }
+      Files.createLink(link, candidate);
+      return true;
+    } catch (IOException | DiskFailure | UnsupportedOperationException prunedOrNoHardLinks) {
       return false;
     }
-    Files.createLink(link, candidate);
-    return true;
-  } catch (IOException | DiskFailure | UnsupportedOperationException prunedOrNoHardLinks) {
-    return false;
   }
-}
 
-private void compareOrCopy(Path file, Path to) throws IOException {
-byte[] content = Files.readAllBytes(file);
+  private void compareOrCopy(Path file, Path to) throws IOException {
+    byte[] content = Files.readAllBytes(file);
     Optional<Path> linked =
         candidates(copy.root().relativize(to).toString(), content.length)
             .filter(candidate -> links(candidate, to, file, content))
@@ -150,7 +155,8 @@ byte[] content = Files.readAllBytes(file);
         to,
         new Stored(
             Sha256.plain(Bytes.of(content)),
-            linked.filter(candidate -> !candidate.startsWith(copy.root())).isPresent(), false));
+            linked.filter(candidate -> !candidate.startsWith(copy.root())).isPresent(),
+            false));
   }
 
   /** Generations share tables under the same name, and a handover moves chains to the archive. */
@@ -203,12 +209,12 @@ byte[] content = Files.readAllBytes(file);
   }
 
   /** Returns whether a file of the new backup was linked for its digest alone. */
-boolean isUnread(Path file) {
-  Stored known = stored.get(file);
-  return known != null && known.isUnread();
-}
+  boolean isUnread(Path file) {
+    Stored known = stored.get(file);
+    return known != null && known.isUnread();
+  }
 
-/** Returns whether the new backup shares a file with the earlier one. */
+  /** Returns whether the new backup shares a file with the earlier one. */
   boolean isReused(Path file) {
     Stored known = stored.get(file);
     return known != null && known.isReused();

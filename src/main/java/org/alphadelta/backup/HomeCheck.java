@@ -1,12 +1,12 @@
 package org.alphadelta.backup;
 
-import java.util.function.Predicate;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.PinFile;
 import org.alphadelta.core.chain.ChainKind;
@@ -30,15 +30,20 @@ import org.alphadelta.store.genesis.GenesisSummary;
  * it removes incomplete writes from the copy.
  */
 public record HomeCheck(JournalVerifier verifier) {
-  /** Returns the problems of the copy, the gravest first.
- *
- * @param isVouchedFor selects the segments and page files that an earlier check has read
- */
-  List<Finding> findings(HomeLayout copy, BackupManifest.Origin origin, Predicate<Path> isVouchedFor) {
+  /**
+   * Returns the problems of the copy, the gravest first.
+   *
+   * @param isVouchedFor selects the segments and page files that an earlier check has read
+   */
+  List<Finding> findings(
+      HomeLayout copy, BackupManifest.Origin origin, Predicate<Path> isVouchedFor) {
     List<Finding> found = new ArrayList<>();
     try {
       start(new FileDisk(), copy, origin);
-      found.addAll(origin.clustered() ? ofMachine(copy.follower(), isVouchedFor) : ofWhole(copy, isVouchedFor));
+      found.addAll(
+          origin.clustered()
+              ? ofMachine(copy.follower(), isVouchedFor)
+              : ofWhole(copy, isVouchedFor));
       // A mainnet node never writes to its archive, so nothing else would notice damage there.
       new HomeView(copy.archive())
           .stores()

@@ -57,15 +57,14 @@ record OnlineCopy(HomeLayout from, HomeLayout to, BackupManifest.Origin origin, 
       copyJournal(from, to);
       copyFiles("signing");
     }
-    for (String entry :
-        List.of("upgrade-info.json", "chains", "genesis.cache",  "config")) {
+    for (String entry : List.of("upgrade-info.json", "chains", "genesis.cache", "config")) {
       copyFiles(entry);
     }
     prepare();
     copyJournal(from.archive(), to.archive());
     copyBlocks(from.archive(), to.archive());
     copyFiles("format"); // last, because a node raises it before it writes data of a new format
-if (origin.moveTo().isPresent()) {
+    if (origin.moveTo().isPresent()) {
       copyFiles("mempool");
     } else {
       coverStoredBlocks();

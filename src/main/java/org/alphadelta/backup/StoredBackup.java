@@ -1,8 +1,5 @@
 package org.alphadelta.backup;
 
-import org.alphadelta.core.Hash;
-import java.util.HashMap;
-import java.util.Map;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.io.MoreFiles;
 import java.io.BufferedReader;
@@ -11,11 +8,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Sha256;
@@ -63,14 +63,15 @@ public final class StoredBackup {
   }
 
   /** Returns the SHA-256 that a backup lists for each of its files, and reads none of them. */
-static Map<Path, Hash> listedHashes(Path directory) throws IOException {
-  Map<Path, Hash> hashes = new HashMap<>();
-  HomeLayout home = new HomeLayout(directory.resolve(HOME));
-  new StoredBackup(directory, manifestOf(directory)).forEach(entry -> hashes.put(home.root().resolve(entry.path()), entry.sha256()));
-  return hashes;
-}
+  static Map<Path, Hash> listedHashes(Path directory) throws IOException {
+    Map<Path, Hash> hashes = new HashMap<>();
+    HomeLayout home = new HomeLayout(directory.resolve(HOME));
+    new StoredBackup(directory, manifestOf(directory))
+        .forEach(entry -> hashes.put(home.root().resolve(entry.path()), entry.sha256()));
+    return hashes;
+  }
 
-/** Returns the directory's name. Its path would tell the journal's readers about this machine. */
+  /** Returns the directory's name. Its path would tell the journal's readers about this machine. */
   String name() {
     return String.valueOf(directory.toAbsolutePath().normalize().getFileName());
   }

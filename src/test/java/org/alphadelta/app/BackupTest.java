@@ -287,7 +287,8 @@ class BackupTest extends BackupScene {
     backUp();
     TestFiles.flipBit(in(backup, table), 20);
     Path second = directory.resolve("second");
-    assertThat(cli.type("backup create %s --home %s --verify", second, old).exitsWith(0).err()).contains("note: " + in(backup, table));
+    assertThat(cli.type("backup create %s --home %s --verify", second, old).exitsWith(0).err())
+        .contains("note: " + in(backup, table));
     cli.type("backup verify %s", second).exitsWith(0);
 
     Directories.delete(backup);

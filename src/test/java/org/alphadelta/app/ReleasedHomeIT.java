@@ -1,10 +1,5 @@
 package org.alphadelta.app;
 
-import java.util.Set;
-import org.alphadelta.backup.StoredBackup;
-import org.alphadelta.store.chain.HomeView;
-import org.alphadelta.store.disk.HomeLayout;
-import org.alphadelta.store.disk.FormatFile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -17,6 +12,7 @@ import org.alphadelta.backup.StoredBackup;
 import org.alphadelta.cli.Typed;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.governance.Actors;
+import org.alphadelta.store.chain.HomeView;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.FormatFile;
 import org.alphadelta.store.disk.HomeLayout;
@@ -73,30 +69,33 @@ class ReleasedHomeIT {
   void aHomeOfAReleaseVerifiesAndContinues(String release, @TempDir Path home) throws IOException {
     PackedHome.unpack(Files.readString(HOMES.resolve(release)), home);
     type("journal verify --home %s", home);
-continueChains(home);
-}
+    continueChains(home);
+  }
 
-@ParameterizedTest
-@MethodSource("releases")
-void aBackupHasTheFormatOfItsHomeAndRestores(String release, @TempDir Path directory) throws IOException {
-  Path home = directory.resolve("home");
-  Path backup = directory.resolve("backup");
-  PackedHome.unpack(Files.readString(HOMES.resolve(release)), home);
-  int format = new FormatFile(new HomeLayout(home)).requireReadable();
-  Set<String> files = HomeTree.of(home).files().keySet();
+  @ParameterizedTest
+  @MethodSource("releases")
+  void aBackupHasTheFormatOfItsHomeAndRestores(String release, @TempDir Path directory)
+      throws IOException {
+    Path home = directory.resolve("home");
+    Path backup = directory.resolve("backup");
+    PackedHome.unpack(Files.readString(HOMES.resolve(release)), home);
+    int format = new FormatFile(new HomeLayout(home)).requireReadable();
+    Set<String> files = HomeTree.of(home).files().keySet();
 
-  type("backup create %s --home %s", backup, home);
-  type("backup verify %s", backup);
-  assertThat(StoredBackup.open(backup).manifest().format()).isEqualTo(format);
-  assertThat(HomeTree.of(backup.resolve("home")).files().keySet()).filteredOn(name -> !name.equals("restoring")).isSubsetOf(files);
+    type("backup create %s --home %s", backup, home);
+    type("backup verify %s", backup);
+    assertThat(StoredBackup.open(backup).manifest().format()).isEqualTo(format);
+    assertThat(HomeTree.of(backup.resolve("home")).files().keySet())
+        .filteredOn(name -> !name.equals("restoring"))
+        .isSubsetOf(files);
 
-  type("backup restore %s --home %s --yes", backup, home);
-  type("signer recover --home %s --accept-double-signing --yes", home);
-  continueChains(home);
-}
+    type("backup restore %s --home %s --yes", backup, home);
+    type("signer recover --home %s --accept-double-signing --yes", home);
+    continueChains(home);
+  }
 
-private static void continueChains(Path home) {
-try (SoleValidator sole = SoleValidator.of(home)) {
+  private static void continueChains(Path home) {
+    try (SoleValidator sole = SoleValidator.of(home)) {
       sole.start();
       pay(sole, 20); // The release has used this idempotency key, so nothing is paid.
       pay(sole, 3);
@@ -104,11 +103,17 @@ try (SoleValidator sole = SoleValidator.of(home)) {
         assertThat(balance(sole, chain, 0)).isEqualTo(100);
         assertThat(balance(sole, chain, 1)).isEqualTo(123);
       }
-      assertThat(sole.node().log()).doesNotContain("storage.recovered"); }
-assertThat(new FormatFile(new HomeLayout(home)).requireReadable()).isEqualTo(FormatFile.CURRENT);
-assertThat(new HomeView(new HomeLayout(home)).stores()).hasSize(2 * CHAINS.size()).allSatisfy(store -> {
- assertThat(store.segments()).isNotEmptyDirectory();
- assertThat(store.databases()).containsExactly(store.directory()); });
+      assertThat(sole.node().log()).doesNotContain("storage.recovered");
+    }
+    assertThat(new FormatFile(new HomeLayout(home)).requireReadable())
+        .isEqualTo(FormatFile.CURRENT);
+    assertThat(new HomeView(new HomeLayout(home)).stores())
+        .hasSize(2 * CHAINS.size())
+        .allSatisfy(
+            store -> {
+              assertThat(store.segments()).isNotEmptyDirectory();
+              assertThat(store.databases()).containsExactly(store.directory());
+            });
     type("journal verify --home %s", home);
   }
 

@@ -1,37 +1,40 @@
 package org.alphadelta.app;
 
-import org.alphadelta.core.PublicKey;
-import org.alphadelta.store.disk.FileDisk;
-import org.alphadelta.core.ExitCode;
-import org.alphadelta.harness.Directories;
-import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.store.disk.HomeLayout;
-import org.alphadelta.store.chain.StoreFiles;
-import org.alphadelta.store.chain.LevelBlockStore;
-import org.alphadelta.TestFiles;
-import org.alphadelta.governance.Actors;
-import org.alphadelta.ledger.TestChains;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import jdk.jfr.Recording;
+import jdk.jfr.consumer.RecordedEvent;
+import jdk.jfr.consumer.RecordingFile;
 import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.TestFiles;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.governance.Actors;
+import org.alphadelta.harness.Directories;
+import org.alphadelta.ledger.TestChains;
+import org.alphadelta.store.chain.LevelBlockStore;
+import org.alphadelta.store.chain.StoreFiles;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import jdk.jfr.consumer.RecordedEvent;
-import jdk.jfr.consumer.RecordingFile;
-import jdk.jfr.Recording;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.io.IOException;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.List;
+
 /** Tests what a backup reads of the files that the backup before it has. */
 @Tag("slow")
 @NotInMainnetBuild
 class RepeatedBackupTest extends BackupScene {
   private static final int HEIGHT = 70;
 
-  private final TestChains chains = new TestChains(TestChains.origins(Actors.committee(4, 1), 0, 2_000));
+  private final TestChains chains =
+      new TestChains(TestChains.origins(Actors.committee(4, 1), 0, 2_000));
   private Path store;
   private Path second;
 
@@ -45,9 +48,10 @@ class RepeatedBackupTest extends BackupScene {
     chains.alphaTo(HEIGHT);
     storeChain(chains);
     Path segments = new StoreFiles(store).segments();
-    files = List.of(
-        old.relativize(segments.resolve(new FileDisk().list(segments).getFirst())),
-        old.relativize(TestFiles.first(new StoreFiles(store).pages(), ".pages")));
+    files =
+        List.of(
+            old.relativize(segments.resolve(new FileDisk().list(segments).getFirst())),
+            old.relativize(TestFiles.first(new StoreFiles(store).pages(), ".pages")));
     backUp();
   }
 
@@ -60,7 +64,8 @@ class RepeatedBackupTest extends BackupScene {
   @Test
   void closedFilesAreReadAgainOnlyOnRequest() throws IOException {
     Map<Path, Long> daily = countReadBytes("backup create %s --home %s", second);
-    Map<Path, Long> verified = countReadBytes("backup create %s --home %s --verify", directory.resolve("third"));
+    Map<Path, Long> verified =
+        countReadBytes("backup create %s --home %s --verify", directory.resolve("third"));
     for (Path file : files) {
       long size = Files.size(old.resolve(file));
       assertThat(daily.get(file)).as("%s of %s bytes", file, size).isLessThan(size / 4);
@@ -71,7 +76,8 @@ class RepeatedBackupTest extends BackupScene {
     restore(second, fresh).exitsWith(0);
     try (LevelBlockStore blocks = LevelBlockStore.open(fresh.resolve(old.relativize(store)))) {
       for (int height = 1; height <= HEIGHT; height++) {
-        assertThat(blocks.block(height).orElseThrow().block()).isEqualTo(chains.alphaBlocks.get(height - 1).block());
+        assertThat(blocks.block(height).orElseThrow().block())
+            .isEqualTo(chains.alphaBlocks.get(height - 1).block());
       }
     }
   }
@@ -80,7 +86,11 @@ class RepeatedBackupTest extends BackupScene {
   private Map<Path, Long> countReadBytes(String command, Path target) throws IOException {
     Path events = directory.resolve("reads.jfr");
     try (Recording recording = new Recording()) {
-      recording.enable("jdk.FileRead").withoutThreshold().withoutStackTrace().with("throttle", "off");
+      recording
+          .enable("jdk.FileRead")
+          .withoutThreshold()
+          .withoutStackTrace()
+          .with("throttle", "off");
       recording.start();
       cli.type(command, target, old).exitsWith(0);
       recording.stop();
@@ -89,7 +99,8 @@ class RepeatedBackupTest extends BackupScene {
     Map<Path, Long> bytes = new HashMap<>();
     for (RecordedEvent read : RecordingFile.readAllEvents(events)) {
       Path path = Path.of(String.valueOf(read.getString("path")));
-      files.stream().filter(file -> path.startsWith(directory) && path.endsWith(file))
+      files.stream()
+          .filter(file -> path.startsWith(directory) && path.endsWith(file))
           .forEach(file -> bytes.merge(file, read.getLong("bytesRead"), Long::sum));
     }
     return bytes;
@@ -117,14 +128,16 @@ class RepeatedBackupTest extends BackupScene {
   void damageThatTheCheckMeetsInASharedFileIsNotBlamedOnTheHome() throws IOException {
     Path pages = in(backup, files.getLast());
     TestFiles.flipBit(pages, (int) Files.size(pages) - 1); // in the root, which every check reads
-    assertThat(cli.type("backup create %s --home %s", second, old).exitsWith(0).err()).contains("note: " + pages);
+    assertThat(cli.type("backup create %s --home %s", second, old).exitsWith(0).err())
+        .contains("note: " + pages);
     cli.type("backup verify %s", second).exitsWith(0);
   }
 
   @Test
   void aSegmentOfTheSameNameAndSizeWithOtherSignersIsCopied() throws IOException {
     List<PublicKey> signers = chains.alpha.committee().keys().subList(1, 5);
-    chains.alphaBlocks.replaceAll(one -> TestChains.certify(chains.alpha.chain(), one.block(), signers));
+    chains.alphaBlocks.replaceAll(
+        one -> TestChains.certify(chains.alpha.chain(), one.block(), signers));
     Directories.delete(store);
     storeChain(chains);
     Path segment = files.getFirst();

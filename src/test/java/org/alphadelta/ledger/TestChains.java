@@ -114,12 +114,16 @@ public final class TestChains {
   }
 
   /** Creates both chains for testnet g0. Every validator starts with {@link #START_BALANCE}. */
-  public static List<ChainOrigin> origins(Committee committee, long deltaMin) { return origins(committee, deltaMin, 0); }
+  public static List<ChainOrigin> origins(Committee committee, long deltaMin) {
+    return origins(committee, deltaMin, 0);
+  }
 
-/** Also funds so many accounts that cannot sign. */
-public static List<ChainOrigin> origins(Committee committee, long deltaMin, int others) {
-SortedMap<PublicKey, Account> accounts = new TreeMap<>();
-for (int i = 0; i < others; i++) { accounts.put(new PublicKey(hash("account " + i).bytes()), new Account(START_BALANCE, 0)); }
+  /** Also funds so many accounts that cannot sign. */
+  public static List<ChainOrigin> origins(Committee committee, long deltaMin, int others) {
+    SortedMap<PublicKey, Account> accounts = new TreeMap<>();
+    for (int i = 0; i < others; i++) {
+      accounts.put(new PublicKey(hash("account " + i).bytes()), new Account(START_BALANCE, 0));
+    }
     committee.keys().forEach(k -> accounts.put(k, new Account(START_BALANCE, 0)));
     ChainState alphaState = ChainState.of(NetworkId.TESTNET, ChainKind.ALPHA, accounts);
     ChainState deltaState = ChainState.of(NetworkId.TESTNET, ChainKind.DELTA, accounts);

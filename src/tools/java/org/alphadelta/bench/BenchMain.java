@@ -23,7 +23,8 @@ import picocli.CommandLine.Command;
       UpgradeBench.class,
       FailoverBench.class,
       AgeBench.class,
-      StateBench.class, StoreBench.class,
+      StateBench.class,
+      StoreBench.class,
       TrainCommand.class
     })
 public final class BenchMain extends CommandGroup {

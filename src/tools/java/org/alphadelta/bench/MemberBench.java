@@ -1,20 +1,16 @@
 package org.alphadelta.bench;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.played.PlayedCommittee;
-import org.alphadelta.ledger.SignedTransaction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -50,11 +46,7 @@ final class MemberBench extends Benchmark {
           "Transfers a second on Alpha, spread over all members (default: ${DEFAULT-VALUE}).")
   private int rate = 1_000;
 
-  
-  record Report(
-      int committee,
-      int rate,
-      @JsonUnwrapped LoadedNetwork.Measured measured) {}
+  record Report(int committee, int rate, @JsonUnwrapped LoadedNetwork.Measured measured) {}
 
   @Override
   void checkOptions() {
@@ -105,7 +97,7 @@ final class MemberBench extends Benchmark {
     try (BlockWatch watch = loaded.watch(played::decided);
         LoadGenerator clients = new LoadGenerator(senders, entries)) {
       clients.offer(rate);
-      return new Report(committee, rate, loaded.measure(watch, clients, run));}
+      return new Report(committee, rate, loaded.measure(watch, clients, run));
+    }
   }
-
-  }
+}

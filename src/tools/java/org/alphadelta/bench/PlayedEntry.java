@@ -1,8 +1,9 @@
 package org.alphadelta.bench;
 
-import org.alphadelta.ledger.SignedTransaction;
-import org.alphadelta.harness.played.PlayedCommittee;
 import java.util.List;
+import org.alphadelta.harness.played.PlayedCommittee;
+import org.alphadelta.ledger.SignedTransaction;
+
 /** Submits to the played members. Sending threads may share it. */
 record PlayedEntry(PlayedCommittee played) implements SubmitChannel {
   @Override

@@ -1,47 +1,51 @@
 package org.alphadelta.bench;
 
-import org.alphadelta.ledger.SignedTransaction;
-import org.alphadelta.app.Main;
-import org.alphadelta.harness.Waiting;
-import org.alphadelta.core.OperatorError;
-import org.alphadelta.store.leveldb.LevelEngine;
-import org.alphadelta.store.leveldb.LevelDatabase;
-import org.alphadelta.genesis.GenesisGenerator;
-import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.store.disk.HomeLayout;
-import org.alphadelta.crypto.KeyPair;
-import org.alphadelta.harness.played.PlayedCommittee;
-import org.alphadelta.harness.LiveMember;
-import org.alphadelta.harness.LiveNetwork;
-import org.alphadelta.store.disk.FileDisk;
-import org.alphadelta.store.disk.FileTree;
-import org.alphadelta.ledger.AlphaView;
-import org.alphadelta.ledger.StoredAlphaView;
-import org.alphadelta.ledger.ChainHead;
-import org.alphadelta.store.chain.Retention;
-import org.alphadelta.store.chain.LevelBlockStore;
-import org.alphadelta.core.Labeled;
-import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Command;
-import java.time.Duration;
+import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.io.IOException;
-import java.util.Optional;
-import java.util.Map;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.alphadelta.app.Main;
+import org.alphadelta.core.Labeled;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.genesis.GenesisGenerator;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.harness.LiveMember;
+import org.alphadelta.harness.LiveNetwork;
+import org.alphadelta.harness.Waiting;
+import org.alphadelta.harness.played.PlayedCommittee;
+import org.alphadelta.ledger.AlphaView;
+import org.alphadelta.ledger.ChainHead;
+import org.alphadelta.ledger.StoredAlphaView;
+import org.alphadelta.store.chain.LevelBlockStore;
+import org.alphadelta.store.chain.Retention;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.FileTree;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.leveldb.LevelDatabase;
+import org.alphadelta.store.leveldb.LevelEngine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
 /**
  * The {@code adn bench store} command. {@code .ci/storage.py} also compiles it against 0.3.0, so it
  * may use only what that release has.
  */
 @Command(
     name = "store",
-    description = "Measure what a node writes to its disk, and what it keeps. Most jobs fill a store directly, with random bytes for signatures and memos. Needs Linux.",
-    footer = {"  adn bench store transfers --transfers 100000", "  adn bench store idle --committee 100"})
+    description =
+        "Measure what a node writes to its disk, and what it keeps. Most jobs fill a store directly, with random bytes for signatures and memos. Needs Linux.",
+    footer = {
+      "  adn bench store transfers --transfers 100000",
+      "  adn bench store idle --committee 100"
+    })
 final class StoreBench extends Benchmark {
   private static final int FEW_ACCOUNTS = 1_000;
   private static final int MAX_COUNT = 5_000_000;
@@ -57,29 +61,48 @@ final class StoreBench extends Benchmark {
   /** Linux does not count what a process writes here, and a sync takes no time. */
   private static final Path MEMORY = Path.of("/dev/shm");
 
-  enum Job implements Labeled { TRANSFERS, COLLECTOR, NODE, IDLE, AGE }
+  enum Job implements Labeled {
+    TRANSFERS,
+    COLLECTOR,
+    NODE,
+    IDLE,
+    AGE
+  }
 
-  @Parameters(paramLabel = "JOB", description =
-      "transfers: a store's writes and size, for the first transfers and for as many more. "
-      + "collector: the same, over whole cycles of the collector of account pages. "
-      + "node: what a real validator writes outside that store. "
-      + "idle: the daily growth of both chains. "
-      + "age: only add empty blocks to the home v1 in --keep.")
+  @Parameters(
+      paramLabel = "JOB",
+      description =
+          "transfers: a store's writes and size, for the first transfers and for as many more. "
+              + "collector: the same, over whole cycles of the collector of account pages. "
+              + "node: what a real validator writes outside that store. "
+              + "idle: the daily growth of both chains. "
+              + "age: only add empty blocks to the home v1 in --keep.")
   private Job job = Job.TRANSFERS;
 
-  @Option(names = "--transfers", description = "Number of transfers to measure (default: ${DEFAULT-VALUE}).")
+  @Option(
+      names = "--transfers",
+      description = "Number of transfers to measure (default: ${DEFAULT-VALUE}).")
   private int transfers = 10_000;
 
-  @Option(names = "--accounts", description = "Number of accounts, for transfers and collector (default: ${DEFAULT-VALUE}).")
+  @Option(
+      names = "--accounts",
+      description = "Number of accounts, for transfers and collector (default: ${DEFAULT-VALUE}).")
   private int accounts = FEW_ACCOUNTS;
 
-  @Option(names = "--committee", description = "Number of validators, for node, idle and age (default: ${DEFAULT-VALUE}).")
+  @Option(
+      names = "--committee",
+      description = "Number of validators, for node, idle and age (default: ${DEFAULT-VALUE}).")
   private int committee = 4;
 
-  @Option(names = "--blocks", description = "Empty blocks of each chain, for idle and age (default: ${DEFAULT-VALUE}).")
+  @Option(
+      names = "--blocks",
+      description = "Empty blocks of each chain, for idle and age (default: ${DEFAULT-VALUE}).")
   private int blocks = 10_000;
 
-  @Option(names = "--keep", paramLabel = "DIR", description = "The network that age creates or continues.")
+  @Option(
+      names = "--keep",
+      paramLabel = "DIR",
+      description = "The network that age creates or continues.")
   private Optional<Path> keep = Optional.empty();
 
   /** What a validator writes to all its files but Alpha's store. */
@@ -99,7 +122,8 @@ final class StoreBench extends Benchmark {
   @Override
   Object measure() throws IOException {
     try (TemporaryFolder disk = TemporaryFolder.create();
-        TemporaryFolder memory = new TemporaryFolder(Files.createTempDirectory(MEMORY, "adn-bench"))) {
+        TemporaryFolder memory =
+            new TemporaryFolder(Files.createTempDirectory(MEMORY, "adn-bench"))) {
       return switch (job) {
         case TRANSFERS -> measureStore(disk.path(), Retention.STANDARD, transfers);
         case COLLECTOR -> measureStore(disk.path(), FEW_STATES, StoreLoad.BLOCK_TRANSFERS);
@@ -126,7 +150,8 @@ final class StoreBench extends Benchmark {
     List<KeyPair> keys = Senders.accounts(FEW_ACCOUNTS + committee - 1);
     List<KeyPair> payers = keys.subList(0, FEW_ACCOUNTS);
     List<KeyPair> others = keys.subList(FEW_ACCOUNTS, keys.size());
-    try (LiveNetwork network = PlayedCommittee.found(folder, payers, others, NetworkOptions.DEFAULT_TIMING);
+    try (LiveNetwork network =
+            PlayedCommittee.found(folder, payers, others, NetworkOptions.DEFAULT_TIMING);
         PlayedCommittee played = new PlayedCommittee(network, others, payers)) {
       LiveMember node = network.members().getFirst();
       Path store = store(network, ChainKind.ALPHA);
@@ -137,17 +162,23 @@ final class StoreBench extends Benchmark {
       network.start(node, Main.class, List.of("-Xmx512m"));
       LoadedNetwork.awaitBlocks(network, network.members(), START_TIMEOUT);
       Senders senders = new Senders(network.pair().chain(ChainKind.ALPHA), payers, committee);
-      LoadedNetwork loaded = new LoadedNetwork(network, network.members(), network.members(), senders);
+      LoadedNetwork loaded =
+          new LoadedNetwork(network, network.members(), network.members(), senders);
       return new NodeReport(loadNode(loaded, played, 1), loadNode(loaded, played, committee));
     }
   }
 
   /** Gives the real validator the transfers of so many members. */
-  private NodeWrites loadNode(LoadedNetwork loaded, PlayedCommittee played, int shares) throws IOException {
+  private NodeWrites loadNode(LoadedNetwork loaded, PlayedCommittee played, int shares)
+      throws IOException {
     LiveMember node = loaded.validators().getFirst();
     List<List<SubmitChannel>> entries = new ArrayList<>();
     while (entries.size() < committee) {
-      entries.add(List.of(entries.size() < shares ? new BatchSubmitChannel(new RestConnection(node.restPort())) : new PlayedEntry(played)));
+      entries.add(
+          List.of(
+              entries.size() < shares
+                  ? new BatchSubmitChannel(new RestConnection(node.restPort()))
+                  : new PlayedEntry(played)));
     }
     try (BlockWatch watch = loaded.watch(played::decided);
         LoadGenerator clients = new LoadGenerator(loaded.senders(), entries)) {
@@ -156,9 +187,13 @@ final class StoreBench extends Benchmark {
       Consumption before = Consumption.of(loaded.network().pid(node));
       long height = node.height(ChainKind.ALPHA);
       double done = (double) awaitTransfers(watch, clients, transfers);
-      NodeWrites writes = new NodeWrites(
-          Rounded.ratio(0, (double) Consumption.of(loaded.network().pid(node)).since(before).diskBytes(), done),
-          Rounded.ratio(0, done, (double) (node.height(ChainKind.ALPHA) - height)));
+      NodeWrites writes =
+          new NodeWrites(
+              Rounded.ratio(
+                  0,
+                  (double) Consumption.of(loaded.network().pid(node)).since(before).diskBytes(),
+                  done),
+              Rounded.ratio(0, done, (double) (node.height(ChainKind.ALPHA) - height)));
       while (!clients.drain()) {
         watch.next(clients::included);
       }
@@ -166,7 +201,8 @@ final class StoreBench extends Benchmark {
     }
   }
 
-  private static long awaitTransfers(BlockWatch watch, LoadGenerator clients, int least) throws IOException {
+  private static long awaitTransfers(BlockWatch watch, LoadGenerator clients, int least)
+      throws IOException {
     long done = 0;
     while (done < least) {
       watch.next(clients::included);
@@ -189,7 +225,8 @@ final class StoreBench extends Benchmark {
   private static long compactStores(LiveNetwork network) {
     long bytes = 0;
     for (ChainKind kind : ChainKind.values()) {
-      try (LevelDatabase database = LevelDatabase.open(store(network, kind), LevelEngine.Tuning.BLOCKS)) {
+      try (LevelDatabase database =
+          LevelDatabase.open(store(network, kind), LevelEngine.Tuning.BLOCKS)) {
         database.compact(new byte[] {0}, new byte[] {-1, -1});
       }
       bytes += new FileTree(new FileDisk(), store(network, kind)).bytes();
@@ -215,7 +252,8 @@ final class StoreBench extends Benchmark {
   }
 
   private LiveNetwork foundIdle(Path folder) throws IOException {
-    return PlayedCommittee.found(folder, List.of(), Senders.accounts(committee - 1), NetworkOptions.DEFAULT_TIMING);
+    return PlayedCommittee.found(
+        folder, List.of(), Senders.accounts(committee - 1), NetworkOptions.DEFAULT_TIMING);
   }
 
   private static void appendEmpty(LiveNetwork network, int count) throws IOException {
@@ -225,8 +263,12 @@ final class StoreBench extends Benchmark {
     long first = System.currentTimeMillis() - MAX_COUNT * interval;
     try (LevelBlockStore alphaStore = LevelBlockStore.open(store(network, ChainKind.ALPHA));
         LevelBlockStore deltaStore = LevelBlockStore.open(store(network, ChainKind.DELTA))) {
-      ChainHead alpha = ChainHead.restore(alphaStore.initialize(GenesisGenerator.origin(genesis.alpha())), alphaStore);
-      ChainHead delta = ChainHead.restore(deltaStore.initialize(GenesisGenerator.origin(genesis.delta())), deltaStore);
+      ChainHead alpha =
+          ChainHead.restore(
+              alphaStore.initialize(GenesisGenerator.origin(genesis.alpha())), alphaStore);
+      ChainHead delta =
+          ChainHead.restore(
+              deltaStore.initialize(GenesisGenerator.origin(genesis.delta())), deltaStore);
       AlphaView view = new StoredAlphaView(alpha.origin(), alphaStore);
       for (int i = 0; i < count; i++) {
         long millis = first + alpha.height() * interval;

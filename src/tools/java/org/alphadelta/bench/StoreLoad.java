@@ -1,21 +1,20 @@
 package org.alphadelta.bench;
 
-import org.alphadelta.store.disk.FileDisk;
-import org.alphadelta.store.disk.FileTree;
-import org.alphadelta.ledger.StoredAlphaView;
-import org.alphadelta.ledger.ChainHead;
-import org.alphadelta.store.chain.Retention;
-import org.alphadelta.store.chain.LevelBlockStore;
 import com.google.common.util.concurrent.Uninterruptibles;
-import java.time.Duration;
+import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
-import java.io.IOException;
+import java.time.Duration;
 import java.util.Arrays;
-import java.util.Optional;
 import java.util.DoubleSummaryStatistics;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Optional;
+import org.alphadelta.ledger.ChainHead;
+import org.alphadelta.ledger.StoredAlphaView;
+import org.alphadelta.store.chain.LevelBlockStore;
+import org.alphadelta.store.chain.Retention;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.FileTree;
+
 /** Fills one chain's store with transfers in this process, and counts what goes to the disk. */
 final class StoreLoad implements AutoCloseable {
   /** The transfers in a typical block of four validators under heavy load. */
@@ -31,7 +30,8 @@ final class StoreLoad implements AutoCloseable {
    * @param keptBytesPerTx the mean of the store's size, divided by all transfers up to that moment
    * @param collections how often the garbage among the account pages was collected
    */
-  record Stretch(int transfers, BigDecimal writtenBytesPerTx, BigDecimal keptBytesPerTx, int collections) {}
+  record Stretch(
+      int transfers, BigDecimal writtenBytesPerTx, BigDecimal keptBytesPerTx, int collections) {}
 
   private final Path directory;
   private final LevelBlockStore store;
@@ -60,21 +60,33 @@ final class StoreLoad implements AutoCloseable {
       if (transfers - least > MAX_UNCOLLECTED_TRANSFERS) {
         throw new IOException("the store has not collected its garbage");
       }
-      head = blocks.append(head, store, new StoredAlphaView(head.origin(), store), 0, BLOCK_TRANSFERS);
+      head =
+          blocks.append(head, store, new StoredAlphaView(head.origin(), store), 0, BLOCK_TRANSFERS);
       transfers += BLOCK_TRANSFERS;
       collected = awaitCollector();
       collections += collected ? 1 : 0;
       if (head.height() % SAMPLE_BLOCKS == 0 || transfers == least) {
-        kept.accept((double) new FileTree(new FileDisk(), directory).bytes() / (head.height() * BLOCK_TRANSFERS));
+        kept.accept(
+            (double) new FileTree(new FileDisk(), directory).bytes()
+                / (head.height() * BLOCK_TRANSFERS));
       }
     }
-    return new Stretch(transfers, Rounded.ratio(0, (double) (awaitWrittenBytes() - before), transfers), Rounded.to(0, kept.getAverage()), collections);
+    return new Stretch(
+        transfers,
+        Rounded.ratio(0, (double) (awaitWrittenBytes() - before), transfers),
+        Rounded.to(0, kept.getAverage()),
+        collections);
   }
 
-  /** Returns whether a collection was running. Waiting makes it independent of the machine's load. */
+  /**
+   * Returns whether a collection was running. Waiting makes it independent of the machine's load.
+   */
   private static boolean awaitCollector() {
     Thread[] threads = new Thread[2 * Thread.activeCount()];
-    Optional<Thread> collector = Arrays.stream(threads, 0, Thread.enumerate(threads)).filter(thread -> thread.getName().equals("page-collector")).findAny();
+    Optional<Thread> collector =
+        Arrays.stream(threads, 0, Thread.enumerate(threads))
+            .filter(thread -> thread.getName().equals("page-collector"))
+            .findAny();
     collector.ifPresent(Uninterruptibles::joinUninterruptibly);
     return collector.isPresent();
   }

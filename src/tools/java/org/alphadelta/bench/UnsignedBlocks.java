@@ -1,25 +1,26 @@
 package org.alphadelta.bench;
 
-import org.alphadelta.core.Quorum;
-import org.alphadelta.ledger.Ledger;
-import org.alphadelta.ledger.CertifiedBlock;
-import org.alphadelta.consensus.message.CommitCertificate;
-import org.alphadelta.consensus.message.VoteSignature;
-import org.alphadelta.ledger.BuiltBlock;
-import org.alphadelta.ledger.BlockBuilder;
-import org.alphadelta.ledger.AlphaView;
-import org.alphadelta.ledger.BlockStore;
-import org.alphadelta.ledger.ChainHead;
-import org.alphadelta.ledger.Payload;
-import org.alphadelta.ledger.Transaction;
-import org.alphadelta.ledger.SignedTransaction;
-import org.alphadelta.core.Signature;
-import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.Bytes;
-import java.util.stream.IntStream;
-import java.util.Random;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.alphadelta.consensus.message.CommitCertificate;
+import org.alphadelta.consensus.message.VoteSignature;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Quorum;
+import org.alphadelta.core.Signature;
+import org.alphadelta.ledger.AlphaView;
+import org.alphadelta.ledger.BlockBuilder;
+import org.alphadelta.ledger.BlockStore;
+import org.alphadelta.ledger.BuiltBlock;
+import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.ChainHead;
+import org.alphadelta.ledger.Ledger;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.Transaction;
+
 /**
  * Appends blocks as consensus would, but with random bytes in place of all signatures. A store
  * verifies none of them, and can compress them as little as real ones.
@@ -44,22 +45,34 @@ final class UnsignedBlocks {
     }
     List<PublicKey> members = head.committee().keys();
     PublicKey proposer = members.get((int) (head.height() % members.size()));
-    if (!(BlockBuilder.build(head, alpha, proposer, millis, content, BenchChain.TRUSTING) instanceof BuiltBlock.Built built)
+    if (!(BlockBuilder.build(head, alpha, proposer, millis, content, BenchChain.TRUSTING)
+            instanceof BuiltBlock.Built built)
         || built.block().transactions().size() != transfers) {
-      throw new IllegalStateException("cannot build block " + head.nextHeight() + " of " + head.chain());
+      throw new IllegalStateException(
+          "cannot build block " + head.nextHeight() + " of " + head.chain());
     }
     List<VoteSignature> precommits =
-        members.stream().limit(Quorum.agreementNeeded(members.size())).map(key -> new VoteSignature(key, randomSignature())).toList();
-    CommitCertificate certificate = CommitCertificate.of(head.nextHeight(), 0, built.block().hash(), precommits);
-    return Ledger.applied(head, new CertifiedBlock(built.block(), certificate), built.selection().executed()).storeIn(store);
+        members.stream()
+            .limit(Quorum.agreementNeeded(members.size()))
+            .map(key -> new VoteSignature(key, randomSignature()))
+            .toList();
+    CommitCertificate certificate =
+        CommitCertificate.of(head.nextHeight(), 0, built.block().hash(), precommits);
+    return Ledger.applied(
+            head, new CertifiedBlock(built.block(), certificate), built.selection().executed())
+        .storeIn(store);
   }
 
   /** Each memo makes up for the size of the last transfer, so the mean is {@link Senders#BYTES}. */
   private SignedTransaction nextTransfer(ChainHead head) {
     int sender = random.nextInt(accounts.size());
-    Payload payment = new Payload.TransferPublic(accounts.get(random.nextInt(accounts.size())), 1, randomBytes(memoBytes));
-    SignedTransaction transfer = new SignedTransaction(
-        new Transaction(head.chain(), accounts.get(sender), sequences[sender]++, payment), randomSignature());
+    Payload payment =
+        new Payload.TransferPublic(
+            accounts.get(random.nextInt(accounts.size())), 1, randomBytes(memoBytes));
+    SignedTransaction transfer =
+        new SignedTransaction(
+            new Transaction(head.chain(), accounts.get(sender), sequences[sender]++, payment),
+            randomSignature());
     memoBytes += Senders.BYTES - transfer.canonical().length();
     return transfer;
   }

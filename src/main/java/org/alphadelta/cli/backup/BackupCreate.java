@@ -66,10 +66,13 @@ final class BackupCreate extends AdnCommand {
               + "node must be stopped. This home is retired and signs no more.")
   private Optional<String> moveTo = Optional.empty();
 
-  @Option(names = "--verify", description = "Also read and check the blocks and accounts that the newest backup already has. Files that are damaged there are copied again.")
-private boolean verifies;
+  @Option(
+      names = "--verify",
+      description =
+          "Also read and check the blocks and accounts that the newest backup already has. Files that are damaged there are copied again.")
+  private boolean verifies;
 
-@Mixin private final ConfirmOption confirmation = new ConfirmOption();
+  @Mixin private final ConfirmOption confirmation = new ConfirmOption();
 
   @Override
   protected int run() throws IOException, ConfigException {

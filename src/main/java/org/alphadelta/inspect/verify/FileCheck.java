@@ -1,12 +1,12 @@
 package org.alphadelta.inspect.verify;
 
 import java.nio.file.Path;
-import java.util.function.Predicate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.inspect.read.AnchorFindings;
 import org.alphadelta.inspect.read.Finding;
@@ -55,10 +55,12 @@ public final class FileCheck {
   }
 
   /** Checks a stopped node's files other than its journal, with every byte of its block stores. */
-  public static List<Finding> ofStopped(HomeLayout home) { return ofStopped(home, file -> false); }
+  public static List<Finding> ofStopped(HomeLayout home) {
+    return ofStopped(home, file -> false);
+  }
 
-/** Leaves out the content of the segments and page files that the caller vouches for. */
-public static List<Finding> ofStopped(HomeLayout home, Predicate<Path> isVouchedFor) {
+  /** Leaves out the content of the segments and page files that the caller vouches for. */
+  public static List<Finding> ofStopped(HomeLayout home, Predicate<Path> isVouchedFor) {
     List<Finding> findings = new ArrayList<>();
     FileCheck files = new FileCheck(home, damage -> findings.add(Finding.of(damage)));
     files.view.databases().stream()
