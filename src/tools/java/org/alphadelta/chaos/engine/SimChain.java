@@ -84,12 +84,8 @@ final class SimChain {
 
   /** Begins to take part, once the chain is loaded. */
   void start() {
-
-    long own = new OwnSignatures(node::holds).newest(ledger.store(), head().height());
-    ledger
-        .store()
-        .certified(own)
-        .ifPresent(block -> voter.ifPresent(v -> v.seeOwn(block.certificate())));
+    voter.ifPresent(
+        v -> v.seeOwn(new OwnSignatures(node::holds).newest(ledger.store(), head().height())));
     startHeight();
   }
 
@@ -162,7 +158,8 @@ final class SimChain {
 
   /** Stores a block that block sync has delivered. */
   void synced(LedgerStep.Applied step) {
-    voter.ifPresent(v -> v.seeOwn(step.batch().last().certificate()));
+    voter.ifPresent(
+        v -> v.seeOwn(new OwnSignatures(node::holds).in(step.batch().last().certificate())));
     store(step);
     voter.ifPresent(v -> v.handle(new EngineInput.HeightSynced(head().height())));
   }

@@ -14,8 +14,8 @@ import org.alphadelta.consensus.engine.Engine;
 import org.alphadelta.consensus.engine.EngineConfig;
 import org.alphadelta.consensus.engine.EngineInput;
 import org.alphadelta.consensus.engine.PeerIdentity;
-import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.consensus.message.ConsensusMessage;
+import org.alphadelta.consensus.message.SignedVote;
 import org.alphadelta.consensus.round.Proposers;
 import org.alphadelta.consensus.round.Timeout;
 import org.alphadelta.consensus.round.Timeouts;
@@ -25,7 +25,6 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.ledger.BlockExecutor;
 import org.alphadelta.ledger.BlockStore;
-import org.alphadelta.ledger.OwnSignatures;
 import org.alphadelta.signer.ChainChannel;
 import org.alphadelta.wire.PeerMessage;
 
@@ -92,11 +91,9 @@ final class SimVoter {
    * Shows the engine this validator's precommit in a certificate, so that it notices a signature
    * that it has forgotten. A Byzantine node must not see what its behaviours have signed.
    */
-  void seeOwn(CommitCertificate certificate) {
+  void seeOwn(List<SignedVote> votes) {
     if (!node.isByzantine()) {
-      new OwnSignatures(node::holds)
-          .in(certificate)
-          .forEach(vote -> handle(new EngineInput.SeeOwn(vote)));
+      votes.forEach(vote -> handle(new EngineInput.SeeOwn(vote)));
     }
   }
 
