@@ -11,7 +11,7 @@ import org.alphadelta.core.Bytes;
 /**
  * The small records that the store reads with every block, and which of them are absent. LevelDB
  * compacts a table that a few hundred lookups have searched in vain, so without this cache it would
- * merge each new table with the whole index of transactions. Thread-safe.
+ * merge each new table at once. Thread-safe.
  */
 final class RecordCache {
   /** Each block adds three records, which are read when the standard retention drops its state. */

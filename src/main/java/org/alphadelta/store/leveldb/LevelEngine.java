@@ -30,10 +30,10 @@ public enum LevelEngine {
     PLAIN(8, CompressionType.NONE),
 
     /**
-     * For blocks and their indexes. Every fourth full buffer is merged with the index of
-     * transactions, so a larger buffer writes less. Each transaction repeats its chain's id.
+     * For a chain's commits and recent records. The buffer is small, because a start and each
+     * offline reader go through its log.
      */
-    BLOCKS(18, CompressionType.SNAPPY);
+    BLOCKS(4, CompressionType.SNAPPY);
 
     private final int bufferMib;
     private final CompressionType compression;
