@@ -11,17 +11,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.alphadelta.core.Hash;
 import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.ReadOnlyDisk;
 import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.store.leveldb.LevelCopy;
 
-/** Checks and copies the runs of a store from outside. It changes no file of the store. */
-public record IndexFiles(Disk disk, Path store) {
+/** Checks and copies the runs of a store whose node may be running. It changes none of them. */
+record IndexFiles(Disk disk, Path store) {
+  private static final List<String> DERIVED = List.of(BlockIndexes.HASHES, BlockIndexes.ACCOUNTS);
+
+  /** How often a folder is read again because the node has changed it meanwhile. */
+  private static final int ATTEMPTS = 100;
+
+  IndexFiles(Path store) {
+    this(new ReadOnlyDisk(), store);
+  }
+
   static StoreDamage lost(Path store, IndexRun.Heights gap) {
     return new StoreDamage(
         store.resolve(PrunedIds.FOLDER),
@@ -31,88 +39,103 @@ public record IndexFiles(Disk disk, Path store) {
             gap.first(), gap.last()));
   }
 
-  /**
-   * Returns the damage of the pruned ids. Unless {@code everyPage}, it reads only each file's end.
-   */
-  List<StoreDamage> checkPrunedIds(Hash genesis, long pruned, boolean everyPage) {
-    List<StoreDamage> damages = new ArrayList<>();
-    new PrunedIds(disk, store, PrunedIds.REMEMBERED, damages::add)
-        .load(genesis, pruned, everyPage)
-        .forEach(gap -> damages.add(lost(store, gap)));
+  /** Verifies every page of a store whose blocks are intact, unless it awaits its conversion. */
+  List<StoreDamage> audit() {
+    try {
+      Optional<Hash> genesis = StoredBlocks.newest(store, BlockKeys.ORIGIN).map(Hash::of);
+      return genesis.isEmpty() || BlockConversion.isDue(store)
+          ? List.of()
+          : audit(
+              genesis.get(),
+              StoredBlocks.pruned(store),
+              heights -> StoredBlocks.hashes(store, heights));
+    } catch (StoreDamage damage) {
+      return List.of(damage);
+    }
+  }
+
+  List<StoreDamage> audit(Hash genesis, long pruned, Function<Set<Long>, Map<Long, Hash>> hashes) {
+    List<StoreDamage> damages = new ArrayList<>(auditPrunedIds(genesis, pruned));
+    DERIVED.forEach(folder -> damages.addAll(auditDerived(folder, pruned, hashes)));
     return damages;
   }
 
-  /**
-   * Reads all runs that a node can build again. The store must be closed, and otherwise intact.
-   *
-   * @param gaps receives a folder and a sentence for each run that is lacking before a later one.
-   *     That is no damage, because an unfinished rebuild looks the same.
-   */
-  public void checkDerived(Consumer<StoreDamage> found, BiConsumer<Path, String> gaps) {
-    if (disk.exists(store.resolve(BlockIndexes.HASHES))) {
-      checkDerived(
-          StoredBlocks.pruned(store), heights -> StoredBlocks.hashes(store, heights), found, gaps);
-    }
-  }
-
-  void checkDerived(
-      long pruned,
-      Function<Set<Long>, Map<Long, Hash>> hashes,
-      Consumer<StoreDamage> found,
-      BiConsumer<Path, String> gaps) {
-    for (String name : List.of(BlockIndexes.HASHES, BlockIndexes.ACCOUNTS)) {
-      Path path = store.resolve(name);
-      RunFolder folder =
-          new RunFolder(
-              disk,
-              path,
-              damage ->
-                  found.accept(
-                      new StoreDamage(
-                          damage.file(),
-                          damage.offset(),
-                          damage.what() + "; delete this file, and the node builds it again")));
-      Map<Long, Hash> origins =
-          hashes.apply(
-              folder.names().stream()
-                  .map(run -> run.heights().last())
-                  .filter(last -> last > pruned)
-                  .collect(Collectors.toSet()));
-      folder.load(run -> Optional.ofNullable(origins.get(run.last())), true);
-      List<IndexRun> runs = folder.runs();
-      if (!runs.isEmpty()) {
-        // The index by account may begin later than the blocks.
-        long first =
-            name.equals(BlockIndexes.HASHES) ? pruned + 1 : runs.getFirst().heights().first();
-        for (IndexRun.Heights gap :
-            new IndexRun.Heights(first, runs.getLast().heights().last()).gapsIn(runs)) {
-          gaps.accept(
-              path,
-              lenientFormat(
-                  "the blocks %s to %s are not indexed; the node does that after its start",
-                  gap.first(), gap.last()));
-        }
+  private List<StoreDamage> auditPrunedIds(Hash genesis, long pruned) {
+    for (int attempt = 1; ; attempt++) {
+      List<String> names = listRuns(PrunedIds.FOLDER);
+      List<StoreDamage> damages = new ArrayList<>();
+      List<IndexRun.Heights> gaps =
+          new PrunedIds(disk, store, PrunedIds.REMEMBERED, damages::add)
+              .load(genesis, pruned, true);
+      if (damages.isEmpty()) {
+        gaps.forEach(gap -> damages.add(lost(store, gap)));
+      }
+      if (damages.isEmpty() || names.equals(listRuns(PrunedIds.FOLDER)) || attempt == ATTEMPTS) {
+        return damages;
       }
     }
   }
 
-  /** Updates the copy of one folder. If a running node merges meanwhile, the copy has a gap. */
-  void copy(String folder, Path otherStore, LevelCopy.Copier copier) throws IOException {
-    Path from = store.resolve(folder);
+  /** A missing run is no damage here, because an unfinished rebuild looks the same. */
+  private List<StoreDamage> auditDerived(
+      String name, long pruned, Function<Set<Long>, Map<Long, Hash>> hashes) {
+    List<StoreDamage> damages = new ArrayList<>();
+    RunFolder folder = new RunFolder(disk, store.resolve(name), damages::add);
+    Set<Long> ends =
+        folder.names().stream()
+            .map(run -> run.heights().last())
+            .filter(last -> last > pruned)
+            .collect(Collectors.toSet());
+    Map<Long, Hash> origins = ends.isEmpty() ? Map.of() : hashes.apply(ends);
+    folder.load(run -> Optional.ofNullable(origins.get(run.last())), true);
+    return damages.stream()
+        .filter(damage -> disk.exists(damage.file()))
+        .map(
+            damage ->
+                new StoreDamage(
+                    damage.file(),
+                    damage.offset(),
+                    damage.what() + "; delete this file, and the node builds it again"))
+        .toList();
+  }
+
+  /** Call it before LevelDB is copied, because a run that ends above the copy's head is useless. */
+  void linkDerived(Path otherStore) throws IOException {
+    for (String folder : DERIVED) {
+      copy(folder, otherStore, LevelCopy::link);
+    }
+  }
+
+  /** Call it after LevelDB is copied, because pruning saves the ids before it commits. */
+  void copyPrunedIds(Path otherStore, LevelCopy.Copier copier) throws IOException {
+    copy(PrunedIds.FOLDER, otherStore, copier);
+  }
+
+  /** Updates the copy of a folder, until no merge has come in between. */
+  private void copy(String folder, Path otherStore, LevelCopy.Copier copier) throws IOException {
     Path to = otherStore.resolve(folder);
-    List<String> names = disk.list(from, name -> RunFile.Name.parse(name).isPresent());
-    for (String gone : disk.list(to, name -> !names.contains(name))) {
-      Files.delete(to.resolve(gone));
-    }
-    for (String name : names) {
-      Path copy = Files.createDirectories(to).resolve(name);
-      try {
-        if (!Files.exists(copy)) {
-          copier.copy(from.resolve(name), copy);
+    for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+      List<String> names = listRuns(folder);
+      for (String gone : disk.list(to, name -> !names.contains(name))) {
+        Files.delete(to.resolve(gone));
+      }
+      for (String name : names) {
+        Path copy = Files.createDirectories(to).resolve(name);
+        try {
+          if (!Files.exists(copy)) {
+            copier.copy(store.resolve(folder).resolve(name), copy);
+          }
+        } catch (NoSuchFileException merged) {
+          Files.deleteIfExists(copy);
         }
-      } catch (NoSuchFileException merged) {
-        Files.deleteIfExists(copy);
+      }
+      if (names.equals(listRuns(folder))) {
+        return;
       }
     }
+  }
+
+  private List<String> listRuns(String folder) {
+    return disk.list(store.resolve(folder), name -> RunFile.Name.parse(name).isPresent());
   }
 }

@@ -110,12 +110,15 @@ public record StoreFiles(Path directory) {
 
   /** Like {@link #audit}, for the files outside LevelDB. The node may be running. */
   public List<LevelFiles.Damage> auditFiles(Predicate<Path> isVouchedFor) {
-    return isUnfinished()
-        ? List.of()
-        : Stream.concat(
+    if (isUnfinished()) {
+      return List.of();
+    }
+    List<LevelFiles.Damage> damages =
+        Stream.concat(
                 asDamages(StoredSegments.audit(directory, isVouchedFor.negate())).stream(),
                 StoredPages.audit(this, isVouchedFor).stream())
             .toList();
+    return damages.isEmpty() ? asDamages(new IndexFiles(directory).audit()) : damages;
   }
 
   private static List<LevelFiles.Damage> asDamages(List<StoreDamage> found) {
@@ -125,7 +128,8 @@ public record StoreFiles(Path directory) {
   }
 
   /**
-   * Copies a store whose node may be running. The copy of a damaged store is damaged too.
+   * Copies a store whose node may be running, without the indexes that follow from its blocks. The
+   * copy of a damaged store is damaged too.
    *
    * @param closed copies or links each file whose bytes never change
    */
@@ -135,13 +139,17 @@ public record StoreFiles(Path directory) {
       databases.update(directory, to);
       if (StoredPages.copy(this, target, databases, closed)
           && StoredSegments.copy(directory, to, closed)) {
+        new IndexFiles(directory).copyPrunedIds(to, closed);
         return;
       }
     }
   }
 
-  /** Like {@link #copyTo}, with hard links where possible. That is no backup. */
+  /**
+   * Like {@link #copyTo}, with all indexes, and with hard links where possible. That is no backup.
+   */
   public void linkTo(Path to) throws IOException {
+    new IndexFiles(directory).linkDerived(to);
     copyTo(to, (from, copy) -> new LevelCopy(from, copy).updateWithLinks(), LevelCopy::link);
   }
 

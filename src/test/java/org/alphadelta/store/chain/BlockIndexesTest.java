@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
@@ -41,6 +40,7 @@ import org.alphadelta.runtime.Pairs;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.Faults;
 import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.StoreDamage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -234,18 +234,17 @@ class BlockIndexesTest {
 
   /** Returns the files and folders that the offline check names. */
   private List<Path> checkOffline() {
-    List<Path> named = new ArrayList<>();
-    IndexFiles files = new IndexFiles(disk, STORE);
-    files.checkPrunedIds(GENESIS, chain.pruned, true).forEach(damage -> named.add(damage.file()));
-    files.checkDerived(
-        chain.pruned,
-        heights ->
-            heights.stream()
-                .filter(at -> at <= chain.height)
-                .collect(Collectors.toMap(at -> at, at -> chain.hash(at).orElseThrow())),
-        damage -> named.add(damage.file()),
-        (folder, sentence) -> named.add(folder));
-    return named;
+    return new IndexFiles(disk, STORE)
+            .audit(
+                GENESIS,
+                chain.pruned,
+                heights ->
+                    heights.stream()
+                        .filter(at -> at <= chain.height)
+                        .collect(Collectors.toMap(at -> at, at -> chain.hash(at).orElseThrow())))
+            .stream()
+            .map(StoreDamage::file)
+            .toList();
   }
 
   private List<Path> runs(String folder) {
@@ -307,11 +306,11 @@ class BlockIndexesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {BlockIndexes.HASHES, BlockIndexes.ACCOUNTS})
-  void deletedRunsArePlacedAndRebuilt(String folder) {
+  void deletedRunsAreRebuilt(String folder) {
     append(15);
     indexes.close();
     runs(folder).subList(1, 4).forEach(disk::delete);
-    assertThat(checkOffline()).containsExactly(STORE.resolve(folder));
+    assertThat(checkOffline()).as("like an unfinished rebuild").isEmpty();
     restart(disk);
     assertThat(compare()).isPositive();
     assertThat(indexes.transaction(firstId(1))).as("a hit needs no other run").isPresent();
