@@ -50,6 +50,7 @@ import org.alphadelta.crypto.ValidatorKeys;
 import org.alphadelta.crypto.VerifiedSignatures;
 import org.alphadelta.genesis.FollowRule;
 import org.alphadelta.genesis.Pins;
+import org.alphadelta.home.LeftChains;
 import org.alphadelta.log.LogAppender;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.metrics.NodeMetrics;
@@ -79,6 +80,7 @@ import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.FreeSpaceCheck;
 import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.store.disk.Underway;
 import org.alphadelta.store.genesis.ParameterStore;
 import org.alphadelta.store.leveldb.LevelEngine;
@@ -228,7 +230,11 @@ final class NodeProcess {
     } catch (OperatorError e) {
       return new Stop(ExitCode.USAGE, String.valueOf(e.getMessage()));
     }
-    new HomeConversion(disk, home).run(indexesAccounts());
+    try {
+      new HomeConversion(disk, home).run(indexesAccounts());
+    } catch (StoreDamage damage) {
+      throw new LeftChains(disk, home).withAdvice(damage);
+    }
     if (indexesAccounts()) {
       new HomeConversion(disk, home.archive()).runForReader();
     }

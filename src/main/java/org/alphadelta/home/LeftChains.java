@@ -66,7 +66,7 @@ public record LeftChains(Disk disk, HomeLayout home) {
   }
 
   /** Names the way out, if dropping chains would remove the damaged file. */
-  StoreDamage withAdvice(StoreDamage damage) {
+  public StoreDamage withAdvice(StoreDamage damage) {
     try {
       if (leftStores().stream().anyMatch(damage.file()::startsWith)) {
         return new StoreDamage(

@@ -45,6 +45,7 @@ import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.ChainOrigin;
 import org.alphadelta.ledger.SplitProof;
 import org.alphadelta.store.chain.ChainStart;
+import org.alphadelta.store.chain.HomeConversion;
 import org.alphadelta.store.chain.HomeView;
 import org.alphadelta.store.chain.InheritedStores;
 import org.alphadelta.store.chain.LevelBlockStore;
@@ -257,6 +258,7 @@ final class ForeignHome {
     Path copy = Files.createDirectories(scratch.blocks(pair.id(), kind));
     if (view.hasStore(pair.id(), kind)) {
       new StoreFiles(view.home().blocks(pair.id(), kind)).linkTo(copy);
+      HomeConversion.requireRoomForCopy(copy);
     } else if (genesis.header().inherits()) {
       GenesisPair source =
           view.genesis(UpgradeCertificates.source(creation(client)))

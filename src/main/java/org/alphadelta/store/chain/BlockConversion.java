@@ -18,8 +18,8 @@ import org.alphadelta.store.leveldb.LevelLog;
 
 /**
  * Moves the blocks that 0.2.0 or 0.3.0 kept in LevelDB to {@link Segments}, with every certificate.
- * One batch commits the segments, after they are synced and read back. A crash before it makes the
- * conversion begin again, and after it only the removal of the old records is repeated.
+ * One batch commits the segments, after they are synced and read back. After a crash before it, the
+ * segments that are complete are kept. After it, only the removal of the old records is repeated.
  */
 record BlockConversion(Disk disk, CheckedRecords database, BlockReader blocks) {
   private static final int APPEND_BYTES = 4 << 20;
@@ -33,6 +33,7 @@ record BlockConversion(Disk disk, CheckedRecords database, BlockReader blocks) {
 
   /** Receives how far a step has come. It is called often. */
   interface Progress {
+    /** {@code total} is 0 if it is not known. */
     void report(String step, long done, long total);
   }
 
@@ -50,7 +51,7 @@ record BlockConversion(Disk disk, CheckedRecords database, BlockReader blocks) {
    * Reads a closed store, and returns the size of its future segments and indexes, which are not
    * compressed.
    */
-  static long countNewBytes(Path directory) {
+  static long countNewBytes(Path directory, Runnable onRecord) {
     AtomicLong bytes = new AtomicLong();
     LevelEntries.walk(
         directory,
@@ -58,6 +59,7 @@ record BlockConversion(Disk disk, CheckedRecords database, BlockReader blocks) {
         new LevelEntries.Range(BlockKeys.block(0), BlockKeys.change(0)),
         entry -> {
           entry.value().ifPresent(value -> bytes.addAndGet(value.length + FRAMING));
+          onRecord.run();
           return true;
         });
     return bytes.get();
@@ -79,11 +81,14 @@ record BlockConversion(Disk disk, CheckedRecords database, BlockReader blocks) {
     Segments segments = blocks.segments();
     long base = blocks.number(BlockKeys.PRUNED_HEADERS);
     long head = blocks.number(BlockKeys.HEAD);
-    segments.delete(segments.list());
-    segments.load(Segments.End.after(genesis, base));
+    if (!resume(genesis, base, progress)) {
+      segments.delete(segments.list());
+      segments.load(Segments.End.after(genesis, base));
+    }
+    long resumed = segments.end().height();
     List<SegmentRecord> records = new ArrayList<>();
     long bytes = 0;
-    for (long height = base + 1; height <= head; height++) {
+    for (long height = resumed + 1; height <= head; height++) {
       records.add(readOld(height));
       bytes += records.getLast().summary().length() + records.getLast().transactions().length();
       if (height == head
@@ -95,9 +100,10 @@ record BlockConversion(Disk disk, CheckedRecords database, BlockReader blocks) {
         progress.report("copying blocks", height - base, head - base);
       }
     }
-    for (StoreDamage damage : segments.check(base, file -> true)) {
+    for (StoreDamage damage : verifyAbove(resumed, progress)) {
       throw damage;
     }
+    progress.report("copying the ids of pruned transactions", 0, 1);
     PrunedIds.convert(disk, database.directory(), database::get);
     database.commit(
         batch ->
@@ -105,6 +111,37 @@ record BlockConversion(Disk disk, CheckedRecords database, BlockReader blocks) {
                 .put(BlockKeys.SEGMENTS, segments.end().encode())
                 .put(BlockKeys.WINDOW, CertificateWindow.after(head).encode())
                 .put(BlockKeys.CONVERTING, new byte[0]));
+  }
+
+  /**
+   * Goes on after the segments of an earlier attempt, so that a service manager that limits the
+   * time of a start cannot prevent the conversion. The last file may not be synced, and is written
+   * again.
+   *
+   * @return false if there are no such segments, or if they are damaged or have other blocks
+   */
+  private boolean resume(Hash genesis, long base, Progress progress) {
+    Segments segments = blocks.segments();
+    List<Long> firsts = segments.list();
+    if (firsts.size() < 2 || firsts.getFirst() != base + 1) {
+      return false;
+    }
+    long last = firsts.getLast() - 1;
+    segments.load(Segments.End.after(genesis, last));
+    segments.cutUnfinished();
+    return verifyAbove(base, progress).isEmpty() && segments.read(last, true).equals(readOld(last));
+  }
+
+  private List<StoreDamage> verifyAbove(long height, Progress progress) {
+    AtomicLong files = new AtomicLong();
+    return blocks
+        .segments()
+        .check(
+            height,
+            file -> {
+              progress.report("verifying segments", files.getAndIncrement(), 0);
+              return true;
+            });
   }
 
   /** A pruned block may still have its header. Nobody reads the rest of such a record. */

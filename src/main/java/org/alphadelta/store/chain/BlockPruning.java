@@ -70,13 +70,15 @@ final class BlockPruning implements AutoCloseable {
     running.lock();
     try {
       for (long newest = height.getAsLong(); isDue(newest); newest = height.getAsLong()) {
-        if (blocksDue(newest) > pruned()) {
+        // The later steps come first, because they free the space that the earlier ones need.
+        List<Long> unused = blocks.segments().closedUpTo(prunedHeaders());
+        if (!unused.isEmpty()) {
+          blocks.segments().delete(unused);
+        } else if (headersDue(newest) > prunedHeaders()) {
+          pruneHeaders(headersDue(newest));
+        } else {
           pruneBlocks(blocksDue(newest));
         }
-        if (headersDue(newest) > prunedHeaders()) {
-          pruneHeaders(headersDue(newest));
-        }
-        blocks.segments().delete(blocks.segments().closedUpTo(prunedHeaders()));
       }
     } finally {
       running.unlock();

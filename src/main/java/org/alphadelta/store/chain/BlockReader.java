@@ -81,9 +81,10 @@ record BlockReader(
   void requireNoLostCommit() {
     if (segments.isLoaded()) {
       segments.requireNoLaterCommit();
-    } else if (get(BlockKeys.block(number(BlockKeys.HEAD))).isEmpty()) {
+    } else {
       // Only an interrupted conversion leaves segments without an end.
-      segments.requireNone();
+      long head = number(BlockKeys.HEAD);
+      segments.requireNoneAbove(get(BlockKeys.block(head)).isPresent() ? head : 0);
     }
   }
 

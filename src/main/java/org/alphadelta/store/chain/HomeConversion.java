@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import org.alphadelta.core.ExitCode;
@@ -66,8 +67,12 @@ public final class HomeConversion {
               due.size(), home.root(), FormatFile.CURRENT));
     }
     requireRoom(due);
-    due.forEach(store -> store.audit(file -> false).requireUndamaged());
-    new FormatFile(home).raise(disk);
+    FormatFile format = new FormatFile(home);
+    if (format.requireReadable() < FormatFile.CURRENT) {
+      // Later it would only delay a conversion that verifies all that it reads.
+      due.forEach(this::requireUndamaged);
+      format.raise(disk);
+    }
     Retention retention = Retention.STANDARD.withAccountIndex(indexesAccounts);
     for (StoreFiles store : due) {
       LevelBlockStore.open(disk, store.directory(), retention, damage -> {}, new Report(store))
@@ -95,6 +100,24 @@ public final class HomeConversion {
     }
   }
 
+  /**
+   * Call this before opening the copy of a store. That converts an old one, perhaps on the disk of
+   * a running node.
+   *
+   * @throws OperatorError with exit code 12 if the disk has too little space
+   */
+  public static void requireRoomForCopy(Path copy) {
+    StoreFiles store = new StoreFiles(copy);
+    if (store.needsConversion()) {
+      requireFree(store, store.bytesToConvert(() -> {}), Volumes.freeBytes(copy));
+    }
+  }
+
+  private void requireUndamaged(StoreFiles store) {
+    Runnable onRecord = new Report(store).count("verifying records");
+    store.check(database -> RecordAudit.check(database, onRecord)).requireUndamaged();
+  }
+
   private List<StoreFiles> findDue() {
     return new HomeView(home).stores().stream().filter(StoreFiles::needsConversion).toList();
   }
@@ -104,19 +127,26 @@ public final class HomeConversion {
     Map<Object, Long> needed = new HashMap<>();
     due.forEach(
         store ->
-            needed.merge(Volumes.identity(store.directory()), store.bytesToConvert(), Long::sum));
+            needed.merge(
+                Volumes.identity(store.directory()),
+                store.bytesToConvert(new Report(store).count("measuring records")),
+                Long::sum));
     for (StoreFiles store : due) {
-      long neededMib =
-          Math.ceilDiv(needed.getOrDefault(Volumes.identity(store.directory()), 0L), MIB)
-              + FreeSpaceCheck.SPARE_MIB;
-      long freeMib = freeBytes.applyAsLong(store.directory()) / MIB;
-      if (freeMib < neededMib) {
-        throw new OperatorError(
-            ExitCode.NO_ROOM,
-            lenientFormat(
-                "Converting this home needs %s MiB on the disk of %s, which has %s MiB free. Free some space and start again; see docs/reference/formats.md.",
-                neededMib, store.directory(), freeMib));
-      }
+      requireFree(
+          store,
+          needed.getOrDefault(Volumes.identity(store.directory()), 0L),
+          freeBytes.applyAsLong(store.directory()));
+    }
+  }
+
+  private static void requireFree(StoreFiles store, long neededBytes, long freeBytes) {
+    long neededMib = Math.ceilDiv(neededBytes, MIB) + FreeSpaceCheck.SPARE_MIB;
+    if (freeBytes / MIB < neededMib) {
+      throw new OperatorError(
+          ExitCode.NO_ROOM,
+          lenientFormat(
+              "Converting the blocks of an earlier release needs %s MiB on the disk of %s, which has %s MiB free. Free some space and try again; see docs/reference/formats.md.",
+              neededMib, store.directory(), freeBytes / MIB));
     }
   }
 
@@ -130,13 +160,21 @@ public final class HomeConversion {
       this.name = home.root().relativize(store.directory());
     }
 
+    /** Returns what to run for each item of a step whose length is not known. */
+    Runnable count(String step) {
+      AtomicLong done = new AtomicLong();
+      return () -> report(step, done.getAndIncrement(), 0);
+    }
+
     @Override
     public void report(String step, long done, long total) {
       long now = MonotonicClock.system().nanos();
       if (!step.equals(lastStep) || now - lastNanos >= REPORT_EVERY.toNanos()) {
         lastStep = step;
         lastNanos = now;
-        progress.accept(lenientFormat("%s: %s, %s of %s", name, step, done, total));
+        progress.accept(
+            lenientFormat(
+                "%s: %s, %s %s", name, step, done, total == 0 ? "so far" : "of " + total));
       }
     }
   }

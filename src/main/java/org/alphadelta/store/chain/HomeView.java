@@ -119,6 +119,7 @@ public record HomeView(HomeLayout home) {
   public LevelBlockStore openCopy(
       GenesisPairId pair, ChainKind kind, Path copy, Retention retention) throws IOException {
     new StoreFiles(home.blocks(pair, kind)).linkTo(copy);
+    HomeConversion.requireRoomForCopy(copy);
     return LevelBlockStore.open(copy, retention);
   }
 }

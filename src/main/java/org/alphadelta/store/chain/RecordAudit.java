@@ -14,6 +14,7 @@ import org.alphadelta.store.leveldb.LevelFiles;
  * does not depend on the size of the store.
  */
 public final class RecordAudit {
+  private final OldRecordCount old = new OldRecordCount();
   private byte[] previous = new byte[0];
   private Optional<LevelFiles.Damage> damage = Optional.empty();
 
@@ -24,8 +25,18 @@ public final class RecordAudit {
 
   /** Verifies LevelDB's files and, if they are intact, the records in them. */
   public static LevelFiles.Report check(Path directory) {
+    return check(directory, () -> {});
+  }
+
+  static LevelFiles.Report check(Path directory, Runnable onRecord) {
     RecordAudit audit = new RecordAudit();
-    LevelFiles.Report files = LevelFiles.checkBlocks(directory, audit::take);
+    LevelFiles.Report files =
+        LevelFiles.checkBlocks(
+            directory,
+            entry -> {
+              audit.take(entry);
+              onRecord.run();
+            });
     return files.damages().isEmpty()
         ? new LevelFiles.Report(audit.damages(directory), files.torn())
         : files;
@@ -36,7 +47,11 @@ public final class RecordAudit {
       String what = "a record is missing or out of date; see docs/monitoring/damage.md";
       return List.of(new LevelFiles.Damage(directory, 0, what));
     }
-    return damage.stream().toList();
+    Optional<LevelFiles.Damage> lost =
+        old.findMissing()
+            .map(key -> CheckedRecords.damage(directory, key, "is missing").what())
+            .map(what -> new LevelFiles.Damage(directory, 0, what));
+    return damage.or(() -> lost).stream().toList();
   }
 
   private void take(LevelEntries.Entry entry) {
@@ -56,7 +71,7 @@ public final class RecordAudit {
       unwitnessed -= digest(key, stored);
       return;
     }
-    CheckedRecords.content(file, key, stored);
+    old.add(key, CheckedRecords.content(file, key, stored));
     if (BlockKeys.hasWitness(key)) {
       unwitnessed += digest(BlockKeys.witness(key), CheckedRecords.checksumIn(stored));
     }

@@ -253,9 +253,9 @@ final class Segments implements AutoCloseable {
     }
   }
 
-  /** Throws {@link StoreDamage} if there is a segment. Call it if LevelDB knows of no block. */
-  void requireNone() {
-    if (!list().isEmpty()) {
+  /** Throws {@link StoreDamage} if a segment begins above the last block that LevelDB knows of. */
+  void requireNoneAbove(long height) {
+    if (list().stream().anyMatch(first -> first > height)) {
       throw SegmentFile.damage(folder, 0, "the LevelDB of these blocks is missing or out of date");
     }
   }

@@ -70,9 +70,10 @@ public record StoreFiles(Path directory) {
   }
 
   /** Returns the free bytes that the rest of the conversion needs. It reads all old blocks. */
-  long bytesToConvert() {
+  long bytesToConvert(Runnable onRecord) {
     long written = new FileTree(new FileDisk(), segments()).bytes();
-    return Math.max(0, BlockConversion.countNewBytes(directory) - written) + bytesToConvertPages();
+    return Math.max(0, BlockConversion.countNewBytes(directory, onRecord) - written)
+        + bytesToConvertPages();
   }
 
   /** Returns a hash that tells a store's file from all others, if that takes little reading. */
