@@ -36,12 +36,11 @@
  *       consensus/engine/Engine} adds the write-ahead log. Only the {@code
  *       consensus/signing/SigningOwner} signs. It refuses any message that conflicts with an
  *       earlier signature.
- *   <li><b>Commit.</b> {@code store/chain/LevelBlockStore} writes the block, its commit certificate
- *       and the new roots in one synced batch. The new pages of the accounts tree are in that
- *       batch, or are synced before it ({@code store/chain/AccountPages}).
- *   <li><b>Feed.</b> On an observer, that batch also extends {@code store/chain/LevelAccountIndex}.
- *       {@code api/feed/FeedPage} lists an account's transfers from it, with one cursor for both
- *       chains and all generations.
+ *   <li><b>Commit.</b> {@code store/chain/LevelBlockStore} appends the block to a segment file, and
+ *       then commits it with the new state roots in one synced LevelDB batch.
+ *   <li><b>Feed.</b> On an observer, {@code store/chain/BlockIndexes} then adds it to the index by
+ *       account. {@code api/feed/FeedPage} lists an account's transfers from that index, with one
+ *       cursor for both chains and all generations.
  * </ol>
  *
  * <p>A node that is behind does not gossip or vote on the blocks that it missed. {@code

@@ -13,7 +13,8 @@ import org.alphadelta.core.codec.Field;
  * A final block as it is stored and served. With a certificate, its bytes are those of a {@link
  * CertifiedBlock}.
  *
- * @param certificate empty if the node has accepted the block as part of a {@link BlockBatch}
+ * @param certificate empty if the node has accepted the block as part of a {@link BlockBatch}, or
+ *     no longer keeps its certificate
  */
 @Encoded(maxBytes = CertifiedBlock.MAX_BYTES)
 public record CommittedBlock(

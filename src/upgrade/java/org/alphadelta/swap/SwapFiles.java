@@ -55,7 +55,7 @@ public final class SwapFiles {
 
   /**
    * An estimate of how many accounts fit in one MiB of disk space. An account takes about 110 bytes
-   * in a chain's store, and twice that during a LevelDB compaction.
+   * in a chain's store, and the rest is a margin.
    */
   private static final long ACCOUNTS_PER_MIB = 4_096;
 

@@ -155,7 +155,7 @@ public interface ChainApi {
   /**
    * A final block.
    *
-   * @param certificate absent if the node has caught up past this block without verifying one
+   * @param certificate absent for most old blocks, and if the node has caught up past this block
    */
   record BlockJson(
       Hash hash,

@@ -145,7 +145,7 @@ public record HomeLayout(Path root, Path records) {
     return pair(pair).resolve(kind.label());
   }
 
-  /** Returns the directory of one chain's block store, which holds two LevelDBs. */
+  /** Returns the directory of one chain's block store. */
   public Path blocks(GenesisPairId pair, ChainKind kind) {
     return blocks(pair.directory(), kind);
   }
@@ -157,7 +157,7 @@ public record HomeLayout(Path root, Path records) {
     return chains().resolve(pairDirectory).resolve(kind.label()).resolve("blocks");
   }
 
-  /** Returns the mainnet node's copy of an archived chain's LevelDB. Each start replaces it. */
+  /** Returns the mainnet node's copy of an archived chain's store. Each start replaces it. */
   public Path readerCopy(GenesisPairId pair, ChainKind kind) {
     return root.resolve("reader").resolve(pair.directory() + "-" + kind.label());
   }

@@ -151,7 +151,7 @@ function contents(chain, { header, transactions }, from) {
 
 function signers(chain, certificate) {
   if (!certificate) {
-    return empty('This node caught up past this block, and verified the certificate of a later one.');
+    return empty('This node keeps no certificate for this block. That of a later block proves it.');
   }
   const { round, signatures } = certificate;
   return html`<p class="muted">

@@ -129,7 +129,7 @@ export class VerifiedChain {
       + 'the split of an upgrade, and does not count. Use a node of the new chains.');
   }
 
-  /** `commit` is missing if the node has caught up without verifying it. */
+  /** `commit` is missing if the node keeps no certificate for the block. */
   async #checkHeader(header, commit) {
     const { height } = header;
     // Any state proof brings the validator changes and the split.
