@@ -32,8 +32,8 @@ public interface BlockStore {
   ChainOrigin initialize(ChainOrigin origin);
 
   /**
-   * Appends the next blocks and the state after the last of them, atomically and with one sync.
-   * Appending the latest block again changes nothing.
+   * Appends the next blocks and the state after the last of them, atomically and durably. Appending
+   * the latest block again changes nothing.
    *
    * @param next the committee of the next height, which {@link #committee} can then find
    * @param state the new state, derived from the state that this store returned last
@@ -41,11 +41,6 @@ public interface BlockStore {
    * @throws UnsafeState if the blocks are not the next ones or the disk fails; the caller must stop
    */
   ChainState append(BlockBatch batch, Committee next, ChainState state);
-
-  /** Appends blocks whose execution has led to {@code after}. */
-  default ChainState append(BlockBatch batch, ChainHead after) {
-    return append(batch, after.committee(), after.state());
-  }
 
   /** Appends a batch of one block. */
   default ChainState append(CertifiedBlock block, Committee next, ChainState state) {

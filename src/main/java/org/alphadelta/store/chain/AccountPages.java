@@ -78,12 +78,18 @@ final class AccountPages implements AutoCloseable {
    * Opens the pages of a store, after converting {@link OldPages}. It deletes the files that a
    * crash has left unlisted.
    *
+   * @param blocks reads through the open database, because a compaction may delete its files
    * @throws StoreDamage if a listed file is missing or too short. Nothing is deleted then.
    */
-  static AccountPages open(Disk disk, CheckedRecords database, Retention retention) {
+  static AccountPages open(
+      Disk disk,
+      CheckedRecords database,
+      Retention retention,
+      OldPages.Blocks blocks,
+      BlockConversion.Progress progress) {
     AccountPages pages = new AccountPages(disk, database, retention);
     disk.mkdirs(pages.folder);
-    pages.list = database.get(BlockKeys.PAGE_FILES).map(PageList::decode).orElseGet(pages::convert);
+    pages.list = PageList.read(database::get).orElseGet(() -> pages.convert(blocks, progress));
     pages.lastId.set(pages.list.lastId());
     pages.list.files().forEach(pages.files::verifyLength);
     pages.files.deleteUnlisted(pages.list, name -> true);
@@ -91,11 +97,11 @@ final class AccountPages implements AutoCloseable {
   }
 
   /** Until the batch, the old pages are untouched, and the new files mean nothing. */
-  private PageList convert() {
+  private PageList convert(OldPages.Blocks blocks, BlockConversion.Progress progress) {
     OldPages old = new OldPages(new StoreFiles(database.directory()), database::get);
-    List<Page> unsaved = old.recover();
+    List<Page> unsaved = old.recover(blocks);
     files.deleteUnlisted(list, name -> name.endsWith(PageFile.SUFFIX));
-    old.readSaved(this::append);
+    old.readSaved(this::append, progress);
     append(unsaved);
     database.commit(batch -> put(batch.delete(BlockKeys.UNSAVED), list.with(old.sweep())));
     return list;
@@ -151,8 +157,9 @@ final class AccountPages implements AutoCloseable {
     List<Page> all = read(list.lastPage() + 1, pages.getFirst().number() - 1);
     all.forEach(waiting -> batch.delete(key(waiting.number())));
     all.addAll(pages);
+    int listed = list.files().size();
     append(all);
-    return put(batch, list);
+    return list.files().size() == listed ? list.putGrowth(batch) : list.put(batch);
   }
 
   private List<Page> read(long first, long last) {
@@ -178,7 +185,7 @@ final class AccountPages implements AutoCloseable {
   /** If the batch fails, the database takes no other, so the list cannot stay ahead of it. */
   private WriteBatch put(WriteBatch batch, PageList next) {
     list = next;
-    return batch.put(BlockKeys.PAGE_FILES, next.encoded());
+    return next.put(batch);
   }
 
   /** Deletes the pages of a store whose initialization was interrupted. None of them waits. */
@@ -202,7 +209,11 @@ final class AccountPages implements AutoCloseable {
       PageList shared = source.list.endingAt(root);
       List<Page> waiting = source.read(shared.lastPage() + 1, root);
       for (PageFile file : shared.files()) {
-        source.requireOpen();
+        source.readFiles(
+            stored -> {
+              stored.verifyLength(file);
+              return file;
+            });
         share.accept(source.files.path(file), files.path(file));
       }
       files.syncNames();

@@ -86,6 +86,7 @@ record BlockConversion(Disk disk, CheckedRecords database, BlockReader blocks) {
       segments.load(Segments.End.after(genesis, base));
     }
     long resumed = segments.end().height();
+    progress.report("copying blocks", resumed - base, head - base);
     List<SegmentRecord> records = new ArrayList<>();
     long bytes = 0;
     for (long height = resumed + 1; height <= head; height++) {

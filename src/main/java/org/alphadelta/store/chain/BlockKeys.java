@@ -31,6 +31,12 @@ final class BlockKeys {
   static final byte[] PAGE_FILES = {'m', 'f'};
 
   /**
+   * The key of the last entry of the {@link PageList}, if its file has grown since the list was
+   * written.
+   */
+  static final byte[] GROWN_PAGE_FILE = {'m', 'j'};
+
+  /**
    * Only a crash of release 0.3.0 leaves this key. It holds the last height whose {@link OldPages}
    * are saved, and the parameters of the later blocks.
    */

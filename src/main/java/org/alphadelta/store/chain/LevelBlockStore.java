@@ -152,11 +152,23 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
         segments.cutUnfinished();
       }
       // The blocks are converted last, so they show whether a store's conversion is complete.
-      AccountPages pages = AccountPages.open(disk, database, retention);
+      AccountPages pages =
+          AccountPages.open(
+              disk,
+              database,
+              retention,
+              at ->
+                  blocks
+                      .encoded(at, false)
+                      .flatMap(bytes -> CommittedBlock.CODEC.decode(bytes).toOptional()),
+              progress);
       closings.addFirst(pages::close);
       boolean isConverted = new BlockConversion(disk, database, blocks).run(progress);
       LevelBlockStore store = new LevelBlockStore(disk, database, blocks, pages, retention);
       closings.addFirst(store.indexes::close);
+      if (isConverted) {
+        progress.report("indexing blocks", 0, store.height());
+      }
       store.indexes.open();
       if (isConverted) {
         store.indexes.catchUp();
@@ -373,7 +385,7 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
         .ifPresent(
             last ->
                 state
-                    .collector(last, PageCollector.dueAt(last, retention))
+                    .collector(PageCollector.dueAt(last, retention))
                     .ifPresent(
                         collector -> collect(collector, new Sweep(newestPage, last.live()))));
   }

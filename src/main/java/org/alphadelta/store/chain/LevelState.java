@@ -26,7 +26,6 @@ import org.alphadelta.ledger.tree.StatePart;
 import org.alphadelta.ledger.tree.StateReader;
 import org.alphadelta.ledger.tree.StateReader.Descent;
 import org.alphadelta.ledger.tree.StateTree;
-import org.alphadelta.store.chain.PageList.Sweep;
 import org.alphadelta.store.chain.StateNodes.Page;
 import org.alphadelta.store.disk.StoreDamage;
 import org.iq80.leveldb.WriteBatch;
@@ -169,7 +168,7 @@ final class LevelState {
    * Returns a collection of the accounts' garbage, if the states up to the page {@code dueAt} are
    * no longer kept. Call it between two blocks.
    */
-  Optional<PageCollector> collector(Sweep last, long dueAt) {
+  Optional<PageCollector> collector(long dueAt) {
     long oldest = dropped();
     if (oldest == 0 || number(trees(oldest).getFirst().root()) < dueAt) {
       return Optional.empty();
@@ -182,7 +181,7 @@ final class LevelState {
             .toList();
     // No page of these trees can be missing, so the height is one that is never dropped.
     return Optional.of(
-        new PageCollector(pages, page -> read(ACCOUNTS, page, Long.MAX_VALUE), roots, last));
+        new PageCollector(pages, page -> read(ACCOUNTS, page, Long.MAX_VALUE), roots));
   }
 
   Optional<BlockStore.Hold> hold(long height) {

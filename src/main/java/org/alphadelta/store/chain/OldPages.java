@@ -5,14 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.ChainParameters;
@@ -43,6 +40,13 @@ import org.alphadelta.store.leveldb.LevelFiles;
 final class OldPages {
   /** Release 0.3.0 never left more blocks than this without their pages. */
   private static final int MAX_UNSAVED_BLOCKS = 64;
+
+  private static final String STEP = "copying account pages";
+
+  /** Reads the blocks of a store. */
+  interface Blocks {
+    Optional<CommittedBlock> read(long height);
+  }
 
   private final StoreFiles store;
   private final Function<byte[], Optional<byte[]>> records;
@@ -112,6 +116,11 @@ final class OldPages {
     }
   }
 
+  /** Returns the heights of the blocks that {@link #recover} reads, in ascending order. */
+  List<Long> unsavedHeights() {
+    return LongStream.rangeClosed(saved + 1, height).boxed().toList();
+  }
+
   private boolean hasPageFiles() {
     return !new FileDisk().list(store.pages(), name -> name.endsWith(PageFile.SUFFIX)).isEmpty();
   }
@@ -121,19 +130,16 @@ final class OldPages {
    *
    * @throws StoreDamage if other pages are lost, or if the blocks do not lead to the stored roots
    */
-  List<Page> recover() {
+  List<Page> recover(Blocks blocks) {
     requireMatch();
     if (saved == height) {
       return List.of();
     }
-    Set<Long> heights =
-        LongStream.rangeClosed(saved + 1, height).boxed().collect(Collectors.toSet());
-    Map<Long, CommittedBlock> blocks = StoredBlocks.read(store.directory(), heights).blocks();
     SortedMap<Long, Page> found = new TreeMap<>();
     StateNode root = savedRoot().orElseThrow(() -> differs(saved));
     StateTree tree = tree(root, found);
-    for (long at : new TreeSet<>(heights)) {
-      CommittedBlock block = Optional.ofNullable(blocks.get(at)).orElseThrow(() -> differs(at));
+    for (long at : unsavedHeights()) {
+      CommittedBlock block = blocks.read(at).orElseThrow(() -> differs(at));
       tree = execute(block.block(), tree).orElseThrow(() -> differs(at));
       // Only the last block of a batch has a state.
       Optional<StateNode> expected = root(at);
@@ -166,7 +172,10 @@ final class OldPages {
   private Optional<StateTree> execute(Block block, StateTree before) {
     byte[] mark = records.apply(BlockKeys.UNSAVED).orElseThrow();
     ChainParameters parameters =
-        ChainParameters.CODEC.decode(Bytes.between(mark, Long.BYTES, mark.length)).orThrow();
+        ChainParameters.CODEC
+            .decode(Bytes.between(mark, Long.BYTES, mark.length))
+            .toOptional()
+            .orElseThrow(() -> differs(block.height()));
     return records
         .apply(BlockKeys.committee(block.header().committee()))
         .map(stored -> Committee.CODEC.decode(Bytes.of(stored)).orThrow())
@@ -179,11 +188,12 @@ final class OldPages {
    *
    * @throws StoreDamage if any byte of the old database is damaged
    */
-  void readSaved(Consumer<List<Page>> to) {
+  void readSaved(Consumer<List<Page>> to, BlockConversion.Progress progress) {
     long last = rootNumber(saved);
     if (last == 0) {
       return;
     }
+    progress.report(STEP, 0, last);
     List<Page> part = new ArrayList<>();
     AtomicLong previous = new AtomicLong();
     LevelFiles.checkBlocks(
@@ -201,6 +211,7 @@ final class OldPages {
                 to.accept(part);
                 part.clear();
                 Underway.progress();
+                progress.report(STEP, number, last);
               }
             })
         .requireUndamaged();
@@ -211,7 +222,7 @@ final class OldPages {
     return damage(
         "the previous release did not save the accounts of block "
             + at
-            + ", and this release executes that block differently. Start and stop the previous release once");
+            + ", and this release cannot make them again. Start and stop the previous release once");
   }
 
   private StoreDamage damage(String what) {

@@ -3,6 +3,9 @@ package org.alphadelta.store.chain;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 import org.alphadelta.ledger.tree.StateNode;
 import org.alphadelta.ledger.tree.StateNode.Branch;
@@ -36,43 +39,33 @@ final class PageCollector {
   /** Neighbours are joined up to this size, so that small files do not add up. */
   private static final int JOINED_BYTES = AccountPages.FILE_BYTES / 2;
 
-  private static final int BITS_PER_PAGE = 32;
-
-  /** The number of marks varies by up to this prime from one collection to the next. */
-  private static final int VARIED_BITS = 1021;
-
   private final AccountPages pages;
   private final Function<Stored, StateNode> reader;
   private final List<Stored> roots;
   private final long limit;
-  private final List<PageFile> files;
 
-  /**
-   * One bit stands for many page numbers if there are more numbers than bits. Some garbage then
-   * passes for live, until a later collection divides the numbers differently.
-   */
-  private final BitSet marks;
+  /** The files to collect, by their last page. */
+  private final NavigableMap<Long, Marks> files = new TreeMap<>();
 
-  private final int bits;
   private long live;
 
+  /** The {@linkplain Slot#index indexes} of the live pages that were found in a file. */
+  private record Marks(PageFile file, BitSet indexes) {}
+
   /**
-   * Prepares a collection, between two blocks. Its marks take at most a sixteenth of the heap.
+   * Prepares a collection, between two blocks. Its marks take about a bit for each stored page.
    *
    * @param reader reads and verifies a page
    * @param roots the accounts trees to keep, oldest first. All later trees are kept too.
    */
-  PageCollector(
-      AccountPages pages, Function<Stored, StateNode> reader, List<Stored> roots, Sweep last) {
+  PageCollector(AccountPages pages, Function<Stored, StateNode> reader, List<Stored> roots) {
     this.pages = pages;
     this.reader = reader;
     this.roots = List.copyOf(roots);
     this.limit = roots.getLast().number();
-    this.files = pages.closeFilesUpTo(limit);
-    long wanted = Math.min(limit, BITS_PER_PAGE * (last.live() + limit - last.limit()));
-    long most = Math.min(Runtime.getRuntime().maxMemory() / 2, Integer.MAX_VALUE / 2);
-    this.bits = (int) (Math.min(wanted, most) + limit % VARIED_BITS + 1);
-    this.marks = new BitSet(bits);
+    pages
+        .closeFilesUpTo(limit)
+        .forEach(file -> files.put(file.last(), new Marks(file, new BitSet())));
   }
 
   /** Returns the page number that the oldest kept state must reach for the next collection. */
@@ -103,28 +96,35 @@ final class PageCollector {
       mark(branch.zero(), marked);
       mark(branch.one(), marked);
     } else if (node instanceof Stored page && page.number() > marked) {
-      marks.set(bit(page.number()));
+      markSlot(page.number());
       live++;
       mark(reader.apply(page), marked);
     }
   }
 
-  private int bit(long number) {
-    return (int) (number % bits);
-  }
-
-  private boolean isLive(Slot slot) {
-    return slot.number() > limit || marks.get(bit(slot.number()));
+  /** A page that is newer than all files needs no mark. The reader reports one that is missing. */
+  private void markSlot(long number) {
+    Map.Entry<Long, Marks> holder = files.ceilingEntry(number);
+    if (holder != null) {
+      Marks marks = holder.getValue();
+      pages
+          .readFiles(stored -> stored.findSlot(marks.file(), number))
+          .ifPresent(slot -> marks.indexes().set(slot.index()));
+    }
   }
 
   /** The bytes of a file's live pages. */
-  private record Usage(PageFile file, int liveBytes) {
+  private record Usage(Marks marks, int liveBytes) {
+    PageFile file() {
+      return marks.file();
+    }
+
     boolean isMostlyGarbage() {
-      return liveBytes < (1 - MIN_GARBAGE) * file.length();
+      return liveBytes < (1 - MIN_GARBAGE) * file().length();
     }
 
     boolean isSmall() {
-      return file.length() < JOINED_BYTES / 2;
+      return file().length() < JOINED_BYTES / 2;
     }
   }
 
@@ -132,20 +132,22 @@ final class PageCollector {
   private List<Usage> deleteDeadFiles() {
     List<PageFile> dead = new ArrayList<>();
     List<Usage> used = new ArrayList<>();
-    for (PageFile file : files) {
-      int liveBytes = liveSlots(file).stream().mapToInt(Slot::length).sum();
+    for (Marks marks : files.values()) {
+      int liveBytes = liveSlots(marks).stream().mapToInt(Slot::length).sum();
       if (liveBytes == 0) {
-        dead.add(file);
+        dead.add(marks.file());
       } else {
-        used.add(new Usage(file, liveBytes));
+        used.add(new Usage(marks, liveBytes));
       }
     }
     pages.replace(dead, List.of());
     return used;
   }
 
-  private List<Slot> liveSlots(PageFile file) {
-    return pages.readFiles(stored -> stored.slots(file)).stream().filter(this::isLive).toList();
+  private List<Slot> liveSlots(Marks marks) {
+    return pages.readFiles(stored -> stored.slots(marks.file())).stream()
+        .filter(slot -> slot.number() > limit || marks.indexes().get(slot.index()))
+        .toList();
   }
 
   private void rewrite(List<Usage> used) {
@@ -171,8 +173,9 @@ final class PageCollector {
     }
     List<PageFile> old = neighbours.stream().map(Usage::file).toList();
     List<Page> kept = new ArrayList<>();
-    for (PageFile file : old) {
-      liveSlots(file).forEach(slot -> kept.add(pages.readFiles(stored -> stored.read(file, slot))));
+    for (Usage usage : neighbours) {
+      liveSlots(usage.marks())
+          .forEach(slot -> kept.add(pages.readFiles(stored -> stored.read(usage.file(), slot))));
     }
     pages.replace(old, kept);
   }

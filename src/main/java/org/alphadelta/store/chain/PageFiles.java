@@ -51,8 +51,12 @@ final class PageFiles implements AutoCloseable {
 
   private static final int OPEN_FILES = 64;
 
-  /** The place of a page in its file. */
-  record Slot(long number, int offset, int length, int checksum) {}
+  /**
+   * The place of a page in its file.
+   *
+   * @param index a small number that no other page of the file has
+   */
+  record Slot(long number, int index, int offset, int length, int checksum) {}
 
   private record Table(List<Slot> slots, int checksum) {
     int end() {
@@ -129,13 +133,17 @@ final class PageFiles implements AutoCloseable {
 
   /** Returns a page, or empty if the file does not hold it. */
   Optional<byte[]> find(PageFile file, long number) {
+    return findSlot(file, number).map(slot -> read(file, slot).bytes());
+  }
+
+  Optional<Slot> findSlot(PageFile file, long number) {
     Groups known = groupsOf(file);
     int found = Arrays.binarySearch(known.firsts, number);
     int group = found >= 0 ? found : -found - 2;
     if (group >= 0) {
-      for (Slot slot : readTable(file, known.offsets[group]).slots()) {
+      for (Slot slot : readTable(file, group, known.offsets[group]).slots()) {
         if (slot.number() == number) {
-          return Optional.of(read(file, slot).bytes());
+          return Optional.of(slot);
         }
       }
     }
@@ -180,7 +188,7 @@ final class PageFiles implements AutoCloseable {
       List<Bytes> tables = new ArrayList<>();
       int at = 0;
       do {
-        Table table = files.readTable(file, at);
+        Table table = files.readTable(file, tables.size(), at);
         tables.add(Bytes.of(files.readBytes(file, at, tableBytes(table.slots().size()))));
         at = table.end();
       } while (at < file.length());
@@ -227,7 +235,7 @@ final class PageFiles implements AutoCloseable {
     int at = known.length;
     int checksum = known.checksum;
     while (at < file.length()) {
-      Table table = readTable(file, at);
+      Table table = readTable(file, offsets.size(), at);
       each.accept(table);
       firsts.add(table.slots().getFirst().number());
       offsets.add(at);
@@ -240,7 +248,7 @@ final class PageFiles implements AutoCloseable {
     return new Groups(firsts, offsets, at, checksum);
   }
 
-  private Table readTable(PageFile file, int at) {
+  private Table readTable(PageFile file, int group, int at) {
     int most = Math.clamp((long) file.length() - at, Integer.BYTES, tableBytes(GROUP_PAGES));
     ByteBuffer bytes = ByteBuffer.wrap(readBytes(file, at, most));
     int count = bytes.getInt();
@@ -254,7 +262,8 @@ final class PageFiles implements AutoCloseable {
     }
     List<Slot> slots = new ArrayList<>(count);
     for (int offset = at + size; slots.size() < count; offset += slots.getLast().length()) {
-      slots.add(new Slot(bytes.getLong(), offset, bytes.getInt(), bytes.getInt()));
+      int index = group * GROUP_PAGES + slots.size();
+      slots.add(new Slot(bytes.getLong(), index, offset, bytes.getInt(), bytes.getInt()));
     }
     return new Table(slots, bytes.getInt(covered));
   }

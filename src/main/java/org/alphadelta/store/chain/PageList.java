@@ -8,6 +8,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import org.iq80.leveldb.WriteBatch;
 
 /**
  * The record in a store's LevelDB that says which {@link PageFiles} exist, and how long they are.
@@ -46,6 +48,19 @@ record PageList(long lastId, long lastPage, Sweep sweep, List<PageFile> files) {
       return new PageFile(id, 0, 0, 0);
     }
 
+    private static PageFile read(ByteBuffer bytes) {
+      return new PageFile(bytes.getLong(), bytes.getLong(), bytes.getInt(), bytes.getInt());
+    }
+
+    private byte[] encoded() {
+      return ByteBuffer.allocate(FILE_BYTES)
+          .putLong(id)
+          .putLong(last)
+          .putInt(length)
+          .putInt(checksum)
+          .array();
+    }
+
     String name() {
       return Strings.padStart(Long.toString(id), 6, '0') + SUFFIX;
     }
@@ -55,24 +70,44 @@ record PageList(long lastId, long lastPage, Sweep sweep, List<PageFile> files) {
     files = List.copyOf(files);
   }
 
-  static PageList decode(byte[] stored) {
+  /** Returns a store's list, if it has one. {@code records} must not change meanwhile. */
+  static Optional<PageList> read(Function<byte[], Optional<byte[]>> records) {
+    Optional<PageFile> grown =
+        records.apply(BlockKeys.GROWN_PAGE_FILE).map(ByteBuffer::wrap).map(PageFile::read);
+    return records
+        .apply(BlockKeys.PAGE_FILES)
+        .map(PageList::decode)
+        .map(list -> grown.map(list::with).orElse(list));
+  }
+
+  WriteBatch put(WriteBatch batch) {
+    return batch.delete(BlockKeys.GROWN_PAGE_FILE).put(BlockKeys.PAGE_FILES, encoded());
+  }
+
+  /**
+   * Like {@link #put}, if only the last file has grown. The whole list takes 3 kB for each GB of
+   * pages.
+   */
+  WriteBatch putGrowth(WriteBatch batch) {
+    return batch.put(BlockKeys.GROWN_PAGE_FILE, files.getLast().encoded());
+  }
+
+  private static PageList decode(byte[] stored) {
     ByteBuffer bytes = ByteBuffer.wrap(stored);
     long lastId = bytes.getLong();
     long lastPage = bytes.getLong();
     Sweep sweep = new Sweep(bytes.getLong(), bytes.getLong());
     List<PageFile> files = new ArrayList<>();
     while (bytes.hasRemaining()) {
-      files.add(new PageFile(bytes.getLong(), bytes.getLong(), bytes.getInt(), bytes.getInt()));
+      files.add(PageFile.read(bytes));
     }
     return new PageList(lastId, lastPage, sweep, files);
   }
 
-  byte[] encoded() {
+  private byte[] encoded() {
     ByteBuffer bytes = ByteBuffer.allocate(4 * Long.BYTES + files.size() * FILE_BYTES);
     bytes.putLong(lastId).putLong(lastPage).putLong(sweep.limit()).putLong(sweep.live());
-    for (PageFile file : files) {
-      bytes.putLong(file.id()).putLong(file.last()).putInt(file.length()).putInt(file.checksum());
-    }
+    files.forEach(file -> bytes.put(file.encoded()));
     return bytes.array();
   }
 

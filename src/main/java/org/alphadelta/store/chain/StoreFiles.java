@@ -57,13 +57,6 @@ public record StoreFiles(Path directory) {
     return StoredPages.areOld(this) ? List.of(directory, pages()) : List.of(directory);
   }
 
-  /**
-   * Returns the free bytes that converting {@link OldPages} needs, which LevelDB has compressed.
-   */
-  public long bytesToConvertPages() {
-    return StoredPages.areOld(this) ? new FileTree(new FileDisk(), pages()).bytes() * 3 / 2 : 0;
-  }
-
   /** Returns whether opening this closed store would convert it, or finish doing so. */
   boolean needsConversion() {
     return !isUnfinished() && LevelCopy.isDatabase(directory) && BlockConversion.isDue(directory);
@@ -73,7 +66,7 @@ public record StoreFiles(Path directory) {
   long bytesToConvert(Runnable onRecord) {
     long written = new FileTree(new FileDisk(), segments()).bytes();
     return Math.max(0, BlockConversion.countNewBytes(directory, onRecord) - written)
-        + bytesToConvertPages();
+        + StoredPages.bytesToConvert(this);
   }
 
   /** Returns a hash that tells a store's file from all others, if that takes little reading. */

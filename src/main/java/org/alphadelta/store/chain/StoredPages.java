@@ -6,9 +6,13 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.tree.StateNode;
 import org.alphadelta.ledger.tree.StateNode.Stored;
 import org.alphadelta.store.chain.PageList.PageFile;
@@ -36,7 +40,7 @@ final class StoredPages implements AutoCloseable {
   StoredPages(StoreFiles store) {
     this.store = store;
     this.records = records(store.directory());
-    Optional<PageList> listed = records.apply(BlockKeys.PAGE_FILES).map(PageList::decode);
+    Optional<PageList> listed = PageList.read(records);
     this.list = listed.orElse(PageList.EMPTY);
     this.old = listed.isPresent() ? Optional.empty() : Optional.of(new OldPages(store, records));
     this.files = new PageFiles(new ReadOnlyDisk(), store.pages());
@@ -52,7 +56,10 @@ final class StoredPages implements AutoCloseable {
   /** Returns the store's list, or empty if it has none that can be read. */
   private static Optional<PageList> listOf(StoreFiles store) {
     try {
-      return StoredBlocks.newest(store.directory(), BlockKeys.PAGE_FILES).map(PageList::decode);
+      Map<Bytes, byte[]> values =
+          StoredBlocks.values(
+              store.directory(), List.of(BlockKeys.PAGE_FILES, BlockKeys.GROWN_PAGE_FILE));
+      return PageList.read(key -> Optional.ofNullable(values.get(Bytes.of(key))));
     } catch (StoreDamage reportedByTheCheck) {
       return Optional.empty();
     }
@@ -62,6 +69,22 @@ final class StoredPages implements AutoCloseable {
   static boolean areOld(StoreFiles store) {
     return !new FileDisk().list(store.pages(), name -> !name.endsWith(PageFile.SUFFIX)).isEmpty()
         && listOf(store).isEmpty();
+  }
+
+  /**
+   * Returns the free bytes that converting {@link OldPages} needs. A page grows by a few bytes at
+   * most, and the files of an interrupted conversion give their space back.
+   */
+  static long bytesToConvert(StoreFiles store) {
+    if (!areOld(store)) {
+      return 0;
+    }
+    long needed = 0;
+    for (String name : new FileDisk().list(store.pages())) {
+      long bytes = store.pages().resolve(name).toFile().length();
+      needed += name.endsWith(PageFile.SUFFIX) ? -bytes : bytes + bytes / 16;
+    }
+    return Math.max(0, needed);
   }
 
   /** Returns the root of the newest accounts on disk, or empty if there are none. */
@@ -104,7 +127,10 @@ final class StoredPages implements AutoCloseable {
   /** Verifies that a stopped store can be opened and has lost no write. It reads little. */
   void check() {
     if (old.isPresent()) {
-      old.get().recover();
+      Set<Long> heights = Set.copyOf(old.get().unsavedHeights());
+      Map<Long, CommittedBlock> blocks =
+          heights.isEmpty() ? Map.of() : StoredBlocks.read(store.directory(), heights).blocks();
+      old.get().recover(at -> Optional.ofNullable(blocks.get(at)));
       return;
     }
     list.files().forEach(files::verifyLength);

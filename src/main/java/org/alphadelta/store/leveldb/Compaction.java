@@ -29,15 +29,6 @@ final class Compaction {
     }
   }
 
-  /** Blocks until the write buffer has become a table. */
-  static void flush(DB db) {
-    if (db instanceof DbImpl java) {
-      java.flushMemTable();
-    } else {
-      db.compactRange(LAST_KEY, LAST_KEY);
-    }
-  }
-
   /** The Java engine does not implement {@link DB#compactRange}, only its step for one level. */
   private static void levelByLevel(DbImpl db, Path directory, byte[] first, byte[] last) {
     db.flushMemTable();

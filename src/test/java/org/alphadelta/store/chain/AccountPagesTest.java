@@ -34,6 +34,8 @@ import org.alphadelta.governance.GovernanceState;
 import org.alphadelta.harness.InterceptedDisk;
 import org.alphadelta.ledger.Account;
 import org.alphadelta.ledger.ChainState;
+import org.alphadelta.ledger.tree.StateNode;
+import org.alphadelta.ledger.tree.StateNode.Stored;
 import org.alphadelta.store.chain.PageList.PageFile;
 import org.alphadelta.store.chain.StateNodes.Page;
 import org.alphadelta.store.disk.Disk;
@@ -330,5 +332,62 @@ class AccountPagesTest {
       grow(open, false);
     }
     assertIntact(store());
+  }
+
+  @Test
+  void aBlockRewritesTheListOnlyIfItBeginsAFile() {
+    try (OpenState open = open(REAL)) {
+      grow(open, false);
+      byte[] list = open.database.get(BlockKeys.PAGE_FILES).orElseThrow();
+      grow(open, false);
+      assertThat(open.database.get(BlockKeys.PAGE_FILES).orElseThrow()).isEqualTo(list);
+    }
+    assertIntact(store());
+  }
+
+  @Test
+  void aCollectionKeepsExactlyTheLivePages() {
+    int count = 20_000;
+    List<Long> live = random.longs(1, count).distinct().limit(50).sorted().boxed().toList();
+    List<Stored> roots =
+        live.stream().map(number -> new Stored(number, Sha256.plain(Bytes.EMPTY))).toList();
+    try (OpenState open = open(REAL)) {
+      open.database.commit(
+          batch -> open.pages.add(batch, pages(1, live.getLast().intValue(), 8), false));
+      for (int run = 0; run < 2; run++) {
+        new PageCollector(open.pages, page -> new StateNode.Empty(), roots).run();
+        List<PageFiles.Slot> kept =
+            open.pages.readFiles(files -> files.slots(open.list().files().getFirst()));
+        assertThat(kept).extracting(PageFiles.Slot::number).isEqualTo(live);
+      }
+    }
+  }
+
+  @Test
+  void anInterruptedConversionNeedsOnlyTheRestOfItsSpace() throws IOException {
+    try (OpenState open = open(REAL)) {
+      IntStream.range(0, 9).forEach(height -> grow(open, false));
+    }
+    Path file = store().pages().resolve("000001.pages");
+    OpenState.makePagesOld(store().directory(), 8);
+    long needed = StoredPages.bytesToConvert(store());
+    Files.write(file, new byte[1000]);
+    assertThat(StoredPages.bytesToConvert(store())).isEqualTo(needed - 1000);
+
+    open(REAL).close();
+    assertThat(Files.size(file)).isBetween(needed / 2, needed);
+    assertThat(StoredPages.bytesToConvert(store())).isZero();
+  }
+
+  @Test
+  void anHeirTakesNoFileThatIsCutShort() throws IOException {
+    try (OpenState source = open(REAL);
+        OpenState heir = new OpenState(directory.resolve("heir"), KEPT)) {
+      grow(source, false);
+      Files.write(store().pages().resolve("000001.pages"), new byte[1]);
+      assertThatThrownBy(
+              () -> heir.pages.inherit(source.pages, source.list().lastPage(), (file, link) -> {}))
+          .isInstanceOf(StoreDamage.class);
+    }
   }
 }

@@ -220,6 +220,7 @@ class InheritedStoresTest {
       assertThat(store.firstBlockProof()).isEmpty();
       execute(origin(store), store, NEW);
 
+      store.prune();
       assertThat(store.block(2)).isEmpty();
       assertThat(store.firstBlockProof().orElseThrow().check(TARGET, TestChains.VERIFIER))
           .isEmpty();

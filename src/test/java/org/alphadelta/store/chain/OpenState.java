@@ -3,6 +3,7 @@ package org.alphadelta.store.chain;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.alphadelta.store.disk.Disk;
@@ -22,7 +23,9 @@ final class OpenState implements AutoCloseable {
   OpenState(Disk disk, Path directory, Retention retention) {
     database = CheckedRecords.open(directory, damage -> {});
     try {
-      pages = AccountPages.open(disk, database, retention);
+      pages =
+          AccountPages.open(
+              disk, database, retention, at -> Optional.empty(), (step, done, total) -> {});
     } catch (RuntimeException | Error e) {
       database.close();
       throw e;
@@ -52,7 +55,10 @@ final class OpenState implements AutoCloseable {
       state.database.commit(
           batch -> {
             numbers.forEach(number -> batch.delete(AccountPages.key(number)));
-            return batch.delete(BlockKeys.PAGE_FILES).put(BlockKeys.HEAD, head);
+            return batch
+                .delete(BlockKeys.PAGE_FILES)
+                .delete(BlockKeys.GROWN_PAGE_FILE)
+                .put(BlockKeys.HEAD, head);
           });
     }
     new FileTree(new FileDisk(), folder).delete();
@@ -66,7 +72,7 @@ final class OpenState implements AutoCloseable {
   }
 
   void collect() {
-    level.collector(pages.sweep(), 1).orElseThrow().run();
+    level.collector(1).orElseThrow().run();
   }
 
   List<Long> numbers() {
@@ -77,7 +83,7 @@ final class OpenState implements AutoCloseable {
   }
 
   PageList list() {
-    return PageList.decode(database.get(BlockKeys.PAGE_FILES).orElseThrow());
+    return PageList.read(database::get).orElseThrow();
   }
 
   @Override

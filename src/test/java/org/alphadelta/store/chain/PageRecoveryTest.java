@@ -31,6 +31,7 @@ import org.alphadelta.runtime.Pairs;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.StoreDamage;
+import org.alphadelta.store.leveldb.LevelFiles;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -211,7 +212,8 @@ class PageRecoveryTest {
       store.append(
           BlockBatch.of(
               TestChains.certify(chains.alpha.chain(), wrong, chains.alpha.committee().keys())),
-          chains.alpha);
+          chains.alpha.committee(),
+          chains.alpha.state());
 
       assertRecovers(cut(store), 1);
     }
@@ -220,10 +222,14 @@ class PageRecoveryTest {
   /** Returns a copy whose pages are as 0.3.0 left them, after it had saved them up to a height. */
   private StoreFiles crashOfOldRelease(
       LevelBlockStore store, long saved, ChainParameters parameters) throws IOException {
+    return crashOfOldRelease(store, saved, parameters.canonical());
+  }
+
+  private StoreFiles crashOfOldRelease(LevelBlockStore store, long saved, Bytes parameters)
+      throws IOException {
     StoreFiles copy = cut(store);
     OpenState.makePagesOld(copy.directory(), saved);
-    byte[] mark =
-        Bytes.join(List.of(Bytes.of(BlockKeys.number(saved)), parameters.canonical())).toArray();
+    byte[] mark = Bytes.join(List.of(Bytes.of(BlockKeys.number(saved)), parameters)).toArray();
     try (CheckedRecords records = CheckedRecords.open(copy.directory(), damage -> {})) {
       records.commit(batch -> batch.put(BlockKeys.UNSAVED, mark));
     }
@@ -238,7 +244,6 @@ class PageRecoveryTest {
       grow(store, 1, 1);
       grow(store, HEIGHT, batch);
       StoreFiles old = crashOfOldRelease(store, saved, chains.alpha.parameters());
-      assertThat(old.bytesToConvertPages()).isPositive();
 
       assertRecovers(old, HEIGHT);
 
@@ -253,7 +258,13 @@ class PageRecoveryTest {
     try (LevelBlockStore store = open(Retention.STANDARD)) {
       grow(store, 1, 1);
       ChainParameters dearer = new ChainParameters(400, 5, 8, 2, 100, 3, 2, 0, 0, 0);
-      assertRefused(crashOfOldRelease(store, 0, dearer));
+      // Builds after 0.3.0 wrote the mark without parameters.
+      for (Bytes parameters : List.of(dearer.canonical(), Bytes.EMPTY)) {
+        StoreFiles old = crashOfOldRelease(store, 0, parameters);
+        assertRefused(old);
+        assertThat(old.check(LevelFiles::checkBeforeOpening).damages().getFirst().what())
+            .contains("Start and stop the previous release once");
+      }
     }
   }
 
