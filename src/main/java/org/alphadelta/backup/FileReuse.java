@@ -1,24 +1,24 @@
 package org.alphadelta.backup;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.store.chain.StoreFiles;
 import org.alphadelta.store.disk.DiskFailure;
@@ -38,15 +38,16 @@ final class FileReuse {
   private static final Pattern PATH =
       Pattern.compile("(?:archive/)?(?<chain>chains/[^/]+/[^/]+/)?(?<rest>.*)");
 
-  private record Stored(Hash sha256, boolean isReused, boolean isUnread) {}
-
   private final HomeLayout copy;
   private final Optional<HomeLayout> earlier;
-  private final Map<Path, Stored> stored = new HashMap<>();
+  private final Set<Path> reused = new HashSet<>();
   private final SortedSet<Path> suspects = new TreeSet<>();
 
   /** The SHA-256 of each file of the earlier backup that may be linked unread. */
   private final Map<Path, Hash> trusted = new HashMap<>();
+
+  /** The SHA-256 of each such link in the new backup. */
+  private final Map<Path, Hash> unread = new HashMap<>();
 
   /** Takes the home inside the new backup, and the directory of an earlier backup. */
   FileReuse(HomeLayout copy, Optional<Path> earlier) {
@@ -97,10 +98,15 @@ final class FileReuse {
    */
   void distrust() throws IOException {
     trusted.clear();
-    for (Path link : stored.keySet().stream().filter(this::isUnread).toList()) {
-      Files.deleteIfExists(link);
-      stored.remove(link);
+    for (Path link : List.copyOf(unread.keySet())) {
+      delete(link);
     }
+  }
+
+  private void delete(Path file) throws IOException {
+    Files.deleteIfExists(file);
+    reused.remove(file);
+    unread.remove(file);
   }
 
   /** Returns whether a file of the home will probably take no room. This reads no content. */
@@ -114,16 +120,24 @@ final class FileReuse {
    * @throws OperatorError with exit code 12 if the volume is too full
    */
   void copy(Path file, Path to) throws IOException {
-    Files.deleteIfExists(to);
-    for (Path candidate :
-        candidates(copy.root().relativize(to).toString(), Files.size(file)).toList()) {
+    delete(to);
+    long size = Files.size(file);
+    for (Path candidate : candidates(copy.root().relativize(to).toString(), size).toList()) {
       Hash listed = trusted.get(candidate);
       if (listed != null && linksUnread(candidate, to, file)) {
-        stored.put(to, new Stored(listed, true, true));
+        unread.put(to, listed);
+      }
+      if (isUnread(to) || links(candidate, to, file)) {
+        if (!candidate.startsWith(copy.root())) {
+          reused.add(to);
+        }
         return;
       }
     }
-    compareOrCopy(file, to);
+    new Room().add(to, size).require();
+    try (InputStream in = Files.newInputStream(file)) {
+      Files.copy(in, to);
+    }
   }
 
   private static boolean linksUnread(Path candidate, Path link, Path original) {
@@ -139,24 +153,6 @@ final class FileReuse {
     } catch (IOException | DiskFailure | UnsupportedOperationException prunedOrNoHardLinks) {
       return false;
     }
-  }
-
-  private void compareOrCopy(Path file, Path to) throws IOException {
-    byte[] content = Files.readAllBytes(file);
-    Optional<Path> linked =
-        candidates(copy.root().relativize(to).toString(), content.length)
-            .filter(candidate -> links(candidate, to, file, content))
-            .findFirst();
-    if (linked.isEmpty()) {
-      new Room().add(to, content.length).require();
-      Files.write(to, content, StandardOpenOption.CREATE_NEW);
-    }
-    stored.put(
-        to,
-        new Stored(
-            Sha256.plain(Bytes.of(content)),
-            linked.filter(candidate -> !candidate.startsWith(copy.root())).isPresent(),
-            false));
   }
 
   /** Generations share tables under the same name, and a handover moves chains to the archive. */
@@ -183,12 +179,14 @@ final class FileReuse {
   }
 
   /** A link to the home's own file would be lost or damaged together with it. */
-  private boolean links(Path candidate, Path link, Path original, byte[] content) {
+  private boolean links(Path candidate, Path link, Path original) {
     try {
       if (Files.isSameFile(candidate, original)) {
         return false;
       }
-      if (!Arrays.equals(Files.readAllBytes(candidate), content)) {
+      // The original may have grown since its size was compared.
+      long difference = Files.mismatch(candidate, original);
+      if (difference >= 0 && difference < Files.size(candidate)) {
         earlier
             .map(home -> home.root().resolve(copy.root().relativize(link)))
             .filter(candidate::equals)
@@ -204,20 +202,18 @@ final class FileReuse {
 
   /** Returns the SHA-256 of any file in the new backup. */
   Hash sha256(Path file) throws IOException {
-    Stored known = stored.get(file);
-    return known != null ? known.sha256() : Checksums.of(file, piece -> {});
+    Hash known = unread.get(file);
+    return known != null ? known : Checksums.of(file, piece -> {});
   }
 
   /** Returns whether a file of the new backup was linked for its digest alone. */
   boolean isUnread(Path file) {
-    Stored known = stored.get(file);
-    return known != null && known.isUnread();
+    return unread.containsKey(file);
   }
 
   /** Returns whether the new backup shares a file with the earlier one. */
   boolean isReused(Path file) {
-    Stored known = stored.get(file);
-    return known != null && known.isReused();
+    return reused.contains(file);
   }
 
   /**

@@ -307,7 +307,7 @@ public final class NodeHttpClient {
   }
 
   /** Returns whether a lookup failed because a part of the node's index is missing. */
-  static boolean isIndexUnavailable(OperatorError failure) {
+  public static boolean isIndexUnavailable(OperatorError failure) {
     return failure.lines().getFirst().startsWith(NOT_READY + "index-");
   }
 

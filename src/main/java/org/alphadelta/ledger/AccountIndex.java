@@ -7,17 +7,13 @@ import org.alphadelta.core.PublicKey;
 
 /**
  * Finds the blocks of one chain that hold transfers from or to an account. It covers every block
- * above {@link #floor} up to {@link #height}. Any thread may read, and every call may block on the
- * disk. Pruning raises the floor at any time, so check it <em>after</em> a read.
+ * above {@link #floor}. A stream that reaches unindexed blocks throws {@link IndexUnavailable}. Any
+ * thread may read, and every call may block on the disk. Pruning raises the floor at any time, so
+ * check it <em>after</em> a read.
  */
 public interface AccountIndex {
   /** Returns the highest height that is not covered, or 0. It never falls. */
   long floor();
-
-  /**
-   * Returns the newest covered height, which is below the chain's while the index is being built.
-   */
-  long height();
 
   /**
    * Returns the heights from {@code least} upwards, read lazily. One that is pruned meanwhile reads

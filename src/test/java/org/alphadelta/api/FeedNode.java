@@ -23,12 +23,14 @@ import org.alphadelta.bootstrap.ServedGenesis;
 import org.alphadelta.chain.ChainLedger;
 import org.alphadelta.chain.LedgerView;
 import org.alphadelta.client.NodeHttpClient;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.journal.NodeEvents;
 import org.alphadelta.ledger.CertifiedBlock;
 import org.alphadelta.ledger.ChainHead;
+import org.alphadelta.ledger.IndexUnavailable;
 import org.alphadelta.ledger.Ledger;
 import org.alphadelta.ledger.LedgerStep;
 import org.alphadelta.ledger.TestChains;
@@ -141,14 +143,14 @@ final class FeedNode implements AutoCloseable {
     return this;
   }
 
-  void indexBacklog() {
-    views.forEach(
-        (chain, view) -> {
-          ((LevelBlockStore) view.store()).indexBacklog();
-          Awaitility.await()
-              .pollInterval(Duration.ofMillis(5))
-              .until(() -> view.accountIndex().orElseThrow().height() == view.height());
-        });
+  void awaitIndexes(PublicKey owner) {
+    for (LedgerView view : views.values()) {
+      Awaitility.await()
+          .pollInterval(Duration.ofMillis(5))
+          .ignoreException(IndexUnavailable.class)
+          .untilAsserted(
+              () -> view.accountIndex().orElseThrow().upFrom(owner, 1).forEach(at -> {}));
+    }
   }
 
   private Object answer(Method method, Object[] arguments) throws ReflectiveOperationException {

@@ -10,6 +10,7 @@ import static org.alphadelta.core.chain.ChainKind.DELTA;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.Records;
+import org.alphadelta.TestFiles;
 import org.alphadelta.api.feed.FeedCursor;
 import org.alphadelta.api.feed.FeedCursor.Scope;
 import org.alphadelta.api.json.ChainApi.ChainIdJson;
@@ -38,6 +40,7 @@ import org.alphadelta.governance.Actors;
 import org.alphadelta.ledger.ChainState;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.store.chain.Retention;
+import org.alphadelta.store.disk.HomeLayout;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -223,7 +226,7 @@ class FeedTest {
   }
 
   @Test
-  void anIndexThatWasOffCatchesUpWithTheRightFees() {
+  void anIndexThatWasOffOrIsDamagedCatchesUpWithTheRightFees() throws IOException {
     Retention on = new Retention(1, 0, 0).withAccountIndex(true);
     new FeedNode(directory, on).upTo(FIRST, ALPHA, 1).close();
     try (FeedNode off =
@@ -233,8 +236,10 @@ class FeedTest {
       follower().isRefused(off, "index-off");
     }
     try (FeedNode node = new FeedNode(directory, on).with(FIRST)) {
+      Path store = new HomeLayout(directory).blocks(FIRST.pair().id(), ALPHA);
+      TestFiles.flipBit(TestFiles.first(store.resolve("index/accounts"), ".run"), 0);
       Follower follower = follower().isRefused(node, "index-building");
-      node.indexBacklog();
+      node.awaitIndexes(ADDRESS.key());
       follower
           .isRefused(node, "upgrade-not-followed")
           .hasBalances(HEIR.head(ALPHA).origin().state(), HEIR.head(DELTA).origin().state());

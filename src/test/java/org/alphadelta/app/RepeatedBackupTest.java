@@ -18,8 +18,12 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.harness.Directories;
+import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.TestChains;
+import org.alphadelta.ledger.TransactionLocation;
+import org.alphadelta.runtime.Pairs;
 import org.alphadelta.store.chain.LevelBlockStore;
+import org.alphadelta.store.chain.Retention;
 import org.alphadelta.store.chain.StoreFiles;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
@@ -146,6 +150,36 @@ class RepeatedBackupTest extends BackupScene {
 
     cli.type("backup create %s --home %s", second, old).exitsWith(0);
     assertThat(in(second, segment)).hasSameBinaryContentAs(old.resolve(segment));
+  }
+
+  @Test
+  void aPrunedStoreIsRestoredWithItsPrunedIdsAndNotSavedWithoutThem() throws IOException {
+    TestChains paying = Pairs.chains(Pairs.testnet(4));
+    Pairs.include(paying, 1, TestChains.pay(Actors.v(2), 1));
+    Block paid = paying.alphaBlocks.getLast().block();
+    paying.alphaTo(12);
+    Directories.delete(store);
+    try (LevelBlockStore blocks = LevelBlockStore.open(store, new Retention(100, 4, 0))) {
+      paying.storeAlpha(blocks);
+      blocks.prune();
+    }
+    TestFiles.flipBit(TestFiles.first(store.resolve("index/hashes"), ".run"), 0);
+    cli.type("backup create %s --home %s", second, old).exitsWith(0);
+    cli.type("backup verify %s", second).exitsWith(0);
+    restore(second, fresh).exitsWith(0);
+    try (LevelBlockStore blocks = LevelBlockStore.open(fresh.resolve(old.relativize(store)))) {
+      assertThat(blocks.block(paid.height())).isEmpty();
+      assertThat(blocks.transaction(paid.transactions().getFirst().id()))
+          .contains(new TransactionLocation(paid.height(), 0));
+      assertThat(blocks.transaction(paid.hash())).isEmpty();
+    }
+
+    Path ids = TestFiles.first(store.resolve("pruned-ids"), ".run");
+    TestFiles.flipBit(ids, 0);
+    cli.type("backup create %s --home %s", directory.resolve("third"), old)
+        .isRefused(ExitCode.NO, old.relativize(ids).toString());
+    assertThat(cli.type("journal verify --home %s", old).exitsWith(ExitCode.NO).out())
+        .contains("pruned-ids", "index/hashes");
   }
 
   private static Path in(Path backup, Path file) {

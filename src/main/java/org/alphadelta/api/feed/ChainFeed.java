@@ -58,9 +58,6 @@ final class ChainFeed {
     if (Position.after(last).isBefore(position)) {
       throw FeedProblems.behind(view);
     }
-    if (index.height() < last) {
-      throw FeedProblems.building(view.chain(), index.height(), last);
-    }
     this.heights =
         (scope.newestFirst()
                 ? index.downFrom(scope.owner(), Math.min(last, position.height()))

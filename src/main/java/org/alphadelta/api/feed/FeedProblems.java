@@ -7,7 +7,6 @@ import org.alphadelta.api.http.Problem;
 import org.alphadelta.api.http.ProblemException;
 import org.alphadelta.api.http.Status;
 import org.alphadelta.chain.LedgerView;
-import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 
@@ -21,14 +20,6 @@ final class FeedProblems {
         "index-off",
         "This node keeps no index by account.",
         "Ask an observer, or set adn.ledger.account-index = true and restart the node.");
-  }
-
-  static ProblemException building(ChainId chain, long indexed, long height) {
-    return of(
-        Status.UNAVAILABLE,
-        "index-building",
-        lenientFormat("The index of %s has reached block %s of %s.", chain, indexed, height),
-        "Try again later.");
   }
 
   static ProblemException notKept(String part) {

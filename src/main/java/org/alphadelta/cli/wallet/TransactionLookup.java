@@ -2,13 +2,15 @@ package org.alphadelta.cli.wallet;
 
 import static com.google.common.base.Strings.lenientFormat;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.alphadelta.api.json.ChainApi.TransactionStatusJson;
 import org.alphadelta.api.json.HistoryApi;
 import org.alphadelta.cli.HashPrefix;
+import org.alphadelta.client.ChainReader;
+import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.client.ProvenChain;
 import org.alphadelta.client.ProvenChains;
 import org.alphadelta.client.RemoteGenesis;
@@ -24,8 +26,11 @@ record TransactionLookup(ProvenChains chains) {
   /** What the node says, and about which chain. */
   record Found(ChainId chain, TransactionReport report) {}
 
-  Found of(Transaction transaction) {
-    return of(transaction, chains.reader(transaction.chain()).status(transaction.id()));
+  /** A caller that {@code awaitsProof} can do without the node's index. */
+  Found of(Transaction transaction, boolean awaitsProof) {
+    ChainReader reader = chains.reader(transaction.chain());
+    return of(
+        transaction, awaitsProof ? reader.hint(transaction.id()) : reader.status(transaction.id()));
   }
 
   private Found of(Transaction transaction, Optional<TransactionStatusJson> status) {
@@ -47,14 +52,25 @@ record TransactionLookup(ProvenChains chains) {
    *     transaction
    */
   Found of(Hash id) {
-    return Stream.of(ChainKind.values())
-        .flatMap(
-            kind ->
-                chains
-                    .node()
-                    .find("/network/" + kind + "/transaction/" + id, TransactionStatusJson.class)
-                    .map(status -> of(id, holder(kind, status), status))
-                    .stream())
+    List<Found> answers = new ArrayList<>();
+    List<OperatorError> unknown = new ArrayList<>();
+    for (ChainKind kind : ChainKind.values()) {
+      try {
+        chains
+            .node()
+            .find("/network/" + kind + "/transaction/" + id, TransactionStatusJson.class)
+            .ifPresent(status -> answers.add(of(id, holder(kind, status), status)));
+      } catch (OperatorError failure) {
+        if (!NodeHttpClient.isIndexUnavailable(failure)) {
+          throw failure;
+        }
+        unknown.add(failure);
+      }
+    }
+    if (answers.isEmpty() && !unknown.isEmpty()) {
+      throw unknown.getFirst();
+    }
+    return answers.stream()
         .min(
             Comparator.comparing(found -> found.report().status().orElseThrow().height().isEmpty()))
         .orElseThrow(

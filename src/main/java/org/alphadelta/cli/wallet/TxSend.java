@@ -52,7 +52,7 @@ final class TxSend extends AdnCommand {
       throw failure.undecided();
     }
     if (!sending.wantsProof()) {
-      TransactionReport known = lookup.of(transaction).report();
+      TransactionReport known = lookup.of(transaction, true).report();
       if (known.status().flatMap(TransactionReport.Status::height).isPresent()) {
         say("note: this transaction was sent before. It is paid at most once.");
         return known;

@@ -84,7 +84,9 @@ final class TxShow extends AdnCommand {
     TransactionLookup lookup = new TransactionLookup(chains);
     given.ifPresent(transaction -> lookup.requireRelated(transaction.chain()));
     TransactionLookup.Found found =
-        given.map(lookup::of).orElseGet(() -> lookup.of(id(new HashPrefix(digits), lookup)));
+        given
+            .map(transaction -> lookup.of(transaction, inclusion.isWanted()))
+            .orElseGet(() -> lookup.of(id(new HashPrefix(digits), lookup)));
     OutcomeProver prover = new OutcomeProver(chains, inclusion.start());
     TransactionReport report =
         inclusion.isWanted() && found.report().content().isPresent()

@@ -7,18 +7,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.LongFunction;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.ledger.AccountIndex;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.BlockStore;
-import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.IndexUnavailable;
 import org.alphadelta.ledger.TransactionLocation;
 import org.alphadelta.log.LogCode;
@@ -43,74 +44,25 @@ final class BlockIndexes {
   /** The number of transactions at which a run in memory is full. It then takes about 4 MB. */
   static final int RUN_WEIGHT = 32_000;
 
-  /** The store whose blocks are indexed. The first four methods are those of a block store. */
-  interface Source {
-    long height();
+  /** After failed work, lookups start no more for this long. */
+  private static final long RETRY_MILLIS = 10_000;
 
-    long pruned();
-
-    Optional<CommittedBlock> block(long height);
-
-    Optional<Hash> hash(long height);
-
-    /** Returns the height above which {@link #newAccounts} are known. */
-    long indexable();
-
-    BitSet newAccounts(long height);
-
-    /** Reads a record of the store's LevelDB. */
-    Optional<byte[]> record(byte[] key);
-
-    /** Lists keys of the store's LevelDB. */
-    List<Bytes> keys(Bytes prefix, int limit);
-  }
-
-  private record Stored(
-      BlockStore store, CheckedRecords database, LongSupplier known, LongFunction<BitSet> bitmaps)
-      implements Source {
-    @Override
-    public long height() {
-      return store.height();
-    }
-
-    @Override
-    public long pruned() {
-      return store.pruned();
-    }
-
-    @Override
-    public Optional<CommittedBlock> block(long height) {
-      return store.block(height);
-    }
-
-    @Override
-    public Optional<Hash> hash(long height) {
-      return store.hash(height);
-    }
-
-    @Override
-    public long indexable() {
-      return known.getAsLong();
-    }
-
-    @Override
-    public BitSet newAccounts(long height) {
-      return bitmaps.apply(height);
-    }
-
-    @Override
-    public Optional<byte[]> record(byte[] key) {
-      return database.get(key);
-    }
-
-    @Override
-    public List<Bytes> keys(Bytes prefix, int limit) {
-      return database.keys(prefix, prefix, limit);
-    }
-  }
+  /**
+   * The store whose blocks are indexed.
+   *
+   * @param records reads a record of its LevelDB
+   * @param keys lists the keys there that begin with a prefix, up to a limit
+   */
+  record Source(
+      BlockStore blocks,
+      LongFunction<BitSet> newAccounts,
+      Function<byte[], Optional<byte[]>> records,
+      BiFunction<Bytes, Integer, List<Bytes>> keys) {}
 
   private final Path directory;
-  private final Source store;
+  private final Source source;
+  private final BlockStore store;
+  private final MonotonicClock clock;
   private final Executor background;
   private final DerivedIndex hashes;
   private final Optional<DerivedIndex> accounts;
@@ -123,17 +75,22 @@ final class BlockIndexes {
   /** Whether a background task has been started and does not work yet. */
   private final AtomicBoolean isQueued = new AtomicBoolean();
 
+  private volatile long retryAtMillis;
   private volatile boolean isClosed;
 
   BlockIndexes(
       Disk disk,
       Path directory,
-      Source store,
+      Source source,
       boolean byAccount,
       int runWeight,
-      Executor background) {
+      Executor background,
+      MonotonicClock clock) {
     this.directory = directory;
-    this.store = store;
+    this.source = source;
+    this.store = source.blocks();
+    this.clock = clock;
+    this.retryAtMillis = clock.millis();
     this.background = background;
     this.hashes =
         new DerivedIndex(
@@ -161,18 +118,20 @@ final class BlockIndexes {
       Disk disk,
       CheckedRecords database,
       BlockStore store,
-      LongSupplier indexable,
       LongFunction<BitSet> newAccounts,
       Retention retention) {
-    // A store that keeps few states, as in tests, has short runs too.
-    int runWeight = Math.clamp(retention.states(), 8, 1_000) * (RUN_WEIGHT / 1_000);
     return new BlockIndexes(
         disk,
         database.directory(),
-        new Stored(store, database, indexable, newAccounts),
+        new Source(
+            store,
+            newAccounts,
+            database::get,
+            (prefix, limit) -> database.keys(prefix, prefix, limit)),
         retention.accountIndex(),
-        runWeight,
-        work -> Thread.ofPlatform().daemon().name("block-index").start(work));
+        RUN_WEIGHT,
+        work -> Thread.ofPlatform().daemon().name("block-index").start(work),
+        MonotonicClock.system());
   }
 
   private static Stream<IndexEntry> hashesOf(Block block) {
@@ -207,7 +166,7 @@ final class BlockIndexes {
   }
 
   private Optional<Hash> genesis() {
-    return store.record(BlockKeys.ORIGIN).map(Hash::of);
+    return source.records().apply(BlockKeys.ORIGIN).map(Hash::of);
   }
 
   /** Notes that a store begins with a snapshot. Call it before the commit of its first block. */
@@ -270,14 +229,14 @@ final class BlockIndexes {
   }
 
   private Optional<byte[]> readKept(byte[] key) {
-    return store.pruned() == 0 ? Optional.empty() : store.record(key);
+    return store.pruned() == 0 ? Optional.empty() : source.records().apply(key);
   }
 
   List<Hash> completions(Bytes prefix, int limit) {
     List<Bytes> keys = new ArrayList<>(ask(() -> hashes.complete(prefix, limit)));
     keys.addAll(prunedIds.complete(prefix, limit, store.pruned()));
     BlockKeys.abbreviated(prefix).stream()
-        .flatMap(start -> store.keys(start, limit).stream())
+        .flatMap(start -> source.keys().apply(start, limit).stream())
         .filter(key -> key.length() == 1 + Hash.LENGTH)
         .forEach(key -> keys.add(key.slice(1, key.length())));
     return keys.stream().distinct().limit(limit).map(Hash::new).toList();
@@ -287,8 +246,12 @@ final class BlockIndexes {
     return accounts.map(ByAccount::new);
   }
 
+  /** Returns the height above which the store has the blocks, and knows their new accounts. */
   private long accountFloor() {
-    return Math.max(store.pruned(), store.indexable());
+    long head = store.height(); // Read first, because the next append writes the record.
+    return Math.max(
+        store.pruned(),
+        source.records().apply(BlockKeys.INDEXABLE).map(BlockKeys::number).orElse(head));
   }
 
   /** Runs a lookup, and has the gap filled that stops it. */
@@ -296,7 +259,7 @@ final class BlockIndexes {
     try {
       return lookup.get();
     } catch (IndexUnavailable unknown) {
-      if (unknown.isBuilding()) {
+      if (clock.millis() >= retryAtMillis && hasGaps()) {
         startWork();
       }
       throw unknown;
@@ -312,8 +275,7 @@ final class BlockIndexes {
               catchUp();
             } catch (RuntimeException e) {
               if (!isClosed) {
-                LogCode.STORAGE_INDEXING_FAILED.log(
-                    "{} stopped indexing its blocks: {}", directory, e.getMessage());
+                postponeWork(String.valueOf(e.getMessage()));
               }
             }
           });
@@ -339,12 +301,16 @@ final class BlockIndexes {
         }
       }
       if (hasGaps()) {
-        LogCode.STORAGE_INDEXING_FAILED.log(
-            "{} needs more free space to index its blocks", directory);
+        postponeWork("it needs more free space");
       } else if (hadGaps) {
         LogCode.STORAGE_INDEXED.log("{} has indexed its blocks", directory);
       }
     }
+  }
+
+  private void postponeWork(String reason) {
+    retryAtMillis = clock.millis() + RETRY_MILLIS;
+    LogCode.STORAGE_INDEXING_FAILED.log("{} stopped indexing its blocks: {}", directory, reason);
   }
 
   private boolean hasGaps() {
@@ -398,11 +364,6 @@ final class BlockIndexes {
     }
 
     @Override
-    public long height() {
-      return store.height();
-    }
-
-    @Override
     public LongStream upFrom(PublicKey owner, long least) {
       return LongStream.iterate(
           stepUp(owner, Math.max(least, floor() + 1)),
@@ -427,7 +388,7 @@ final class BlockIndexes {
 
     @Override
     public BitSet newAccounts(long height) {
-      return store.newAccounts(height);
+      return source.newAccounts().apply(height);
     }
   }
 }

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.BlockStore;
 import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.IndexUnavailable;
 
@@ -30,7 +31,7 @@ final class DerivedIndex {
   private static final int MAX_UNSAVED = 4;
 
   private final RunFolder folder;
-  private final BlockIndexes.Source store;
+  private final BlockStore store;
   private final LongSupplier floor;
   private final Function<Block, Stream<IndexEntry>> entries;
   private final int runWeight;
@@ -47,7 +48,7 @@ final class DerivedIndex {
    */
   DerivedIndex(
       RunFolder folder,
-      BlockIndexes.Source store,
+      BlockStore store,
       LongSupplier floor,
       Function<Block, Stream<IndexEntry>> entries,
       int runWeight) {

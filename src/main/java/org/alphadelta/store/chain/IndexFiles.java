@@ -27,7 +27,7 @@ record IndexFiles(Disk disk, Path store) {
   private static final int ATTEMPTS = 100;
 
   IndexFiles(Path store) {
-    this(new ReadOnlyDisk(), store);
+    this(ReadOnlyDisk.unbuffered(), store);
   }
 
   static StoreDamage lost(Path store, IndexRun.Heights gap) {

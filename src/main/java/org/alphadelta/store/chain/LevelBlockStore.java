@@ -113,8 +113,7 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
     this.segments = blocks.segments();
     this.blocks = blocks;
     this.writer = new BlockWriter(blocks, retention);
-    this.indexes =
-        BlockIndexes.of(disk, database, this, this::indexable, blocks::newAccounts, retention);
+    this.indexes = BlockIndexes.of(disk, database, this, blocks::newAccounts, retention);
     this.pruning = new BlockPruning(database, blocks, retention, indexes::rememberUpTo);
     this.height = get(BlockKeys.HEAD).map(BlockKeys::number).orElse(0L);
   }
@@ -404,12 +403,6 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
                 "{} keeps its old states for now: {}", files().pages(), failure.getMessage());
           }
         });
-  }
-
-  /** Returns the height above which the store knows which transfers have created an account. */
-  private long indexable() {
-    long head = height; // Read first, because the next append writes the record.
-    return get(BlockKeys.INDEXABLE).map(BlockKeys::number).orElse(head);
   }
 
   @Override

@@ -184,7 +184,7 @@ final class PageFiles implements AutoCloseable {
       return Optional.empty();
     }
     PageFile file = new PageFile(id, 0, Ints.saturatedCast(path.toFile().length()), 0);
-    try (PageFiles files = new PageFiles(new ReadOnlyDisk(), path.resolveSibling(""))) {
+    try (PageFiles files = new PageFiles(ReadOnlyDisk.unbuffered(), path.resolveSibling(""))) {
       List<Bytes> tables = new ArrayList<>();
       int at = 0;
       do {

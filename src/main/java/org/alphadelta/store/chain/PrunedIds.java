@@ -10,6 +10,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
+import org.alphadelta.ledger.BlockStore;
 import org.alphadelta.ledger.IndexUnavailable;
 import org.alphadelta.ledger.TransactionLocation;
 import org.alphadelta.store.disk.Disk;
@@ -114,7 +115,7 @@ final class PrunedIds {
   }
 
   /** Durably adds the ids of the blocks up to a height, which the store must still have. */
-  synchronized void remember(BlockIndexes.Source store, Hash genesis, long last) {
+  synchronized void remember(BlockStore store, Hash genesis, long last) {
     if (isClosed) {
       throw new StoreClosed(path);
     }

@@ -17,6 +17,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.DiskFile;
+import org.alphadelta.store.disk.OpenFiles;
 import org.alphadelta.store.disk.StoreDamage;
 
 /**
@@ -63,16 +64,14 @@ final class RunFile implements IndexRun {
     }
   }
 
-  private final Disk disk;
+  private final OpenFiles files;
   private final Path path;
   private final Name name;
   private final Hash origin;
   private final Bytes identity;
-  private Optional<DiskFile> open = Optional.empty();
-  private boolean isRetired;
 
-  RunFile(Disk disk, Path folder, Name name, Hash origin) {
-    this.disk = disk;
+  RunFile(OpenFiles files, Path folder, Name name, Hash origin) {
+    this.files = files;
     this.path = name.in(folder);
     this.name = name;
     this.origin = origin;
@@ -84,7 +83,7 @@ final class RunFile implements IndexRun {
    *
    * @param pause runs between writes, and may throw to abort, or write another run
    */
-  static RunFile write(
+  static Name write(
       Disk disk,
       Path folder,
       IndexRun.Heights heights,
@@ -104,7 +103,7 @@ final class RunFile implements IndexRun {
     }
     disk.rename(temporary, name.in(folder));
     disk.syncDirectory(folder);
-    return new RunFile(disk, folder, name, origin);
+    return name;
   }
 
   private static long writePages(
@@ -207,11 +206,7 @@ final class RunFile implements IndexRun {
 
   /** Verifies every page, or only the last, which shows the file's length and its origin. */
   void verify(boolean everyPage) {
-    try {
-      LongStream.rangeClosed(everyPage ? 0 : lastPage(), lastPage()).forEach(this::readPage);
-    } finally {
-      release();
-    }
+    LongStream.rangeClosed(everyPage ? 0 : lastPage(), lastPage()).forEach(this::readPage);
   }
 
   private long lastPage() {
@@ -221,7 +216,7 @@ final class RunFile implements IndexRun {
   private List<IndexEntry> readPage(long number) {
     int size = (int) Math.min(PAGE_ENTRIES, count() - number * PAGE_ENTRIES);
     int end = size * IndexEntry.BYTES;
-    byte[] bytes = read(number * PAGE_BYTES).toArray();
+    byte[] bytes = files.read(path, number * PAGE_BYTES, PAGE_BYTES).toArray();
     ByteBuffer page = ByteBuffer.wrap(bytes);
     if (bytes.length != end + Integer.BYTES) {
       throw new StoreDamage(path, number * PAGE_BYTES, "the file has the wrong length");
@@ -243,32 +238,5 @@ final class RunFile implements IndexRun {
         return size;
       }
     };
-  }
-
-  /** Readers take turns, because the interrupt of one closes the file for all. */
-  private synchronized Bytes read(long position) {
-    if (isRetired) {
-      throw new DiskFailure("open", path, "the file is out of use");
-    }
-    try {
-      open = open.or(() -> Optional.of(disk.open(path)));
-      return open.orElseThrow().read(position, PAGE_BYTES);
-    } catch (DiskFailure e) {
-      release();
-      throw e;
-    }
-  }
-
-  /** Closes the file until the next read. */
-  synchronized void release() {
-    Optional<DiskFile> closing = open;
-    open = Optional.empty();
-    closing.ifPresent(DiskFile::close);
-  }
-
-  /** Closes the file for ever. */
-  synchronized void retire() {
-    isRetired = true;
-    release();
   }
 }

@@ -16,6 +16,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.FreeSpaceCheck;
+import org.alphadelta.store.disk.OpenFiles;
 import org.alphadelta.store.disk.StoreClosed;
 import org.alphadelta.store.disk.StoreDamage;
 
@@ -35,7 +36,11 @@ final class RunFolder {
   /** A merge of fewer bytes fits into the space at which a node stops. */
   private static final long SMALL_MERGE_BYTES = 1 << 20;
 
+  /** A miss reads every run, and a billion entries make about this many. */
+  private static final int IDLE_FILES = 32;
+
   private final Disk disk;
+  private final OpenFiles handles;
   private final Path folder;
   private final Consumer<StoreDamage> found;
   private volatile List<IndexRun> runs = List.of();
@@ -44,6 +49,7 @@ final class RunFolder {
   /** {@code found} receives the damage of each run that is left out because of it. */
   RunFolder(Disk disk, Path folder, Consumer<StoreDamage> found) {
     this.disk = disk;
+    this.handles = new OpenFiles(disk, IDLE_FILES);
     this.folder = folder;
     this.found = found;
   }
@@ -70,7 +76,7 @@ final class RunFolder {
       if (intact.isEmpty() || intact.getLast().heights().last() < name.heights().first()) {
         origins
             .apply(name.heights())
-            .map(origin -> new RunFile(disk, folder, name, origin))
+            .map(origin -> new RunFile(handles, folder, name, origin))
             .filter(run -> verify(run, everyPage))
             .ifPresent(intact::add);
       }
@@ -86,6 +92,8 @@ final class RunFolder {
       found.accept(damage);
     } catch (DiskFailure failure) {
       found.accept(StoreDamage.of(failure));
+    } finally {
+      release();
     }
     return false;
   }
@@ -137,11 +145,11 @@ final class RunFolder {
     throw failure;
   }
 
-  /** An interrupt or a lack of file handles says nothing about the file. */
+  /** A lack of file handles says nothing about the file. */
   private boolean isPassing(RuntimeException failure) {
     return failure instanceof DiskFailure unreadable
-        && (Thread.currentThread().isInterrupted()
-            || (unreadable.operation().equals("open") && disk.exists(unreadable.file())));
+        && unreadable.operation().equals("open")
+        && disk.exists(unreadable.file());
   }
 
   /** Returns an entry with this key. The newest runs come first. */
@@ -186,26 +194,25 @@ final class RunFolder {
     return replace(unwanted, List.of());
   }
 
-  private boolean replace(Predicate<IndexRun> unwanted, List<IndexRun> added) {
-    List<IndexRun> removed = new ArrayList<>();
-    synchronized (this) {
-      List<IndexRun> kept = new ArrayList<>();
-      runs.forEach(run -> (unwanted.test(run) ? removed : kept).add(run));
-      kept.addAll(added);
-      kept.sort(Comparator.comparingLong(run -> run.heights().first()));
-      runs = List.copyOf(kept);
-    }
-    for (IndexRun run : removed) {
-      if (run instanceof RunFile file) {
-        file.retire();
-      }
-    }
-    return !removed.isEmpty();
+  private synchronized boolean replace(Predicate<IndexRun> unwanted, List<IndexRun> added) {
+    List<IndexRun> kept = new ArrayList<>(runs);
+    boolean hasRemoved = kept.removeIf(unwanted);
+    kept.addAll(added);
+    kept.sort(Comparator.comparingLong(run -> run.heights().first()));
+    runs = List.copyOf(kept);
+    return hasRemoved;
   }
 
   /** Writes sorted entries durably, and {@linkplain #put puts} their run. */
   void save(IndexRun.Heights heights, Hash origin, Iterable<IndexEntry> entries) {
-    put(RunFile.write(disk, folder, heights, origin, entries.iterator(), () -> {}));
+    save(heights, origin, entries.iterator(), () -> {});
+  }
+
+  private void save(
+      IndexRun.Heights heights, Hash origin, Iterator<IndexEntry> entries, Runnable pause) {
+    RunFile.Name name = RunFile.write(disk, folder, heights, origin, entries, pause);
+    release(); // The file may replace a damaged one of the same name.
+    put(new RunFile(handles, folder, name, origin));
   }
 
   /**
@@ -228,14 +235,11 @@ final class RunFolder {
           Iterators.mergeSorted(
               inputs.stream().map(RunFile::entries).toList(),
               Comparator.<IndexEntry>naturalOrder());
-      put(
-          RunFile.write(
-              disk,
-              folder,
-              heights,
-              inputs.getLast().origin(),
-              Iterators.filter(all, entry -> entry.height() > floor),
-              pause));
+      save(
+          heights,
+          inputs.getLast().origin(),
+          Iterators.filter(all, entry -> entry.height() > floor),
+          pause);
     } catch (StoreDamage | DiskFailure failure) {
       RunFile failed = blame(inputs, failure);
       if (runs.contains(failed)) {
@@ -293,16 +297,18 @@ final class RunFolder {
       // A killed process may have renamed their replacement without this sync.
       disk.syncDirectory(folder);
       unused.forEach(name -> disk.delete(folder.resolve(name)));
+      release();
       disk.syncDirectory(folder);
     }
   }
 
   void release() {
-    files().forEach(RunFile::release);
+    handles.release();
   }
 
   void close() {
     isClosed = true;
+    handles.close();
     remove(run -> true);
   }
 }

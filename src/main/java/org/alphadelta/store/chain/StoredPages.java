@@ -43,7 +43,7 @@ final class StoredPages implements AutoCloseable {
     Optional<PageList> listed = PageList.read(records);
     this.list = listed.orElse(PageList.EMPTY);
     this.old = listed.isPresent() ? Optional.empty() : Optional.of(new OldPages(store, records));
-    this.files = new PageFiles(new ReadOnlyDisk(), store.pages());
+    this.files = new PageFiles(ReadOnlyDisk.unbuffered(), store.pages());
   }
 
   /** Returns a reader of the checked records in a LevelDB's files. */
@@ -149,7 +149,7 @@ final class StoredPages implements AutoCloseable {
   static List<LevelFiles.Damage> audit(StoreFiles store, Predicate<Path> isSkipped) {
     List<LevelFiles.Damage> damages = new ArrayList<>();
     for (PageFile file : listOf(store).orElse(PageList.EMPTY).files()) {
-      try (PageFiles files = new PageFiles(new ReadOnlyDisk(), store.pages())) {
+      try (PageFiles files = new PageFiles(ReadOnlyDisk.unbuffered(), store.pages())) {
         Underway.progress();
         if (!isSkipped.test(files.path(file))) {
           files.verify(file);

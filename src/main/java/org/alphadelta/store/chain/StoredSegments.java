@@ -34,7 +34,7 @@ final class StoredSegments implements AutoCloseable {
 
   private StoredSegments(Path directory) {
     this.directory = directory;
-    this.segments = new Segments(new ReadOnlyDisk(), new StoreFiles(directory).segments());
+    this.segments = new Segments(ReadOnlyDisk.unbuffered(), new StoreFiles(directory).segments());
     this.blocks =
         new BlockReader(
             this::get,
@@ -140,7 +140,8 @@ final class StoredSegments implements AutoCloseable {
    */
   static boolean copy(Path from, Path to, LevelCopy.Copier closed) throws IOException {
     try (StoredSegments copy = new StoredSegments(to);
-        Segments source = new Segments(new ReadOnlyDisk(), new StoreFiles(from).segments())) {
+        Segments source =
+            new Segments(ReadOnlyDisk.unbuffered(), new StoreFiles(from).segments())) {
       if (copy.segments.isLoaded()) {
         Files.createDirectories(new StoreFiles(to).segments());
         copy.update(source, closed);

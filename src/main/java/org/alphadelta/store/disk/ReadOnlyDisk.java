@@ -18,11 +18,25 @@ public final class ReadOnlyDisk implements Disk {
   private static final int AT_ONCE = 1 << 20;
 
   private final FileDisk real = new FileDisk();
+  private final int atOnce;
+
+  public ReadOnlyDisk() {
+    this(AT_ONCE);
+  }
+
+  private ReadOnlyDisk(int atOnce) {
+    this.atOnce = atOnce;
+  }
+
+  /** Returns a disk that reads only the requested bytes, for files that nobody overwrites. */
+  public static ReadOnlyDisk unbuffered() {
+    return new ReadOnlyDisk(0);
+  }
 
   @Override
   public DiskFile open(Path file) {
     DiskFile open = real.openToRead(file);
-    return new View(file, open, open.size() > AT_ONCE ? Bytes.EMPTY : open.read(0, AT_ONCE));
+    return new View(file, open, open.size() > atOnce ? Bytes.EMPTY : open.read(0, atOnce));
   }
 
   @Override

@@ -138,7 +138,7 @@ class PaymentTest extends WalletFixture {
 
   @Test
   void aNodeThatBuildsItsIndexTakesAndProvesAPaymentButDeniesNone() {
-    node.isIndexing = true;
+    node.indexing = Optional.of(ChainKind.ALPHA);
     node.onOffer(lost -> {});
 
     node.pay("key", PAY).exitsWith(0);
@@ -147,6 +147,10 @@ class PaymentTest extends WalletFixture {
     assertThat(node.received()).isEqualTo(250);
     assertThat(node.type("tx show " + node.offered.getFirst().id()).exitsWith(5).err())
         .contains("index-building");
+    node.type("tx show --wait " + node.offered.getFirst().transaction().canonical().hex())
+        .exitsWith(0);
+    node.indexing = Optional.of(ChainKind.DELTA);
+    node.type("tx show " + node.offered.getFirst().id()).exitsWith(0);
   }
 
   @Test

@@ -116,7 +116,7 @@ final class ScriptedNode implements AutoCloseable {
   volatile long oldestState;
   volatile long oldestBlock;
   volatile boolean hasIndex = true;
-  volatile boolean isIndexing;
+  volatile Optional<ChainKind> indexing = Optional.empty();
   volatile Optional<Account> available = Optional.empty();
 
   final Path home;
@@ -467,7 +467,7 @@ final class ScriptedNode implements AutoCloseable {
 
     @Override
     public Optional<Long> heightOf(Hash id) {
-      if (node.isIndexing) {
+      if (node.indexing.equals(Optional.of(chain().kind()))) {
         throw IndexUnavailable.building(1, 2);
       }
       return shown()

@@ -3,6 +3,7 @@ package org.alphadelta.store.chain;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.reflect.Reflection;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import java.util.PrimitiveIterator;
 import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -30,6 +32,7 @@ import org.alphadelta.core.Sha256;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.ledger.AccountIndex;
 import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.BlockStore;
 import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.IndexUnavailable;
 import org.alphadelta.ledger.SignedTransaction;
@@ -37,6 +40,7 @@ import org.alphadelta.ledger.TestChains;
 import org.alphadelta.ledger.Transaction;
 import org.alphadelta.ledger.TransactionLocation;
 import org.alphadelta.runtime.Pairs;
+import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.Faults;
 import org.alphadelta.store.disk.FileDisk;
@@ -60,52 +64,52 @@ class BlockIndexesTest {
   private final Queue<Runnable> tasks = new ArrayDeque<>();
   private BlockIndexes indexes = open();
 
-  private static final class Chain implements BlockIndexes.Source {
+  private static final class Chain {
     List<Block> blocks = BLOCKS;
     volatile int height;
     volatile int pruned;
+    int damaged;
+    long millis;
 
-    @Override
-    public long height() {
-      return height;
-    }
-
-    @Override
-    public long pruned() {
-      return pruned;
-    }
-
-    @Override
-    public Optional<CommittedBlock> block(long at) {
+    Optional<CommittedBlock> block(long at) {
+      if (at == damaged) {
+        throw new StoreDamage(STORE, at, "a block is damaged");
+      }
       return at > pruned && at <= height
           ? Optional.of(CommittedBlock.linked(blocks.get((int) at - 1)))
           : Optional.empty();
     }
 
-    @Override
-    public Optional<Hash> hash(long at) {
+    Optional<Hash> hash(long at) {
       return block(at).map(one -> one.block().hash());
     }
 
-    @Override
-    public long indexable() {
-      return 0;
+    Optional<byte[]> record(byte[] key) {
+      return Arrays.equals(key, BlockKeys.INDEXABLE)
+          ? Optional.of(BlockKeys.number(0))
+          : Optional.of(GENESIS.bytes().toArray())
+              .filter(any -> Arrays.equals(key, BlockKeys.ORIGIN));
     }
 
-    @Override
-    public BitSet newAccounts(long at) {
-      return new BitSet();
+    BlockStore asStore() {
+      return Reflection.newProxy(
+          BlockStore.class,
+          (self, method, arguments) ->
+              switch (method.getName()) {
+                case "height" -> (long) height;
+                case "pruned" -> (long) pruned;
+                case "block" -> block((long) arguments[0]);
+                case "hash" -> hash((long) arguments[0]);
+                default -> throw new UnsupportedOperationException(method.getName());
+              });
     }
 
-    @Override
-    public Optional<byte[]> record(byte[] key) {
-      return Optional.of(GENESIS.bytes().toArray())
-          .filter(any -> Arrays.equals(key, BlockKeys.ORIGIN));
-    }
-
-    @Override
-    public List<Bytes> keys(Bytes prefix, int limit) {
-      return List.of();
+    BlockIndexes index(Disk disk, Path directory, Executor background) {
+      var source =
+          new BlockIndexes.Source(
+              asStore(), at -> new BitSet(), this::record, (prefix, limit) -> List.of());
+      return new BlockIndexes(
+          disk, directory, source, true, 27, background, () -> millis * 1_000_000);
     }
   }
 
@@ -140,7 +144,7 @@ class BlockIndexesTest {
 
   private BlockIndexes open() {
     tasks.clear();
-    BlockIndexes opened = new BlockIndexes(disk, STORE, chain, true, 27, tasks::add);
+    BlockIndexes opened = chain.index(disk, STORE, tasks::add);
     opened.open();
     return opened;
   }
@@ -285,12 +289,13 @@ class BlockIndexesTest {
     FaultyDisk intact = disk;
     Path file = runs(folder).getFirst();
     int size = disk.read(file, RunFile.PAGE_BYTES).orElseThrow().length();
-    for (int fault = 0; fault <= 9 * size; fault++) {
+    // RunFileTest tries all bits of each byte.
+    for (int fault = 0; fault <= 2 * size; fault++) {
       restart(intact.copy());
-      if (fault < 8 * size) {
-        disk.flip(file, fault / 8, fault % 8);
-      } else if (fault < 9 * size) {
-        disk.open(file).truncate(fault - 8L * size);
+      if (fault < size) {
+        disk.flip(file, fault, fault % 8);
+      } else if (fault < 2 * size) {
+        disk.open(file).truncate((long) fault - size);
       } else {
         disk.delete(file);
       }
@@ -372,7 +377,7 @@ class BlockIndexesTest {
     chain.height = 90;
     PrunedIds ids = new PrunedIds(disk, STORE, 6, damage -> {});
     for (; chain.pruned < 60; chain.pruned += 3) {
-      ids.remember(chain, GENESIS, chain.pruned + 3);
+      ids.remember(chain.asStore(), GENESIS, chain.pruned + 3);
     }
     assertThat(ids.find(firstId(55).bytes(), 60)).isPresent();
     assertThat(ids.find(firstId(53).bytes(), 60)).isEmpty();
@@ -460,9 +465,7 @@ class BlockIndexesTest {
 
   @Test
   void readersBesideMergesAndPruningFindEverything(@TempDir Path directory) {
-    indexes =
-        new BlockIndexes(
-            new FileDisk(), directory, chain, true, 27, work -> new Thread(work).start());
+    indexes = chain.index(new FileDisk(), directory, work -> new Thread(work).start());
     append(3);
     CompletableFuture<Void> writer =
         CompletableFuture.runAsync(
@@ -479,9 +482,22 @@ class BlockIndexesTest {
     }
     writer.join();
     Thread.currentThread().interrupt();
-    assertThatThrownBy(() -> indexes.transaction(UNKNOWN)).isInstanceOf(IndexUnavailable.class);
+    assertThat(indexes.transaction(UNKNOWN)).isEmpty();
     assertThat(Thread.interrupted()).isTrue();
-    assertThat(indexes.transaction(UNKNOWN)).as("an interrupt drops no run").isEmpty();
     indexes.close();
+  }
+
+  @Test
+  void lookupsRepeatFailedWorkOnlyAfterAPause() {
+    chain.height = 9;
+    chain.damaged = 2;
+    assertThat(compare()).isPositive();
+    assertThat(tasks).hasSize(1);
+    work();
+    assertThat(compare()).isPositive();
+    assertThat(tasks).isEmpty();
+    chain.damaged = 0;
+    chain.millis += 10_000;
+    assertHeals();
   }
 }

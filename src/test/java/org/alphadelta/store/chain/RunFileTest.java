@@ -1,7 +1,7 @@
 package org.alphadelta.store.chain;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
@@ -18,6 +18,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFile;
+import org.alphadelta.store.disk.OpenFiles;
 import org.alphadelta.store.disk.StoreDamage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,13 +53,12 @@ class RunFileTest {
   }
 
   private RunFile write(NavigableSet<IndexEntry> entries) {
-    return RunFile.write(
-        countReads(Disk.class, disk),
-        Path.of("/runs"),
-        new IndexRun.Heights(1, 9),
-        Hash.of(new byte[Hash.LENGTH]),
-        entries.iterator(),
-        () -> {});
+    Path folder = Path.of("/runs");
+    Hash origin = Hash.of(new byte[Hash.LENGTH]);
+    RunFile.Name name =
+        RunFile.write(
+            disk, folder, new IndexRun.Heights(1, 9), origin, entries.iterator(), () -> {});
+    return new RunFile(new OpenFiles(countReads(Disk.class, disk), 1), folder, name, origin);
   }
 
   @ParameterizedTest
@@ -91,8 +91,33 @@ class RunFileTest {
     try (DiskFile file = disk.open(run.path())) {
       file.write(RunFile.PAGE_BYTES, file.read(0, RunFile.PAGE_BYTES));
     }
-    assertThatThrownBy(() -> run.verify(true))
-        .isInstanceOfSatisfying(
-            StoreDamage.class, damage -> assertThat(damage.offset()).isEqualTo(RunFile.PAGE_BYTES));
+    assertPlaced(run, RunFile.PAGE_BYTES);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 102, 103})
+  void everyFlippedBitAndEveryOtherLengthIsPlaced(int count) {
+    RunFile run = write(draw(count, false));
+    try (DiskFile file = disk.open(run.path())) {
+      int size = (int) file.size();
+      for (int bit = 0; bit < 8 * size; bit++) {
+        disk.flip(run.path(), bit / 8, bit % 8);
+        assertPlaced(run, bit / 8);
+        disk.flip(run.path(), bit / 8, bit % 8);
+      }
+      run.verify(true);
+      file.append(Bytes.of((byte) 0));
+      assertPlaced(run, size);
+      for (int length = size - 1; length >= 0; length--) {
+        file.truncate(length);
+        assertPlaced(run, length);
+      }
+    }
+  }
+
+  private static void assertPlaced(RunFile run, long at) {
+    StoreDamage damage = assertThrows(StoreDamage.class, () -> run.verify(true));
+    assertThat(List.of(damage.file(), damage.offset()))
+        .isEqualTo(List.of(run.path(), at - at % RunFile.PAGE_BYTES));
   }
 }
