@@ -7,15 +7,17 @@ import java.util.stream.Stream;
 
 /**
  * A lookup cannot tell whether something exists, because a part of an index is missing. This never
- * means that it does not exist, and the node keeps running. The message may be shown to anybody.
+ * means that it does not exist, and the node keeps running.
  */
 public final class IndexUnavailable extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
+  private final String detail;
   private final boolean isBuilding;
 
-  private IndexUnavailable(String message, boolean isBuilding) {
-    super(message, null, false, false);
+  private IndexUnavailable(String detail, boolean isBuilding) {
+    super(detail, null, false, false);
+    this.detail = detail;
     this.isBuilding = isBuilding;
   }
 
@@ -34,6 +36,11 @@ public final class IndexUnavailable extends RuntimeException {
             + last
             + ".",
         false);
+  }
+
+  /** Names only heights, so anybody may see it. */
+  public String detail() {
+    return detail;
   }
 
   public boolean isBuilding() {

@@ -147,7 +147,7 @@ public final class RouteTable {
       return Problem.of(
               Status.UNAVAILABLE,
               unknown.isBuilding() ? "index-building" : "index-damaged",
-              String.valueOf(unknown.getMessage()))
+              unknown.detail())
           .withHint(
               unknown.isBuilding() ? "Try again later, or ask another node." : "Ask another node.")
           .answer();

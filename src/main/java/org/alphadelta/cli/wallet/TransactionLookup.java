@@ -26,11 +26,12 @@ record TransactionLookup(ProvenChains chains) {
   /** What the node says, and about which chain. */
   record Found(ChainId chain, TransactionReport report) {}
 
-  /** A caller that {@code awaitsProof} can do without the node's index. */
-  Found of(Transaction transaction, boolean awaitsProof) {
+  /** A caller that {@code provesOutcome} can do without the node's index. */
+  Found of(Transaction transaction, boolean provesOutcome) {
     ChainReader reader = chains.reader(transaction.chain());
     return of(
-        transaction, awaitsProof ? reader.hint(transaction.id()) : reader.status(transaction.id()));
+        transaction,
+        provesOutcome ? reader.hint(transaction.id()) : reader.status(transaction.id()));
   }
 
   private Found of(Transaction transaction, Optional<TransactionStatusJson> status) {

@@ -59,6 +59,9 @@ final class BlockIndexes {
       Function<byte[], Optional<byte[]>> records,
       BiFunction<Bytes, Integer, List<Bytes>> keys) {}
 
+  /** How large runs in memory get, and where and by which clock the work on them runs. */
+  record Schedule(int runWeight, Executor background, MonotonicClock clock) {}
+
   private final Path directory;
   private final Source source;
   private final BlockStore store;
@@ -78,27 +81,20 @@ final class BlockIndexes {
   private volatile long retryAtMillis;
   private volatile boolean isClosed;
 
-  BlockIndexes(
-      Disk disk,
-      Path directory,
-      Source source,
-      boolean byAccount,
-      int runWeight,
-      Executor background,
-      MonotonicClock clock) {
+  BlockIndexes(Disk disk, Path directory, Source source, boolean byAccount, Schedule schedule) {
     this.directory = directory;
     this.source = source;
     this.store = source.blocks();
-    this.clock = clock;
+    this.clock = schedule.clock();
     this.retryAtMillis = clock.millis();
-    this.background = background;
+    this.background = schedule.background();
     this.hashes =
         new DerivedIndex(
             new RunFolder(disk, directory.resolve(HASHES), BlockIndexes::logDamage),
             store,
             store::pruned,
             BlockIndexes::hashesOf,
-            runWeight);
+            schedule.runWeight());
     this.accounts =
         byAccount
             ? Optional.of(
@@ -107,7 +103,7 @@ final class BlockIndexes {
                     store,
                     this::accountFloor,
                     BlockIndexes::partiesOf,
-                    runWeight))
+                    schedule.runWeight()))
             : Optional.empty();
     this.derived = Stream.concat(Stream.of(hashes), accounts.stream()).toList();
     this.prunedIds = new PrunedIds(disk, directory, PrunedIds.REMEMBERED, BlockIndexes::logLoss);
@@ -129,9 +125,10 @@ final class BlockIndexes {
             database::get,
             (prefix, limit) -> database.keys(prefix, prefix, limit)),
         retention.accountIndex(),
-        RUN_WEIGHT,
-        work -> Thread.ofPlatform().daemon().name("block-index").start(work),
-        MonotonicClock.system());
+        new Schedule(
+            RUN_WEIGHT,
+            work -> Thread.ofPlatform().daemon().name("block-index").start(work),
+            MonotonicClock.system()));
   }
 
   private static Stream<IndexEntry> hashesOf(Block block) {

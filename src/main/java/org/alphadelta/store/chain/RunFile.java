@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.zip.CRC32C;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Digits;
 import org.alphadelta.core.Hash;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFailure;
@@ -55,8 +56,8 @@ final class RunFile implements IndexRun {
               parts ->
                   new Name(
                       new IndexRun.Heights(
-                          Long.parseLong(parts.group(1)), Long.parseLong(parts.group(2))),
-                      Long.parseLong(parts.group(3))));
+                          Digits.toLong(parts.group(1)), Digits.toLong(parts.group(2))),
+                      Digits.toLong(parts.group(3))));
     }
 
     Path in(Path folder) {

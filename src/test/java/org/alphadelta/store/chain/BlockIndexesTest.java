@@ -2,6 +2,7 @@ package org.alphadelta.store.chain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.reflect.Reflection;
 import java.io.IOException;
@@ -45,12 +46,14 @@ import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.Faults;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.StoreDamage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the indexes with a list of blocks, on a disk in memory. The test runs their work. */
+@Tag("slow")
 class BlockIndexesTest {
   private static final Path STORE = Path.of("/store");
   private static final Hash GENESIS = Sha256.plain(Bytes.utf8("genesis"));
@@ -109,7 +112,11 @@ class BlockIndexesTest {
           new BlockIndexes.Source(
               asStore(), at -> new BitSet(), this::record, (prefix, limit) -> List.of());
       return new BlockIndexes(
-          disk, directory, source, true, 27, background, () -> millis * 1_000_000);
+          disk,
+          directory,
+          source,
+          true,
+          new BlockIndexes.Schedule(27, background, () -> millis * 1_000_000));
     }
   }
 
@@ -221,7 +228,7 @@ class BlockIndexesTest {
 
   private static <T> int countUnavailable(Supplier<T> lookup, T expected) {
     try {
-      assertThat(lookup.get()).isEqualTo(expected);
+      assertEquals(expected, lookup.get());
       return 0;
     } catch (IndexUnavailable unknown) {
       return 1;
@@ -499,5 +506,18 @@ class BlockIndexesTest {
     chain.damaged = 0;
     chain.millis += 10_000;
     assertHeals();
+  }
+
+  @Test
+  void aPageOfAFeedNeedsOnlyTheRunsOfItsBlocks() {
+    append(150);
+    indexes.close();
+    restart(disk);
+    List<Path> all = runs(BlockIndexes.ACCOUNTS);
+    all.stream().filter(run -> !all.subList(20, 22).contains(run)).forEach(disk::delete);
+
+    assertThat(accounts().upFrom(Actors.v(1), 61).limit(4)).containsExactly(61L, 62L, 64L, 65L);
+    assertThat(accounts().downFrom(Actors.v(1), 66).limit(4)).containsExactly(65L, 64L, 62L, 61L);
+    assertThat(tasks).isEmpty();
   }
 }

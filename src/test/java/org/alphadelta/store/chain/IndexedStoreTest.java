@@ -36,12 +36,14 @@ import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.store.leveldb.LevelCopy;
 import org.alphadelta.store.leveldb.LevelFiles;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the indexes through a real store and its copies. */
+@Tag("slow")
 class IndexedStoreTest {
   private static final GenesisPair PAIR = Pairs.testnet(4);
   private static final PublicKey OWNER = Actors.v(9);

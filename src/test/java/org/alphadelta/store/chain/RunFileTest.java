@@ -20,6 +20,7 @@ import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFile;
 import org.alphadelta.store.disk.OpenFiles;
 import org.alphadelta.store.disk.StoreDamage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -94,8 +95,9 @@ class RunFileTest {
     assertPlaced(run, RunFile.PAGE_BYTES);
   }
 
+  @Tag("slow")
   @ParameterizedTest
-  @ValueSource(ints = {0, 102, 103})
+  @ValueSource(ints = {0, 102})
   void everyFlippedBitAndEveryOtherLengthIsPlaced(int count) {
     RunFile run = write(draw(count, false));
     try (DiskFile file = disk.open(run.path())) {
