@@ -15,6 +15,7 @@ import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.store.leveldb.LevelEntries;
 import org.alphadelta.store.leveldb.LevelLog;
+import org.iq80.leveldb.WriteBatch;
 
 /**
  * Moves the blocks that 0.2.0 or 0.3.0 kept in LevelDB to {@link Segments}, with every certificate.
@@ -186,7 +187,7 @@ record BlockConversion(Disk disk, CheckedRecords database, BlockReader blocks) {
     database.commit(
         batch -> {
           BlockKeys.OLD_MARKS.forEach(batch::delete);
-          return batch.delete(BlockKeys.CONVERTING);
+          return endWithValue(batch.delete(BlockKeys.CONVERTING));
         });
   }
 
@@ -231,11 +232,16 @@ record BlockConversion(Disk disk, CheckedRecords database, BlockReader blocks) {
                 .filter(key -> !kept.contains(key))
                 .map(Bytes::toArray)
                 .forEach(batch::delete);
-            return batch;
+            return endWithValue(batch);
           });
       next = Bytes.join(List.of(keys.getLast(), Bytes.of((byte) 0)));
     }
     database.compact(first.toArray(), next.toArray());
     return Optional.of(next);
+  }
+
+  /** An audit must find a database's last change, and a compaction would drop a deletion. */
+  private WriteBatch endWithValue(WriteBatch batch) {
+    return batch.put(BlockKeys.SEGMENTS, blocks.segments().end().encode());
   }
 }

@@ -78,7 +78,7 @@ class DamagedRecordsTest {
     use(engine);
     Path store = grow(HEIGHT);
     SortedMap<Bytes, byte[]> records = records(store);
-    flipTheStateRoot(store);
+    flipTheCertificate(store);
     // Like another program, this does not ask for paranoid checks.
     DBFactory factory = engine == LevelEngine.JAVA ? Iq80DBFactory.factory : JniDBFactory.factory;
     try (DB db = factory.open(store.toFile(), new Options())) {
@@ -104,7 +104,7 @@ class DamagedRecordsTest {
     use(engine);
     Path store = grow(HEIGHT);
     edit(store, db -> {});
-    flipTheStateRoot(store);
+    flipTheCertificate(store);
 
     assertThatThrownBy(() -> answers(store)).isInstanceOf(StoreDamage.class);
     assertThat(reported).hasSize(1);
@@ -133,24 +133,22 @@ class DamagedRecordsTest {
         continue;
       }
       kind = (char) key[0];
-      if (kind == 'p') {
-        continue; // A slot of PrunedTransactions is read only when its ring is full.
-      }
       assertThat(assertFound(store, key, db -> db.put(key, flipped(value, 0)))).isTrue();
       assertThat(assertFound(store, key, db -> db.put(key, neighbour))).isTrue();
       assertThat(assertFound(store, key, db -> db.delete(key)))
           .isEqualTo(BlockKeys.hasWitness(key));
     }
-    for (byte[] key : List.of(BlockKeys.HEAD, BlockKeys.DROPPED, BlockKeys.block(2))) {
+    for (byte[] key :
+        List.of(BlockKeys.HEAD, BlockKeys.DROPPED, BlockKeys.SEGMENTS, BlockKeys.stateRoots(2))) {
       assertThat(assertFound(store, key, db -> db.put(key, older.get(Bytes.of(key))))).isTrue();
     }
-    byte[] block = BlockKeys.block(3);
+    byte[] committee = BlockKeys.committee(COMMITTEE.hash());
     assertFound(
         store,
-        block,
+        committee,
         db -> {
-          db.delete(block);
-          db.delete(BlockKeys.witness(block));
+          db.delete(committee);
+          db.delete(BlockKeys.witness(committee));
         });
   }
 
@@ -350,13 +348,22 @@ class DamagedRecordsTest {
     }
   }
 
-  private void flipTheStateRoot(Path store) throws IOException {
+  private void flipTheCertificate(Path store) throws IOException {
     Path table = TestFiles.first(store, ".sst");
     byte[] bytes = Files.readAllBytes(table);
-    byte[] root = chains.alphaHeads.get(3).state().root().bytes().toArray();
+    byte[] signature =
+        chains
+            .alphaBlocks
+            .get(2)
+            .certificate()
+            .signatures()
+            .getFirst()
+            .signature()
+            .bytes()
+            .toArray();
     int at =
         new String(bytes, StandardCharsets.ISO_8859_1)
-            .indexOf(new String(root, StandardCharsets.ISO_8859_1));
+            .indexOf(new String(signature, StandardCharsets.ISO_8859_1));
     Files.write(table, flipped(bytes, at));
   }
 
@@ -404,6 +411,7 @@ class DamagedRecordsTest {
     Path path = directory.resolve("store");
     try (LevelBlockStore store = open(path)) {
       grow(store, height);
+      store.prune();
     }
     return path;
   }

@@ -1,0 +1,136 @@
+package org.alphadelta.store.chain;
+
+import static org.alphadelta.store.chain.SampleStores.HEIGHT;
+import static org.alphadelta.store.chain.SampleStores.SPLIT;
+import static org.alphadelta.store.chain.SampleStores.block;
+import static org.alphadelta.store.chain.SampleStores.grow;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.chain.Header;
+import org.alphadelta.governance.Actors;
+import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.BlockBatch;
+import org.alphadelta.ledger.BlockStore;
+import org.alphadelta.ledger.CertifiedBlock;
+import org.alphadelta.ledger.CommittedBlock;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.TestChains;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class CertificateWindowTest {
+  private static final Retention FEW_STATES = new Retention(3, 0, 0);
+
+  @TempDir private Path directory;
+
+  private static List<Long> certifiedUpTo(BlockStore store, long last) {
+    return LongStream.rangeClosed(1, last)
+        .filter(at -> store.certified(at).isPresent())
+        .boxed()
+        .toList();
+  }
+
+  @Test
+  void oldBlocksKeepOneInFiftyAndThoseThatProofsNeed() {
+    Map<Long, CommittedBlock> blocks = new TreeMap<>();
+    try (LevelBlockStore store = LevelBlockStore.open(directory, FEW_STATES)) {
+      grow(store, HEIGHT, 1);
+      assertThat(certifiedUpTo(store, HEIGHT - 51))
+          .containsExactly(1L, (long) SPLIT, SPLIT + 50L, SPLIT + 100L);
+      for (int age = 0; age < BlockStore.RECENT_BLOCKS; age++) {
+        assertThat(store.certified(HEIGHT - age)).contains(block(HEIGHT - age));
+      }
+      LongStream.rangeClosed(1, HEIGHT)
+          .forEach(at -> blocks.put(at, store.block(at).orElseThrow()));
+    }
+    assertThat(StoredBlocks.read(directory, blocks.keySet()).blocks()).isEqualTo(blocks);
+    assertThat(StoredBlocks.newest(directory, BlockKeys.certificate(HEIGHT - 51))).isEmpty();
+  }
+
+  @Test
+  void aHeldStateKeepsItsCertificate() {
+    try (LevelBlockStore store = LevelBlockStore.open(directory, FEW_STATES)) {
+      grow(store, 5, 1);
+      BlockStore.Hold hold = store.hold(4).orElseThrow();
+      grow(store, 150, 50);
+      assertThat(store.certified(3)).isEmpty();
+      assertThat(store.certified(4)).contains(block(4));
+      hold.release();
+      grow(store, 152, 1);
+      assertThat(store.certified(4)).isEmpty();
+    }
+  }
+
+  @Test
+  void anAuditorKeepsAllThatItHadAndAllThatItGets() {
+    try (LevelBlockStore store = LevelBlockStore.open(directory, FEW_STATES)) {
+      grow(store, 4, 1);
+    }
+    try (LevelBlockStore store =
+        LevelBlockStore.open(directory, FEW_STATES.withAllCertificates(true))) {
+      grow(store, 8, 1);
+      grow(store, 150, 20);
+      assertThat(certifiedUpTo(store, 8)).hasSize(8);
+    }
+    try (LevelBlockStore store = LevelBlockStore.open(directory, FEW_STATES)) {
+      grow(store, 151, 1);
+      assertThat(certifiedUpTo(store, 8)).containsExactly(1L, 5L, 6L, 7L, 8L);
+    }
+  }
+
+  /** Live blocks precede batches that are full by their count or by their size. */
+  @Test
+  void blockSyncServesEveryHeightAfterLiveAndFetchedBlocks() {
+    try (LevelBlockStore store = LevelBlockStore.open(directory, FEW_STATES)) {
+      grow(store, SPLIT, 50);
+      grow(store, 40, 1);
+    }
+    try (LevelBlockStore store = LevelBlockStore.open(directory, FEW_STATES)) {
+      grow(store, 90, 50);
+      for (int at = 91; at <= 93; at++) {
+        SampleStores.append(store, List.of(enlarge(at)));
+      }
+      SampleStores.append(store, List.of(enlarge(94), enlarge(95)));
+      grow(store, 98, 1);
+      grow(store, 160, 50);
+      grow(store, 170, 1);
+
+      assertThat(certifiedUpTo(store, 110)).containsExactly(1L, 32L, 40L, 90L, 92L, 93L, 95L, 98L);
+      for (long at = 1; at <= store.height(); at++) {
+        for (int count : List.of(1, BlockBatch.MAX_BLOCKS)) {
+          List<Bytes> answer = store.answer(at, count);
+          assertThat(answer).as("from %s", at).isNotEmpty();
+          assertThat(answer.getLast().length())
+              .isGreaterThan(store.encodedAsLinked(at + answer.size() - 1).orElseThrow().length());
+        }
+        store
+            .certified(at)
+            .ifPresent(
+                own ->
+                    assertThat(own.certificate())
+                        .isEqualTo(block(own.block().height()).certificate()));
+      }
+    }
+  }
+
+  /** Returns a block that fills more than half of a response. The store validates no block. */
+  private static CertifiedBlock enlarge(int height) {
+    Header header = block(height).block().header();
+    SignedTransaction large =
+        TestChains.sign(
+            header.chain(),
+            Actors.pair(4),
+            height,
+            new Payload.TransferPublic(Actors.v(2), 1, Bytes.of(new byte[800])));
+    return new CertifiedBlock(
+        new Block(header, Collections.nCopies(140, large)), block(height).certificate());
+  }
+}
