@@ -115,10 +115,28 @@ final class LateFiles {
     return Optional.empty();
   }
 
-  /** Gives a previous process that still holds the home's lock some time to exit. */
+  /**
+   * Gives a previous process that still holds the home's lock some time to exit. A node that
+   * converts its archive takes longer, which must not end the archive's service for good.
+   */
   static void awaitUnlocked(HomeLayout home, Consumer<String> say) {
+    Optional<Long> holder = findLockHolder(home);
+    Path root = home.root().toAbsolutePath().normalize();
+    HomeLayout owner = new HomeLayout(root.resolve("..").normalize());
+    if (holder.isPresent()
+        && owner.archive().root().equals(root)
+        && holder.equals(findLockHolder(owner))) {
+      throw notReady(
+          "The node of "
+              + owner.root()
+              + " is converting this archive. Try again when it has started.");
+    }
     new StartupWait(say)
         .until(() -> HomeLock.heldBy(home).isEmpty(), "another process uses this home");
+  }
+
+  private static Optional<Long> findLockHolder(HomeLayout home) {
+    return HomeLock.heldBy(home).flatMap(use -> use.pid().stream().boxed().findFirst());
   }
 
   private static OperatorError unmounted(Path folder) {
