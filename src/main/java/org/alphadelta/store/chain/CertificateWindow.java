@@ -60,6 +60,8 @@ record CertificateWindow(long expired, int blocks, int bytes) {
     boolean lasts =
         mustLast
             || added.height() == 1
+            // All nodes choose the same heights, because blame for a fork needs rival certificates.
+            || added.height() % BlockBatch.MAX_BLOCKS == 0
             || added.last().block().header().endsEpoch()
             || !added.linked().isEmpty()
             || !BlockBatch.hasRoom(blocks + 1, total);

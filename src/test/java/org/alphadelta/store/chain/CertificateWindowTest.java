@@ -44,7 +44,7 @@ class CertificateWindowTest {
     try (LevelBlockStore store = LevelBlockStore.open(directory, FEW_STATES)) {
       grow(store, HEIGHT, 1);
       assertThat(certifiedUpTo(store, HEIGHT - 51))
-          .containsExactly(1L, (long) SPLIT, SPLIT + 50L, SPLIT + 100L);
+          .containsExactly(1L, (long) SPLIT, 50L, 100L, 150L);
       for (int age = 0; age < BlockStore.RECENT_BLOCKS; age++) {
         assertThat(store.certified(HEIGHT - age)).contains(block(HEIGHT - age));
       }
