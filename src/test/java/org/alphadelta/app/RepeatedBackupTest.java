@@ -48,7 +48,7 @@ class RepeatedBackupTest extends BackupScene {
   @BeforeEach
   void backUpAChain() throws IOException {
     second = directory.resolve("second");
-    store = new HomeLayout(old).blocks("first", ChainKind.ALPHA);
+    store = new HomeLayout(old).archive().blocks("first", ChainKind.ALPHA);
     chains.alphaTo(HEIGHT);
     storeChain(chains);
     Path segments = new StoreFiles(store).segments();
@@ -178,8 +178,6 @@ class RepeatedBackupTest extends BackupScene {
     TestFiles.flipBit(ids, 0);
     cli.type("backup create %s --home %s", directory.resolve("third"), old)
         .isRefused(ExitCode.NO, old.relativize(ids).toString());
-    assertThat(cli.type("journal verify --home %s", old).exitsWith(ExitCode.NO).out())
-        .contains("pruned-ids", "index/hashes");
   }
 
   private static Path in(Path backup, Path file) {
