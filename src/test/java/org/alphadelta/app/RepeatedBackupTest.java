@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,10 +19,13 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.harness.Directories;
+import org.alphadelta.inspect.verify.FileCheck;
 import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.TestChains;
 import org.alphadelta.ledger.TransactionLocation;
 import org.alphadelta.runtime.Pairs;
+import org.alphadelta.store.chain.HomeView;
 import org.alphadelta.store.chain.LevelBlockStore;
 import org.alphadelta.store.chain.Retention;
 import org.alphadelta.store.chain.StoreFiles;
@@ -72,7 +76,9 @@ class RepeatedBackupTest extends BackupScene {
         countReadBytes("backup create %s --home %s --verify", directory.resolve("third"));
     for (Path file : files) {
       long size = Files.size(old.resolve(file));
-      assertThat(daily.get(file)).as("%s of %s bytes", file, size).isLessThan(size / 4);
+      // A tenth of this page file is tables. Both copies' are compared, and the check reads them.
+      long limit = size / (file.toString().endsWith(".pages") ? 3 : 10);
+      assertThat(daily.get(file)).as("%s of %s bytes", file, size).isLessThan(limit);
       assertThat(verified.get(file)).isGreaterThan(2 * size);
       assertThat(Files.isSameFile(in(second, file), in(backup, file))).isTrue();
     }
@@ -178,6 +184,49 @@ class RepeatedBackupTest extends BackupScene {
     TestFiles.flipBit(ids, 0);
     cli.type("backup create %s --home %s", directory.resolve("third"), old)
         .isRefused(ExitCode.NO, old.relativize(ids).toString());
+  }
+
+  @Test
+  @Tag("full")
+  void aRunningNodeIsSavedWithoutRereadingAndKnowsAPrunedPaymentAfterItsRestore()
+      throws IOException {
+    Path running = Files.createDirectory(directory.resolve("running"));
+    sole = SoleValidator.found(running);
+    old = sole.home();
+    HomeLayout home = new HomeLayout(old);
+    sole.start();
+    SignedTransaction paid = sole.transfer(sole.alpha());
+    String status = "/network/alpha/transaction/" + paid.id().hex();
+    sole.broadcast(paid);
+    sole.included(paid.id().hex());
+    sole.awaitAlphaBlocks(HEIGHT);
+    store = home.blocks(new HomeView(home).current().orElseThrow(), ChainKind.ALPHA);
+    Path segment = TestFiles.first(new StoreFiles(store).segments(), ".blocks");
+    files = List.of(old.relativize(segment));
+    cli.type("backup create %s --home %s", second, old).exitsWith(0);
+    assertThat(
+            countReadBytes("backup create %s --home %s", directory.resolve("third"))
+                .get(files.getFirst()))
+        .isLessThan(Files.size(segment) / 2);
+
+    sole.stop();
+    Files.writeString(home.config(), "\nadn.ledger.keep-blocks = 8\n", StandardOpenOption.APPEND);
+    sole.start();
+    sole.until(status, answer -> answer.body().path("status").asText().equals("pruned"));
+    Path pruned = directory.resolve("pruned");
+    cli.type("backup create %s --home %s", pruned, old).exitsWith(0);
+    assertThat(FileCheck.ofRunning(home)).isEmpty();
+    sole.stop();
+    Path ids = TestFiles.first(store.resolve("pruned-ids"), ".run");
+    TestFiles.flipBit(ids, 0);
+    assertThat(cli.type("journal verify --home %s", old).exitsWith(ExitCode.NO).out())
+        .contains(store.relativize(ids).toString());
+
+    restore(pruned, old).exitsWith(0);
+    recover(old).exitsWith(0);
+    sole.start();
+    assertThat(sole.get(status).body().path("status").asText()).isEqualTo("pruned");
+    assertThat(sole.get("/network/alpha/transaction/" + "0".repeat(64)).status()).isEqualTo(404);
   }
 
   private static Path in(Path backup, Path file) {

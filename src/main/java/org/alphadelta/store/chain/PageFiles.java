@@ -58,7 +58,7 @@ final class PageFiles implements AutoCloseable {
    */
   record Slot(long number, int index, int offset, int length, int checksum) {}
 
-  private record Table(List<Slot> slots, int checksum) {
+  private record Table(List<Slot> slots, int checksum, Bytes bytes) {
     int end() {
       return slots.getLast().offset() + slots.getLast().length();
     }
@@ -189,7 +189,7 @@ final class PageFiles implements AutoCloseable {
       int at = 0;
       do {
         Table table = files.readTable(file, tables.size(), at);
-        tables.add(Bytes.of(files.readBytes(file, at, tableBytes(table.slots().size()))));
+        tables.add(table.bytes());
         at = table.end();
       } while (at < file.length());
       return at == file.length() ? Optional.of(Sha256.plain(Bytes.join(tables))) : Optional.empty();
@@ -265,7 +265,7 @@ final class PageFiles implements AutoCloseable {
       int index = group * GROUP_PAGES + slots.size();
       slots.add(new Slot(bytes.getLong(), index, offset, bytes.getInt(), bytes.getInt()));
     }
-    return new Table(slots, bytes.getInt(covered));
+    return new Table(slots, bytes.getInt(covered), Bytes.first(bytes.array(), size));
   }
 
   private byte[] readBytes(PageFile file, int at, int length) {
