@@ -20,6 +20,7 @@ import org.alphadelta.chaos.run.ResultText;
 import org.alphadelta.chaos.run.RunDirectory;
 import org.alphadelta.chaos.run.ScenarioSource;
 import org.alphadelta.chaos.run.Simulators;
+import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioWriter;
@@ -85,6 +86,11 @@ public final class ExploreCommand extends SearchCommand {
   private Optional<String> clusters = Optional.empty();
 
   @Option(
+      names = "--power-cuts",
+      description = "Draw only lives in which a running node loses its power.")
+  private boolean powerCuts;
+
+  @Option(
       names = "--keep-going",
       description =
           "Do not stop at a failure, and do not shrink it. Each failing scenario is saved as a file.")
@@ -128,6 +134,9 @@ public final class ExploreCommand extends SearchCommand {
         !storms || (mode == Mode.ENGINE && name.isEmpty()),
         "--storms needs --on engine, and no file.");
     require(jobs.isEmpty() || mode == Mode.SIM, "--jobs needs --on sim.");
+    require(
+        !powerCuts || (mode == Mode.SIM && name.isEmpty()),
+        "--power-cuts needs --on sim, and no file.");
     require(
         clusters.isEmpty() || (mode != Mode.ENGINE && name.isEmpty()),
         "--clusters needs whole nodes, and no file.");
@@ -185,7 +194,12 @@ public final class ExploreCommand extends SearchCommand {
       return Explorer.Guide.ofSeeds(seed, given.get()::withSeed);
     }
     if (mode != Mode.ENGINE) {
-      LifeGuide lives = new LifeGuide(catalog.names(), runner::accepts, seed, clusters());
+      LifeGuide lives =
+          new LifeGuide(
+              catalog.names(),
+              life -> (!powerCuts || cutsPower(life)) && runner.accepts(life),
+              seed,
+              clusters());
       if (Postgres.programs().isEmpty() && clusters() == LifeGuide.Clusters.SOME) {
         progress.say(
             "Lives with a cluster are skipped. To run them, install the Debian package postgresql.");
@@ -198,6 +212,14 @@ public final class ExploreCommand extends SearchCommand {
     return storms
         ? Explorer.Guide.ofSeeds(seed, generator::storms)
         : new ConsensusGuide(generator, seed);
+  }
+
+  private static boolean cutsPower(Scenario life) {
+    return life.rules().stream()
+        .flatMap(rule -> HostFault.of(rule).stream())
+        .anyMatch(
+            Set.of(HostFault.POWER_LOSS, HostFault.POWER_LOSS_AT_SYNC, HostFault.TOTAL_POWER_LOSS)
+                ::contains);
   }
 
   private List<Failure> search(Explorer explorer, BooleanSupplier cancelled) {

@@ -57,7 +57,7 @@ final class Homes {
 
   /** A header goes only with its state, so a node that keeps few states also prunes headers. */
   private static final List<String> PRUNING =
-      List.of("adn.ledger.keep-blocks=" + Deployment.KEPT_BLOCKS, "adn.state.keep-heights=100");
+      List.of("adn.ledger.keep-blocks=" + Deployment.KEPT_BLOCKS, Deployment.FEW_STATES);
 
   static final int SNAPSHOT_HEIGHTS = 25;
   private static final List<String> SNAPSHOTS =

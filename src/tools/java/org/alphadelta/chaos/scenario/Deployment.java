@@ -41,6 +41,9 @@ public record Deployment(
   /** The blocks that a pruned node keeps of each chain. */
   public static final int KEPT_BLOCKS = 60;
 
+  /** With this setting, a node drops old states and certificates within a life. */
+  public static final String FEW_STATES = "adn.state.keep-heights=100";
+
   public static final Deployment DEFAULT =
       new Deployment(
           NetworkId.DEVNET,

@@ -103,7 +103,7 @@ public final class LifeGenerator {
   }
 
   private Optional<Scenario> draw(long seed) {
-    Stage first = deployment();
+    Stage first = deployment(seed % 2 == 0 ? List.of(Deployment.FEW_STATES) : List.of());
     SafetyMargin now = new SafetyMargin(first, Set.copyOf(liars));
     List<Rule> rules = new ArrayList<>();
     int length = dice.between(4, hasCluster ? 6 : 9);
@@ -234,7 +234,7 @@ public final class LifeGenerator {
   }
 
   /** Tokens are rare, because they need real processes. */
-  private Stage deployment() {
+  private Stage deployment(List<String> settings) {
     List<String> special = dice.some(2, honest(founders));
     boolean real = dice.oneIn(10);
     List<String> clustered =
@@ -272,7 +272,7 @@ public final class LifeGenerator {
             pruned,
             hasCluster && dice.oneIn(4) ? 3 : Deployment.DEFAULT.machines(),
             archives,
-            List.of(),
+            settings,
             new TreeMap<>(Map.of("voting-period", votingPeriod())),
             sentries,
             new TreeMap<>()));

@@ -162,7 +162,10 @@ public final class LifeGuide implements Explorer.Guide {
       known.addAll(recent.remove().met());
     }
     if (!hasCluster && (begun + 1) % RIVALS_EVERY == 0) {
-      return List.of(trial(RivalLife.draw(catalog, dice.seed())));
+      Scenario rivals = RivalLife.draw(catalog, dice.seed());
+      if (canRun.test(rivals)) {
+        return List.of(trial(rivals));
+      }
     }
     List<Scenario> lives =
         Stream.generate(() -> LifeGenerator.draw(catalog, dice.seed(), hasCluster))
