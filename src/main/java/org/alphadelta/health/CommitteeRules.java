@@ -56,6 +56,7 @@ final class CommitteeRules {
       now.held().stream()
           .flatMap(key -> changes.ended(key).stream())
           .max(Comparator.comparingLong(ChangeProposal::closedAtHeight))
+          .filter(end -> !isRotationToHeldKey(end.change()))
           .map(this::ended)
           .ifPresent(found::add);
     }
@@ -78,8 +79,8 @@ final class CommitteeRules {
   private Condition pending(ChangeProposal proposal) {
     ValidatorChange change = proposal.change();
     boolean own = change.member().filter(now.held()::contains).isPresent();
-    if (own && change instanceof ValidatorChange.Rotate rotate) {
-      return now.held().contains(rotate.application().key())
+    if (own && change instanceof ValidatorChange.Rotate) {
+      return isRotationToHeldKey(change)
           ? about(ConditionCode.CHANGE_PENDING, proposal, progress(proposal))
           : about(
               ConditionCode.KEY_STOLEN,
@@ -163,6 +164,11 @@ final class CommitteeRules {
             facts.nowMillis(),
             lenientFormat("change %s (%s) %s", proposal.id().brief(), summary, text))
         .with("effective_height", proposal.effectiveHeight());
+  }
+
+  private boolean isRotationToHeldKey(ValidatorChange change) {
+    return change instanceof ValidatorChange.Rotate rotate
+        && now.held().contains(rotate.application().key());
   }
 
   private boolean isMember() {

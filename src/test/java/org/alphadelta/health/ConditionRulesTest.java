@@ -37,6 +37,7 @@ import org.alphadelta.core.condition.Condition;
 import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.governance.ChangeStatus;
+import org.alphadelta.governance.ValidatorChange;
 import org.alphadelta.ledger.sync.BlockSync;
 import org.alphadelta.runtime.Pairs;
 import org.junit.jupiter.api.Test;
@@ -348,6 +349,22 @@ class ConditionRulesTest {
           .extracting(Condition::code)
           .isSubsetOf(ConditionCode.CHANGE_PENDING);
     }
+  }
+
+  /** An upgrade takes its Yes voters out of the source committee without a validator change. */
+  @Test
+  void anOwnRotationIsNoTheftOnceTheValidatorHasLeftByAnUpgrade() {
+    HealthSnapshot facts =
+        SampleFacts.changing(SampleFacts.rotation(1, 6), ChangeStatus.EFFECTIVE, List.of());
+    HealthSnapshot.Changes rotated =
+        with(facts.changes().orElseThrow(), "held", List.of(v(1), v(6)));
+    HealthSnapshot.Changes left =
+        with(
+            rotated,
+            "committee",
+            new ValidatorChange.Remove(v(6), Optional.empty()).applyTo(rotated.committee()));
+
+    assertThat(codes(with(facts, "changes", Optional.of(left)))).isEmpty();
   }
 
   @Test
