@@ -38,7 +38,8 @@ import org.alphadelta.journal.EventId;
  *       validator's own record of missed heights is not told again.
  *   <li>Beside each gap go all observations of its validator at that time, and the faults of all
  *       other nodes.
- *   <li>Only a validator's own obstacles explain its missed heights. Anybody's explain a stall.
+ *   <li>Only a validator's own obstacles explain its missed heights. Anybody's explain a stall,
+ *       unless that node ran other chains.
  *   <li>A fault that stands beside no gap of its validator, and beside no stall, is an incident by
  *       itself.
  * </ol>
@@ -58,9 +59,12 @@ final class IncidentJoiner {
    * An incident that has no observations yet.
    *
    * @param isContinuous false if the validator may have voted for most of its time
+   * @param reporters the names of the journals that report it
    */
-  private record Draft(Incident incident, Subject subject, boolean isContinuous) {}
+  private record Draft(
+      Incident incident, Subject subject, boolean isContinuous, Set<String> reporters) {}
 
+  private final Map<String, ObservedJournal> byOrigin = new HashMap<>();
   private final Map<String, Subject> subjects = new HashMap<>();
   private final List<Observation> observations;
   private final List<Draft> gaps = new ArrayList<>();
@@ -72,6 +76,7 @@ final class IncidentJoiner {
     // ends.
     Map<Hash, Observation> distinct = new LinkedHashMap<>();
     for (ObservedJournal journal : journals) {
+      byOrigin.put(journal.origin(), journal);
       subjects.put(
           journal.origin(),
           journal
@@ -134,7 +139,8 @@ final class IncidentJoiner {
           for (List<Stretch> group : groupAdjacent(stretches)) {
             Incident incident = describeStretches(kind, journal.origin(), group);
             if (kind == Kind.MISSED || !told.encloses(incident.span().range())) {
-              gaps.add(new Draft(incident, lane.subject(), lane.isUnbroken()));
+              gaps.add(
+                  new Draft(incident, lane.subject(), lane.isUnbroken(), Set.of(journal.origin())));
             }
             if (lane.isUnbroken()) {
               told.add(incident.span().widened());
@@ -274,7 +280,10 @@ final class IncidentJoiner {
             .toList();
     Set<Hash> links = group.stream().map(Observation::link).collect(Collectors.toSet());
     return new Draft(
-        Incident.of(kind, first.origin(), span, text, events, links), subjectOf(first), true);
+        Incident.of(kind, first.origin(), span, text, events, links),
+        subjectOf(first),
+        true,
+        group.stream().map(Observation::origin).collect(Collectors.toSet()));
   }
 
   /** Goes through the incidents and the observations in one pass. */
@@ -324,7 +333,13 @@ final class IncidentJoiner {
   }
 
   private boolean concerns(Draft draft, Observation one) {
-    return draft.incident().kind() == Kind.STALLED || subjectOf(one).equals(draft.subject());
+    if (draft.incident().kind() != Kind.STALLED) {
+      return subjectOf(one).equals(draft.subject());
+    }
+    ObservedJournal observer = Objects.requireNonNull(byOrigin.get(one.origin()));
+    return draft.reporters().stream()
+        .map(origin -> Objects.requireNonNull(byOrigin.get(origin)))
+        .anyMatch(stalled -> observer.mayHoldUp(stalled, one.span().fromMillis()));
   }
 
   /** Shows each kind of context once. If there are too many, other nodes and context give way. */

@@ -61,7 +61,12 @@ public record MissedStory(List<ObservedJournal> journals, List<Incident> inciden
     List<Incident> kept = new ArrayList<>(incidents);
     kept.removeIf(one -> one.span().fromMillis() > until || one.span().untilMillis() < since);
     for (ObservedJournal journal : journals) {
-      boolean isEarlier = (since > 0 ? since : until) < journal.beginsMillis();
+      // Nodes that are started together never begin their journals in the same millisecond.
+      long begins =
+          journal.beginsMillis() - beginsMillis() <= TimeSpan.NEAR_MILLIS
+              ? Math.min(journal.beginsMillis(), beginsMillis())
+              : journal.beginsMillis();
+      boolean isEarlier = (since > 0 ? since : until) < begins;
       if (isEarlier && journal.unrecorded.stream().noneMatch(one -> one.span().fromMillis() == 0)) {
         kept.addFirst(
             Incident.unrecorded(

@@ -1,8 +1,10 @@
 package org.alphadelta.inspect.explain;
 
+import com.google.common.collect.Maps;
 import com.google.common.collect.TreeMultimap;
 import com.google.common.math.LongMath;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -16,6 +18,8 @@ import java.util.TreeMap;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.condition.Condition;
 import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.core.condition.Severity;
@@ -110,6 +114,9 @@ public final class ObservedJournal {
   /** When each machine made records in the validator's stream. */
   private final TreeMultimap<String, Long> timesAsHolder = TreeMultimap.create();
 
+  /** When the validator got its signing state for each Alpha chain. */
+  private final Map<ChainId, Long> joinedMillis = new LinkedHashMap<>();
+
   private final Map<Long, Entry> seatLossesByEpoch = new HashMap<>();
   private Optional<Address> validator = Optional.empty();
   private long beginsMillis;
@@ -183,6 +190,22 @@ public final class ObservedJournal {
   /** Returns when the node made the last record that was read, or 0. */
   long endsMillis() {
     return endsMillis;
+  }
+
+  /**
+   * Returns false if, at that time, this node ran chains that {@code other} had never joined. The
+   * reverse proves nothing, because new chains may wait for a validator that is late.
+   */
+  boolean mayHoldUp(ObservedJournal other, long millis) {
+    List<ChainId> own = listChainsAt(millis);
+    List<ChainId> others = other.listChainsAt(millis);
+    return own.isEmpty()
+        || others.isEmpty()
+        || others.contains(Collections.max(own, ChainId.BY_SUCCESSION));
+  }
+
+  private List<ChainId> listChainsAt(long millis) {
+    return List.copyOf(Maps.filterValues(joinedMillis, joined -> joined <= millis).keySet());
   }
 
   private static long countOlder(RecordSource source, String stream, long maxEvents) {
@@ -339,9 +362,12 @@ public final class ObservedJournal {
       switch (event) {
         case DutyEvent duty -> addStretch(duty, entry);
         case HomeEvent home -> addHomeEvent(home, entry);
-        case NodeEvent.SignStateCreated created ->
-            validator =
-                Optional.of(new Address(created.chain().network(), created.key().firstKey()));
+        case NodeEvent.SignStateCreated created -> {
+          validator = Optional.of(new Address(created.chain().network(), created.key().firstKey()));
+          if (created.chain().kind() == ChainKind.ALPHA) {
+            joinedMillis.putIfAbsent(created.chain(), entry.millis());
+          }
+        }
         case NodeEvent.SignStateRaised raised -> addWatermark(raised, entry);
         case NodeEvent.JournalBegan began -> {
           if (!began.before().isEmpty()) {

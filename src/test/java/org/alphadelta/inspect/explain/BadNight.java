@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.ValidatorId;
+import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.inspect.Histories;
 import org.alphadelta.journal.DutyEvent;
@@ -77,6 +78,13 @@ public final class BadNight {
     return at(
         second,
         new NodeEvent.NodeStarted("b", version, Histories.CHAIN, "unknown", List.of(), List.of()));
+  }
+
+  BadNight upgrades(long second) {
+    ChainId source = Histories.PAIR.chain(ChainKind.ALPHA);
+    ChainId target =
+        new ChainId(source.network(), source.generation() + 1, source.kind(), source.genesis());
+    return at(second, new NodeEvent.SignStateCreated(target, validator(own)));
   }
 
   public BadNight condition(String code, long from, long until) {

@@ -155,6 +155,33 @@ class MissedStoryTest {
   }
 
   @Test
+  void aFaultOnOtherChainsDoesNotExplainAStall() {
+    BadNight stayer = ofValidator(1).condition("chain-stalled", 100, 158);
+    BadNight mover = ofValidator(2).upgrades(50).condition("node-paused", 100, 157);
+
+    assertThat(outline(joined(stayer, mover)))
+        .containsExactly(
+            "stalled [chain-stalled v1, node-paused v2] ?58", "interrupted [node-paused v2]");
+  }
+
+  @Test
+  void aFaultBeforeItsValidatorsUpgradeExplainsAStallOfEitherGeneration() {
+    BadNight late = ofValidator(2).condition("node-paused", 100, 157).upgrades(158);
+
+    for (BadNight waiting : List.of(ofValidator(1), ofValidator(1).upgrades(50))) {
+      assertThat(outline(joined(waiting.condition("chain-stalled", 100, 158), late)))
+          .containsExactly("stalled [node-paused v2, chain-stalled v1]");
+    }
+  }
+
+  @Test
+  void journalsThatBeganTogetherAreCompleteFromTheFirstBeginning() {
+    MissedStory story = joined(ofValidator(1), ofValidator(2), new BadNight().starts(60, "1"));
+
+    assertUnrecorded(story.between(story.beginsMillis(), millis(99)), 0, millis(60));
+  }
+
+  @Test
   void aStallHasTheViewOfEachNode() {
     assertThat(
             outline(
