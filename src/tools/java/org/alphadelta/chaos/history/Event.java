@@ -254,7 +254,7 @@ public sealed interface Event {
     public record Watermark(ChainName chain, Position position) {}
   }
 
-  /** A machine in {@code expect.stays-live} has answered {@code /livez} with an error. */
+  /** A machine in {@code expect.stays-live} has failed {@code /livez}, or has not answered it. */
   record LivenessFailed(String node, String detail) implements Event {}
 
   /**

@@ -1,6 +1,7 @@
 package org.alphadelta.chaos.nodes;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -23,9 +24,7 @@ import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Observation;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.client.EventReader;
-import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.ledger.CommittedBlock;
@@ -37,6 +36,9 @@ import org.alphadelta.ledger.CommittedBlock;
 final class NodeWatcher implements AutoCloseable {
   private static final long POLL_MILLIS = 300;
   private static final long PROBE_MILLIS = 2_000;
+
+  /** The same as in the liveness probes of deploy/kubernetes. */
+  private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(5);
 
   /** The time that a node usually needs to store a block after its precommit. */
   private static final long STORE_MILLIS = 30;
@@ -193,27 +195,12 @@ final class NodeWatcher implements AutoCloseable {
         || (run.homes().mayBeginWithSnapshot(node.name()) && fetched.getOrDefault(chain, 0L) == 0);
   }
 
-  /** The port may be closed only while the process starts, and once it stops. */
   private void probeLiveness() {
-    boolean hasOpened = false;
-    boolean hasClosed = false;
+    LivenessProbe probe = new LivenessProbe(node.member().node());
     while (!closed) {
-      try {
-        node.member().node().get("/livez");
-        if (hasClosed) {
-          post(
-              () ->
-                  run.record(
-                      new Event.LivenessFailed(node.name(), "its port was closed for a while")));
-        }
-        hasOpened = true;
-        hasClosed = false;
-      } catch (OperatorError e) {
-        hasClosed |= hasOpened && e.lines().getFirst().contains("the connection failed");
-        if (e.exitCode() != ExitCode.UNREACHABLE || NodeHttpClient.isNotReady(e)) {
-          post(() -> run.record(new Event.LivenessFailed(node.name(), e.lines().getFirst())));
-        }
-      }
+      probe
+          .check(PROBE_TIMEOUT)
+          .ifPresent(why -> post(() -> run.record(new Event.LivenessFailed(node.name(), why))));
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(PROBE_MILLIS));
     }
   }

@@ -1,0 +1,41 @@
+package org.alphadelta.chaos.nodes;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Duration;
+import java.util.Optional;
+import org.alphadelta.client.NodeHttpClient;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
+
+/**
+ * Judges {@code /livez} of one process. The port may be closed only while the process starts, and
+ * once it stops.
+ */
+final class LivenessProbe {
+  private final NodeHttpClient node;
+  private boolean hasOpened;
+  private boolean hasClosed;
+
+  LivenessProbe(NodeHttpClient node) {
+    this.node = node;
+  }
+
+  /** Sends one request, and returns the failure that it reveals. */
+  Optional<String> check(Duration timeout) {
+    try {
+      node.get("/livez", JsonNode.class, timeout);
+      boolean hasReopened = hasClosed;
+      hasOpened = true;
+      hasClosed = false;
+      return hasReopened ? Optional.of("its port was closed for a while") : Optional.empty();
+    } catch (OperatorError e) {
+      String reason = e.lines().getFirst();
+      hasClosed |= hasOpened && reason.contains("the connection failed");
+      boolean hasFailed =
+          e.exitCode() != ExitCode.UNREACHABLE
+              || NodeHttpClient.isNotReady(e)
+              || (hasOpened && reason.contains("the request timed out"));
+      return hasFailed ? Optional.of(reason) : Optional.empty();
+    }
+  }
+}
