@@ -54,6 +54,12 @@ public final class SeatWatch {
    */
   private static final long MAX_LOST_EPOCHS = 1L << 32;
 
+  /**
+   * A longer list of machines is forged, because a cluster has at most nine. Each of those writes
+   * its list into a restored database, and together they must stay within the limit of a poll.
+   */
+  private static final int MAX_REMEMBERED_MACHINES = RollbackDetector.MAX / 10;
+
   /** Why signing is paused on an unchecked server for which no machine can vouch. */
   static final String UNWITNESSED =
       "restart, "
@@ -307,7 +313,11 @@ public final class SeatWatch {
 
   private List<String> machines() {
     return Stream.concat(
-            Stream.of(name), remembered.stream().flatMap(last -> last.machines().stream()))
+            Stream.of(name),
+            remembered.stream()
+                .map(RollbackDetector::machines)
+                .filter(names -> names.size() <= MAX_REMEMBERED_MACHINES)
+                .flatMap(List::stream))
         .distinct()
         .toList();
   }

@@ -241,6 +241,27 @@ class RestoredDatabaseIT extends OnPostgres {
     assertThat(two.watermark()).as("the positions are still remembered").isEqualTo(position(2));
   }
 
+  /** With the real machines, the forged ones would be more than any poll accepts. */
+  @Test
+  void aTableFullOfForgedMachinesDoesNotOutliveARestore() throws Exception {
+    FileSignState signer = one.firstSigns(one.take());
+    one.database().register("m1");
+    server().saveDump();
+    sign(signer, 2);
+    server()
+        .sql(
+            "adn",
+            "-c",
+            "DELETE FROM adn.machine; INSERT INTO adn.machine (name) SELECT 'forged' || generate_series(1, 999)");
+    try (MachinePoller second = two.looks("02")) {
+      seen(second, one);
+    }
+    server().restoreDump();
+
+    assertThat(two.database().look(two.home()).seat().doubt().exists()).isTrue();
+    assertThat(two.database().recollection().silent()).containsExactly("m1");
+  }
+
   /** Without its prevote, a sole validator can never finish the round. */
   @Test
   void aReturningMachineBringsBackTheSignatureAtARaisedWatermark() throws Exception {
