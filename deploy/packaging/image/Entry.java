@@ -53,10 +53,10 @@ final class Entry {
     if (node && !chosen.matches("(?s).*(-Xshare:|SharedArchiveFile=|-XX:AOT).*")) {
       command.addAll(classData(build));
     }
+    command.add("-Djava.library.path=" + INSTALLATION + "/native");
     if (!chosen.isEmpty()) {
       add(command, chosen);
     }
-    command.add("-Djava.library.path=" + INSTALLATION + "/native");
     command.add("-Dlogback.configurationFile=" + INSTALLATION + "/conf/logback.xml");
     command.addAll(List.of("-cp", build + "/adn.jar", "org.alphadelta.app.Main"));
     command.addAll(arguments);

@@ -56,6 +56,20 @@ class LauncherIT {
   }
 
   @Test
+  void theOperatorsLibraryPathReplacesThatOfThePackage() throws Exception {
+    Path launcher = installed();
+    Path libraries = Files.createDirectory(launcher.resolveSibling("native")).toRealPath();
+    Path log = directory.resolve("log");
+    String show = "-Xshare:auto -XshowSettings:properties --dry-run";
+
+    assertThat(start(launcher, log, show, "--help").waitFor()).isZero();
+    assertThat(log).content().contains("java.library.path = " + libraries);
+    assertThat(start(launcher, log, "-Djava.library.path=/own " + show, "--help").waitFor())
+        .isZero();
+    assertThat(log).content().contains("java.library.path = /own");
+  }
+
+  @Test
   void aNodeGetsTheOptionsFileExceptWhereTheOperatorChoosesOtherwise() throws Exception {
     Path log = directory.resolve("log");
     String own = "-XX:+UseG1GC -Xmx256m -Xshare:auto -XX:+PrintCommandLineFlags -version";

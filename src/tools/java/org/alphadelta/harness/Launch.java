@@ -56,7 +56,9 @@ public record Launch(
     List<String> options = new ArrayList<>();
     options.add(QUICK);
     options.addAll(nodeOptions(properties.getProperty("adn.java.opts", ""), javaFeature));
-    NativeLibrary.installed().ifPresent(folder -> options.add("-Djava.library.path=" + folder));
+    if (NativeLibrary.installed().isPresent()) {
+      options.add("-Djava.library.path=" + System.getProperty("java.library.path"));
+    }
     String logging = properties.getProperty(LOGGING, "");
     if (!logging.isEmpty()) {
       options.add("-D" + LOGGING + "=" + logging);

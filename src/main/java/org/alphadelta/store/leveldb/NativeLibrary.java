@@ -74,9 +74,13 @@ public final class NativeLibrary {
     }
   }
 
-  /** Returns the directory with a package's native libraries, which its launcher names. */
+  /**
+   * Returns the directory with a package's native libraries, if it is the first in {@code
+   * java.library.path}. The launcher puts it there.
+   */
   public static Optional<Path> installed() {
-    return Optional.of(new File(System.getProperty("java.library.path", "")))
+    return Optional.of(
+            new File(System.getProperty("java.library.path", "").split(File.pathSeparator, 2)[0]))
         .filter(folder -> folder.isAbsolute() && new File(folder, "libleveldbjni.so").isFile())
         .map(File::toPath);
   }
