@@ -16,9 +16,7 @@ import org.alphadelta.store.disk.Volumes;
  * free the merge's files, and be restarted for ever.
  */
 final class StartSpace {
-  /** Both chains may merge at once. */
-  private static final long MAX_MERGES_MIB =
-      2 * (FreeSpaceCheck.SPARE_MIB - FreeSpaceCheck.FLOOR_MIB);
+  private static final long MAX_MERGES_MIB = FreeSpaceCheck.mergesMib(Long.MAX_VALUE);
 
   private StartSpace() {}
 
@@ -44,6 +42,6 @@ final class StartSpace {
             .flatMap(database -> new FileDisk().list(database).stream().map(database::resolve))
             .mapToLong(file -> file.toFile().length())
             .sum();
-    return Math.min(bytes >> 20, MAX_MERGES_MIB);
+    return FreeSpaceCheck.mergesMib(bytes);
   }
 }

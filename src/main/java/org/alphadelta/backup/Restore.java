@@ -135,7 +135,7 @@ public final class Restore {
           Path path = home.root().resolve(entry.path());
           long size = Files.size(backup.file(entry));
           if (!isKept(entry.path()) && twin(entry).isEmpty()) {
-            room.add(path, Math.max(0, size - (repeated ? path.toFile().length() : 0)));
+            room.add(path, Math.max(0, size - (repeated ? path.toFile().length() : 0)), size);
           }
         });
     Path quarantined = home.quarantine().resolve("data");

@@ -17,12 +17,21 @@ import org.alphadelta.store.disk.Volumes;
  * It leaves {@link FreeSpaceCheck#SPARE_MIB}, because a node may share the volume.
  */
 final class Room {
-  private record Need(Path folder, long bytes) {}
+  private record Need(Path folder, long bytes, long homeBytes) {}
 
   private final Map<Object, Need> volumes = new LinkedHashMap<>();
 
   /** Plans to write {@code bytes} at a path, which need not exist yet. */
   Room add(Path path, long bytes) {
+    return add(path, bytes, 0);
+  }
+
+  /**
+   * Like {@link #add(Path, long)}, for a home that must have room to start afterwards.
+   *
+   * @param homeBytes the file's final size. It counts as a database, as nearly all of a home is.
+   */
+  Room add(Path path, long bytes, long homeBytes) {
     Path folder = Volumes.nearestExisting(path.toAbsolutePath().resolve("..").normalize());
     if (!Files.isDirectory(folder) || !Files.isWritable(folder)) {
       throw OperatorError.usage(
@@ -30,8 +39,10 @@ final class Room {
     }
     volumes.merge(
         Volumes.identity(folder),
-        new Need(folder, bytes),
-        (one, other) -> new Need(one.folder(), one.bytes() + other.bytes()));
+        new Need(folder, bytes, homeBytes),
+        (one, other) ->
+            new Need(
+                one.folder(), one.bytes() + other.bytes(), one.homeBytes() + other.homeBytes()));
     return this;
   }
 
@@ -53,7 +64,8 @@ final class Room {
 
   /** A small volume for a few files, such as {@code signing/}, need only satisfy the node. */
   private static long spareMib(Need need) {
-    return need.bytes() >> 20 == 0 ? FreeSpaceCheck.FLOOR_MIB + 1 : FreeSpaceCheck.SPARE_MIB;
+    long forStart = FreeSpaceCheck.FLOOR_MIB + 1 + FreeSpaceCheck.mergesMib(need.homeBytes());
+    return need.bytes() >> 20 == 0 ? forStart : Math.max(forStart, FreeSpaceCheck.SPARE_MIB);
   }
 
   /** Fails with exit code 12 if a write has failed because a planned volume has filled up since. */

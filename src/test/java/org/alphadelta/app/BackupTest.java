@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.TestFiles;
+import org.alphadelta.TestVolumes;
 import org.alphadelta.backup.StoredBackup;
 import org.alphadelta.cli.Cli;
 import org.alphadelta.cli.HomeFiles;
@@ -241,6 +242,18 @@ class BackupTest extends BackupScene {
     Files.writeString(list, honest);
     restore(backup, fresh).exitsWith(0);
     assertThat(fresh.resolve("config/tls.key")).doesNotExist();
+  }
+
+  /** The large file stands in for databases of its size, for which a start needs 152 MiB. */
+  @Test
+  void aRestoreLeavesTheRoomThatAStartNeeds() throws IOException {
+    Files.write(
+        Files.createDirectories(old.resolve("params")).resolve("large"), new byte[120 << 20]);
+    backUp();
+    try (TestVolumes volumes = new TestVolumes()) {
+      restore(backup, volumes.mount(fresh, "size=260m")).isRefused(ExitCode.NO_ROOM, "");
+      restore(backup, volumes.mount(directory.resolve("larger"), "size=280m")).exitsWith(0);
+    }
   }
 
   @Test

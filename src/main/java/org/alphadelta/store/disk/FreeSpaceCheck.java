@@ -62,6 +62,14 @@ public record FreeSpaceCheck(List<Path> folders, int warnBelowMib) {
         Files.isDirectory(existing) ? existing : AtomicFile.directory(existing), 0);
   }
 
+  /**
+   * Returns the MiB above the floor that a start needs beside databases of this size. A merge
+   * writes no more than it reads, and both chains may merge at once.
+   */
+  public static long mergesMib(long databaseBytes) {
+    return Math.min(databaseBytes >> 20, 2 * (SPARE_MIB - FLOOR_MIB));
+  }
+
   /** Checks every volume on which a node stores data. */
   public static FreeSpaceCheck of(HomeLayout home, int warnBelowMib) {
     return new FreeSpaceCheck(Volumes.of(home), warnBelowMib);
