@@ -11,6 +11,7 @@ import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.PinFile;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.genesis.Pins;
+import org.alphadelta.home.HomeFormat;
 import org.alphadelta.home.StartCheck;
 import org.alphadelta.inspect.read.Finding;
 import org.alphadelta.inspect.read.StoppedJournal;
@@ -53,6 +54,15 @@ public record HomeCheck(JournalVerifier verifier) {
     }
     found.sort(Comparator.comparing(HomeCheck::isDoubt));
     return found;
+  }
+
+  /**
+   * Fails with exit code 11, like a start, if a newer version has written to the journal of a sound
+   * copy. The message names {@code backup}.
+   */
+  void requireReplayable(HomeLayout copy, BackupManifest.Origin origin, Path backup) {
+    FileCheck files = new FileCheck(origin.clustered() ? copy.follower() : copy, damage -> {});
+    HomeFormat.requireKnown(new HomeLayout(backup), files.journalForStart(), verifier.codecs());
   }
 
   /** Returns whether a finding says only that something could not be checked. */

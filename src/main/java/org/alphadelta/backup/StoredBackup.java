@@ -168,7 +168,8 @@ public final class StoredBackup {
    *
    * @param scratch an empty directory
    * @return what could not be checked, such as events about blocks that the node had pruned
-   * @throws OperatorError with exit code 3 if the check fails, or 12 if the directory is full
+   * @throws OperatorError with exit code 3 if the check fails, 11 if only a newer version can start
+   *     from it, or 12 if the directory is full
    */
   public List<String> rehearse(Path scratch, HomeCheck check) throws IOException {
     HomeLayout copy = link(path -> true, scratch);
@@ -176,6 +177,7 @@ public final class StoredBackup {
     if (!findings.stream().allMatch(HomeCheck::isDoubt)) {
       throw invalid(HomeCheck.sentence(findings.getFirst(), copy));
     }
+    check.requireReplayable(copy, manifest.origin(), directory);
     requireCertified(copy);
     return findings.stream().map(finding -> HomeCheck.sentence(finding, copy)).toList();
   }

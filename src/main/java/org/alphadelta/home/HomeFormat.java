@@ -10,7 +10,7 @@ import org.alphadelta.store.disk.HomeLayout;
  * Recognizes a journal that a newer version of adn has written to. Each event names its own layout,
  * so a new event type does not raise the number in the home's {@link FormatFile}.
  */
-final class HomeFormat {
+public final class HomeFormat {
 
   private HomeFormat() {}
 
@@ -19,7 +19,8 @@ final class HomeFormat {
    *
    * @throws OperatorError with exit code 11 if it cannot
    */
-  static void requireKnown(HomeLayout home, Collection<String> manifests, EventCodecs codecs) {
+  public static void requireKnown(
+      HomeLayout home, Collection<String> manifests, EventCodecs codecs) {
     for (String manifest : manifests) {
       if (!codecs.canReplay(manifest)) {
         throw new FormatFile(home).newer("its journal has the event type " + manifest);

@@ -43,6 +43,12 @@ class NewerHomeIT {
         });
 
     assertThat(refused("start", ExitCode.WRONG_BUILD)).contains(manifest);
+
+    Path backup = directory.resolve("backup");
+    assertThat(type("backup create " + backup).exitCode()).isZero();
+    Adn.Outcome verified = Adn.run("backup", "verify", backup.toString());
+    assertThat(verified.exitCode()).as(verified.err()).isEqualTo(ExitCode.WRONG_BUILD);
+    assertThat(verified.err()).contains(backup.toString(), manifest);
   }
 
   private String refused(String command, int exitCode) {

@@ -56,6 +56,10 @@ public final class JournalVerifier {
     this.more = List.copyOf(more);
   }
 
+  public EventCodecs codecs() {
+    return codecs;
+  }
+
   /**
    * Verifies the journal's records alone, without comparing them with the other files in the node's
    * home directory.
