@@ -29,7 +29,7 @@ final class Room {
   /**
    * Like {@link #add(Path, long)}, for a home that must have room to start afterwards.
    *
-   * @param homeBytes the file's final size. It counts as a database, as nearly all of a home is.
+   * @param homeBytes the file's final size. It counts as a database, to be safe.
    */
   Room add(Path path, long bytes, long homeBytes) {
     Path folder = Volumes.nearestExisting(path.toAbsolutePath().resolve("..").normalize());

@@ -72,11 +72,7 @@ class ClusteredValidatorIT extends OnPostgres {
 
   @Test
   void signsOnWhateverIsLostAndLosesNoBlock() throws IOException {
-    // The database keeps 100 blocks for a machine that is down, so the second must start within
-    // those.
-    SoleValidator sole =
-        SoleValidator.create(
-            directory, NetworkId.DEVNET, ChainTiming.running(400).options(NetworkId.DEVNET));
+    SoleValidator sole = foundSlowChain();
     join(sole.home(), 0);
     Path home = another(sole);
     join(home, 1);
@@ -183,7 +179,7 @@ class ClusteredValidatorIT extends OnPostgres {
   @Test
   @Tag("full")
   void aClientGetsEveryJournalEventOnceWhileTheSeatLeavesAndReturns() throws IOException {
-    SoleValidator sole = SoleValidator.found(directory);
+    SoleValidator sole = foundSlowChain();
     join(sole.home(), 0);
     Path home = another(sole);
     join(home, 1);
@@ -611,5 +607,14 @@ class ClusteredValidatorIT extends OnPostgres {
                 Stream.of(
                         "org.postgresql.", "org.flywaydb.", "akka.cluster.", "akka.remote.artery.")
                     .anyMatch(line::contains));
+  }
+
+  /**
+   * The database keeps 100 blocks for a machine that is down, so the second must start within
+   * those.
+   */
+  private SoleValidator foundSlowChain() {
+    return SoleValidator.create(
+        directory, NetworkId.DEVNET, ChainTiming.running(400).options(NetworkId.DEVNET));
   }
 }
