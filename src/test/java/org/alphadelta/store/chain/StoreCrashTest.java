@@ -48,6 +48,7 @@ class StoreCrashTest {
   }
 
   @Test
+  @Tag("full")
   void anAppendIsWholeOrAbsent() throws IOException {
     AtomicLong confirmed = new AtomicLong();
     cutBeforeEachCall(
@@ -71,6 +72,7 @@ class StoreCrashTest {
   }
 
   @Test
+  @Tag("full")
   void aConversionGoesOn() throws IOException {
     Path original = fill(70);
     try (LevelBlockStore store = LevelBlockStore.open(original, new Retention(100, 30, 0))) {
