@@ -220,7 +220,7 @@ class RepeatedBackupTest extends BackupScene {
     Path ids = TestFiles.first(store.resolve("pruned-ids"), ".run");
     TestFiles.flipBit(ids, 0);
     assertThat(cli.type("journal verify --home %s", old).exitsWith(ExitCode.NO).out())
-        .contains(store.relativize(ids).toString());
+        .contains(old.relativize(ids).toString());
 
     restore(pruned, old).exitsWith(0);
     recover(old).exitsWith(0);

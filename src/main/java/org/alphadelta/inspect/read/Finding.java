@@ -2,6 +2,8 @@ package org.alphadelta.inspect.read;
 
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.store.disk.StoreDamage;
@@ -14,6 +16,8 @@ import org.alphadelta.store.leveldb.LevelFiles;
  */
 public record Finding(
     Kind kind, Optional<EventId> event, Optional<Path> file, long offset, String what) {
+  private static final Pattern CHAIN_FILE = Pattern.compile("chains/[^/]+/(alpha|delta)/.*");
+
   /**
    * The category of a problem found in a journal. Each category implies an overall result of the
    * verification: ok, unknown or wrong.
@@ -104,8 +108,13 @@ public record Finding(
     String place =
         event
             .map(EventId::toString)
-            .orElseGet(
-                () -> file.map(f -> f.getFileName() + " at byte " + offset).orElse("journal"));
+            .orElseGet(() -> file.map(f -> shorten(f) + " at byte " + offset).orElse("journal"));
     return kind.label() + " " + place + ": " + what;
+  }
+
+  /** Leaves out the folders, except for a chain's files, whose names all chains share. */
+  private static String shorten(Path file) {
+    Matcher ofChain = CHAIN_FILE.matcher(file.toString());
+    return ofChain.find() ? ofChain.group() : String.valueOf(file.getFileName());
   }
 }
