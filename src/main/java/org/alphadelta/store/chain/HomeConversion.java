@@ -22,6 +22,7 @@ import org.alphadelta.store.disk.FreeSpaceCheck;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.HomeLock;
 import org.alphadelta.store.disk.StoreDamage;
+import org.alphadelta.store.disk.Underway;
 import org.alphadelta.store.disk.Volumes;
 
 /**
@@ -75,8 +76,12 @@ public final class HomeConversion {
     }
     Retention retention = Retention.STANDARD.withAccountIndex(indexesAccounts);
     for (StoreFiles store : due) {
-      LevelBlockStore.open(disk, store.directory(), retention, damage -> {}, new Report(store))
-          .close();
+      // On a failed disk, a compaction of the native engine may never return. The watchdog logs
+      // that.
+      try (Underway work = Underway.longWork("the conversion of a block store")) {
+        LevelBlockStore.open(disk, store.directory(), retention, damage -> {}, new Report(store))
+            .close();
+      }
     }
     if (!due.isEmpty()) {
       LogCode.STORAGE_CONVERTED.log(
