@@ -3,6 +3,7 @@
 
 The home is on an ext4 image. A cut shuts that file system down without a flush, which drops all that the kernel has not written yet.
 It does not imitate a drive that loses its own cache. The validator has no peer from which it could fetch a lost block.
+Release 0.3.0 writes the home and crashes. The first cuts interrupt its conversion, and half of the others the store's background work.
 Needs root, loop devices and python3-cryptography. After a failure, the folder keeps the image and the logs.
 """
 
@@ -10,9 +11,11 @@ import argparse
 import contextlib
 import fcntl
 import http.client
+import itertools
 import json
 import os
 import random
+import re
 import socket
 import struct
 import subprocess
@@ -21,15 +24,30 @@ import threading
 import time
 from concurrent.futures import FIRST_EXCEPTION, ThreadPoolExecutor, wait
 from pathlib import Path
+from typing import NamedTuple
 
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 
-ROOT = Path(__file__).resolve().parent.parent
+sys.dont_write_bytecode = True
+from performance import ROOT, baseline
+
+OLD_RELEASE = "d427a8d83"
+OLD_TRANSFERS = 5000
+# With few accounts and few kept states, pages are collected and an index is saved every few seconds.
+RECIPIENTS = [Ed25519PrivateKey.generate().public_key().public_bytes(Encoding.Raw, PublicFormat.Raw) for _ in range(2000)]
+SETTINGS = {"ADN_P2P_HOST": "127.0.0.1", "ADN_STATE_KEEP_HEIGHTS": "100", "ADN_LEDGER_ACCOUNT_INDEX": "true"}
 PAYER = json.loads((ROOT / "examples/wallet/vectors.json").read_text())["key"]
 CHAINS = ("alpha", "delta")
 DEVNET, ALPHA = 2, 1
 PATIENCE_SECONDS = 120
+POLL_SECONDS = 0.001
+# The phases of a store's conversion, as the log names them.
+PHASES = PAGES, BLOCKS, FREEING, INDEXING = ("copying account pages", "copying blocks", "freeing the space of the old records", "indexing")
+FOLDERS = {PAGES: "pages", BLOCKS: "segments", FREEING: ".", INDEXING: "index"}
+STEPS = list(itertools.product(CHAINS, PHASES))
+# The store's threads, and the folders that they change.
+WORKERS = {"page-collector": "pages", "block-index": "index/hashes"}
 # From Linux's include/uapi/linux/ext4.h.
 EXT4_IOC_SHUTDOWN = 0x8004587D
 EXT4_GOING_FLAGS_NOLOGFLUSH = 2
@@ -40,9 +58,9 @@ def require(condition, complaint):
         sys.exit(f"power cuts: {complaint}")
 
 
-def run(*command):
+def run(*command, environment=None):
     words = [str(word) for word in command]
-    result = subprocess.run(words, capture_output=True, text=True, timeout=5 * PATIENCE_SECONDS)
+    result = subprocess.run(words, capture_output=True, text=True, env=environment, timeout=5 * PATIENCE_SECONDS)
     require(result.returncode == 0, f"'{' '.join(words)}' exited with {result.returncode}:\n{result.stdout}{result.stderr}")
     return result.stdout
 
@@ -84,6 +102,12 @@ class Disk:
             require(not probe.exists() or probe.read_text() != "lost", "An unsynced file has survived, so cuts prove nothing here.")
 
 
+class Block(NamedTuple):
+    hash: str
+    transfers: list
+    certificate: dict | None
+
+
 class Client:
     """One connection to the public port."""
 
@@ -105,45 +129,65 @@ class Client:
         return int(self.ask(f"{chain}/height/latest")["height"])
 
     def block(self, chain, height):
-        """Returns the hash of a block and the ids of its transactions."""
         block = self.ask(f"{chain}/block/{height}")
-        return block["hash"], [transaction["id"] for transaction in block["transactions"]]
+        return Block(block["hash"], [transaction["id"] for transaction in block["transactions"]], block.get("certificate"))
+
+
+class Release(NamedTuple):
+    launcher: Path
+    environment: dict
+
+    def run(self, *arguments):
+        return run(self.launcher, *arguments, environment=self.environment)
 
 
 class Validator:
     """The only validator of a new devnet."""
 
-    def __init__(self, adn, folder, home):
-        self.adn, self.home = adn, home
+    def __init__(self, release, folder, home):
+        self.release, self.home = release, home
         with socket.create_server(("127.0.0.1", 0)) as free:
             self.port = free.getsockname()[1]
-        made = run(adn, "init", "--home", home, "--network", "devnet", "--p2p-port", 0, "--rest-port", self.port, "-o", "json")
+        made = release.run("init", "--home", home, "--network", "devnet", "--p2p-port", 0, "--rest-port", self.port, "-o", "json")
         genesis = folder / "genesis"
-        run(adn, "genesis", "create", "--network", "devnet", "--generation", 0, "--out", genesis, "--yes",
-            "--governor", json.loads(made)["validator"]["address"], "--account", f"{PAYER['addresses']['devnet']}={10 ** 15}",
-            "--block-interval-ms", 100, "--delta-min-alpha-blocks", 2)
-        run(adn, "genesis", "import", genesis / "genesis.pair", "--pins", genesis / "pins.json", "--home", home)
+        release.run("genesis", "create", "--network", "devnet", "--generation", 0, "--out", genesis, "--yes",
+                    "--governor", json.loads(made)["validator"]["address"], "--account", f"{PAYER['addresses']['devnet']}={10 ** 15}",
+                    "--block-interval-ms", 100, "--delta-min-alpha-blocks", 2)
+        release.run("genesis", "import", genesis / "genesis.pair", "--pins", genesis / "pins.json", "--home", home)
+
+    def store(self, chain):
+        return next(self.home.glob(f"chains/*/{chain}/blocks"))
 
     @contextlib.contextmanager
-    def running(self, log):
-        """Starts the node, waits until it answers, and kills it afterwards."""
-        environment = os.environ | {"ADN_P2P_HOST": "127.0.0.1"}
-        with open(log, "w") as out, subprocess.Popen([self.adn, "start", "--home", self.home], stdout=out, stderr=out, env=environment) as node:
+    def started(self, log):
+        """Starts the node, and kills it afterwards."""
+        command = [self.release.launcher, "start", "--home", self.home]
+        with open(log, "w") as out, subprocess.Popen(command, stdout=out, stderr=out, env=self.release.environment | SETTINGS) as node:
             try:
-                deadline = time.monotonic() + PATIENCE_SECONDS
-                while not self._answers():
-                    require(node.poll() is None, f"The node exited with {node.returncode}. See {log}.")
-                    require(time.monotonic() < deadline, f"The node does not answer. See {log}.")
-                    time.sleep(0.1)
                 yield node
             finally:
                 node.kill()
+
+    @contextlib.contextmanager
+    def running(self, log):
+        """Like `started`, but waits until the node answers."""
+        with self.started(log) as node:
+            await_node(node, log, "answer", self._answers, 0.1)
+            yield node
 
     def _answers(self):
         try:
             return Client(self.port).height("alpha") >= 0
         except ConnectionError:
             return False
+
+
+def await_node(node, log, what, condition, pause=POLL_SECONDS):
+    deadline = time.monotonic() + PATIENCE_SECONDS
+    while not condition():
+        require(node.poll() is None, f"The node exited with {node.returncode}. See {log}.")
+        require(time.monotonic() < deadline, f"The node does not {what}. See {log}.")
+        time.sleep(pause)
 
 
 def varint(number):
@@ -159,24 +203,22 @@ def message(*fields):
 
 
 def send_transfers(client, ended):
-    """Pays new accounts on Alpha. The store treats small and large blocks differently, so the batches vary."""
+    """Pays random accounts on Alpha. The store treats small and large blocks differently, so the batches vary."""
     key = Ed25519PrivateKey.from_private_bytes(bytes.fromhex(PAYER["seed"]))
     chain = message(DEVNET, 0, ALPHA, bytes.fromhex(client.ask("genesis/hash?chain=alpha")["genesis_hash"]))
     while not ended.wait(0.05):
         first = int(client.ask("alpha/mempool/account/" + PAYER["addresses"]["devnet"])["next_sequence"])
         batch = b""
         for sequence in range(first, first + random.choice((1, 2, 5, 100))):
-            recipient = Ed25519PrivateKey.generate().public_key().public_bytes(Encoding.Raw, PublicFormat.Raw)
-            transfer = message(recipient, 1, os.urandom(400), b"", 0, 0, 10 ** 6)
+            transfer = message(random.choice(RECIPIENTS), 1, os.urandom(400), b"", 0, 0, 10 ** 6)
             transaction = message(chain, bytes.fromhex(PAYER["public_key"]), sequence, transfer)
             signed = message(transaction, key.sign(message(b"adn/sign/transaction", chain, transaction)))
             batch += struct.pack(">I", len(signed)) + signed
         client.ask("transaction/batch", batch)
 
 
-def follow_blocks(client, chain, blocks, ended):
-    """Notes each new block. The newest comes first, because it is the most likely to be lost."""
-    known = client.height(chain)
+def follow_blocks(client, chain, known, blocks, ended):
+    """Notes each block above the height `known`. The newest comes first, because it is the most likely to be lost."""
     while not ended.wait(0.01):
         latest = client.height(chain)
         for height in range(latest, known, -1):
@@ -185,14 +227,15 @@ def follow_blocks(client, chain, blocks, ended):
 
 
 def count_transfers(blocks):
-    return sum(len(ids) for _, ids in blocks.values())
+    return sum(len(block.transfers) for block in blocks.values())
 
 
-def load_node(port, finish):
-    """Calls `finish` at a random moment under load, once both chains have moved. Returns the blocks that were reported before it."""
+def load_node(port, finish, aim=lambda: None, transfers=100, from_genesis=False):
+    """Calls `finish` under load, once both chains have moved and `aim` has returned. Returns the blocks reported before it."""
     blocks, ended = {}, threading.Event()
     with ThreadPoolExecutor() as pool:
-        jobs = [pool.submit(follow_blocks, Client(port), chain, blocks, ended) for chain in CHAINS]
+        known = {chain: 0 if from_genesis else Client(port).height(chain) for chain in CHAINS}
+        jobs = [pool.submit(follow_blocks, Client(port), chain, known[chain], blocks, ended) for chain in CHAINS]
         jobs.append(pool.submit(send_transfers, Client(port), ended))
         try:
             deadline = time.monotonic() + PATIENCE_SECONDS
@@ -200,7 +243,9 @@ def load_node(port, finish):
                 for failed in wait(jobs, random.uniform(0.5, 3), FIRST_EXCEPTION).done:
                     failed.result()
                 reported = blocks.copy()
-                if count_transfers(reported) >= 100 and {chain for chain, _ in reported} == set(CHAINS):
+                if count_transfers(reported) >= transfers and {chain for chain, _ in reported} == set(CHAINS):
+                    aim()
+                    reported = blocks.copy()
                     finish()
                     return reported
             sys.exit("power cuts: A chain has stalled, or takes no transfers.")
@@ -208,43 +253,138 @@ def load_node(port, finish):
             ended.set()
 
 
-def check_blocks(port, blocks):
+def check_blocks(port, blocks, converted=()):
+    """Compares each block and the ids of its transfers. Lookups by id are slow, so it tries a block's first and last transfer.
+
+    Of the `converted` blocks, it looks up all transfers, and compares the certificates, which they keep for ever.
+    """
     client = Client(port)
     for (chain, height), block in blocks.items():
-        require(client.block(chain, height) == block, f"Block {height} of {chain} was final, and is now another one.")
-        for transfer in block[1]:
+        stored = client.block(chain, height)
+        require((stored.hash, stored.transfers) == (block.hash, block.transfers), f"Block {height} of {chain} was final, and is now another one.")
+        if (chain, height) in converted:
+            require(stored.certificate and stored.certificate == block.certificate, f"Block {height} of {chain} has lost its certificate.")
+        for transfer in block.transfers if (chain, height) in converted else {*block.transfers[:1], *block.transfers[-1:]}:
             found = client.ask(f"{chain}/transaction/{transfer}")
             require(found["status"] == "included", f"A transfer in block {height} was final, and is now {found}")
+
+
+def read_sizes(folder):
+    sizes = {}
+    for parent, _, names in os.walk(folder):
+        for name in names:
+            with contextlib.suppress(FileNotFoundError):
+                sizes[parent, name] = os.path.getsize(os.path.join(parent, name))
+    return sizes
+
+
+def read_step(log):
+    """Returns the index in STEPS that the conversion has reached, or -1 before the first."""
+    text = log.read_text()
+    require("is converted to format" not in text, f"The conversion has ended before the cut. See {log}.")
+    return max(map(STEPS.index, re.findall(f"({'|'.join(CHAINS)})/blocks: ({'|'.join(PHASES)})", text)), default=-1)
+
+
+def plan_conversion_cuts(cuts):
+    """Returns each cut's step, and how often the files change in it first. The earlier cut of a phase leaves it to be repeated."""
+    early = [(STEPS.index(("alpha", phase)), 1) for phase in PHASES]
+    late = [(STEPS.index(("alpha", phase)), random.randint(3, 12)) for phase in (PAGES, BLOCKS, FREEING)]
+    late.append((STEPS.index(("delta", BLOCKS)), 1))
+    return sorted(early + late if cuts >= len(early + late) + len(WORKERS) else early)
+
+
+def cut_conversion(disk, validator, log, step, changes):
+    """Cuts in a step, or as soon as a later one begins. Returns the step that the conversion had begun last."""
+    chain, phase = STEPS[step]
+    folder = validator.store(chain) / FOLDERS[phase]
+    with validator.started(log) as node:
+        await_node(node, log, "convert its home", lambda: read_step(log) >= step, 5 * POLL_SECONDS)
+        for _ in range(changes):
+            sizes = read_sizes(folder)
+            await_node(node, log, "write", lambda: read_step(log) > step or read_sizes(folder) != sizes)
+        disk.cut_power()
+        # Let the node complete its log. It stops without its disk, unless LevelDB keeps retrying a compaction.
+        with contextlib.suppress(subprocess.TimeoutExpired):
+            node.wait(3)
+    return STEPS[read_step(log)]
+
+
+def has_thread(node, name):
+    for task in reversed(os.listdir(f"/proc/{node.pid}/task")):
+        with contextlib.suppress(FileNotFoundError, ProcessLookupError):
+            if Path(f"/proc/{node.pid}/task/{task}/comm").read_text().strip() == name:
+                return True
+    return False
+
+
+def await_worker(node, log, store, worker):
+    """Returns when a file has just come or gone in a worker's folder, and its thread still runs. It is not always the first such file."""
+    folder = store / WORKERS[worker]
+    names = os.listdir(folder)
+
+    def is_at_work():
+        nonlocal names
+        before, names = names, os.listdir(folder)
+        return names != before and random.random() < 0.7 and has_thread(node, worker)
+
+    await_node(node, log, f"run its {worker}", is_at_work)
+
+
+def find_old_release(launcher):
+    """The -Xshare option keeps the launcher from writing class data into its checkout."""
+    settings = {"ADN_BUILD": "network-upgrades", "ADN_JAVA_OPTS": os.environ.get("ADN_JAVA_OPTS", "") + " -Xshare:auto"}
+    return Release(launcher.absolute() if launcher else baseline(OLD_RELEASE, None) / "adn", os.environ | settings)
 
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("folder", type=Path, help="a new folder for the image and the logs")
-    parser.add_argument("--cuts", type=int, default=30)
+    parser.add_argument("--cuts", type=int, default=30, help="8 of them fall into the conversion, or 4 of fewer than 10")
     parser.add_argument("--adn", type=Path, default=ROOT / "adn", help="the launcher of the build to test")
+    parser.add_argument("--old-adn", type=Path, help=f"a launcher of 0.3.0; by default, {OLD_RELEASE} is built")
     options = parser.parse_args()
+    require(options.cuts >= len(PHASES), f"--cuts must be at least {len(PHASES)}, one for each phase of the conversion.")
     folder = options.folder.resolve()
     require(not folder.exists(), f"{folder} exists. Delete it, or name another folder.")
     folder.mkdir(parents=True)
+    sys.setswitchinterval(POLL_SECONDS / 10)  # The threads of the load must not delay an aimed cut.
     disk = Disk(folder)
     disk.check_that_a_cut_loses_data()
     with disk.mounted():
-        validator = Validator(options.adn.absolute(), folder, disk.mount / "home")
+        validator = Validator(find_old_release(options.old_adn), folder, disk.mount / "home")
+    with disk.mounted(), validator.running(folder / "old-release.log") as node:
+        old = load_node(validator.port, lambda: (disk.cut_power(), node.kill()), transfers=OLD_TRANSFERS, from_genesis=True)
+    print(f"0.3.0 has lost its power after {len(old)} blocks with {count_transfers(old)} transfers", flush=True)
+    validator.release = Release(options.adn.absolute(), dict(os.environ))
 
-    newest, final = {}, {}
-    for cut in range(1, options.cuts + 1):
-        with disk.mounted(), validator.running(folder / f"before-cut-{cut}.log") as node:
-            check_blocks(validator.port, newest)
-            newest = load_node(validator.port, lambda: (disk.cut_power(), node.kill()))
-        final |= newest
-        print(f"cut {cut}: after {len(newest)} more blocks with {count_transfers(newest)} transfers", flush=True)
+    def verify_after(cut, moment):
+        print(f"cut {cut}: {moment}", flush=True)
         with disk.mounted():
-            run(validator.adn, "journal", "verify", "--home", validator.home)
+            validator.release.run("journal", "verify", "--home", validator.home)
+
+    plan, missed = plan_conversion_cuts(options.cuts), set(PHASES)
+    for cut, (step, changes) in enumerate(plan, 1):
+        with disk.mounted():
+            chain, phase = cut_conversion(disk, validator, folder / f"before-cut-{cut}.log", step, changes)
+        missed.discard(phase)
+        verify_after(cut, f"in the conversion of {chain}, while {phase}")
+    require(not missed, f"No cut fell into these phases: {', '.join(missed)}. Use an idle machine.")
+
+    newest, final = old, dict(old)
+    for cut, worker in zip(range(len(plan) + 1, options.cuts + 1), itertools.cycle([*WORKERS, None, None])):
+        log = folder / f"before-cut-{cut}.log"
+        with disk.mounted(), validator.running(log) as node:
+            check_blocks(validator.port, newest)
+            newest = load_node(validator.port, lambda: (disk.cut_power(), node.kill()),
+                               lambda: worker and await_worker(node, log, validator.store("alpha"), worker))
+        final |= newest
+        verify_after(cut, f"after {len(newest)} more blocks with {count_transfers(newest)} transfers" + (f", while {worker} ran" if worker else ""))
     with disk.mounted(), validator.running(folder / "last.log") as node:
-        check_blocks(validator.port, final)
+        check_blocks(validator.port, final, old)
         load_node(validator.port, node.kill)
     disk.image.unlink()
-    print(f"{options.cuts} power cuts lost none of {len(final)} blocks and {count_transfers(final)} transfers.")
+    print(f"{options.cuts} power cuts, {len(plan)} of them inside the conversion, lost none of {len(final)} blocks, "
+          f"{count_transfers(final)} transfers and {len(old)} certificates of 0.3.0.")
 
 
 if __name__ == "__main__":
