@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
+import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,16 +13,20 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.alphadelta.TestFiles;
 import org.alphadelta.chaos.engine.FaultyDisk;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.DiskFile;
+import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.OpenFiles;
 import org.alphadelta.store.disk.StoreDamage;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -115,6 +120,24 @@ class RunFileTest {
         assertPlaced(run, length);
       }
     }
+  }
+
+  @Test
+  void aRebuiltRunIsNotReadThroughTheHandleOfTheDamagedOne(@TempDir Path directory)
+      throws IOException {
+    NavigableSet<IndexEntry> entries = draw(3, false);
+    RunFolder folder = new RunFolder(new FileDisk(), directory, damage -> {});
+    Runnable save =
+        () -> folder.save(new IndexRun.Heights(1, 9), Hash.of(new byte[Hash.LENGTH]), entries);
+    Supplier<Optional<IndexEntry>> lookup =
+        () -> folder.search(runs -> RunFolder.find(runs, entries.first().key()));
+    save.run();
+    TestFiles.flipBit(folder.files().getFirst().path(), 0);
+    assertThat(lookup.get()).isEmpty();
+
+    save.run();
+    assertThat(lookup.get()).contains(entries.first());
+    folder.close();
   }
 
   private static void assertPlaced(RunFile run, long at) {
