@@ -3,7 +3,7 @@
 
 The home is on an ext4 image. A cut shuts that file system down without a flush, which drops all that the kernel has not written yet.
 It does not imitate a drive that loses its own cache. The validator has no peer from which it could fetch a lost block.
-Release 0.3.0 writes the home and crashes. The first cuts interrupt its conversion, and half of the others the store's background work.
+Release 0.3.0 writes the home and crashes. The first cuts interrupt its conversion, and some of the others the store's background work.
 Needs root, loop devices and python3-cryptography. After a failure, the folder keeps the image and the logs.
 """
 
@@ -34,7 +34,7 @@ from performance import ROOT, baseline
 
 OLD_RELEASE = "d427a8d83"
 OLD_TRANSFERS = 5000
-# With few accounts and few kept states, pages are collected and an index is saved every few seconds.
+# With few accounts and few kept states, pages are collected every few seconds.
 RECIPIENTS = [Ed25519PrivateKey.generate().public_key().public_bytes(Encoding.Raw, PublicFormat.Raw) for _ in range(2000)]
 SETTINGS = {"ADN_P2P_HOST": "127.0.0.1", "ADN_STATE_KEEP_HEIGHTS": "100", "ADN_LEDGER_ACCOUNT_INDEX": "true"}
 PAYER = json.loads((ROOT / "examples/wallet/vectors.json").read_text())["key"]
@@ -48,6 +48,8 @@ FOLDERS = {PAGES: "pages", BLOCKS: "segments", FREEING: ".", INDEXING: "index"}
 STEPS = list(itertools.product(CHAINS, PHASES))
 # The store's threads, and the folders that they change.
 WORKERS = {"page-collector": "pages", "block-index": "index/hashes"}
+# What the cuts after the conversion wait for, in turn. An index is saved only after 32,000 transfers, so few cuts wait for that.
+AIMS = ["page-collector", "block-index", None] + ["page-collector", None, None, None] * 2
 # From Linux's include/uapi/linux/ext4.h.
 EXT4_IOC_SHUTDOWN = 0x8004587D
 EXT4_GOING_FLAGS_NOLOGFLUSH = 2
@@ -182,8 +184,8 @@ class Validator:
             return False
 
 
-def await_node(node, log, what, condition, pause=POLL_SECONDS):
-    deadline = time.monotonic() + PATIENCE_SECONDS
+def await_node(node, log, what, condition, pause=POLL_SECONDS, patience=PATIENCE_SECONDS):
+    deadline = time.monotonic() + patience
     while not condition():
         require(node.poll() is None, f"The node exited with {node.returncode}. See {log}.")
         require(time.monotonic() < deadline, f"The node does not {what}. See {log}.")
@@ -327,7 +329,7 @@ def await_worker(node, log, store, worker):
         before, names = names, os.listdir(folder)
         return names != before and random.random() < 0.7 and has_thread(node, worker)
 
-    await_node(node, log, f"run its {worker}", is_at_work)
+    await_node(node, log, f"run its {worker}", is_at_work, patience=5 * PATIENCE_SECONDS)
 
 
 def find_old_release(launcher):
@@ -371,7 +373,7 @@ def main():
     require(not missed, f"No cut fell into these phases: {', '.join(missed)}. Use an idle machine.")
 
     newest, final = old, dict(old)
-    for cut, worker in zip(range(len(plan) + 1, options.cuts + 1), itertools.cycle([*WORKERS, None, None])):
+    for cut, worker in zip(range(len(plan) + 1, options.cuts + 1), itertools.cycle(AIMS)):
         log = folder / f"before-cut-{cut}.log"
         with disk.mounted(), validator.running(log) as node:
             check_blocks(validator.port, newest)
