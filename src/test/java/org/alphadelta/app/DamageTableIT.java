@@ -74,9 +74,6 @@ class DamageTableIT {
         true,
         path -> under(path, "alpha/blocks") && path.toString().contains("MANI")),
     BLOCKS_CURRENT("blocks, CURRENT", true, path -> path.endsWith("alpha/blocks/CURRENT")),
-    SEGMENT("blocks, segment", true, path -> under(path, "alpha/blocks/segments")),
-    PAGES("blocks, page file", true, path -> under(path, "alpha/blocks/pages")),
-    INDEX("blocks, index", false, path -> under(path, "alpha/blocks/index/hashes")),
     CONSENSUS_LOG("consensus.log", false, path -> path.endsWith("alpha/consensus.log")),
     SIGN_STATE("sign-state", true, path -> named(path, ".state")),
     ANCHOR("journal.anchor", true, path -> path.endsWith("signing/journal.anchor")),
@@ -318,8 +315,8 @@ class DamageTableIT {
    */
   private static int place(byte[] file, Kind kind) {
     if (kind == Kind.BLOCKS_TABLE) {
-      // Old blocks are here. Near the middle is the committee, which a start reads.
-      return file.length / 4;
+      // The second copies of checksums are here. After them is the committee, which a start reads.
+      return file.length / 8;
     }
     int half = file.length / 2 + (kind == Kind.CONSENSUS_LOG ? 13 : 0);
     if (kind != Kind.SIGN_STATE && kind != Kind.ANCHOR) {

@@ -2,22 +2,30 @@ package org.alphadelta.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Iterables;
+import com.google.common.primitives.Bytes;
 import java.io.IOException;
-import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Set;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Header;
 import org.alphadelta.store.chain.ChainPointer;
+import org.alphadelta.store.chain.StoreFiles;
+import org.alphadelta.store.chain.StoredBlocks;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.leveldb.LevelEngine;
-import org.iq80.leveldb.DB;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A node whose block 5 is damaged under a correct LevelDB checksum, as a compaction leaves it. */
+/** A node whose block 5 has a flipped bit in its segment. */
 class DamagedBlocksIT {
+  /** A record begins with its frame and the length of its header. */
+  private static final int BYTES_BEFORE_HEADER = 17;
+
   @TempDir private Path directory;
 
   @ParameterizedTest
@@ -27,12 +35,11 @@ class DamagedBlocksIT {
       HomeLayout home = new HomeLayout(sole.home());
       Path blocks =
           home.blocks(new ChainPointer(new FileDisk(), home).read().orElseThrow(), ChainKind.ALPHA);
-      try (DB db = LevelEngine.NATIVE.open(blocks)) {
-        byte[] key = ByteBuffer.allocate(1 + Long.BYTES).put((byte) 'b').putLong(5).array();
-        byte[] block = db.get(key);
-        block[block.length / 2] ^= 1;
-        db.put(key, block);
-      }
+      Path segment = new StoreFiles(blocks).segments().resolve("000000000001.blocks");
+      byte[] bytes = Files.readAllBytes(segment);
+      Header next = Iterables.getOnlyElement(StoredBlocks.headers(blocks, Set.of(6L)).values());
+      bytes[Bytes.indexOf(bytes, next.canonical().toArray()) - BYTES_BEFORE_HEADER - 1] ^= 1;
+      Files.write(segment, bytes);
       assertThat(Adn.run("journal", "verify", "--home", sole.home().toString()).exitCode())
           .isEqualTo(ExitCode.NO);
 

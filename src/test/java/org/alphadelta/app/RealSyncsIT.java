@@ -48,6 +48,7 @@ class RealSyncsIT {
     String seen = Files.readString(calls);
     assertThat(seen).as("sign-state").containsPattern("sync\\(\\d+<[^>]*\\.state>");
     assertThat(seen).as("log of agreement").containsPattern("sync\\(\\d+<[^>]*/consensus\\.log>");
+    assertThat(seen).as("segment").containsPattern("sync\\(\\d+<[^>]*\\.blocks>");
     List<String> synced = syncedThroughMemory(seen, mappings);
     assertThat(synced).as("journal").anyMatch(file -> file.contains("/journal/"));
     for (String chain : List.of("alpha", "delta")) {
