@@ -221,7 +221,7 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
 
   private SharedBlocks shared = SharedBlocks.NONE;
   private ChainHead head;
-  private List<SignedVote> signed;
+  private List<SignedVote> signed = List.of();
 
   /**
    * A certified block that has failed. If the node goes on, the fetcher offers it again and again.
