@@ -21,10 +21,10 @@ import org.alphadelta.config.ConfigException;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Printable;
+import org.alphadelta.core.UnsafeState;
 import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.FreeSpaceCheck;
-import org.alphadelta.store.disk.StoreDamage;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.IParameterExceptionHandler;
@@ -130,8 +130,7 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
       case OperatorError problem -> problem;
       case ConfigException config -> new OperatorError(ExitCode.USAGE, config.lines());
       case KeyFileException key -> OperatorError.usage(String.valueOf(key.getMessage()));
-      case StoreDamage damage ->
-          OperatorError.safetyStop("safety stop: " + String.valueOf(damage.getMessage()));
+      case UnsafeState unsafe -> OperatorError.safetyStop("safety stop: " + unsafe.getMessage());
       case UncheckedIOException unchecked ->
           ofFile(Objects.requireNonNullElse(unchecked.getCause(), unchecked), unchecked);
       case IOException io -> ofFile(io, io);

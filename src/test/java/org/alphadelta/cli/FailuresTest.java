@@ -1,0 +1,16 @@
+package org.alphadelta.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.UnsafeState;
+import org.junit.jupiter.api.Test;
+
+class FailuresTest {
+  /** A block store throws this if LevelDB cannot write, also during a conversion. */
+  @Test
+  void anUnsafeStateIsASafetyStopAsInARunningNode() {
+    assertThat(Failures.told(new UnsafeState("cannot write")).exitCode())
+        .isEqualTo(ExitCode.SAFETY_STOP);
+  }
+}
