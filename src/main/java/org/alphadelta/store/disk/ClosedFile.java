@@ -1,12 +1,11 @@
 package org.alphadelta.store.disk;
 
-import com.google.common.hash.Hasher;
-import com.google.common.hash.Hashing;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.Sha256;
 
 /**
  * The footer of a file that never changes again. Two intact files with equal footers are equal, so
@@ -62,10 +61,10 @@ public record ClosedFile(long length, Hash digest) {
   }
 
   private static Hash hash(DiskFile file, long length) {
-    Hasher hasher = Hashing.sha256().newHasher();
+    Sha256.Running hash = new Sha256.Running();
     for (long at = 0; at < length; at += PIECE) {
-      hasher.putBytes(file.read(at, (int) Math.min(PIECE, length - at)).toArray());
+      hash.add(file.read(at, (int) Math.min(PIECE, length - at)));
     }
-    return Hash.of(hasher.hash().asBytes());
+    return hash.finish();
   }
 }
