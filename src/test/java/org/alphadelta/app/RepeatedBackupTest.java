@@ -108,6 +108,9 @@ class RepeatedBackupTest extends BackupScene {
     }
     Map<Path, Long> bytes = new HashMap<>();
     for (RecordedEvent read : RecordingFile.readAllEvents(events)) {
+      if (!read.getEventType().getName().equals("jdk.FileRead")) {
+        continue; // A recording covers the whole JVM, in which other tests run too.
+      }
       Path path = Path.of(String.valueOf(read.getString("path")));
       files.stream()
           .filter(file -> path.startsWith(directory) && path.endsWith(file))
