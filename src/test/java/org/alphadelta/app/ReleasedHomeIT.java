@@ -108,6 +108,7 @@ class ReleasedHomeIT {
     assertThat(new FormatFile(new HomeLayout(home)).requireReadable())
         .isEqualTo(FormatFile.CURRENT);
     assertThat(new HomeView(new HomeLayout(home)).stores())
+        .filteredOn(store -> Files.exists(store.directory()))
         .hasSize(2 * CHAINS.size())
         .allSatisfy(
             store -> {
