@@ -66,7 +66,7 @@ class OtherLevelDbIT {
       SecondVerifier.Judgement before = SecondVerifier.first(home.root());
       String export = Adn.run("journal", "export", "--home", home.root().toString()).out();
       List<Path> databases = databases(home);
-      assertThat(databases).hasSize(5);
+      assertThat(databases).hasSize(3);
 
       close(open(action, databases));
 
