@@ -23,7 +23,7 @@ class ChaosJoinIT {
   @Test
   void leavesEvidenceWithTheOthersAndAHomeThatValidatesAgain(@TempDir Path directory)
       throws IOException {
-    try (LiveNetwork network = LiveNetwork.found(directory, 4, 100)) {
+    try (LiveNetwork network = LiveNetwork.found(directory, 4, 1_000)) {
       List<LiveMember> others = network.members().subList(0, 3);
       LiveMember own = network.members().getLast();
       others.forEach(network::start);
