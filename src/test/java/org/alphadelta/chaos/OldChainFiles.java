@@ -16,15 +16,15 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.Sha256;
 
 /**
- * The hashes of all files of the Alpha and Delta chains that a node has left in an upgrade. Tests
- * use them to check that these files no longer change. The keys are paths relative to {@code
+ * The hashes of the data files of the Alpha and Delta chains that a node has left in an upgrade.
+ * Tests use them to check that these files no longer change. The keys are paths relative to {@code
  * directory}.
  */
 record OldChainFiles(Path directory, SortedMap<Path, Hash> hashes) {
   static OldChainFiles of(Path directory) {
     SortedMap<Path, Hash> hashes = new TreeMap<>();
     try (Stream<Path> files = Files.walk(directory)) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
+      for (Path file : files.filter(Files::isRegularFile).filter(one -> !isIndex(one)).toList()) {
         hashes.put(directory.relativize(file), Sha256.plain(content(file)));
       }
     } catch (NoSuchFileException merged) {
@@ -36,6 +36,14 @@ record OldChainFiles(Path directory, SortedMap<Path, Hash> hashes) {
       throw new UncheckedIOException(e);
     }
     return new OldChainFiles(directory, hashes);
+  }
+
+  /**
+   * An index follows from the blocks, and an open store may save, merge or rebuild it at any time
+   * (ADR 179). {@code adn journal verify} checks that it belongs to these blocks.
+   */
+  private static boolean isIndex(Path file) {
+    return file.toString().contains("/blocks/index/");
   }
 
   /**

@@ -330,21 +330,12 @@ final class BlockIndexes {
 
   /** Ends the background work, and saves the entries in memory for a quick start. */
   void close() {
-    close(true);
-  }
-
-  /**
-   * Without {@code saves}, it writes nothing, and the next opening reads the newest blocks again.
-   */
-  void close(boolean saves) {
     isClosed = true;
     synchronized (working) {
       for (DerivedIndex index : derived) {
         try {
-          if (saves) {
-            index.endRun();
-            index.save();
-          }
+          index.endRun();
+          index.save();
         } catch (DiskFailure unwritable) {
           // Nothing is lost: the next opening reads these blocks again, as after a crash.
         }

@@ -82,12 +82,6 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
   private volatile long height;
   private volatile boolean isClosed;
 
-  /**
-   * Whether an append has reached an upgrade's split. The node may then leave the chain long before
-   * it closes the store, and the files of a left chain must not change.
-   */
-  private volatile boolean isPastSplit;
-
   /** The last collection of garbage. Empty while one runs. */
   private volatile Optional<Sweep> swept;
 
@@ -372,7 +366,6 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
             });
     segments.publish(tail);
     indexes.add(added.blocks());
-    isPastSplit = get(BlockKeys.SPLIT).isPresent();
     if (!header.nextCommittee().equals(header.committee())) {
       noteChange(header.height());
     }
@@ -683,7 +676,7 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
     isClosed = true;
     try {
       pruning.close();
-      indexes.close(!isPastSplit);
+      indexes.close();
       clearCaches();
       segments.close();
       pages.close();
