@@ -137,6 +137,12 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   public record AskAvailable(PublicKey sender, ActorRef<Optional<Account>> replyTo)
       implements Command {}
 
+  /** Reports to a watch when its transactions leave the mempool, or at once if they have. */
+  public record Watch(TransactionWatch watch) implements Command {}
+
+  /** Forgets a watch that is not complete. */
+  public record Unwatch(TransactionWatch watch) implements Command {}
+
   /** This validator has left the chain in an upgrade, so nothing that waits can be passed on. */
   record Leave() implements Command {}
 
@@ -299,6 +305,9 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
           replyTo.tell(pool.flatMap(held -> held.fate(id)));
       case AskAvailable(PublicKey sender, ActorRef<Optional<Account>> replyTo) ->
           replyTo.tell(pool.map(held -> held.available(sender)));
+      case Watch(TransactionWatch watch) ->
+          pool.ifPresentOrElse(held -> held.watch(watch), watch::end);
+      case Unwatch(TransactionWatch watch) -> pool.ifPresent(held -> held.unwatch(watch));
       case AskBacklog(Source peer) -> pool.ifPresent(held -> backlog(held, peer));
       case Leave leave -> {
         over = true;

@@ -52,6 +52,7 @@ final class PendingTransactions implements AutoCloseable {
   private final UnpaidGossip unpaid = new UnpaidGossip();
   private final TransactionTracker tracker;
   private final TransactionPool pool;
+  private final TransactionWatches watches;
 
   /**
    * Whether the first of the transactions that are being dropped was evicted before it was late.
@@ -83,6 +84,7 @@ final class PendingTransactions implements AutoCloseable {
     this.lifetimeMillis = settings.mempoolLifetime().toMillis();
     this.chain = next.chain();
     this.kind = chain.kind();
+    this.watches = new TransactionWatches(next.height() - 1);
     this.metrics = environment.node().metrics().mempool();
     this.size = metrics.opened(kind, settings.mempoolMaxTransactions());
     this.tracker = new TransactionTracker(lifetimeMillis, unsaved::add);
@@ -316,6 +318,7 @@ final class PendingTransactions implements AutoCloseable {
   }
 
   void advance(ChainState state, BlockContext next, List<SignedTransaction> included) {
+    watches.reportBlocks(next.height() - 1, included);
     included.forEach(tracker::included);
     tracker.reached(next.height() - 1);
     pool.advance(state, next, included);
@@ -353,6 +356,14 @@ final class PendingTransactions implements AutoCloseable {
     return tracker.fate(id, clock.millis());
   }
 
+  void watch(TransactionWatch watch) {
+    watches.add(watch, this::fate);
+  }
+
+  void unwatch(TransactionWatch watch) {
+    watches.remove(watch);
+  }
+
   /** Returns the dropped transactions that clients had submitted to this node. */
   List<TransactionFate> localDrops() {
     return tracker.local(clock.millis()).stream()
@@ -371,11 +382,13 @@ final class PendingTransactions implements AutoCloseable {
     } else {
       file.append(unsaved);
     }
+    watches.reportDrops(unsaved);
     unsaved.clear();
   }
 
   @Override
   public void close() {
+    watches.endAll();
     size.set(0);
     endTerm();
     file.close();

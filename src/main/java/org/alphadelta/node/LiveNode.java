@@ -19,6 +19,7 @@ import org.alphadelta.bootstrap.ServedGenesis;
 import org.alphadelta.chain.LedgerView;
 import org.alphadelta.chain.Mempool;
 import org.alphadelta.chain.TransactionRelay;
+import org.alphadelta.chain.TransactionWatch;
 import org.alphadelta.consensus.message.Offence;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
@@ -272,6 +273,21 @@ public final class LiveNode implements NodePort {
   public CompletionStage<Boolean> audit(List<AdminEvent> events, boolean asHolder) {
     return ask(
         replyTo -> new NodeQueries.AskAudit(new AuditWriter.Append(events, replyTo), asHolder));
+  }
+
+  @Override
+  public void watch(TransactionWatch watch) {
+    services
+        .relays()
+        .mempool(watch.chain())
+        .ifPresentOrElse(to -> to.tell(new Mempool.Watch(watch)), watch::end);
+  }
+
+  @Override
+  public void unwatch(TransactionWatch watch) {
+    if (!watch.isComplete()) {
+      services.relays().mempool(watch.chain()).ifPresent(to -> to.tell(new Mempool.Unwatch(watch)));
+    }
   }
 
   @Override

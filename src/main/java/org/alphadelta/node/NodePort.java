@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.alphadelta.bootstrap.ServedGenesis;
 import org.alphadelta.chain.LedgerView;
+import org.alphadelta.chain.TransactionWatch;
 import org.alphadelta.consensus.message.Evidence;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
@@ -150,6 +151,11 @@ public interface NodePort {
   CompletionStage<Boolean> journalAnswers();
 
   NodeFeed feed();
+
+  /** Starts a watch on accepted transactions, without blocking. {@link #unwatch} must follow. */
+  void watch(TransactionWatch watch);
+
+  void unwatch(TransactionWatch watch);
 
   /** Evidence of a validator's misbehaviour. */
   sealed interface Offence {

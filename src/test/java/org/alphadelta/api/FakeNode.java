@@ -21,6 +21,7 @@ import org.alphadelta.api.routes.AccessRoutes;
 import org.alphadelta.api.routes.AdminTokens;
 import org.alphadelta.bootstrap.ServedGenesis;
 import org.alphadelta.chain.LedgerView;
+import org.alphadelta.chain.TransactionWatch;
 import org.alphadelta.consensus.message.Evidence;
 import org.alphadelta.consensus.message.Offence;
 import org.alphadelta.consensus.message.SignedVote;
@@ -102,6 +103,7 @@ public final class FakeNode implements NodePort {
   private final NodeMetrics metrics = new NodeMetrics();
   final List<String> commands = new ArrayList<>();
   private final NodeFeed feed = new NodeFeed();
+  final List<TransactionWatch> watches = new CopyOnWriteArrayList<>();
   volatile boolean genesisAccepted = true;
   volatile Optional<Exception> failure = Optional.empty();
   volatile List<Condition> conditions = List.of();
@@ -403,6 +405,16 @@ public final class FakeNode implements NodePort {
   @Override
   public boolean isDropped(PairSelector pair) {
     return false;
+  }
+
+  @Override
+  public void watch(TransactionWatch watch) {
+    watches.add(watch);
+  }
+
+  @Override
+  public void unwatch(TransactionWatch watch) {
+    watches.remove(watch);
   }
 
   @Override

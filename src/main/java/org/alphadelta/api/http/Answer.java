@@ -16,13 +16,15 @@ import org.alphadelta.core.Sha256;
  *
  * @param sequel present only if the response is one batch of a stream of server-sent events; holds
  *     the position at which the next batch starts
+ * @param awaitable present if the client may wait for a response that tells the outcome
  */
 public record Answer(
     Status status,
     String contentType,
     Bytes body,
     SequencedMap<String, String> headers,
-    Optional<EventStream.Sequel> sequel) {
+    Optional<EventStream.Sequel> sequel,
+    Optional<Awaitable> awaitable) {
   private static final String ETAG = "ETag";
   public static final String JSON = "application/json";
   public static final String PROBLEM_JSON = "application/problem+json";
@@ -32,7 +34,8 @@ public record Answer(
   }
 
   public static Answer of(Status status, String contentType, Bytes body) {
-    return new Answer(status, contentType, body, new LinkedHashMap<>(), Optional.empty());
+    return new Answer(
+        status, contentType, body, new LinkedHashMap<>(), Optional.empty(), Optional.empty());
   }
 
   public static Answer ok(Object json) {
@@ -59,11 +62,15 @@ public record Answer(
   public Answer with(String header, String value) {
     SequencedMap<String, String> all = new LinkedHashMap<>(headers);
     all.put(header, value);
-    return new Answer(status, contentType, body, all, sequel);
+    return new Answer(status, contentType, body, all, sequel, awaitable);
   }
 
   public Answer followedBy(EventStream.Sequel next) {
-    return new Answer(status, contentType, body, headers, Optional.of(next));
+    return new Answer(status, contentType, body, headers, Optional.of(next), awaitable);
+  }
+
+  public Answer withAwaitable(Awaitable outcome) {
+    return new Answer(status, contentType, body, headers, sequel, Optional.of(outcome));
   }
 
   /**
@@ -79,7 +86,7 @@ public record Answer(
                 .map(t -> t.startsWith("W/") ? t.substring(2) : t)
                 .anyMatch(t -> t.equals("*") || t.equals(headers.get(ETAG)));
     return known
-        ? new Answer(Status.NOT_MODIFIED, contentType, Bytes.EMPTY, headers, sequel)
+        ? new Answer(Status.NOT_MODIFIED, contentType, Bytes.EMPTY, headers, sequel, awaitable)
         : this;
   }
 

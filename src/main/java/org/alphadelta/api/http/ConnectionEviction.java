@@ -25,7 +25,7 @@ public record ConnectionEviction(int total, int perAddress) {
   enum Activity {
     /** The server is waiting for the client to send or to read. */
     AWAITING_CLIENT,
-    /** An event stream is waiting for new events. */
+    /** An event stream is waiting for new events, or an accepted request for its outcome. */
     STREAMING,
     /** A complete request is waiting in a queue. */
     QUEUED,

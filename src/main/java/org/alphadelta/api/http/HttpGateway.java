@@ -61,6 +61,7 @@ public final class HttpGateway {
   private final ClientPolicy policy;
   private final Optional<HttpMetrics> metrics;
   private final RequestSlots requests;
+  private final WaitingRequests waits;
   private final CallerConnections callers = new CallerConnections();
   private final AtomicBoolean hasReportedProxy = new AtomicBoolean();
   private final Semaphore served = new Semaphore(MAX_SERVED, true);
@@ -106,6 +107,7 @@ public final class HttpGateway {
     this.routes = routes;
     this.gate = gate;
     this.policy = policy;
+    this.waits = new WaitingRequests(policy);
     this.requests = new RequestSlots(policy);
     double part = 100.0 / policy.timePercent();
     this.working = new ClientTimeShare(part, MonotonicClock.system());
@@ -140,7 +142,7 @@ public final class HttpGateway {
     do {
       answer = routes.answer(operation, identified.at(route.parameters()));
     } while (answer.equals(HttpOperation.InTurns.UNFINISHED));
-    return answer;
+    return WaitingRequests.awaitUnlimited(answer, headers.apply(WaitingRequests.PREFER));
   }
 
   /** Logs the first sender of forwarding headers that may be the operator's own proxy. */
@@ -181,7 +183,7 @@ public final class HttpGateway {
 
   private Optional<EventStream.Sequel> sendFirst(Exchange exchange) throws IOException {
     try {
-      Answer answer = timedAnswer(exchange);
+      Answer answer = waits.awaitOutcome(timedAnswer(exchange), exchange);
       // An EventSource that reconnects would take an error status as final.
       boolean isReconnecting =
           exchange.header("Last-Event-ID").isPresent()

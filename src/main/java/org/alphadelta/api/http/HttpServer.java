@@ -72,8 +72,13 @@ public final class HttpServer implements HttpPort {
             .map(origin -> origin.equals("*") ? origin : Pattern.quote(origin))
             .collect(Collectors.toSet()));
     cors.setAllowedHeaders(
-        Set.of("Content-Type", "Last-Event-ID", "If-None-Match", "Cache-Control"));
-    cors.setExposedHeaders(Set.of("ETag", "Retry-After"));
+        Set.of(
+            "Content-Type",
+            "Last-Event-ID",
+            "If-None-Match",
+            "Cache-Control",
+            WaitingRequests.PREFER));
+    cors.setExposedHeaders(Set.of("ETag", "Retry-After", WaitingRequests.APPLIED));
     cors.setPreflightMaxAge(PREFLIGHT_MAX_AGE);
     // Jetty's own responses would bypass the deadlines and the rate limit.
     cors.setDeliverPreflightRequests(true);

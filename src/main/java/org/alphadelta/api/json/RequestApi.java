@@ -24,11 +24,20 @@ public interface RequestApi {
   /** The response to a batch: one result for each transaction, in the order of the request. */
   record BatchJson(List<BatchResultJson> results) {}
 
-  /** Either the id of an accepted transaction, or the reason why it was refused. */
+  /**
+   * Either an accepted transaction, as in {@link AcceptedJson}, or the reason why it was refused.
+   */
   record BatchResultJson(
       Optional<Hash> id,
       Optional<ProblemJson> problem,
-      @JsonInclude(NON_ABSENT) Optional<Boolean> afterSplit) {}
+      @JsonInclude(NON_ABSENT) Optional<Boolean> afterSplit,
+      @JsonInclude(NON_ABSENT) Optional<Long> height,
+      @JsonInclude(NON_ABSENT) Optional<ChainApi.DropJson> dropped) {
+    public BatchResultJson(
+        Optional<Hash> id, Optional<ProblemJson> problem, Optional<Boolean> afterSplit) {
+      this(id, problem, afterSplit, Optional.empty(), Optional.empty());
+    }
+  }
 
   /** Asks the node to sign and submit a vote. */
   record VoteRequestJson(Hash proposal, Ballot ballot) {}
@@ -80,9 +89,18 @@ public interface RequestApi {
 
   /**
    * The response to an accepted POST request. {@code id} identifies what was submitted, usually a
-   * transaction that is not in a block yet.
+   * transaction that is not in a block yet. Only a client that has waited gets the {@code height}
+   * of the final block, or the reason why the transaction was {@code dropped}.
    */
-  record AcceptedJson(Hash id, @JsonInclude(NON_ABSENT) Optional<Boolean> afterSplit) {}
+  record AcceptedJson(
+      Hash id,
+      @JsonInclude(NON_ABSENT) Optional<Boolean> afterSplit,
+      @JsonInclude(NON_ABSENT) Optional<Long> height,
+      @JsonInclude(NON_ABSENT) Optional<ChainApi.DropJson> dropped) {
+    public AcceptedJson(Hash id, Optional<Boolean> afterSplit) {
+      this(id, afterSplit, Optional.empty(), Optional.empty());
+    }
+  }
 
   /** An error response (RFC 9457). Programs should test {@code code}; the wording may change. */
   record ProblemJson(

@@ -11,7 +11,6 @@ import org.alphadelta.api.http.Problem;
 import org.alphadelta.api.http.ProblemException;
 import org.alphadelta.api.http.Refusals;
 import org.alphadelta.api.json.Json;
-import org.alphadelta.api.json.RequestApi.BatchJson;
 import org.alphadelta.api.json.RequestApi.BatchRequestJson;
 import org.alphadelta.api.json.RequestApi.BatchResultJson;
 import org.alphadelta.core.Bytes;
@@ -28,6 +27,7 @@ final class BatchSubmission implements HttpOperation.Handler {
   private final NodeClient client;
   private final MempoolMetrics metrics;
   private final List<BatchResultJson> results = new ArrayList<>();
+  private final List<SignedTransaction> accepted = new ArrayList<>();
   private List<Bytes> items = List.of();
 
   BatchSubmission(NodeClient client) {
@@ -55,7 +55,7 @@ final class BatchSubmission implements HttpOperation.Handler {
     submit(decoded, call.isLocal());
     return end < items.size()
         ? HttpOperation.InTurns.UNFINISHED
-        : Answer.accepted(new BatchJson(results));
+        : Finality.ofBatch(client, results, accepted);
   }
 
   private static List<Bytes> items(Call call) {
@@ -92,6 +92,7 @@ final class BatchSubmission implements HttpOperation.Handler {
           signed.transaction().chain().kind(), MempoolMetrics.Origin.CLIENT, refused.code());
       return refusal(Problem.of(Refusals.status(refused.code()), refused));
     }
+    accepted.add(signed);
     return new BatchResultJson(
         Optional.of(signed.id()), Optional.empty(), Json.flag(client.missedSplit(signed)));
   }

@@ -320,8 +320,9 @@ public record ChainRoutes(NodeClient client) {
     if (result instanceof CommandResult.Refused refused) {
       metrics.rejected(
           transaction.transaction().chain().kind(), MempoolMetrics.Origin.CLIENT, refused.code());
+      return Problem.of(Refusals.status(refused.code()), refused).answer();
     }
-    return verdict(result, id -> client.missedSplit(transaction));
+    return Finality.ofOne(client, transaction);
   }
 
   private static SignedTransaction posted(Call call) {

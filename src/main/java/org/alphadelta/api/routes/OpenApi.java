@@ -11,6 +11,7 @@ import java.util.function.UnaryOperator;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.EventStream;
 import org.alphadelta.api.http.HttpOperation;
+import org.alphadelta.api.http.WaitingRequests;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.NodeApi.LiveJson;
 import org.alphadelta.api.json.NodeApi.ReadyJson;
@@ -22,6 +23,9 @@ public final class OpenApi {
   /** The operations that read an index of the blocks. */
   private static final List<String> INDEXED =
       List.of("getBlock", "getTransaction", "listTransfers", "search");
+
+  /** The operations whose clients may wait for the outcome. */
+  private static final List<String> AWAITABLE = List.of("broadcastTransaction", "broadcastBatch");
 
   private final boolean isAdmin;
   private final List<HttpOperation> operations;
@@ -112,6 +116,9 @@ public final class OpenApi {
     boolean isPost = operation.method() == HttpOperation.Method.POST;
     ObjectNode success = response(json, isPost ? "202" : "200", isPost ? "Accepted" : "OK");
     describeSuccess(contract, success, schemas);
+    if (AWAITABLE.contains(contract.id())) {
+      describeWaiting(parameters, success);
+    }
     if (contract.responses().contains(LiveJson.class)) {
       ObjectNode hung = response(json, "503", "A disk or an actor has not responded for a minute");
       content(hung, Answer.JSON, schemas.of(LiveJson.class));
@@ -139,6 +146,21 @@ public final class OpenApi {
         response(json, "5XX", "The node is unavailable or failed"),
         Answer.PROBLEM_JSON,
         schemas.of(ProblemJson.class));
+  }
+
+  private static void describeWaiting(ArrayNode parameters, ObjectNode success) {
+    parameter(parameters, WaitingRequests.PREFER, "header")
+        .put(
+            "description",
+            "With wait=SECONDS, the node responds once the accepted transactions are final or dropped, but waits for at most "
+                + WaitingRequests.MAX_SECONDS
+                + " seconds. A result without a height is not known to be final.");
+    success
+        .putObject("headers")
+        .putObject(WaitingRequests.APPLIED)
+        .put("description", "wait=SECONDS if the node has let the request wait.")
+        .putObject("schema")
+        .put("type", "string");
   }
 
   private static void describeSuccess(
