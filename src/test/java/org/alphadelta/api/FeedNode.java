@@ -104,7 +104,7 @@ final class FeedNode implements AutoCloseable {
     return this;
   }
 
-  /** Opens a chain, and executes its blocks up to a height. */
+  /** Opens a chain, and executes and prunes its blocks up to a height. */
   FeedNode upTo(FeedStory.Era era, ChainKind kind, long height) {
     ChainLedger.View view =
         views.computeIfAbsent(
@@ -136,6 +136,7 @@ final class FeedNode implements AutoCloseable {
               TestChains.VERIFIER);
       head = ((LedgerStep.Applied) step).storeIn(view.store());
     }
+    ((LevelBlockStore) view.store()).prune();
     views.put(head.chain(), Records.with(view, "head", head));
     if (!pairs.contains(era.pair())) {
       pairs.addFirst(era.pair());

@@ -76,6 +76,7 @@ class InheritedTreesTest {
       LedgerStep step = Ledger.apply(head, block, chains.view, TestChains.VERIFIER);
       head = ((LedgerStep.Applied) step).storeIn(store);
     }
+    store.prune();
     return new ChainLedger.View(pair.of(kind), head, store, List.of());
   }
 

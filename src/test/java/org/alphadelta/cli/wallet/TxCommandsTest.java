@@ -138,6 +138,21 @@ class TxCommandsTest extends WalletFixture {
   }
 
   @Test
+  void aNodeThatBuildsItsIndexTakesAFileOnceAndNeverDeniesIt() throws IOException {
+    Path file = Files.write(directory.resolve("pay.tx"), signed(0).canonical().toArray());
+    node.indexing = Optional.of(ChainKind.ALPHA);
+
+    node.type("tx send %s", file).exitsWith(0);
+    assertThat(node.type("tx send %s -o json", file).json().path("height").asLong()).isEqualTo(5);
+    node.chains().alphaTo(10);
+    node.oldestState = 9;
+    assertThat(node.type("tx send %s -o json", file).json().path("height").asLong()).isEqualTo(5);
+    node.oldestBlock = 9;
+    node.type("tx send %s", file).exitsWith(4);
+    assertThat(node.offered).hasSize(1);
+  }
+
+  @Test
   void afterAnUpgradeOnlyABlockUpToTheSplitCounts() throws IOException {
     TestChains old = node.chains();
     old.alphaBlock(signed(0));
