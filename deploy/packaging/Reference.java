@@ -104,7 +104,8 @@ final class Reference {
             Optional.empty(),
             false,
             Optional.of(reader),
-            RequestDeadline.NEVER);
+            RequestDeadline.NEVER,
+            Turn.UNLIMITED);
     Bytes body = routes.getLast().handler().handle(call).body();
     return Json.parse(body.utf8()).toPrettyString() + "\n";
   }

@@ -36,6 +36,7 @@ import org.alphadelta.inspect.verify.SemanticCheck;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.metrics.HttpMetrics;
 import org.alphadelta.node.NodePort;
+import org.alphadelta.runtime.ProcessorDemand;
 
 /** The public HTTP port. It serves queries and accepts signed transactions, but never signs. */
 public final class RestServer {
@@ -48,11 +49,18 @@ public final class RestServer {
       EventCodecs codecs,
       List<Supplier<SemanticCheck>> checks,
       RestSettings settings) {
-    this(endpoints(node, codecs, checks), Optional.of(node.metrics().http()), settings);
+    this(
+        endpoints(node, codecs, checks),
+        Optional.of(node.metrics().http()),
+        node.demand(),
+        settings);
   }
 
   private RestServer(
-      List<HttpOperation> routes, Optional<HttpMetrics> metrics, RestSettings settings) {
+      List<HttpOperation> routes,
+      Optional<HttpMetrics> metrics,
+      ProcessorDemand demand,
+      RestSettings settings) {
     List<HttpOperation> all = new ArrayList<>(routes);
     if (settings.hasConsole()) {
       all.replaceAll(VerifierFiles::admit);
@@ -60,13 +68,21 @@ public final class RestServer {
     }
     this.gateway =
         new HttpGateway(
-            new RouteTable(all), authorization -> Optional.empty(), settings.clients(), metrics);
+            new RouteTable(all),
+            authorization -> Optional.empty(),
+            settings.clients(),
+            metrics,
+            demand);
     this.settings = settings;
   }
 
   /** Returns the port of a node that waits for disk space; see {@link FullDiskRoutes}. */
   public static RestServer ofFullDisk(LongSupplier freeBytes, RestSettings settings) {
-    return new RestServer(FullDiskRoutes.endpoints(freeBytes), Optional.empty(), settings);
+    return new RestServer(
+        FullDiskRoutes.endpoints(freeBytes),
+        Optional.empty(),
+        ProcessorDemand.constant(),
+        settings);
   }
 
   /**

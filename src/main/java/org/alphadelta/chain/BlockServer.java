@@ -20,6 +20,7 @@ import org.alphadelta.ledger.BlockStore;
 import org.alphadelta.p2p.PeerConnection;
 import org.alphadelta.runtime.FairQueue;
 import org.alphadelta.runtime.LocalMessage;
+import org.alphadelta.runtime.ProcessorDemand;
 import org.alphadelta.runtime.WithTimers;
 import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.wire.Cost;
@@ -96,7 +97,7 @@ public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Com
     this.store = store;
     this.clock = clock;
     this.timers = timers;
-    this.queue = new FairQueue<>(PERCENT, clock.nanos());
+    this.queue = new FairQueue<>(PERCENT, ProcessorDemand.constant(), clock.nanos());
   }
 
   @Override

@@ -50,6 +50,7 @@ import org.alphadelta.metrics.NodeMetrics;
 import org.alphadelta.metrics.RecentVotes;
 import org.alphadelta.runtime.LocalMessage;
 import org.alphadelta.runtime.OpenStores;
+import org.alphadelta.runtime.ProcessorDemand;
 import org.alphadelta.runtime.Stop;
 import org.alphadelta.runtime.WithTimers;
 import org.alphadelta.store.genesis.TrustStore;
@@ -200,6 +201,7 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
   private static final Duration RETRY_EVERY = Duration.ofMillis(150);
 
   private final TimerScheduler<Command> timers;
+  private final ProcessorDemand demand;
   private final SignatureVerifier verifier;
   private final InstantSource clock;
   private final MonotonicClock monotonic;
@@ -242,6 +244,7 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
       ActorRef<Notification> pair) {
     super(context);
     this.timers = timers;
+    this.demand = environment.node().demand();
     this.verifier = environment.node().verifier();
     this.clock = environment.clock();
     this.monotonic = environment.monotonic();
@@ -269,6 +272,11 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
 
   @Override
   public Behavior<Command> onMessage(Command command) {
+    demand.runWork(() -> handle(command));
+    return this;
+  }
+
+  private void handle(Command command) {
     switch (command) {
       case Validate judge -> {
         consensus = Optional.of(judge.replyTo());
@@ -294,7 +302,6 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
       case PinContradicted(Rejection why) -> isAgainstPin(Optional.of(why));
       case RetryDue due -> validateHeld();
     }
-    return this;
   }
 
   /**

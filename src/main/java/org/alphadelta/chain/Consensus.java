@@ -27,6 +27,7 @@ import org.alphadelta.metrics.RoundTimer;
 import org.alphadelta.metrics.SignatureTally;
 import org.alphadelta.p2p.PeerConnection;
 import org.alphadelta.runtime.LocalMessage;
+import org.alphadelta.runtime.ProcessorDemand;
 import org.alphadelta.runtime.Stop;
 import org.alphadelta.runtime.WithTimers;
 import org.alphadelta.signer.ChainChannel;
@@ -167,27 +168,37 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
   private final ChainKind kind;
   private final ActorRef<Notification> pair;
   private final TimerScheduler<Command> timers;
+  private final ProcessorDemand demand;
   private final ConsensusPeers peers;
   private Optional<TermEngine> engine = Optional.empty();
 
-  static Behavior<Command> create(ChainKind kind, ActorRef<Notification> pair) {
-    return WithTimers.setup((context, timers) -> new Consensus(context, timers, kind, pair));
+  static Behavior<Command> create(
+      ChainKind kind, ProcessorDemand demand, ActorRef<Notification> pair) {
+    return WithTimers.setup(
+        (context, timers) -> new Consensus(context, timers, kind, demand, pair));
   }
 
   private Consensus(
       ActorContext<Command> context,
       TimerScheduler<Command> timers,
       ChainKind kind,
+      ProcessorDemand demand,
       ActorRef<Notification> pair) {
     super(context);
     this.kind = kind;
     this.pair = pair;
     this.timers = timers;
+    this.demand = demand;
     this.peers = new ConsensusPeers(kind);
   }
 
   @Override
   public Behavior<Command> onMessage(Command command) {
+    demand.runWork(() -> handle(command));
+    return this;
+  }
+
+  private void handle(Command command) {
     switch (command) {
       case Begin begin -> guarded(() -> begin(begin.opening().get()));
       case End(Runnable then) -> {
@@ -205,7 +216,6 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
                     .orElseGet(() -> new Progress(0, heard, List.of(), 0, Set.of())));
       }
     }
-    return this;
   }
 
   @Override

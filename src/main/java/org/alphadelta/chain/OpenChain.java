@@ -169,7 +169,7 @@ record OpenChain(
               head.origin(),
               spawn(
                   Consensus.Command.class,
-                  Consensus.create(head.kind(), consensusListener),
+                  Consensus.create(head.kind(), environment.node().demand(), consensusListener),
                   "consensus",
                   head.kind(),
                   "adn-agreement-dispatcher"),

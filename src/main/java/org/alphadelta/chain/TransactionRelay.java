@@ -59,12 +59,11 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
       implements Command {}
 
   /**
-   * Submits a local client's transactions. The reply has their results in order. It ends after the
-   * first one that fails a costly check, because the later ones were screened as if that one were
-   * valid.
+   * Submits a client's transactions. The reply has their results in order. It ends after the first
+   * one that fails a costly check, because the later ones were screened as if that one were valid.
    */
-  public record SubmitLocal(
-      List<SignedTransaction> transactions, ActorRef<List<CommandResult>> replyTo)
+  public record SubmitBatch(
+      List<SignedTransaction> transactions, boolean isLocal, ActorRef<List<CommandResult>> replyTo)
       implements Command {}
 
   record Event(PeerConnection.Event event) implements Command {}
@@ -140,8 +139,8 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
           take(
               new TransactionBatch.Submitted(
                   List.of(transaction), isLocal, results -> replyTo.tell(results.getFirst())));
-      case SubmitLocal(List<SignedTransaction> transactions, var replyTo) ->
-          take(new TransactionBatch.Submitted(transactions, true, replyTo::tell));
+      case SubmitBatch(List<SignedTransaction> transactions, boolean isLocal, var replyTo) ->
+          take(new TransactionBatch.Submitted(transactions, isLocal, replyTo::tell));
       case Event event -> onEvent(event.event());
       case Screened(Mempool.Screened result) -> screened(result.checks());
       case Handled(TransactionBatch batch) -> done(batch);

@@ -42,6 +42,7 @@ import org.alphadelta.metrics.NodeMetrics;
 import org.alphadelta.runtime.AuditWriter;
 import org.alphadelta.runtime.CommandResult;
 import org.alphadelta.runtime.Hang;
+import org.alphadelta.runtime.ProcessorDemand;
 import org.alphadelta.runtime.Replies;
 import org.alphadelta.runtime.RequestDeadline;
 import org.alphadelta.runtime.StreamStates;
@@ -118,6 +119,11 @@ public final class LiveNode implements NodePort {
   }
 
   @Override
+  public ProcessorDemand demand() {
+    return services.demand();
+  }
+
+  @Override
   public NodeMetrics metrics() {
     return services.metrics();
   }
@@ -189,14 +195,16 @@ public final class LiveNode implements NodePort {
   }
 
   @Override
-  public CompletionStage<List<CommandResult>> broadcastLocal(List<SignedTransaction> transactions) {
+  public CompletionStage<List<CommandResult>> broadcastBatch(
+      List<SignedTransaction> transactions, boolean isLocal) {
     ChainId chain = transactions.getFirst().transaction().chain();
     List<SignedTransaction> ofChain =
         transactions.stream().takeWhile(one -> one.transaction().chain().equals(chain)).toList();
     Optional<ActorRef<TransactionRelay.Command>> relay = services.relays().of(chain);
     return relay.isPresent()
-        ? askToAwait(relay.get(), replyTo -> new TransactionRelay.SubmitLocal(ofChain, replyTo))
-        : broadcast(transactions.getFirst(), true).thenApply(List::of);
+        ? askToAwait(
+            relay.get(), replyTo -> new TransactionRelay.SubmitBatch(ofChain, isLocal, replyTo))
+        : broadcast(transactions.getFirst(), isLocal).thenApply(List::of);
   }
 
   @Override

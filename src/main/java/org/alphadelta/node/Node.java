@@ -36,6 +36,7 @@ import org.alphadelta.p2p.mesh.PeerChange;
 import org.alphadelta.p2p.mesh.PeerLog;
 import org.alphadelta.p2p.mesh.Peers;
 import org.alphadelta.runtime.LocalMessage;
+import org.alphadelta.runtime.ProcessorDemand;
 import org.alphadelta.runtime.Stop;
 import org.alphadelta.runtime.Term;
 import org.alphadelta.runtime.Watchdog;
@@ -67,6 +68,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
       OpenRelays relays,
       Supplier<Optional<GenesisPairId>> current,
       NodeMetrics metrics,
+      ProcessorDemand demand,
       NodeFeed feed,
       Watchdog watchdog,
       Optional<ValidatorKeys> keys,
@@ -242,6 +244,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
                       children.relays(),
                       pairs::current,
                       setup.environment().metrics(),
+                      setup.environment().demand(),
                       feed,
                       setup.watchdog(),
                       setup.environment().keys(),

@@ -28,6 +28,7 @@ import org.alphadelta.ledger.pool.TransactionFate;
 import org.alphadelta.metrics.NodeMetrics;
 import org.alphadelta.runtime.CommandResult;
 import org.alphadelta.runtime.Hang;
+import org.alphadelta.runtime.ProcessorDemand;
 import org.alphadelta.runtime.RequestDeadline;
 
 /**
@@ -48,6 +49,8 @@ public interface NodePort {
   CompletionStage<NodeStatus> status();
 
   NodeMetrics metrics();
+
+  ProcessorDemand demand();
 
   /** Returns the disk or actor that does not respond, if any. It waits for neither. */
   Optional<Hang> hang();
@@ -88,10 +91,11 @@ public interface NodePort {
   CompletionStage<CommandResult> broadcast(SignedTransaction transaction, boolean isLocal);
 
   /**
-   * Submits a local client's transactions together. Returns the results of the first ones, at least
-   * one. The caller must submit the others again.
+   * Submits a client's transactions together. Returns the results of the first ones, at least one.
+   * The caller must submit the others again.
    */
-  CompletionStage<List<CommandResult>> broadcastLocal(List<SignedTransaction> transactions);
+  CompletionStage<List<CommandResult>> broadcastBatch(
+      List<SignedTransaction> transactions, boolean isLocal);
 
   /**
    * Returns whether a transaction is pending or dropped on this node, or empty if it is neither.

@@ -23,12 +23,18 @@ final class CheckThreads {
   private int running;
 
   /** Creates up to {@code most} threads with a common budget, in percent of one core. */
-  CheckThreads(String name, int most, int percent, MonotonicClock clock, LongSupplier cpuNanos) {
+  CheckThreads(
+      String name,
+      int most,
+      int percent,
+      ProcessorDemand demand,
+      MonotonicClock clock,
+      LongSupplier cpuNanos) {
     this.name = name;
     this.most = most;
     this.clock = clock;
     this.cpuNanos = cpuNanos;
-    this.queue = new FairQueue<>(percent, clock.nanos());
+    this.queue = new FairQueue<>(percent, demand, clock.nanos());
   }
 
   /** Queues work. {@code step} runs once in each of the peer's turns, until it returns false. */

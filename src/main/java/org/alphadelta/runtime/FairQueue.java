@@ -54,6 +54,7 @@ public final class FairQueue<T> {
   }
 
   private final int percent;
+  private final ProcessorDemand demand;
   private final Map<PeerClass, ClassQueue<T>> queues = new EnumMap<>(PeerClass.class);
 
   /**
@@ -62,7 +63,8 @@ public final class FairQueue<T> {
    * @param percent the CPU budget for the work of all committee members, in percent of one core;
    *     configured peers and untrusted peers each get half as much
    */
-  public FairQueue(int percent, long nowNanos) {
+  public FairQueue(int percent, ProcessorDemand demand, long nowNanos) {
+    this.demand = demand;
     this.percent = percent;
     for (PeerClass each : PeerClass.values()) {
       queues.put(each, new ClassQueue<>(nowNanos));
@@ -124,7 +126,8 @@ public final class FairQueue<T> {
 
   /** Charges {@code nanos} of CPU time to the budget of a peer class. */
   public void spent(PeerClass from, long nanos, long nowNanos) {
-    queue(from).bucket.charge(Math.min(nanos * 100 / percent(from), LONGEST_WAIT_NANOS), nowNanos);
+    long price = demand.priceNanos(nanos, percent(from) / 100.0);
+    queue(from).bucket.charge(Math.min(price, LONGEST_WAIT_NANOS), nowNanos);
   }
 
   /** Returns the time until {@link #next} will return work, or empty if nothing is queued. */

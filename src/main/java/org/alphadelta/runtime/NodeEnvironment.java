@@ -1,6 +1,7 @@
 package org.alphadelta.runtime;
 
 import java.util.Optional;
+import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.Committee;
@@ -48,13 +49,18 @@ public record NodeEnvironment(
         disk,
         home,
         verifier,
-        new SignatureChecks(verifier),
+        new SignatureChecks(verifier, new ProcessorDemand(MonotonicClock.system())),
         validator.map(ValidatorKeys::of),
         new TrustStore(disk, home, pins, verifier),
         ProposalBudget.STANDARD,
         new NodeMetrics(),
         Gateways.NONE,
         new OpenStores());
+  }
+
+  /** Returns the one demand that all budgets of this node follow. */
+  public ProcessorDemand demand() {
+    return checks.demand();
   }
 
   public Pins pins() {

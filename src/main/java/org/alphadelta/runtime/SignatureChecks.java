@@ -55,21 +55,31 @@ public final class SignatureChecks {
   private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
   private final SignatureVerifier verifier;
+  private final ProcessorDemand demand;
   private final CheckThreads oneCore;
   private final CheckThreads allCores;
 
   /** Creates the service. {@code verifier} must be the node's shared, caching verifier. */
-  public SignatureChecks(SignatureVerifier verifier) {
-    this(verifier, MonotonicClock.system(), SignatureChecks::threadCpuNanos);
+  public SignatureChecks(SignatureVerifier verifier, ProcessorDemand demand) {
+    this(verifier, demand, MonotonicClock.system(), SignatureChecks::threadCpuNanos);
   }
 
-  SignatureChecks(SignatureVerifier verifier, MonotonicClock clock, LongSupplier cpuNanos) {
+  SignatureChecks(
+      SignatureVerifier verifier,
+      ProcessorDemand demand,
+      MonotonicClock clock,
+      LongSupplier cpuNanos) {
     int cores = Runtime.getRuntime().availableProcessors();
     this.verifier = verifier;
-    this.oneCore = new CheckThreads("adn-signature-checks", 1, PERCENT, clock, cpuNanos);
+    this.demand = demand;
+    this.oneCore = new CheckThreads("adn-signature-checks", 1, PERCENT, demand, clock, cpuNanos);
     this.allCores =
         new CheckThreads(
-            "adn-transfer-checks", cores, cores * PERCENT_OF_EACH_CORE, clock, cpuNanos);
+            "adn-transfer-checks", cores, cores * PERCENT_OF_EACH_CORE, demand, clock, cpuNanos);
+  }
+
+  ProcessorDemand demand() {
+    return demand;
   }
 
   /**

@@ -80,6 +80,7 @@ import org.alphadelta.runtime.CommandResult;
 import org.alphadelta.runtime.Hang;
 import org.alphadelta.runtime.Journaled;
 import org.alphadelta.runtime.Pairs;
+import org.alphadelta.runtime.ProcessorDemand;
 import org.alphadelta.runtime.RequestDeadline;
 import org.alphadelta.voting.Governor;
 
@@ -184,6 +185,11 @@ public final class FakeNode implements NodePort {
   }
 
   @Override
+  public ProcessorDemand demand() {
+    return ProcessorDemand.constant();
+  }
+
+  @Override
   public NodeMetrics metrics() {
     return metrics;
   }
@@ -262,8 +268,9 @@ public final class FakeNode implements NodePort {
   }
 
   @Override
-  public CompletionStage<List<CommandResult>> broadcastLocal(List<SignedTransaction> transactions) {
-    return broadcast(transactions.getFirst(), true).thenApply(List::of);
+  public CompletionStage<List<CommandResult>> broadcastBatch(
+      List<SignedTransaction> transactions, boolean isLocal) {
+    return broadcast(transactions.getFirst(), isLocal).thenApply(List::of);
   }
 
   @Override

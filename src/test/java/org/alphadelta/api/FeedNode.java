@@ -36,6 +36,7 @@ import org.alphadelta.ledger.LedgerStep;
 import org.alphadelta.ledger.TestChains;
 import org.alphadelta.node.NodePort;
 import org.alphadelta.node.PairSelector;
+import org.alphadelta.runtime.ProcessorDemand;
 import org.alphadelta.store.chain.LevelBlockStore;
 import org.alphadelta.store.chain.Retention;
 import org.alphadelta.store.disk.HomeLayout;
@@ -78,7 +79,8 @@ final class FeedNode implements AutoCloseable {
             new RouteTable(routes),
             token -> Optional.empty(),
             RestSettings.STANDARD.clients(),
-            Optional.empty());
+            Optional.empty(),
+            ProcessorDemand.constant());
     server =
         org.alphadelta.api.http.HttpServer.listen(
                 "127.0.0.1", 0, gateway, RestSettings.STANDARD.connections(), Optional.empty())

@@ -24,12 +24,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import org.alphadelta.api.http.BindFailure;
-import org.alphadelta.api.http.Call;
-import org.alphadelta.api.http.HttpOperation;
 import org.alphadelta.api.http.HttpServer;
 import org.alphadelta.api.routes.BatchBody;
-import org.alphadelta.api.routes.ChainRoutes;
-import org.alphadelta.api.routes.NodeClient;
 import org.alphadelta.consensus.signing.Bar;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
@@ -395,29 +391,6 @@ class RestServerTest {
     assertThat(servers.node.commands).isEmpty();
     assertThat(LoopbackServers.json(servers.post(target, binary, full)).path("results"))
         .hasSize(BatchBody.MAX_TRANSACTIONS);
-  }
-
-  @Test
-  void aRemoteBatchTakesOneTurnForEachTransaction() {
-    HttpOperation.Handler route =
-        new ChainRoutes(new NodeClient(servers.node))
-            .endpoints().stream()
-                .filter(one -> one.template().endsWith("/batch"))
-                .findFirst()
-                .orElseThrow()
-                .handler();
-    Call call =
-        new Call(
-            "POST",
-            List.of(),
-            Map.of("network", "network"),
-            Map.of(),
-            "application/octet-stream",
-            BatchBody.encode(List.of(world.transfer, world.transfer)),
-            Optional.empty(),
-            false);
-    assertThat(route.handle(call)).isEqualTo(HttpOperation.InTurns.UNFINISHED);
-    assertThat(servers.node.commands).hasSize(1);
   }
 
   @Test

@@ -53,6 +53,7 @@ import org.alphadelta.runtime.ActorSystemRun;
 import org.alphadelta.runtime.ActorSystemTest;
 import org.alphadelta.runtime.FakePeer;
 import org.alphadelta.runtime.Pairs;
+import org.alphadelta.runtime.ProcessorDemand;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.signing.FileConsensusLog;
@@ -114,7 +115,9 @@ class ConsensusTest extends ActorSystemTest {
             new RoundTimer(metrics.chains(), ChainKind.ALPHA, MonotonicClock.system()),
             false,
             signState::close);
-    consensus = life.kit.spawn(Consensus.create(ChainKind.ALPHA, pair.getRef()));
+    consensus =
+        life.kit.spawn(
+            Consensus.create(ChainKind.ALPHA, ProcessorDemand.constant(), pair.getRef()));
     consensus.tell(new Consensus.Begin(() -> setup));
   }
 

@@ -687,7 +687,7 @@ class MempoolTest extends ActorSystemTest {
 
   private List<String> addAll(SignedTransaction... transactions) {
     TestProbe<List<CommandResult>> client = life.probe();
-    relay.tell(new TransactionRelay.SubmitLocal(List.of(transactions), client.getRef()));
+    relay.tell(new TransactionRelay.SubmitBatch(List.of(transactions), true, client.getRef()));
     return client.receiveMessage().stream()
         .map(
             result -> result instanceof CommandResult.Refused refused ? refused.code() : "accepted")

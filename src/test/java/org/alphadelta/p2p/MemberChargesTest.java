@@ -29,6 +29,7 @@ import org.alphadelta.p2p.budget.CostOwner;
 import org.alphadelta.p2p.budget.PeerMemory;
 import org.alphadelta.p2p.budget.WorkBudget;
 import org.alphadelta.p2p.socket.SharedFrame;
+import org.alphadelta.runtime.ProcessorDemand;
 import org.alphadelta.wire.Cost;
 import org.alphadelta.wire.Destination;
 import org.alphadelta.wire.FrameKind;
@@ -55,7 +56,7 @@ class MemberChargesTest {
 
   private long memoryNanos;
   private final PeerMemory memory = new HeapShare(752L << 20, 40, 64).budget(() -> memoryNanos);
-  private final WorkBudget work = new WorkBudget();
+  private final WorkBudget work = new WorkBudget(ProcessorDemand.constant());
 
   private static PeerMessage unsignedCertificates() {
     Samples samples = new Samples(1);

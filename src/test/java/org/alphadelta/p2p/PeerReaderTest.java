@@ -16,6 +16,7 @@ import org.alphadelta.p2p.budget.AddressRange;
 import org.alphadelta.p2p.budget.CostOwner;
 import org.alphadelta.p2p.budget.WorkBudget;
 import org.alphadelta.p2p.socket.SharedFrame;
+import org.alphadelta.runtime.ProcessorDemand;
 import org.alphadelta.wire.FrameKind;
 import org.alphadelta.wire.GenesisMessage;
 import org.alphadelta.wire.GoodbyeReason;
@@ -27,7 +28,7 @@ class PeerReaderTest {
   private final List<Duration> pauses = new ArrayList<>();
 
   private final SmallBudget budget = new SmallBudget(1 << 30);
-  private final WorkBudget work = new WorkBudget();
+  private final WorkBudget work = new WorkBudget(ProcessorDemand.constant());
   private final PeerReader reader = connection();
 
   /** Returns another connection of the same untrusted peer. */

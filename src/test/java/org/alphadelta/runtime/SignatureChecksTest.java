@@ -36,7 +36,7 @@ class SignatureChecksTest {
             checked.incrementAndGet();
             return TestChains.VERIFIER.verify(key, message, signature);
           });
-  private final SignatureChecks checks = new SignatureChecks(verifier);
+  private final SignatureChecks checks = new SignatureChecks(verifier, ProcessorDemand.constant());
   private final BlockingQueue<SignatureChecks.Checked<SignedTransaction>> told =
       new ArrayBlockingQueue<>(100);
 
@@ -84,7 +84,11 @@ class SignatureChecksTest {
   void untrustedPeersStayWithinTheirCpuBudget() throws InterruptedException {
     AtomicLong worked = new AtomicLong();
     SignatureChecks slow =
-        new SignatureChecks(verifier, () -> System.nanoTime() + worked.get(), worked::get);
+        new SignatureChecks(
+            verifier,
+            ProcessorDemand.constant(),
+            () -> System.nanoTime() + worked.get(),
+            worked::get);
     BiPredicate<Integer, SignatureVerifier> costly =
         (claim, with) -> worked.addAndGet(TimeUnit.MILLISECONDS.toNanos(10)) > 0;
     List<Integer> claims = Collections.nCopies(30, 1);
@@ -99,7 +103,8 @@ class SignatureChecksTest {
   @Test
   void aPeerDoesNotPayForTimeInWhichTheThreadDidNotRun() throws InterruptedException {
     SignatureChecks stopped =
-        new SignatureChecks(verifier, () -> 0, SignatureChecks::threadCpuNanos);
+        new SignatureChecks(
+            verifier, ProcessorDemand.constant(), () -> 0, SignatureChecks::threadCpuNanos);
     BiPredicate<Integer, SignatureVerifier> preempted =
         (claim, with) -> {
           Uninterruptibles.sleepUninterruptibly(Duration.ofNanos(FairQueue.BURST_NANOS));
@@ -134,7 +139,8 @@ class SignatureChecksTest {
   void theCallerVerifiesAFewSignaturesWhileTheBudgetLasts() {
     AtomicLong now = new AtomicLong();
     AtomicLong worked = new AtomicLong();
-    SignatureChecks timed = new SignatureChecks(verifier, now::get, worked::get);
+    SignatureChecks timed =
+        new SignatureChecks(verifier, ProcessorDemand.constant(), now::get, worked::get);
     long costNanos = FairQueue.BURST_NANOS * Runtime.getRuntime().availableProcessors();
     List<CompletableFuture<Thread>> threads =
         List.of(new CompletableFuture<>(), new CompletableFuture<>());

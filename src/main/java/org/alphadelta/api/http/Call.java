@@ -33,6 +33,7 @@ import org.alphadelta.runtime.RequestDeadline;
  * @param isLocal whether the client is a program on this machine that does not relay for others
  * @param caller present on the admin port, where the token has identified it
  * @param deadline after which an admin request must not be begun
+ * @param turn lets the handler wait without holding up other requests
  */
 public record Call(
     String method,
@@ -44,7 +45,8 @@ public record Call(
     Optional<String> lastEventId,
     boolean isLocal,
     Optional<Caller> caller,
-    RequestDeadline deadline) {
+    RequestDeadline deadline,
+    Turn turn) {
   /**
    * The holder of an admin token.
    *
@@ -76,7 +78,8 @@ public record Call(
         lastEventId,
         isLocal,
         Optional.empty(),
-        RequestDeadline.NEVER);
+        RequestDeadline.NEVER,
+        Turn.UNLIMITED);
   }
 
   public Call {
@@ -96,7 +99,8 @@ public record Call(
         lastEventId,
         isLocal,
         caller,
-        deadline);
+        deadline,
+        turn);
   }
 
   /** Returns this request as that of an admin token. */
@@ -111,7 +115,23 @@ public record Call(
         lastEventId,
         isLocal,
         Optional.of(known),
-        due);
+        due,
+        turn);
+  }
+
+  Call in(Turn taken) {
+    return new Call(
+        method,
+        segments,
+        path,
+        query,
+        contentType,
+        body,
+        lastEventId,
+        isLocal,
+        caller,
+        deadline,
+        taken);
   }
 
   Call withBody(Bytes content) {
@@ -125,7 +145,8 @@ public record Call(
         lastEventId,
         isLocal,
         caller,
-        deadline);
+        deadline,
+        turn);
   }
 
   /** Returns a path parameter. The route's template must declare it. */

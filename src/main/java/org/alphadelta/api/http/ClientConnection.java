@@ -250,7 +250,8 @@ final class ClientConnection extends SocketChannelEndPoint {
     }
     int read = super.fill(buffer);
     if (read > 0) {
-      unchargedBytes += Math.max(read, BYTES_PER_CHARGE / 2); // a tiny read costs a system call too
+      // A tiny read costs a system call too. The charge for a request covers its first read.
+      unchargedBytes += phase == Phase.IDLE ? read : Math.max(read, BYTES_PER_CHARGE / 2);
       if (phase == Phase.IDLE) {
         enter(Phase.HEAD);
       }

@@ -8,12 +8,13 @@ import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.TokenBucket;
 import org.alphadelta.p2p.budget.CostAccount;
 import org.alphadelta.p2p.budget.GroupedQueue;
+import org.alphadelta.runtime.ProcessorDemand;
 
 /**
  * Limits the fraction of time that the node spends serving remote HTTP clients. The node serves one
- * request at a time, and then pauses in proportion to the time that the request took. Waiting
- * clients are served round-robin, first by subnet and then by address. Local clients never wait.
- * This class is thread-safe.
+ * request at a time, and then pauses as {@link ProcessorDemand} requires. Waiting clients are
+ * served round-robin, first by subnet and then by address. Local clients never wait. This class is
+ * thread-safe.
  */
 final class ClientTimeShare {
   /**
@@ -35,41 +36,32 @@ final class ClientTimeShare {
    */
   static final long LONGEST_NANOS = Duration.ofSeconds(1).toNanos();
 
-  /**
-   * Permission to serve one request. Closing the permit counts the elapsed time against the rate
-   * limit, which may delay the next request.
-   */
-  interface Permit extends AutoCloseable {
-    @Override
-    void close();
-  }
-
-  private final double part;
+  private final double share;
+  private final ProcessorDemand demand;
   private final MonotonicClock clock;
   private final ReentrantLock lock = new ReentrantLock();
   private final GroupedQueue<Condition> waiting = new GroupedQueue<>();
   private final TokenBucket bucket;
   private long nextNanos;
 
-  /**
-   * Creates a rate limiter under which the node spends at most {@code 1 / part} of its time on
-   * remote HTTP clients.
-   */
-  ClientTimeShare(double part, MonotonicClock clock) {
-    this.part = part;
+  /** {@code share} is the fraction of the time that clients get while consensus needs the rest. */
+  ClientTimeShare(double share, ProcessorDemand demand, MonotonicClock clock) {
+    this.share = share;
+    this.demand = demand;
     this.clock = clock;
     this.nextNanos = clock.nanos();
     this.bucket = new TokenBucket(BURST_NANOS, nextNanos);
   }
 
   /**
-   * Blocks until the rate limit allows a request from this client to be served.
+   * Blocks until the rate limit allows a request from this client to be served. Call {@link #leave}
+   * afterwards.
    *
    * @throws InterruptedIOException if the client's connection is closed meanwhile
    */
-  Permit take(Client client) throws InterruptedIOException {
+  void take(Client client) throws InterruptedIOException {
     if (client.isLocal()) {
-      return () -> {};
+      return;
     }
     CostAccount account = CostAccount.of(client.range());
     Condition ticket = lock.newCondition();
@@ -80,9 +72,7 @@ final class ClientTimeShare {
         ticket.awaitNanos(isFirst(ticket) ? nextNanos - clock.nanos() : Long.MAX_VALUE);
       }
       waiting.remove();
-      long begun = clock.nanos();
-      nextNanos = begun + LONGEST_NANOS;
-      return () -> end(begun);
+      nextNanos = clock.nanos() + LONGEST_NANOS;
     } catch (InterruptedException e) {
       waiting.remove(account, ticket);
       throw new InterruptedIOException("the connection was closed");
@@ -95,11 +85,15 @@ final class ClientTimeShare {
     return waiting.first().equals(ticket);
   }
 
-  private void end(long begunNanos) {
+  /** Charges for the work since {@link #take}, which may delay the next request. */
+  void leave(Client client, long workNanos) {
+    if (client.isLocal()) {
+      return;
+    }
     lock.lock();
     try {
       long now = clock.nanos();
-      long price = (long) (part * Math.max(MIN_NANOS, now - begunNanos));
+      long price = demand.priceNanos(Math.max(MIN_NANOS, workNanos), share);
       nextNanos = now + bucket.charge(Math.min(price, LONGEST_NANOS - bucket.owedNanos(now)), now);
     } finally {
       wakeFirstAndUnlock();

@@ -80,7 +80,8 @@ public final class Forwarding {
                 false,
                 Optional.of(
                     new Call.Caller(request.caller(), request.machine(), Scope.NAMED, () -> true)),
-                deadline));
+                deadline,
+                Turn.UNLIMITED));
     return new HolderPort.AdminResponse(
         answer.status().code(), answer.contentType(), answer.body());
   }

@@ -6,9 +6,6 @@ import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.alphadelta.api.http.ConnectionEviction.Activity;
@@ -17,6 +14,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.metrics.HttpMetrics;
+import org.alphadelta.runtime.ProcessorDemand;
 import org.alphadelta.runtime.RequestDeadline;
 
 /**
@@ -33,22 +31,19 @@ public final class HttpGateway {
           "Referrer-Policy", "no-referrer",
           "Cross-Origin-Resource-Policy", "same-origin");
 
+  static final Problem BUSY =
+      Problem.of(
+          Status.UNAVAILABLE,
+          "busy",
+          "The node is busy with other requests. Try again in a second.");
+
   /** A whole 503 response, for a connection that is closed to make room. */
-  static final Bytes BUSY_RESPONSE = withoutJetty(busy());
+  static final Bytes BUSY_RESPONSE = withoutJetty(BUSY.answer());
 
   /**
    * An admin request is begun within this time of its arrival, or never. It outlasts a takeover.
    */
   public static final Duration TIME_TO_BEGIN = Duration.ofSeconds(10);
-
-  private static final int MAX_SERVED = 4;
-  private static final int QUEUE_SECONDS = 10;
-
-  /**
-   * The maximum number of requests with a body that one client may have pending. Further requests
-   * get status 429.
-   */
-  static final int MAX_SUBMITTED = 50;
 
   /** Reading requests gets this many times less time than working on them. */
   private static final int READING_PART = 2;
@@ -64,21 +59,12 @@ public final class HttpGateway {
   private final WaitingRequests waits;
   private final CallerConnections callers = new CallerConnections();
   private final AtomicBoolean hasReportedProxy = new AtomicBoolean();
-  private final Semaphore served = new Semaphore(MAX_SERVED, true);
-
-  /**
-   * An extra queue that requests with a body must pass before they join the main request queue. It
-   * keeps them from crowding out read-only queries.
-   */
-  private final Semaphore submitting = new Semaphore(MAX_SERVED, true);
-
-  private final Map<Client, Integer> submitted = new ConcurrentHashMap<>();
   private final LargeAnswers large = new LargeAnswers(MonotonicClock.system());
 
   // Separate shares keep expensive queries from delaying request parsing and health checks.
   private final ClientTimeShare reading;
   private final ClientTimeShare vital;
-  private final ClientTimeShare working;
+  private final Turns turns;
 
   /** Checks one header of a request. Returns the error response, or empty to admit the request. */
   @FunctionalInterface
@@ -98,21 +84,26 @@ public final class HttpGateway {
 
   /** Creates a gateway with the standard policy and without metrics. */
   public HttpGateway(RouteTable routes, Gate gate) {
-    this(routes, gate, ClientPolicy.STANDARD, Optional.empty());
+    this(routes, gate, ClientPolicy.STANDARD, Optional.empty(), ProcessorDemand.constant());
   }
 
   public HttpGateway(
-      RouteTable routes, Gate gate, ClientPolicy policy, Optional<HttpMetrics> metrics) {
+      RouteTable routes,
+      Gate gate,
+      ClientPolicy policy,
+      Optional<HttpMetrics> metrics,
+      ProcessorDemand demand) {
     this.metrics = metrics;
     this.routes = routes;
     this.gate = gate;
     this.policy = policy;
     this.waits = new WaitingRequests(policy);
     this.requests = new RequestSlots(policy);
-    double part = 100.0 / policy.timePercent();
-    this.working = new ClientTimeShare(part, MonotonicClock.system());
-    this.reading = new ClientTimeShare(part * READING_PART, MonotonicClock.system());
-    this.vital = new ClientTimeShare(part * VITAL_PART, MonotonicClock.system());
+    double share = policy.timePercent() / 100.0;
+    MonotonicClock clock = MonotonicClock.system();
+    this.turns = new Turns(new ClientTimeShare(share, demand, clock), clock);
+    this.reading = new ClientTimeShare(share / READING_PART, demand, clock);
+    this.vital = new ClientTimeShare(share / VITAL_PART, ProcessorDemand.constant(), clock);
   }
 
   ClientPolicy policy() {
@@ -133,15 +124,12 @@ public final class HttpGateway {
     if (!(routes.find(call.method(), call.segments()) instanceof RouteTable.Found.Route route)) {
       return RouteTable.notFound(call);
     }
-    HttpOperation operation = route.operation().forOneRequest();
+
     Call identified =
         gate.caller(headers.apply(gate.header()))
             .map(caller -> call.by(caller, RequestDeadline.after(TIME_TO_BEGIN)))
             .orElse(call);
-    Answer answer;
-    do {
-      answer = routes.answer(operation, identified.at(route.parameters()));
-    } while (answer.equals(HttpOperation.InTurns.UNFINISHED));
+    Answer answer = routes.answer(route.operation(), identified.at(route.parameters()));
     return WaitingRequests.awaitUnlimited(answer, headers.apply(WaitingRequests.PREFER));
   }
 
@@ -162,7 +150,8 @@ public final class HttpGateway {
    * client.
    */
   void awaitReading(Client client) throws InterruptedIOException {
-    reading.take(client).close();
+    reading.take(client);
+    reading.leave(client, 0);
   }
 
   /**
@@ -249,32 +238,39 @@ public final class HttpGateway {
       };
     } catch (ProblemException e) {
       return e.problem().answer();
-    } catch (InterruptedException | InterruptedIOException e) {
+    } catch (InterruptedIOException e) {
       if (exchange.connection().isDismissed() && exchange.connection().isOpen()) {
-        return busy();
+        return BUSY.answer();
       }
       throw new InterruptedIOException("the connection was closed");
     }
   }
 
-  private Answer handle(HttpOperation operation, Call call, Exchange exchange)
-      throws IOException, InterruptedException {
+  private Answer handle(HttpOperation operation, Call call, Exchange exchange) throws IOException {
     exchange.matched(operation);
     if (!operation.isVital() && !requests.enter(exchange.connection())) {
       return overloaded(policy.requestsPerClient());
     }
-    if (operation.body().maxBytes() == 0) {
-      return withinShare(operation, call, exchange);
-    }
-    Call whole = readBody(operation.body(), call, exchange);
-    Client client = exchange.connection().client();
-    int waiting = submitted.merge(client, 1, Integer::sum);
+    Call whole =
+        operation.body().maxBytes() == 0 ? call : readBody(operation.body(), call, exchange);
+    ClientConnection connection = exchange.connection();
+    return operation.isVital()
+        ? checkHealth(operation, whole, connection)
+        : turns.serve(
+            connection.client(),
+            connection::now,
+            turn -> limitLarge(routes.answer(operation, whole.in(turn)), exchange));
+  }
+
+  private Answer checkHealth(HttpOperation operation, Call call, ClientConnection connection)
+      throws InterruptedIOException {
+    connection.now(Activity.SERVED);
+    vital.take(connection.client());
+    long start = MonotonicClock.system().nanos();
     try {
-      return waiting > MAX_SUBMITTED
-          ? overloaded(MAX_SUBMITTED)
-          : inTurns(operation.forOneRequest(), whole, exchange);
+      return routes.answer(operation, call);
     } finally {
-      submitted.computeIfPresent(client, (same, count) -> count == 1 ? null : count - 1);
+      vital.leave(connection.client(), MonotonicClock.system().nanos() - start);
     }
   }
 
@@ -325,17 +321,6 @@ public final class HttpGateway {
         .with("Connection", "close");
   }
 
-  private Answer inTurns(HttpOperation operation, Call whole, Exchange exchange)
-      throws IOException, InterruptedException {
-    Answer answer = withinShare(operation, whole, exchange);
-    while (answer.equals(HttpOperation.InTurns.UNFINISHED)) {
-      exchange.connection().now(Activity.QUEUED);
-      awaitReading(exchange.connection().client());
-      answer = withinShare(operation, whole, exchange);
-    }
-    return answer;
-  }
-
   private static Answer overloaded(int pending) {
     return Problem.of(
             Status.TOO_MANY_REQUESTS,
@@ -344,55 +329,10 @@ public final class HttpGateway {
         .answer();
   }
 
-  private Answer withinShare(HttpOperation operation, Call whole, Exchange exchange)
-      throws IOException, InterruptedException {
-    exchange.connection().now(operation.isVital() ? Activity.SERVED : Activity.QUEUED);
-    try (ClientTimeShare.Permit permit =
-        (operation.isVital() ? vital : working).take(exchange.connection().client())) {
-      if (operation.isVital()) {
-        return routes.answer(operation, whole);
-      }
-      return operation.body().maxBytes() > 0
-          ? submit(operation, whole, exchange)
-          : serve(operation, whole, exchange);
-    }
-  }
-
-  private Answer submit(HttpOperation operation, Call whole, Exchange exchange)
-      throws InterruptedException {
-    if (!submitting.tryAcquire(QUEUE_SECONDS, TimeUnit.SECONDS)) {
-      return busy();
-    }
-    try {
-      return serve(operation, whole, exchange);
-    } finally {
-      submitting.release();
-    }
-  }
-
-  private Answer serve(HttpOperation operation, Call whole, Exchange exchange)
-      throws InterruptedException {
-    if (!served.tryAcquire(QUEUE_SECONDS, TimeUnit.SECONDS)) {
-      return busy();
-    }
-    try {
-      exchange.connection().now(Activity.SERVED);
-      return limitLarge(routes.answer(operation, whole), exchange);
-    } finally {
-      served.release();
-    }
-  }
-
   private Answer limitLarge(Answer answer, Exchange exchange) {
-    return answer.body().length() <= LargeAnswers.BYTES || large.begin(exchange) ? answer : busy();
-  }
-
-  private static Answer busy() {
-    return Problem.of(
-            Status.UNAVAILABLE,
-            "busy",
-            "The node is busy with other requests. Try again in a second.")
-        .answer();
+    return answer.body().length() <= LargeAnswers.BYTES || large.begin(exchange)
+        ? answer
+        : BUSY.answer();
   }
 
   private static Bytes withoutJetty(Answer answer) {

@@ -5,8 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Supplier;
-import org.alphadelta.core.Bytes;
 
 /**
  * One HTTP route: method, path template, description and handler. Both request routing and the
@@ -76,21 +74,6 @@ public record HttpOperation(
     }
   }
 
-  /**
-   * Handles a request that stands for many. Each request gets a new handler, which is called until
-   * it answers something other than {@link #UNFINISHED}. Each call waits and pays like a request of
-   * its own.
-   */
-  public record InTurns(Supplier<Handler> perRequest) implements Handler {
-    public static final Answer UNFINISHED = Answer.of(Status.ACCEPTED, "", Bytes.EMPTY);
-
-    /** Takes the first turn only. */
-    @Override
-    public Answer handle(Call call) {
-      return perRequest.get().handle(call);
-    }
-  }
-
   public HttpOperation {
     queries = List.copyOf(queries);
   }
@@ -121,11 +104,6 @@ public record HttpOperation(
   public HttpOperation producing(String type) {
     return with(
         new Contract(contract.id(), contract.request(), contract.responses(), Optional.of(type)));
-  }
-
-  /** Returns the operation to call in all turns of one request. */
-  HttpOperation forOneRequest() {
-    return handler instanceof InTurns turns ? handledBy(turns.perRequest().get()) : this;
   }
 
   public HttpOperation handledBy(Handler other) {

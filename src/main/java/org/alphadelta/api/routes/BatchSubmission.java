@@ -3,10 +3,8 @@ package org.alphadelta.api.routes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
 import org.alphadelta.api.http.Answer;
 import org.alphadelta.api.http.Call;
-import org.alphadelta.api.http.HttpOperation;
 import org.alphadelta.api.http.Problem;
 import org.alphadelta.api.http.ProblemException;
 import org.alphadelta.api.http.Refusals;
@@ -18,44 +16,32 @@ import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.metrics.MempoolMetrics;
 import org.alphadelta.runtime.CommandResult;
 
-/**
- * One request to the batch route. A remote client's transactions are decoded and submitted one in
- * each turn, so a batch gains it nothing over other clients. A local client's are submitted
- * together.
- */
-final class BatchSubmission implements HttpOperation.Handler {
+/** One request to the batch route. */
+final class BatchSubmission {
   private final NodeClient client;
   private final MempoolMetrics metrics;
   private final List<BatchResultJson> results = new ArrayList<>();
   private final List<SignedTransaction> accepted = new ArrayList<>();
-  private List<Bytes> items = List.of();
 
   BatchSubmission(NodeClient client) {
     this.client = client;
     this.metrics = client.node().metrics().mempool();
   }
 
-  @Override
-  public Answer handle(Call call) {
-    if (items.isEmpty()) {
-      client.requireNetwork(call);
-      items = items(call);
-    }
-    int end = call.isLocal() ? items.size() : results.size() + 1;
+  Answer handle(Call call) {
+    client.requireNetwork(call);
     List<SignedTransaction> decoded = new ArrayList<>();
-    for (Bytes item : items.subList(results.size(), end)) {
+    for (Bytes item : items(call)) {
       try {
         decoded.add(ChainRoutes.decoded(SignedTransaction.CODEC.decode(item)));
       } catch (ProblemException e) {
-        submit(decoded, call.isLocal());
+        submit(decoded, call);
         metrics.malformed();
         results.add(refusal(e.problem()));
       }
     }
-    submit(decoded, call.isLocal());
-    return end < items.size()
-        ? HttpOperation.InTurns.UNFINISHED
-        : Finality.ofBatch(client, results, accepted);
+    submit(decoded, call);
+    return Finality.ofBatch(client, results, accepted);
   }
 
   private static List<Bytes> items(Call call) {
@@ -73,14 +59,20 @@ final class BatchSubmission implements HttpOperation.Handler {
     return all;
   }
 
-  /** Empties {@code waiting} and records the results. The request's thread waits for the node. */
-  private void submit(List<SignedTransaction> waiting, boolean isLocal) {
+  /**
+   * Empties {@code waiting} and records the results. The node stops at a forged transaction, so the
+   * rest is submitted again. It goes in smaller parts, or a batch of forgeries would cause
+   * quadratic work.
+   */
+  private void submit(List<SignedTransaction> waiting, Call call) {
+    int most = waiting.size();
     while (!waiting.isEmpty()) {
-      CompletionStage<List<CommandResult>> verdicts =
-          isLocal
-              ? client.node().broadcastLocal(waiting)
-              : client.node().broadcast(waiting.getFirst(), false).thenApply(List::of);
-      for (CommandResult verdict : verdicts.toCompletableFuture().join()) {
+      List<SignedTransaction> part =
+          List.copyOf(waiting.subList(0, Math.min(most, waiting.size())));
+      List<CommandResult> verdicts =
+          call.turn().submit(part.size(), () -> client.node().broadcastBatch(part, call.isLocal()));
+      most = 2 * verdicts.size();
+      for (CommandResult verdict : verdicts) {
         results.add(result(waiting.removeFirst(), verdict));
       }
     }

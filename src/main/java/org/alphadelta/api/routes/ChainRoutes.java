@@ -1,7 +1,5 @@
 package org.alphadelta.api.routes;
 
-import static org.alphadelta.api.http.RouteTable.await;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -104,7 +102,7 @@ public record ChainRoutes(NodeClient client) {
                 "/{network}/transaction/batch",
                 "Submit up to 100 signed transactions, and get a result for each",
                 new HttpOperation.Body(List.of(BINARY, Answer.JSON), BROADCAST_BYTES),
-                new HttpOperation.InTurns(() -> new BatchSubmission(client)))
+                call -> new BatchSubmission(client).handle(call))
             .named("broadcastBatch", BatchJson.class)
             .accepting(BatchRequestJson.class));
   }
@@ -225,7 +223,7 @@ public record ChainRoutes(NodeClient client) {
       // The mempool or another chain may know it. If not, the second lookup fails likewise.
     }
     Optional<TransactionStatusJson> unconfirmed =
-        await(client.node().fate(call.chain(), id)).flatMap(this::unconfirmed);
+        call.turn().await(client.node().fate(call.chain(), id)).flatMap(this::unconfirmed);
     return unconfirmed
         .filter(status -> status.dropped().isEmpty())
         .map(Answer::ok)
@@ -299,7 +297,7 @@ public record ChainRoutes(NodeClient client) {
     LedgerView view = client.chain(call);
     PublicKey owner = Call.key("address", view.chain().network(), call.pathParam("address"));
     Account stored = view.state().account(owner);
-    Account after = await(client.node().available(view.chain(), owner)).orElse(stored);
+    Account after = call.turn().await(client.node().available(view.chain(), owner)).orElse(stored);
     boolean hasSplit = view.isAfterSplit(view.height() + 1);
     return Answer.ok(new AvailableJson(after.balance(), after.nextSequence(), Json.flag(hasSplit)));
   }
@@ -314,9 +312,8 @@ public record ChainRoutes(NodeClient client) {
       throw e;
     }
     client.requireNetwork(call);
-    // The node's own timeout suffices, and await() would start a second timer for each transaction.
     CommandResult result =
-        client.node().broadcast(transaction, call.isLocal()).toCompletableFuture().join();
+        call.turn().submit(1, () -> client.node().broadcast(transaction, call.isLocal()));
     if (result instanceof CommandResult.Refused refused) {
       metrics.rejected(
           transaction.transaction().chain().kind(), MempoolMetrics.Origin.CLIENT, refused.code());

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import org.alphadelta.core.TokenBucket;
+import org.alphadelta.runtime.ProcessorDemand;
 import org.alphadelta.wire.PeerClass;
 
 /**
@@ -27,10 +28,16 @@ public final class WorkBudget {
   private static final int WHOLE = 1_000;
 
   private final Map<PeerClass, Spending> classes = new EnumMap<>(PeerClass.class);
+  private final ProcessorDemand demand;
+
+  public WorkBudget(ProcessorDemand demand) {
+    this.demand = demand;
+  }
 
   /**
-   * Returns the CPU budget for this class of peer, in thousandths of one core. All untrusted peers
-   * share one budget, all configured peers share another, and each committee member has its own.
+   * Returns the CPU budget for this class of peer, in thousandths of one core, while consensus
+   * needs the processor. All untrusted peers share one budget, all configured peers share another,
+   * and each committee member has its own.
    */
   public static int share(PeerClass peerClass) {
     return switch (peerClass) {
@@ -47,7 +54,7 @@ public final class WorkBudget {
   public synchronized Duration spend(
       PeerClass peerClass, CostAccount holder, long workNanos, long nowNanos) {
     Spending spending = classes.computeIfAbsent(peerClass, first -> new Spending(nowNanos));
-    long slice = workNanos * WHOLE / share(peerClass);
+    long slice = demand.priceNanos(workNanos, (double) share(peerClass) / WHOLE);
     long owed =
         switch (peerClass) {
           case UNTRUSTED, PINNED -> spending.shared(holder, slice, nowNanos);

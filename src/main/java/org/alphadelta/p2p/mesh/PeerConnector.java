@@ -89,7 +89,9 @@ final class PeerConnector {
       ServedPairs served,
       KnownHosts hosts) {
     ActorRef<Peers.Command> peers = context.getSelf();
-    this.budgets = new PeerBudgets(settings.memory().budget(settings.ticks()), new WorkBudget());
+    this.budgets =
+        new PeerBudgets(
+            settings.memory().budget(settings.ticks()), new WorkBudget(environment.demand()));
     this.tunnels =
         new Tunnels(
             settings.ticks(),

@@ -20,6 +20,7 @@ import org.alphadelta.api.http.ConnectionEviction.Activity;
 import org.alphadelta.config.AddressBlock;
 import org.alphadelta.config.RestKeys.ClientHeader;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.runtime.ProcessorDemand;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -59,7 +60,12 @@ class ClientPolicyTest {
 
   private HttpServer serve(ClientPolicy clients) {
     HttpGateway gateway =
-        new HttpGateway(routes, authorization -> Optional.empty(), clients, Optional.empty());
+        new HttpGateway(
+            routes,
+            authorization -> Optional.empty(),
+            clients,
+            Optional.empty(),
+            ProcessorDemand.constant());
     return HttpServer.listen(PROXY, 0, gateway, new ConnectionEviction(CONNECTIONS, REQUESTS))
         .serve();
   }

@@ -3,12 +3,14 @@ package org.alphadelta.api.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import org.alphadelta.runtime.ProcessorDemand;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -16,11 +18,15 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class ClientTimeShareTest {
   private final AtomicLong nanos = new AtomicLong(-5);
-  private final ClientTimeShare turns = new ClientTimeShare(4, nanos::get);
+  private final ClientTimeShare turns =
+      new ClientTimeShare(0.25, ProcessorDemand.constant(), nanos::get);
   private final List<String> served = new CopyOnWriteArrayList<>();
 
-  private ClientTimeShare.Permit take(String address) throws IOException {
-    return turns.take(TrustedProxies.NONE.client(InetAddress.getByName(address)));
+  private Closeable take(String address) throws IOException {
+    Client client = TrustedProxies.NONE.client(InetAddress.getByName(address));
+    turns.take(client);
+    long start = nanos.get();
+    return () -> turns.leave(client, nanos.get() - start);
   }
 
   private Thread waiting(String address) {
@@ -29,7 +35,7 @@ class ClientTimeShareTest {
             .daemon()
             .start(
                 () -> {
-                  try (ClientTimeShare.Permit permit = take(address)) {
+                  try (Closeable permit = take(address)) {
                     served.add(address);
                   } catch (IOException e) {
                     served.add("dismissed");
@@ -43,7 +49,7 @@ class ClientTimeShareTest {
 
   @Test
   void manyAddressesOfOneNetworkDelayAnotherByOneRequest() throws Exception {
-    ClientTimeShare.Permit first = take("10.0.0.1");
+    Closeable first = take("10.0.0.1");
     waiting("10.0.0.2");
     Thread last = waiting("10.0.0.3");
     waiting("10.0.1.1");
@@ -56,7 +62,7 @@ class ClientTimeShareTest {
 
   @Test
   void anEvictedClientLeavesTheQueue() throws Exception {
-    ClientTimeShare.Permit first = take("10.0.0.1");
+    Closeable first = take("10.0.0.1");
     Thread dismissed = waiting("10.0.0.2");
     Thread next = waiting("10.0.0.3");
 
@@ -70,7 +76,7 @@ class ClientTimeShareTest {
 
   @Test
   void aLongRequestDelaysAllClientsExceptLoopback() throws Exception {
-    try (ClientTimeShare.Permit first = take("10.0.0.1")) {
+    try (Closeable first = take("10.0.0.1")) {
       nanos.addAndGet(ClientTimeShare.BURST_NANOS / 3);
     }
     Thread next = waiting("10.0.1.1");

@@ -149,44 +149,6 @@ class HttpServerTest {
   }
 
   @Test
-  void respondsWith429WhenAnAddressHasTooManyPendingRequests() throws IOException {
-    String post =
-        POST.replace("/body", "/never") + "Connection: close\r\nContent-Length: 1\r\n\r\n1";
-    try (HttpServer roomy =
-        HttpServer.listen("127.0.0.1", 0, gateway, new ConnectionEviction(100, 100), DEADLINES)
-            .serve()) {
-      Socket other = client(roomy, "127.0.0.2", post);
-      List<Socket> many = new ArrayList<>();
-      for (int i = 0; i <= HttpGateway.MAX_SUBMITTED; i++) {
-        many.add(client(roomy, "127.0.0.1", post));
-      }
-      await().atMost(PATIENCE).until(() -> isAnyAnswered(many));
-      never.complete(done("late"));
-      List<String> answers = new ArrayList<>();
-      for (Socket one : many) {
-        answers.add(all(one));
-      }
-      assertThat(answers)
-          .filteredOn(answer -> !answer.endsWith("late"))
-          .singleElement()
-          .asString()
-          .startsWith("HTTP/1.1 429 ")
-          .contains("overloaded");
-      assertThat(all(other)).endsWith("late");
-      assertThat(all(client(roomy, "127.0.0.1", post))).endsWith("late");
-    }
-  }
-
-  private static boolean isAnyAnswered(List<Socket> sockets) throws IOException {
-    for (Socket one : sockets) {
-      if (one.getInputStream().available() > 0) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  @Test
   void livezRespondsWhileAllOtherRequestsAreStalled() throws IOException {
     for (int i = 0; i < 60; i++) {
       client(

@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.alphadelta.runtime.ProcessorDemand;
 import org.alphadelta.wire.PeerClass;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -17,7 +18,7 @@ class WorkBudgetTest {
   private static final long WORK = 100_000;
   private static final long SECOND = Duration.ofSeconds(1).toNanos();
 
-  private final WorkBudget budget = new WorkBudget();
+  private final WorkBudget budget = new WorkBudget(ProcessorDemand.constant());
 
   /** Runs the simulation and returns each connection's work in milliseconds per second. */
   private static double[] run(
@@ -43,7 +44,13 @@ class WorkBudgetTest {
   void untrustedPeersShareOneBudget() {
     for (int holders : new int[] {1, 10, 200}) {
       double all =
-          Arrays.stream(run(new WorkBudget(), PeerClass.UNTRUSTED, holders(holders), 10)).sum();
+          Arrays.stream(
+                  run(
+                      new WorkBudget(ProcessorDemand.constant()),
+                      PeerClass.UNTRUSTED,
+                      holders(holders),
+                      10))
+              .sum();
       assertThat(all).as("%d addresses", holders).isBetween(60.0, 170.0);
     }
   }
@@ -81,7 +88,9 @@ class WorkBudgetTest {
   void aMemberHasAThousandVotesASecondHoweverOftenItIsConnected() {
     for (int connections : new int[] {1, 20}) {
       List<CostAccount> one = Collections.nCopies(connections, CostAccount.single("member"));
-      double all = Arrays.stream(run(new WorkBudget(), PeerClass.MEMBER, one, 10)).sum();
+      double all =
+          Arrays.stream(run(new WorkBudget(ProcessorDemand.constant()), PeerClass.MEMBER, one, 10))
+              .sum();
       assertThat(all).as("%d connections", connections).isBetween(950.0, 1050.0);
     }
   }

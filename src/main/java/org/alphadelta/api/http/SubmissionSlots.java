@@ -1,0 +1,50 @@
+package org.alphadelta.api.http;
+
+import java.util.concurrent.CountDownLatch;
+import org.alphadelta.p2p.budget.CostAccount;
+import org.alphadelta.p2p.budget.GroupedQueue;
+
+/**
+ * Bounds the submissions that wait inside the node, whose queues cannot tell one client from
+ * another. Free slots go round-robin, first by subnet and then by address. Thread-safe.
+ */
+final class SubmissionSlots {
+  static final int SLOTS = 4;
+
+  private final GroupedQueue<CountDownLatch> waiting = new GroupedQueue<>();
+  private int free = SLOTS;
+
+  void take(Client client) throws InterruptedException {
+    CostAccount account = CostAccount.of(client.range());
+    CountDownLatch granted = new CountDownLatch(1);
+    synchronized (this) {
+      if (free > 0) {
+        free--;
+        return;
+      }
+      waiting.add(account, granted);
+    }
+    try {
+      granted.await();
+    } catch (InterruptedException e) {
+      withdraw(account, granted);
+      throw e;
+    }
+  }
+
+  private synchronized void withdraw(CostAccount account, CountDownLatch granted) {
+    if (granted.getCount() == 0) {
+      release();
+    } else {
+      waiting.remove(account, granted);
+    }
+  }
+
+  synchronized void release() {
+    if (waiting.isEmpty()) {
+      free++;
+    } else {
+      waiting.remove().countDown();
+    }
+  }
+}

@@ -1,0 +1,132 @@
+package org.alphadelta.api.http;
+
+import java.io.InterruptedIOException;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.alphadelta.api.http.ConnectionEviction.Activity;
+import org.alphadelta.core.MonotonicClock;
+
+/**
+ * Gives the handlers of one port their {@link Turn}s, and charges clients for them. Thread-safe.
+ */
+final class Turns {
+  /** The mempool's work for one transaction. Signature checks have a budget of their own. */
+  static final long TRANSACTION_NANOS = 40_000;
+
+  /** The most handlers that work at a time, which bounds their heap. */
+  private static final int MAX_SERVED = 4;
+
+  private static final int QUEUE_SECONDS = 10;
+
+  private final ClientTimeShare share;
+  private final MonotonicClock clock;
+  private final Semaphore served = new Semaphore(MAX_SERVED, true);
+  private final SubmissionSlots localSlots = new SubmissionSlots();
+  private final SubmissionSlots remoteSlots = new SubmissionSlots();
+
+  Turns(ClientTimeShare share, MonotonicClock clock) {
+    this.share = share;
+    this.clock = clock;
+  }
+
+  /**
+   * Runs a handler in the client's turn.
+   *
+   * @param activity learns when the request is queued, and may be interrupted, and when it is
+   *     served
+   * @throws ProblemException if the request gets no turn
+   */
+  <T> T serve(Client client, Consumer<Activity> activity, Function<Turn, T> handler) {
+    RequestTurn turn = new RequestTurn(client, activity);
+    try {
+      turn.take();
+      return handler.apply(turn);
+    } finally {
+      turn.leave(0);
+    }
+  }
+
+  private final class RequestTurn implements Turn {
+    private final Client client;
+    private final Consumer<Activity> activity;
+    private boolean isHeld;
+    private long sinceNanos;
+
+    RequestTurn(Client client, Consumer<Activity> activity) {
+      this.client = client;
+      this.activity = activity;
+    }
+
+    @Override
+    public <T> T await(CompletionStage<T> event) {
+      leave(0);
+      activity.accept(Activity.QUEUED);
+      try {
+        T result = event.toCompletableFuture().get();
+        take();
+        return result;
+      } catch (ExecutionException e) {
+        take();
+        throw new CompletionException(e.getCause());
+      } catch (InterruptedException e) {
+        throw HttpGateway.BUSY.exception();
+      }
+    }
+
+    @Override
+    public <T> T submit(int transactions, Supplier<CompletionStage<T>> submission) {
+      SubmissionSlots slots = client.isLocal() ? localSlots : remoteSlots;
+      leave(transactions * TRANSACTION_NANOS);
+      activity.accept(Activity.QUEUED);
+      try {
+        slots.take(client);
+      } catch (InterruptedException e) {
+        throw HttpGateway.BUSY.exception();
+      }
+      try {
+        // A client that disconnects must not free the slot, because its work is still queued.
+        activity.accept(Activity.SERVED);
+        return submission.get().toCompletableFuture().join();
+      } finally {
+        slots.release();
+        take();
+      }
+    }
+
+    void take() {
+      activity.accept(Activity.QUEUED);
+      try {
+        share.take(client);
+        try {
+          isHeld = served.tryAcquire(QUEUE_SECONDS, TimeUnit.SECONDS);
+        } finally {
+          if (!isHeld) {
+            share.leave(client, 0);
+          }
+        }
+      } catch (InterruptedException | InterruptedIOException e) {
+        throw HttpGateway.BUSY.exception();
+      }
+      if (!isHeld) {
+        throw HttpGateway.BUSY.exception();
+      }
+      activity.accept(Activity.SERVED);
+      sinceNanos = clock.nanos();
+    }
+
+    void leave(long furtherWorkNanos) {
+      if (isHeld) {
+        isHeld = false;
+        long workNanos = clock.nanos() - sinceNanos + furtherWorkNanos;
+        served.release();
+        share.leave(client, workNanos);
+      }
+    }
+  }
+}

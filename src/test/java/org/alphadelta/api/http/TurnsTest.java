@@ -1,0 +1,106 @@
+package org.alphadelta.api.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.google.common.net.InetAddresses;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import org.alphadelta.runtime.ProcessorDemand;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The clock is manual, so a client that is wrongly made to pause never gets its turn. */
+@Timeout(20)
+class TurnsTest {
+  private final AtomicLong nanos = new AtomicLong();
+  private final ProcessorDemand demand = new ProcessorDemand(nanos::get);
+  private final Turns turns = new Turns(new ClientTimeShare(0.25, demand, nanos::get), nanos::get);
+  private final CompletableFuture<String> reply = new CompletableFuture<>();
+  private final List<String> seen = new CopyOnWriteArrayList<>();
+
+  private void serve(String address, Function<Turn, ?> handler) {
+    try {
+      turns.serve(
+          TrustedProxies.NONE.client(InetAddresses.forString(address)), activity -> {}, handler);
+    } catch (ProblemException busy) {
+      seen.add("dismissed");
+    }
+  }
+
+  /** Returns once the request is blocked or has ended. */
+  private Thread start(String address, Function<Turn, ?> handler) {
+    Thread thread = Thread.ofPlatform().daemon().start(() -> serve(address, handler));
+    await()
+        .pollInterval(Duration.ofMillis(5))
+        .until(
+            thread::getState,
+            state -> state != Thread.State.RUNNABLE && state != Thread.State.BLOCKED);
+    return thread;
+  }
+
+  private Thread submit(String address) {
+    return start(
+        address,
+        turn -> turn.submit(1, () -> CompletableFuture.completedFuture(seen.add(address))));
+  }
+
+  @Test
+  void waitingIsFreeAndHoldsNobodyUp() throws InterruptedException {
+    demand.beginWork();
+    Thread waiting = start("10.0.0.1", turn -> seen.add(turn.await(reply)));
+    Thread submitting = start("10.0.0.1", turn -> seen.add(turn.submit(1, () -> reply)));
+    serve("10.0.0.2", turn -> seen.add("other"));
+    nanos.addAndGet(Duration.ofMinutes(1).toNanos());
+    reply.complete("reply");
+    waiting.join();
+    submitting.join();
+    serve("10.0.0.1", turn -> seen.add("next"));
+    assertThat(seen).containsExactly("other", "reply", "reply", "next");
+  }
+
+  @Test
+  void anIdleNodeDoesNotPause() {
+    for (int i = 0; i < 10; i++) {
+      serve("10.0.0.1", turn -> nanos.addAndGet(ClientTimeShare.BURST_NANOS));
+    }
+    assertThat(seen).isEmpty();
+  }
+
+  @Test
+  void eachSubmittedTransactionIsCharged() throws InterruptedException {
+    demand.beginWork();
+    reply.complete("reply");
+    int many = (int) (ClientTimeShare.BURST_NANOS / Turns.TRANSACTION_NANOS / 3);
+    Thread paused = start("10.0.0.1", turn -> seen.add(turn.submit(many, () -> reply)));
+    assertThat(seen).isEmpty();
+    nanos.addAndGet(ClientTimeShare.BURST_NANOS);
+    paused.join();
+  }
+
+  @Test
+  void submissionsAreBoundedAndGoRoundRobin() throws InterruptedException {
+    CompletableFuture<String> first = new CompletableFuture<>();
+    start("10.0.0.1", turn -> turn.submit(1, () -> first));
+    for (int i = 1; i < SubmissionSlots.SLOTS; i++) {
+      start("10.0.0.1", turn -> turn.submit(1, () -> reply));
+    }
+    Thread dismissed = submit("10.0.0.1");
+    submit("10.0.0.2");
+    Thread last = submit("10.0.0.3");
+    submit("10.0.1.1");
+    submit("127.0.0.1").join();
+    dismissed.interrupt();
+    dismissed.join();
+
+    first.complete("reply");
+    last.join();
+    reply.complete("reply");
+
+    assertThat(seen).containsExactly("127.0.0.1", "dismissed", "10.0.0.2", "10.0.1.1", "10.0.0.3");
+  }
+}
