@@ -13,6 +13,7 @@ import json
 import math
 import os
 import re
+import resource
 import shutil
 import signal
 import statistics
@@ -28,8 +29,9 @@ Json = dict[str, Any]
 ROOT = Path(__file__).resolve().parent.parent
 DOCS = ROOT / "docs/background"
 WORK = ROOT / "target" / "performance"
-BASELINE = "3b6ee083d"
+BASELINE = "d427a8d83"  # 0.3.0
 SIDES = ("old", "new")
+BUILD = os.environ.get("ADN_BUILD", "network-upgrades")
 
 USAGE_ERROR = 2  # an exit code of adn
 RUN_TIMEOUT_SECONDS = 1800
@@ -43,49 +45,63 @@ COMMITTEES = (4, 40, 100)
 RATE, TRANSFER_BYTES = 1000, 256
 MEMBER = f"member --rate {RATE} --warm-up 40 --seconds 12 --committee"
 IDLE = "member --rate 0 --warm-up 1 --seconds 7 --committee"
-HEAVY = f"{AGREEMENT} --window 1000"
-# A network of a million accounts is founded once for each build, and kept in the results folder.
-MILLION = f"{HEAVY} --via p2p --accounts 1000000 --keep {{results}}/{{side}}"
+# These networks are written once for each build, and kept in the results folder. Each start uses a copy.
+NETWORKS = {"aged": "--accounts 4000 --history 1000000", "million": "--accounts 1000000 --before-collection"}
+SHORT_NETWORKS = {"aged": "--accounts 4000 --history 5000", "million": "--accounts 5000 --before-collection"}
+COMMANDS = ("tx transfer --help", "keys --help", "validator propose parameters --help")
+COMPARED = [*NETWORKS, "commands"]
+ROUNDS = (3, 2)  # of the first start and of the second
 
 
 class Load(NamedTuple):
-    """A value of `--then`. It runs for `settle` seconds without a measurement, and then for `seconds` in each round."""
+    """A phase of `adn bench agreement`, in each round. `rate` says how many transfers to sign ahead for each second.
+
+    Before the rounds, the load runs once with the further options `settle`, and does not count.
+    """
 
     run: str
     options: str
-    settle: int
+    rate: int
+    warm_up: int
     seconds: int
+    settle: tuple[str, int] | None = None
+    is_once: bool = False
+
+    def plan_phases(self, rounds: int, short: bool) -> Iterator[tuple[str | None, str]]:
+        """Yields the run under which each phase is recorded, and its options."""
+        settling = [(None, self.settle[0], 0, self.settle[1])] if self.settle else []
+        for run, more, warm_up, seconds in settling + [(self.run, "", self.warm_up, self.seconds)] * (1 if self.is_once else rounds):
+            warm_up, seconds = (0, 1) if short else (warm_up, seconds)
+            yield run, f"{self.options}{more and ','}{more},warm-up={warm_up},seconds={seconds},sign-ahead={self.rate * (warm_up + seconds)}"
 
 
-COMPARED = {
-    # As a peer, the client is untrusted. Its budget (WorkBudget) would hold warm validators of any build at 2,400 tx/s.
-    "guard": f"{HEAVY} --via batch --warm-up 0 --seconds 165",
-    "million": f"{MILLION} --warm-up 0 --seconds 45",
-    "idle": "idle --warm-up 8 --seconds 6",
-}
-# A machine's speed drifts by a third within minutes. So these networks start only once for each build, and take short turns.
+HEAVY = "window=1000,via=batch,await-answers"
+# A machine's speed drifts by a third within minutes. So the networks of both builds take short turns.
 TURNS = {
-    "guard": [
-        Load("guard", "window=1000,via=batch,warm-up=2", 13, 24),
-        Load("fifty", "window=50,via=batch,warm-up=2", 10, 5),
-        Load("one", "window=1,warm-up=1", 15, 4),
-        Load("slow", "window=1,sync-delay-ms=2,warm-up=1", 1, 2),
+    "aged": [
+        Load("first", f"{HEAVY},senders=1000", 2500, 0, 90, is_once=True),
+        Load("guard", f"{HEAVY},senders=1000", 4000, 1, 8, ("", 15)),
+        Load("remote", f"{HEAVY},senders=1000,remote", 4000, 2, 5, ("", 3)),
+        Load("fifty", "window=50,via=batch,await-answers,senders=1000", 2000, 1, 4, ("", 8)),
+        Load("one", "window=1,await-answers,senders=1000", 200, 1, 3, ("", 8)),
+        Load("unpaced", f"rate={RATE},via=batch,senders=1000", RATE, 1, 3),
+        # Without a pause between blocks, any build spends its spare time on more blocks, and no node is ever idle.
+        Load("balances", "readers=8,remote", 0, 1, 2, ("slow-down", 4)),
+        Load("steady", f"rate={RATE},via=batch", 2 * RATE, 3, 7),
     ],
-    "million": [Load("million", "window=1000,via=p2p,warm-up=2", 13, 10)],
+    "million": [Load("collecting", HEAVY, 2500, 1, 4, ("await-collection=180", 1))],
 }
 MEASURED = {
     "uplink": f"{DISTANT} --validators 7 --uplink-kbit 1540 --rate 100 --warm-up 15 --seconds 20",
     "stopped": f"{DISTANT} --chain delta --stopped 1 --window 20 --warm-up 10 --seconds 12",
     "observer": f"{DISTANT} --validators 7 --entry observer --rate 40 --warm-up 6 --seconds 9",
     "sole": f"{AGREEMENT} --validators 1 --window 2000 --accounts 4000 --via batch --warm-up 15 --seconds 8",
-    # PageCollector starts when the oldest kept state has replaced the pages three times, which the compared run does not reach.
-    "collector": f"{MILLION} --set adn.state.keep-heights=100 --warm-up 60 --seconds 180",
     **{f"member-{size}": f"{MEMBER} {size}" for size in COMMITTEES},
     **{f"idle-{size}": f"{IDLE} {size}" for size in COMMITTEES},
     **{f"growth-{size}": f"store idle --committee {size}" for size in COMMITTEES},
 }
-RUNS = COMPARED | MEASURED
 LOADS = {
+    "remote": "4 validators, 1,000 in flight, in batches, from a remote client",
     "uplink": "7 validators, default timing, 50 ms, uplinks of 1.54 Mbit/s, 100 tx/s offered",
     "observer": "7 validators, default timing, 50 ms, 40 tx/s offered to an observer",
     "stopped": "Delta, 1 of 4 validators down, default timing, 50 ms, 20 in flight",
@@ -93,14 +109,13 @@ LOADS = {
     "one": "4 validators, one in flight",
     "fifty": "4 validators, 50 in flight, in batches",
     "guard": "4 validators, 1,000 in flight, in batches",
-    "million": "4 validators, 1,000 in flight, from peers, a million accounts",
-    "collector": "the same, while old states are deleted",
+    "collecting": "the same among a million accounts, while old states are deleted",
 }
 
 # The keys of the reports that docs/background/performance.json keeps.
 FIGURES = """tx_per_second p50_ms p99_ms cpu_us_per_tx cores_per_validator anonymous_mb received_bytes_per_tx received_kbit
              disk_mb_per_day written_bytes_per_tx others_busy validators_busy client_busy syncs_per_block resident_mb
-             wake_ups_per_second compiler_wake_ups_per_second status_cpu_seconds""".split()
+             balances_per_second collecting cpu_seconds""".split()
 
 
 class Target(NamedTuple):
@@ -109,39 +124,44 @@ class Target(NamedTuple):
     run: str
     label: str
     figure: str
-    must: float
-    of_means: bool = False  # LevelDB merges its tables in bursts, which a median may leave out
+    must: float | None = None  # A row without it only explains the others.
+    goal: float | None = None
 
     def rounds(self, summary: Json) -> tuple[list[float], list[float]]:
         return values(summary, self.run, "old", self.figure), values(summary, self.run, "new", self.figure)
 
-    def middle(self, rounds: list[float]) -> float | None:
-        return (statistics.mean if self.of_means else statistics.median)(rounds) if rounds else None
-
     def ratio(self, summary: Json) -> float | None:
-        """Returns the median of the rounds' ratios, or the ratio of the means. A run that commits nothing reports 0, and has none."""
+        """Returns the median of the rounds' ratios. A run that commits nothing reports 0, and has none."""
         old, new = self.rounds(summary)
         if len(old) != len(new) or min(old + new, default=0) <= 0:
             return None
-        return sum(new) / sum(old) if self.of_means else statistics.median(after / before for before, after in zip(old, new))
+        return statistics.median(after / before for before, after in zip(old, new))
 
     def is_lower_bound(self) -> bool:
-        return self.figure.endswith("tx_per_second")
+        return self.figure.endswith("_per_second")
 
 
 TARGETS = [
-    Target("one", "one in flight: median latency, ms", "p50_ms", 0.7),
-    Target("slow", "the same, with syncs 2 ms slower", "p50_ms", 0.85),
-    Target("fifty", "50 in flight, in batches: tx/s", "tx_per_second", 1.25),
-    Target("guard", "1,000 in flight, after three minutes: tx/s", "tx_per_second", 1.15),
-    Target("guard", "the same, mean of the rounds", "tx_per_second", 1.15, of_means=True),
-    Target("guard", "the same: bytes written per transfer", "written_bytes_per_tx", 0.7, of_means=True),
-    Target("million", "a million accounts: tx/s", "tx_per_second", 1.2),
-    Target("idle", "idle sole validator: wake-ups a second, without the JIT compiler's", "wake_ups_per_second", 0.25),
-    Target("idle", "`adn status`: CPU, s", "status_cpu_seconds", 0.7),
+    Target("remote", "remote client, 1,000 in flight: tx/s", "tx_per_second", 2.0),
+    Target("remote", "as a share of a local client's (goal: 0.8)", "local_share"),
+    Target("balances", "remote clients of an idle node: balances with proofs a second", "balances_per_second", 3, 10),
+    Target("guard", "1,000 in flight: tx/s", "tx_per_second", 1.3, 2.1),
+    Target("fifty", "50 in flight: tx/s", "tx_per_second", 1.1, 1.65),
+    Target("collecting", "a million accounts, while the collector runs: tx/s", "tx_per_second", 1.2, 1.6),
+    Target("collecting", "share of validators whose collector ran", "collecting"),
+    Target("steady", "a steady 1,000 a second, default block interval: CPU of all four per transfer, µs", "cpu_us_per_tx", 0.9, 0.6),
+    Target("steady", "its tx/s", "tx_per_second"),
+    Target("unpaced", "the same without a pause between blocks: CPU, µs", "cpu_us_per_tx"),
+    Target("unpaced", "its tx/s", "tx_per_second"),
+    Target("first", "the first 90 s of load: tx/s", "tx_per_second", 1.15, 1.5),
+    Target("one", "one in flight: median latency, ms", "p50_ms", 1.0, 0.75),
+    *(Target(command, f"`adn {command}`: CPU, s", "cpu_seconds", 0.85, 0.6) for command in COMMANDS),
     Target("guard", "resident MiB: 1,000 in flight", "resident_mb", 1.1),
-    Target("million", "resident MiB: a million accounts", "resident_mb", 1.1),
-    Target("idle", "resident MiB: idle", "resident_mb", 1.1),
+    Target("guard", "the largest without mapped files", "anonymous_mb"),
+    Target("collecting", "resident MiB: a million accounts", "resident_mb", 1.1),
+    Target("collecting", "the largest without mapped files", "anonymous_mb"),
+    Target("first", "all bytes that a validator writes per transfer, in the first 90 s", "written_bytes_per_tx"),
+    Target("collecting", "the same among a million accounts", "written_bytes_per_tx"),
 ]
 
 
@@ -189,6 +209,7 @@ def adn(checkout: Path, *arguments: Any) -> Json:
 
 def turns(checkout: Path, arguments: list[str]) -> Iterator[Json | None]:
     """Runs a benchmark. Freezes it and its nodes before each load, and yields None. Yields the report last."""
+    say(f"{checkout}/adn bench {' '.join(arguments)}")
     with tempfile.TemporaryFile() as out:
         with started(checkout, "bench", *arguments, "-o", "json", stdout=out, stderr=subprocess.PIPE, text=True) as process, process.stderr:
             for line in process.stderr:
@@ -217,7 +238,36 @@ def baseline(commit: str, given: Path | None) -> Path:
     return checkout
 
 
-def prepare(checkout: Path) -> None:
+def find_jars(checkout: Path) -> Path:
+    return (checkout / "target" if (checkout / "pom.xml").exists() else checkout) / BUILD
+
+
+def find_jdk() -> Path:
+    """Returns the folder of java, javac and jar."""
+    return Path(os.environ.get("JAVA_HOME") or sys.exit("Set JAVA_HOME to a JDK."), "bin")
+
+
+def install_with_our_bench(checkout: Path, results: Path) -> Path:
+    """Returns an installation with a checkout's node, launcher, JVM options and AOT training, but this checkout's benchmarks."""
+    adn(checkout, "version")  # builds it
+    folder, built = results.resolve() / git(checkout, "rev-parse", "--short=9", "HEAD"), find_jars(checkout)
+    jars = folder / BUILD
+    # The copies keep their times, so an AOT cache stays valid.
+    shutil.copytree(built / "lib", jars / "lib", dirs_exist_ok=True)
+    shutil.copytree(checkout / "conf", folder / "conf", dirs_exist_ok=True)
+    shutil.copy2(checkout / "deploy/packaging/adn", folder)
+    (folder / "adn").chmod(0o755)
+    for name in ("adn.jar", "adn-tools.jar"):
+        shutil.copy2(built / name, jars)
+    sources = [file for file in ROOT.glob("src/tools/java/org/alphadelta/bench/*.java") if file.stem != "Training"]
+    with tempfile.TemporaryDirectory() as classes:
+        options = ["-J-XX:TieredStopAtLevel=1", "-proc:none", "-parameters", "-cp", f"{jars}/adn.jar:{jars}/adn-tools.jar", "-d", classes]
+        subprocess.run([find_jdk() / "javac", *options, *sources], check=True)
+        subprocess.run([find_jdk() / "jar", "-u0f", jars / "adn-tools.jar", "-C", classes, "."], check=True)
+    return folder
+
+
+def train(checkout: Path) -> None:
     """Builds a checkout and trains its AOT cache, unless both are current, so that no measured run pays for that."""
     say(f"preparing {checkout}")
     try:
@@ -228,10 +278,15 @@ def prepare(checkout: Path) -> None:
         say("this JVM cannot use an AOT cache")
 
 
-def command_of(run: str, side: str, results: Path) -> list[str]:
-    words = [word.format(results=results.resolve(), side=side) for word in RUNS[run].split()]
-    say(f"{run} {side}: adn bench {' '.join(words)}")
-    return words
+def children_seconds() -> float:
+    used = resource.getrusage(resource.RUSAGE_CHILDREN)
+    return used.ru_utime + used.ru_stime
+
+
+def time_command(checkout: Path, command: str) -> float:
+    before = children_seconds()
+    subprocess.run([checkout / "adn", *command.split()], stdout=subprocess.DEVNULL, check=True)
+    return children_seconds() - before
 
 
 # --- results ----------------------------------------------------------------------------------------------------------
@@ -243,37 +298,52 @@ def machine() -> str:
     return f"{os.cpu_count()} cores of {model[1] if model else os.uname().machine}"
 
 
-def record(file: Path, checkouts: dict[str, Path], run: str, rounds: int) -> bool:
-    """Runs a benchmark on each side in turn, and saves the reports. A failure is only printed, so that the other runs go on."""
+def record(file: Path, checkouts: dict[str, Path], job: str, work: Iterator[tuple[str, str, Json]]) -> bool:
+    """Saves the run, side and report of each result of a job. A failure is only printed, so that the other jobs go on."""
     try:
-        reports = list((on_same_networks if run in TURNS else from_scratch)(checkouts, run, rounds, file.parent))
+        reports = list(work)
     except (subprocess.SubprocessError, OSError, ValueError) as failure:
-        say(f"{run}: FAILED: {failure}")
+        say(f"{job}: FAILED: {failure}")
         return False
     file.parent.mkdir(parents=True, exist_ok=True)
+    commits = {side: git(checkout, "describe", "--always", "--abbrev=8", "--dirty", "--exclude=*") for side, checkout in checkouts.items()}
     with file.open("a") as out:
-        for name, side, report in reports:
-            commit = git(checkouts[side], "describe", "--always", "--abbrev=8", "--dirty", "--exclude=*")
-            saved = {"run": name, "side": side, "commit": commit, "date": time.strftime("%Y-%m-%d"), "machine": machine(), "report": report}
-            out.write("\n" + json.dumps(saved))  # The line break comes first, in case the last write was cut off.
-            say(f"{name} {side}: {json.dumps(figures(report))}")
+        for run, side, report in reports:
+            saved = {"job": job, "run": run, "side": side, "commit": commits[side], "date": time.strftime("%Y-%m-%d"), "machine": machine()}
+            out.write("\n" + json.dumps(saved | {"report": report}))  # The line break comes first, in case the last write was cut off.
+            say(f"{run} {side}: {json.dumps(figures(report))}")
     return True
 
 
-def from_scratch(checkouts: dict[str, Path], run: str, rounds: int, results: Path) -> Iterator[tuple[str, str, Json]]:
-    for side in list(checkouts) * rounds:
-        yield run, side, adn(checkouts[side], "bench", *command_of(run, side, results))
+def run_alone(run: str) -> Iterator[tuple[str, str, Json]]:
+    say(f"{run}: adn bench {MEASURED[run]}")
+    yield run, "new", adn(ROOT, "bench", *MEASURED[run].split())
 
 
-def on_same_networks(checkouts: dict[str, Path], run: str, rounds: int, results: Path) -> Iterator[tuple[str, str, Json]]:
-    plan = [(load, n) for load in TURNS[run] for n in range(rounds + 1)]
-    then = [f"--then={load.options},seconds={load.seconds if n else load.settle}" for load, n in plan]
+def time_commands(checkouts: dict[str, Path], rounds: int) -> Iterator[tuple[str, str, Json]]:
+    for command in COMMANDS:
+        for checkout in checkouts.values():  # A checkout's class archive suits the command that has written it.
+            for archive in find_jars(checkout).glob("cds-[0-9]*.jsa"):
+                archive.unlink()
+            time_command(checkout, command)
+        for side in list(checkouts) * rounds:
+            yield command, side, {"cpu_seconds": round(time_command(checkouts[side], command), 4)}
+
+
+def name_network(given: argparse.Namespace, network: str, side: str) -> list[str]:
+    options = (SHORT_NETWORKS if given.short else NETWORKS)[network]
+    return [*AGREEMENT.split(), *options.split(), "--keep", str(given.results.resolve() / side)]
+
+
+def load_in_turn(given: argparse.Namespace, builds: dict[str, Path], network: str, rounds: int) -> Iterator[tuple[str, str, Json]]:
+    runs, (first, *later) = zip(*(phase for load in TURNS[network] for phase in load.plan_phases(rounds, given.short)))
+    phases = [f"--{option}" for option in first.split(",")] + [f"--then={options}" for options in later]
     with contextlib.ExitStack() as stack:
-        sides = [stack.enter_context(contextlib.closing(turns(checkouts[side], command_of(run, side, results) + then))) for side in checkouts]
+        sides = [stack.enter_context(contextlib.closing(turns(builds[side], name_network(given, network, side) + phases))) for side in builds]
         *_, reports = zip(*sides)
-    for position, (load, n) in enumerate(plan, 1):
-        if n:
-            yield from ((load.run, side, report["then"][str(position)]) for side, report in zip(checkouts, reports))
+    for side, report in zip(builds, reports):
+        then = report.pop("then")
+        yield from ((run, side, measured) for run, measured in zip(runs, [report, *then.values()]) if run)
 
 
 def recorded(file: Path) -> list[Json]:
@@ -300,6 +370,10 @@ def summarize(runs: list[Json]) -> Json:
                 summary[name].append(value)
         for name, value in figures(run["report"]).items():
             summary.setdefault(f"{run['run']} {run['side']}", {}).setdefault(name, []).append(value)
+    for side in SIDES:
+        if local := median(summary, "guard", side, "tx_per_second"):
+            shares = [round(remote / local, 3) for remote in values(summary, "remote", side, "tx_per_second")]
+            summary.setdefault(f"remote {side}", {})["local_share"] = shares
     return summary
 
 
@@ -328,8 +402,12 @@ def table(head: list[str], rows: list[list[str]]) -> str:
 
 def verdict(summary: Json, target: Target) -> str:
     ratio = target.ratio(summary)
+    if target.must is None:
+        return ""
     if ratio is None:
         return "not measured"
+    if target.run == "collecting" and any((median(summary, target.run, side, "collecting") or 0) < 0.5 for side in SIDES):
+        return "**the collector did not run**"
     return "met" if (ratio >= target.must if target.is_lower_bound() else ratio <= target.must) else "**missed**"
 
 
@@ -337,12 +415,12 @@ def targets_table(summary: Json) -> str:
     rows = []
     for target in TARGETS:
         rounds = target.rounds(summary)
-        old, new = map(target.middle, rounds)
+        old, new = (median(summary, target.run, side, target.figure) for side in SIDES)
         ratio = number(target.ratio(summary))
         each = [" / ".join(map(number, side)) for side in rounds]
-        must = f"{'≥' if target.is_lower_bound() else '≤'} {target.must}"
-        rows.append([target.label, number(old), number(new), ratio, must, verdict(summary, target), *each])
-    return table(["", "old", "new", "ratio", "must", "verdict", "old rounds", "new rounds"], rows) + "\n" + origin(summary)
+        must = f"{'≥' if target.is_lower_bound() else '≤'} {target.must}" if target.must else ""
+        rows.append([target.label, number(old), number(new), ratio, must, number(target.goal), verdict(summary, target), *each])
+    return table(["", "old", "new", "ratio", "must", "goal", "verdict", "old rounds", "new rounds"], rows) + "\n" + origin(summary)
 
 
 def origin(summary: Json) -> str:
@@ -350,7 +428,8 @@ def origin(summary: Json) -> str:
         return "Not measured yet.\n"
     date, cpu, old, new = (", ".join(summary.get(name, [])) for name in ("date", "machine", *SIDES))
     text = f"Measured on {cpu}. Dates: {date}. Commits: {new}{old and ', against ' + old}.\n"
-    disturbed = [run for run in RUNS | LOADS if any(busy > MAX_OTHERS_BUSY for side in SIDES for busy in values(summary, run, side, "others_busy"))]
+    runs = [*MEASURED, *(load.run for loads in TURNS.values() for load in loads)]
+    disturbed = [run for run in runs if any(busy > MAX_OTHERS_BUSY for side in SIDES for busy in values(summary, run, side, "others_busy"))]
     return text + (f"Other processes disturbed these runs: {', '.join(disturbed)}.\n" if disturbed else "")
 
 
@@ -412,35 +491,53 @@ def page_parts(summary: Json) -> dict[str, str]:
 # --- commands ---------------------------------------------------------------------------------------------------------
 
 
+def prepare_builds(given: argparse.Namespace, old: Path, networks: list[str]) -> dict[str, Path]:
+    builds = {"old": install_with_our_bench(old, given.results), "new": ROOT}
+    for side, build in builds.items():
+        train(build)
+        for network in networks:
+            adn(build, "bench", *name_network(given, network, side), "--prepare")
+    return builds
+
+
 def compare(given: argparse.Namespace) -> bool:
-    """run the old and the new build in turn, and print the table (about 25 minutes on two cores)"""
+    """run the old and the new build in turn, and print the table (about 30 minutes on two cores, and 15 to prepare)"""
     file, checkouts = given.results / "compare.jsonl", {"old": baseline(given.commit, given.baseline_dir), "new": ROOT}
     if file.exists() and not given.resume:
         say(f"earlier results moved to {file.rename(file.with_name(f'compare-{time.time_ns()}.jsonl'))}")
     earlier, old = recorded(file), git(checkouts["old"], "rev-parse", "HEAD")
     if any(run["side"] == "old" and not old.startswith(run["commit"]) for run in earlier):
         sys.exit(f"{file} holds a comparison with another commit; leave out --resume")
-    due = [name for name in given.only if all(run["run"] != name for run in earlier)]
-    for checkout in checkouts.values() if due else []:
-        prepare(checkout)
-    failures = sum(not record(file, checkouts, run, given.rounds) for run in due)
+    done = {run.get("job") for run in earlier}
+    due = [(name, start) for start in range(given.starts) for name in given.only if f"{name} {start + 1}" not in done]
+    networks = [name for name in given.only if name in NETWORKS]
+    builds = prepare_builds(given, checkouts["old"], networks) if networks else {}
+    failures = 0
+    for name, start in due:
+        order = SIDES[::-1] if start % 2 else SIDES
+        rounds = 1 if given.short else ROUNDS[start % 2]
+        if name in NETWORKS:
+            work = load_in_turn(given, {side: builds[side] for side in order}, name, rounds)
+        else:
+            work = time_commands({side: checkouts[side] for side in order}, rounds)
+        failures += not record(file, checkouts, f"{name} {start + 1}", work)
     if failures:
         say(f"{failures} runs failed; add --resume to repeat them")
-    return show(given) and not failures
+    return (show(given) or given.short or not given.starts) and not failures
 
 
 def show(given: argparse.Namespace) -> bool:
     """print the table of a finished, running or interrupted comparison"""
     summary = summarize(recorded(given.results / "compare.jsonl"))
     print(targets_table(summary))
-    asked = {*given.only, *(load.run for run in given.only for load in TURNS.get(run, []))}
-    return all(verdict(summary, target) == "met" for target in TARGETS if target.run in asked)
+    asked = [load.run for name in given.only for load in TURNS.get(name, [])] + [*(COMMANDS if "commands" in given.only else ())]
+    return all(verdict(summary, target) in ("", "met") for target in TARGETS if target.run in asked)
 
 
 def measure(given: argparse.Namespace) -> bool:
     """measure the loads and committees that the comparison leaves out, on this checkout only (about 15 minutes)"""
-    prepare(ROOT)
-    return all([record(given.results / "measure.jsonl", {"new": ROOT}, run, 1) for run in given.only])
+    train(ROOT)
+    return all([record(given.results / "measure.jsonl", {"new": ROOT}, run, run_alone(run)) for run in given.only])
 
 
 def write(given: argparse.Namespace) -> bool:
@@ -449,7 +546,7 @@ def write(given: argparse.Namespace) -> bool:
     compared = [run for run in recorded(given.results / "compare.jsonl") if run["side"] == "new"]
     newest = {run["run"]: run for run in recorded(given.results / "measure.jsonl")}
     summary, fresh = json.loads(saved.read_text()), summarize([*compared, *newest.values()])
-    if any(f"{run} new" in summary and f"{run} new" not in fresh for run in RUNS):  # Earlier figures stay, with their origin.
+    if any(f"{run} new" in summary and f"{run} new" not in fresh for run in MEASURED | LOADS):  # Earlier figures stay, with their origin.
         fresh |= {name: list(dict.fromkeys(summary[name] + fresh.get(name, []))) for name in ("date", "machine", "new")}
     summary |= fresh
     saved.write_text("{\n" + ",\n".join(f"  {json.dumps(name)}: {json.dumps(value)}" for name, value in summary.items()) + "\n}\n")
@@ -469,13 +566,16 @@ def main(arguments: list[str]) -> int:
         command.set_defaults(action=action)
         command.add_argument("--results", type=Path, default=WORK, metavar="DIR", help="the results folder (default: target/performance)")
         if runs:
-            command.add_argument("--only", nargs="+", choices=list(COMPARED | runs), default=list(runs), help="only these runs")
+            command.add_argument("--only", nargs="+", choices=list(runs), default=list(runs), help="only these runs")
         if action is compare:
             command.add_argument("commit", nargs="?", default=BASELINE, help=f"the old build (default: {BASELINE})")
             command.add_argument("--baseline-dir", type=Path, metavar="DIR", help="an existing checkout of that commit")
-            command.add_argument("--rounds", type=int, default=5, help="a ratio is the median of the rounds' ratios (default: 5)")
+            command.add_argument("--starts", type=int, default=2, help="starts of each network, with 3 and 2 rounds; 0 only prepares (default: 2)")
+            command.add_argument("--short", action="store_true", help="only try the script, in DIR/short: one round, small counts, no musts")
             command.add_argument("--resume", action="store_true", help="keep the recorded runs, and make only the missing ones")
     given = parser.parse_args(arguments)
+    if getattr(given, "short", False):
+        given.results, given.starts = given.results / "short", min(given.starts, 1)
     return 0 if given.action(given) else 1
 
 

@@ -12,7 +12,6 @@ import contextlib
 import json
 import os
 import re
-import resource
 import shutil
 import signal
 import statistics
@@ -24,10 +23,9 @@ import urllib.request
 from pathlib import Path
 from typing import Any, Callable, NamedTuple
 
-from performance import ROOT, SIDES, Json, adn, await_report, baseline, git, machine, number, recorded, say, started, table
+from performance import BASELINE, ROOT, SIDES, Json, adn, await_report, baseline, children_seconds, find_jars, find_jdk, git
+from performance import install_with_our_bench, machine, number, recorded, say, started, table
 
-BASELINE = "d427a8d83"
-SOURCES = ("BenchMain", "StoreBench", "StoreLoad", "UnsignedBlocks", "PlayedEntry")
 BLOCKS_PER_DAY = 43_200
 START_TIMEOUT_SECONDS = 300
 ROUNDS = 3
@@ -69,24 +67,16 @@ ROWS = [
 ]
 
 
-def children_seconds() -> float:
-    used = resource.getrusage(resource.RUSAGE_CHILDREN)
-    return used.ru_utime + used.ru_stime
-
-
 class Build:
     """A checkout, and the folder for its aged home and its backups."""
 
     def __init__(self, checkout: Path, folder: Path, divisor: int):
         self.checkout, self.folder, self.divisor = checkout, folder, divisor
-        self.jars = checkout / "target" / os.environ.get("ADN_BUILD", "network-upgrades")
-        self.class_path = f"{folder}/classes:{self.jars}/adn.jar:{self.jars}/adn-tools.jar"
-        self.jdk = Path(os.environ["JAVA_HOME"], "bin")
         self.home, self.backups = folder / "aged", folder / "backups"
+        folder.mkdir(parents=True, exist_ok=True)
         adn(checkout, "version")  # builds it
-        sources = [ROOT / f"src/tools/java/org/alphadelta/bench/{name}.java" for name in SOURCES]
-        options = ["-J-XX:TieredStopAtLevel=1", "-proc:none", "-parameters", "-cp", self.class_path, "-d", folder / "classes"]
-        subprocess.run([self.jdk / "javac", *options, *sources], check=True)
+        self.jars = find_jars(ROOT if checkout == ROOT else install_with_our_bench(checkout, folder))
+        self.class_path = f"{self.jars}/adn.jar:{self.jars}/adn-tools.jar"
 
     def bench(self, *arguments: Any) -> Json:
         words = [str(word // self.divisor if isinstance(word, int) else word) for word in arguments]
@@ -94,7 +84,7 @@ class Build:
         options = "-Xmx3g -Xmn256m -XX:+UseSerialGC -XX:-UsePerfData -XX:FreqInlineSize=35 --enable-native-access=ALL-UNNAMED".split()
         options += [f"-Dadn.jar={self.jars}/adn.jar", f"-Dlogback.configurationFile={self.checkout}/conf/logback.xml"]
         with tempfile.TemporaryFile() as out, tempfile.TemporaryDirectory(dir=self.folder) as scratch:
-            java = [self.jdk / "java", *options, f"-Djava.io.tmpdir={scratch}", "-cp", self.class_path]
+            java = [find_jdk() / "java", *options, f"-Djava.io.tmpdir={scratch}", "-cp", self.class_path]
             with subprocess.Popen([*java, "org.alphadelta.bench.BenchMain", "store", *words, "-o", "json"], stdout=out) as process:
                 try:
                     process.wait()  # A busy machine may take any time, and still counts the same bytes.
@@ -175,8 +165,6 @@ def main() -> int:
     parser.add_argument("--side", choices=SIDES, help="keep the results of the other build; that is sound for bytes, but not for times")
     parser.add_argument("--short", action="store_true", help="only try the script, with small counts and without the musts")
     given = parser.parse_args()
-    if "JAVA_HOME" not in os.environ:
-        parser.error("set JAVA_HOME to a JDK")
     results = given.results.resolve() / ("short" if given.short else "full")
     file = results / "reports.jsonl"
     builds = {

@@ -2,17 +2,25 @@ package org.alphadelta.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,7 +36,8 @@ class AgreementBenchTest {
         "agreement --stopped 2 | --stopped: found 2, expected 0 to 1",
         "agreement --then via=batch,window=1001 | --accounts: found 1000, expected 1001",
         "agreement --then validators=2 | --then: found validators=2, expected values of",
-        "agreement --then window=1 --rate 5 | --then does not work with --rate",
+        "agreement --then via=p2p,remote | --remote and --await-answers need HTTP",
+        "agreement --history 500 | A history takes long",
         "member --committee 1 | --committee: found 1, expected 2 to 100",
         "agreement --seconds 0 | --seconds: found 0, expected 1 to 3600",
         "agreement --validators 101 | --validators: found 101, expected 1 to 100",
@@ -72,6 +81,7 @@ class AgreementBenchTest {
             List.of(1),
             List.of(),
             List.of(),
+            Rounded.to(2, 0.5),
             0,
             1);
     var phase = new AgreementBench.PhaseReport(measured, 5, Via.P2P, 2);
@@ -90,7 +100,7 @@ class AgreementBenchTest {
               "frames_received_per_block":{},"frames_sent_per_block":{"vote":6.00}},
              "resident_mb":[3],"resident_mb_each_30_s":[2],"anonymous_mb_each_30_s":[1],
              "warm_up_tx_per_second_each_30_s":[],"warm_up_written_bytes_per_tx_each_30_s":[],
-             "warm_up_s":0,"measured_s":1,"window":5,"via":"p2p","sync_delay_ms":2}
+             "collecting":0.50,"warm_up_s":0,"measured_s":1,"window":5,"via":"p2p","sync_delay_ms":2}
             """);
   }
 
@@ -130,5 +140,52 @@ class AgreementBenchTest {
     assertThat(next.transaction().sender()).isEqualTo(first.signed().transaction().sender());
     assertThat(next.transaction().sequence()).isEqualTo(1);
     assertThat(next.canonical().length()).isEqualTo(Senders.BYTES);
+  }
+
+  @Test
+  void signingAheadGivesTheSameTransfersAndNoMemoTwice() {
+    ChainId chain = new ChainId(NetworkId.DEVNET, 0, ChainKind.ALPHA, Sha256.plain(Bytes.EMPTY));
+    Senders ahead = new Senders(chain, Senders.accounts(4), 2);
+    Senders late = new Senders(chain, Senders.accounts(4), 2);
+    Set<Bytes> memos = new HashSet<>();
+    for (int i = 0; i < 30; i++) {
+      ahead.signAhead(i % 5 == 0 ? i : 0);
+      Senders.Transfer transfer = late.next().orElseThrow();
+      assertThat(ahead.next()).contains(transfer);
+      ahead.done(transfer);
+      late.done(transfer);
+      memos.add(((Payload.TransferPublic) transfer.signed().transaction().payload()).memo());
+    }
+    assertThat(memos).hasSize(30);
+  }
+
+  @Test
+  void aWaitingClientPollsOnlyWhatHasNoHeightAndCountsNoDroppedTransfer() throws IOException {
+    ChainId chain = new ChainId(NetworkId.DEVNET, 0, ChainKind.ALPHA, Sha256.plain(Bytes.EMPTY));
+    Senders senders = new Senders(chain, Senders.accounts(3), 1);
+    List<SignedTransaction> batch =
+        List.of(senders.numbered(0), senders.numbered(1), senders.numbered(2));
+    try (ServerSocket port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        WaitingChannel channel =
+            new WaitingChannel(new RestConnection(port.getLocalPort()), true, new AtomicBoolean());
+        Socket node = port.accept()) {
+      answer(node, "Server: older", "{'results':[{},{},{}]}");
+      answer(node, "Preference-Applied: wait=5", "{'results':[{'height':'7'},{},{}]}");
+      for (String status : List.of("pending", "included", "dropped")) {
+        answer(node, "Server: newer", "{'status':'" + status + "'}");
+      }
+      node.shutdownOutput();
+
+      assertThat(channel.send(batch)).isEmpty();
+      assertThat(channel.hasAwaitedBlocks()).isFalse();
+      assertThat(channel.send(batch)).containsExactly(batch.getLast());
+      assertThat(channel.hasAwaitedBlocks()).isTrue();
+    }
+  }
+
+  private static void answer(Socket node, String header, String json) throws IOException {
+    String head =
+        "HTTP/1.1 202 OK\r\n" + header + "\r\nContent-Length: " + json.length() + "\r\n\r\n";
+    node.getOutputStream().write(Bytes.utf8(head + json.replace('\'', '"')).toArray());
   }
 }

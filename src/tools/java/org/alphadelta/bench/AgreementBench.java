@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.alphadelta.core.OperatorError;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.harness.LiveNetwork;
 import picocli.CommandLine.Command;
@@ -32,7 +31,6 @@ import picocli.CommandLine.Option;
       "  adn bench agreement --timing default --delay-ms 50 --uplink-kbit 2000 --rate 100"
     })
 final class AgreementBench extends Benchmark {
-  private static final int MAX_RATE = 100_000;
 
   /** The transactions in a typical block of four validators under heavy load. */
   private static final int MAX_FLOOR_TRANSACTIONS = 500;
@@ -40,7 +38,7 @@ final class AgreementBench extends Benchmark {
   private static final int MAX_ACCOUNTS = 1_000_000;
 
   /** More keys would take long to derive, and a run of minutes would not reach them. */
-  private static final int MAX_SENDERS = 200_000;
+  static final int MAX_SENDERS = 100_000;
 
   @Mixin private final Phase first = new Phase();
   @Mixin private final NetworkOptions shape = new NetworkOptions();
@@ -52,7 +50,7 @@ final class AgreementBench extends Benchmark {
 
   @Option(
       names = "--accounts",
-      description = "Number of accounts; up to 200,000 of them send (default: ${DEFAULT-VALUE}).")
+      description = "Number of accounts; up to 100,000 of them send (default: ${DEFAULT-VALUE}).")
   private int accounts = 1_000;
 
   @Option(
@@ -60,15 +58,11 @@ final class AgreementBench extends Benchmark {
       paramLabel = "PHASE",
       description =
           "Afterwards, measure another load on the same validators, such as window=1,warm-up=5. "
-              + "A phase may set window, via, sync-delay-ms, warm-up and seconds; the others have their defaults. May be repeated.")
+              + "A phase may set the options that describe a load, and inherits none of them. May be repeated.")
   private List<String> then = new ArrayList<>();
 
-  @Option(
-      names = "--rate",
-      description =
-          "Submit this many transfers a second instead of keeping --window in flight. Each "
-              + "account still has at most one in flight.")
-  private int rate;
+  @Option(names = "--prepare", description = "Only create the network in --keep.")
+  private boolean onlyPrepares;
 
   @Option(
       names = "--floor-seconds",
@@ -79,11 +73,10 @@ final class AgreementBench extends Benchmark {
   record PhaseReport(
       @JsonUnwrapped LoadedNetwork.Measured measured, int window, Via via, int syncDelayMs) {}
 
+  /** Each phase has a {@link PhaseReport} or a {@link BalanceReaders.Report}. */
   @JsonInclude(JsonInclude.Include.NON_EMPTY)
   record Report(
-      @JsonUnwrapped PhaseReport first,
-      Optional<Floor.Report> floor,
-      Map<Integer, PhaseReport> then) {}
+      @JsonUnwrapped Object first, Optional<Floor.Report> floor, Map<Integer, Object> then) {}
 
   @Override
   void checkOptions() {
@@ -93,11 +86,8 @@ final class AgreementBench extends Benchmark {
       phase.checkOptions();
       requireWithin("--accounts", accounts, Math.max(2, phase.window), MAX_ACCOUNTS);
     }
-    requireWithin("--rate", rate, 0, MAX_RATE);
+
     requireWithin("--floor-seconds", floorSeconds, 0, RunOptions.MAX_SECONDS);
-    if (rate > 0 && !then.isEmpty()) {
-      throw OperatorError.usage("--then does not work with --rate. Leave out one of them.");
-    }
   }
 
   private List<Phase> phases() {
@@ -105,20 +95,20 @@ final class AgreementBench extends Benchmark {
   }
 
   @Override
-  Report measure() throws IOException {
+  Object measure() throws IOException {
     new Training(this::say).beforeBenchmark();
     List<String> java = first.run.java();
+    List<KeyPair> keys = Senders.accounts(Math.min(accounts, MAX_SENDERS));
+    if (onlyPrepares) {
+      return Map.of("kept", shape.prepare(validators, keys, accounts, java).toString());
+    }
     Optional<Floor.Report> floor =
         floorSeconds > 0 ? Optional.of(floor().measure(java)) : Optional.empty();
-    List<KeyPair> keys = Senders.accounts(Math.min(accounts, MAX_SENDERS));
+
     try (TemporaryFolder folder = TemporaryFolder.create();
         LiveNetwork network =
-            shape.foundOrCopy(
-                folder.path().resolve("network"),
-                validators,
-                Senders.padded(keys, accounts),
-                java)) {
-      LoadedNetwork loaded = shape.start(network, keys, java);
+            shape.foundOrCopy(folder.path().resolve("network"), validators, keys, accounts, java)) {
+      LoadedNetwork loaded = shape.start(network, keys, accounts, java);
       Report report = new Report(measure(loaded, first), floor, new TreeMap<>());
       for (int i = 0; i < then.size(); i++) {
         report.then().put(i + 1, measure(loaded, Phase.parse(then.get(i))));
@@ -128,15 +118,20 @@ final class AgreementBench extends Benchmark {
     }
   }
 
-  private PhaseReport measure(LoadedNetwork loaded, Phase phase) throws IOException {
+  private Object measure(LoadedNetwork loaded, Phase phase) throws IOException {
     say(
         "Warming up for "
             + phase.run.warmUp
             + " s, and measuring for "
             + phase.run.seconds
             + " s.");
-    return new PhaseReport(
-        loaded.measure(phase, rate), phase.window, phase.via, phase.syncDelayMillis);
+    loaded.awaitProgress();
+    if (phase.slowsDown) {
+      loaded.voteForDefaultInterval();
+    }
+    return phase.readers > 0
+        ? new BalanceReaders(loaded.entryNodes().getFirst(), loaded.senders(), phase).measure()
+        : new PhaseReport(loaded.measure(phase), phase.window, phase.via, phase.syncDelayMillis);
   }
 
   private Floor floor() {

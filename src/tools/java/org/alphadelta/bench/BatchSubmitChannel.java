@@ -12,7 +12,7 @@ import org.alphadelta.wire.PeerMessage.TransactionGossip;
 
 /** Submits many transactions per HTTP request. */
 record BatchSubmitChannel(RestConnection connection) implements SubmitChannel {
-  private static final String PATH = "/network/transaction/batch";
+  static final String PATH = "/network/transaction/batch";
   private static final int ACCEPTED = 202;
 
   @Override

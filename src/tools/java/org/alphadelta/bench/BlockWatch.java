@@ -2,7 +2,6 @@ package org.alphadelta.bench;
 
 import java.io.IOException;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
@@ -29,33 +28,38 @@ final class BlockWatch implements AutoCloseable {
    * @param peer a connection to the node that nothing else reads from
    */
   BlockWatch(
-      WireClient peer, LiveMember node, ChainId chain, LongFunction<Optional<CertifiedBlock>> known)
+      WireClient peer,
+      LiveMember node,
+      boolean isRemote,
+      ChainId chain,
+      LongFunction<Optional<CertifiedBlock>> known)
       throws IOException {
     this.known = known;
     this.chain = chain;
     this.peer = peer;
-    this.blocks = new RestConnection(node.restPort());
+    this.blocks = new RestConnection(node.restPort(), RestConnection.source(isRemote, 0));
     this.height = node.height(chain.kind());
   }
 
   /**
-   * Waits for the node's next peer message. If it announces new blocks, passes them to {@code
-   * reader} in order and returns true.
+   * Waits for the node's next peer message. If it announces new blocks, returns true, after passing
+   * them in order to clients that need them.
    */
-  boolean next(Consumer<CommittedBlock> reader) throws IOException {
+  boolean next(LoadGenerator clients) throws IOException {
     long before = height;
     if (peer.next() instanceof ChainStatus(ChainKind kind, long newest, var hash, var clock)
         && kind == chain.kind()) {
-      while (height < newest) {
+      while (height < newest && clients.needsBlocks()) {
         height++;
         String prefix = "/" + chain.network().label() + "/" + kind.label() + "/block/";
         String path = prefix + height + "?canonical=true";
         Optional<CertifiedBlock> block = known.apply(height);
-        reader.accept(
+        clients.included(
             block.isPresent()
                 ? CommittedBlock.of(block.get())
                 : CommittedBlock.CODEC.decode(blocks.read(path)).orThrow());
       }
+      height = Math.max(height, newest);
     }
     return height > before;
   }

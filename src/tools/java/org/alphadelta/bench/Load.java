@@ -1,4 +1,13 @@
 package org.alphadelta.bench;
 
-/** A load that keeps {@code window} transfers in flight, and submits them over {@code via}. */
-record Load(int window, Via via) {}
+/**
+ * A load that keeps {@code window} transfers in flight, and submits them over {@code via}.
+ *
+ * @param isRemote whether the nodes apply their limits for clients on other hosts
+ * @param waits whether a post asks to be answered when its transfers are final
+ */
+record Load(int window, Via via, boolean isRemote, boolean waits) {
+  Load(int window, Via via) {
+    this(window, via, false, false);
+  }
+}

@@ -11,6 +11,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.Signature;
 import org.alphadelta.ledger.CommittedBlock;
@@ -56,6 +58,10 @@ final class LoadGenerator implements AutoCloseable {
   /** Whether the transfers that replace those of a block are being signed. */
   private volatile boolean signing;
 
+  /** Whether the nodes answer posts when they are final, so that no block must be read. */
+  private volatile boolean isAnswered;
+
+  private int window;
   private double owed;
   private long done;
   private long refused;
@@ -88,10 +94,14 @@ final class LoadGenerator implements AutoCloseable {
     for (List<SubmitChannel> node : entries) {
       BlockingQueue<SignedTransaction> queue = new LinkedBlockingQueue<>();
       queues.add(queue);
+      Lock gathering = new ReentrantLock(true);
       node.forEach(
           entry ->
               threads.add(
-                  Thread.ofPlatform().daemon().name("bench").start(() -> send(queue, entry))));
+                  Thread.ofPlatform()
+                      .daemon()
+                      .name("bench")
+                      .start(() -> send(queue, gathering, entry))));
     }
   }
 
@@ -101,9 +111,12 @@ final class LoadGenerator implements AutoCloseable {
    */
   synchronized void keep(int window) {
     loop = Loop.CLOSED;
+    this.window = window;
+    signing = true;
     for (int i = 0; i < window; i++) {
-      begin();
+      begin(senders.next());
     }
+    signing = false;
     later.scheduleWithFixedDelay(this::findLost, LOST_NANOS, LOST_NANOS, TimeUnit.NANOSECONDS);
   }
 
@@ -115,8 +128,8 @@ final class LoadGenerator implements AutoCloseable {
   }
 
   private synchronized void owe(double more) {
-    for (owed += more; owed >= 1; owed--) {
-      begin();
+    for (owed += more; owed >= 1 && loop == Loop.OPEN; owed--) {
+      begin(senders.next());
     }
   }
 
@@ -126,16 +139,14 @@ final class LoadGenerator implements AutoCloseable {
     return outstanding.isEmpty();
   }
 
-  private void begin() {
-    long begun = clock.nanos();
-    Optional<Senders.Transfer> next = senders.next();
+  private void begin(Optional<Senders.Transfer> next) {
     if (next.isEmpty()
         || (loop == Loop.OPEN && queues.get(next.get().node()).size() >= MAX_QUEUED)) {
       unsent++;
       next.ifPresent(senders::takeBack);
       return;
     }
-    outstanding.put(next.get().signed().signature(), new Outstanding(next.get(), begun));
+    outstanding.put(next.get().signed().signature(), new Outstanding(next.get(), clock.nanos()));
     queue(next.get());
   }
 
@@ -145,15 +156,16 @@ final class LoadGenerator implements AutoCloseable {
     }
   }
 
-  private void send(BlockingQueue<SignedTransaction> queue, SubmitChannel entry) {
+  private void send(BlockingQueue<SignedTransaction> queue, Lock gathering, SubmitChannel entry) {
     try (entry) {
       while (true) {
-        List<SignedTransaction> due = new ArrayList<>(List.of(queue.take()));
-        while (entry.lingers() && signing && queue.size() < entry.most() - 1) {
-          Thread.sleep(1);
+        List<SignedTransaction> due = gather(queue, gathering, entry);
+        List<SignedTransaction> rejected = entry.send(due);
+        rejected.forEach(this::refused);
+        if (entry.hasAwaitedBlocks()) {
+          isAnswered = true;
+          complete(due.stream().filter(one -> !rejected.contains(one)).toList());
         }
-        queue.drainTo(due, entry.most() - 1);
-        entry.send(due).forEach(this::refused);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -161,6 +173,23 @@ final class LoadGenerator implements AutoCloseable {
       synchronized (this) {
         failure = Optional.of(e);
       }
+    }
+  }
+
+  /** One channel of a node gathers at a time, because several would split a batch among them. */
+  private List<SignedTransaction> gather(
+      BlockingQueue<SignedTransaction> queue, Lock gathering, SubmitChannel entry)
+      throws InterruptedException {
+    gathering.lockInterruptibly();
+    try {
+      List<SignedTransaction> due = new ArrayList<>(List.of(queue.take()));
+      while (entry.lingers() && signing && queue.size() < entry.most() - 1) {
+        Thread.sleep(1);
+      }
+      queue.drainTo(due, entry.most() - 1);
+      return due;
+    } finally {
+      gathering.unlock();
     }
   }
 
@@ -192,13 +221,21 @@ final class LoadGenerator implements AutoCloseable {
     }
   }
 
+  boolean needsBlocks() {
+    return !isAnswered;
+  }
+
   /** Records the transfers in a durable block as completed. */
   synchronized void included(CommittedBlock committed) {
-    signing = true;
     blocks++;
     secondRoundBlocks += committed.certificate().filter(own -> own.round() > 0).isPresent() ? 1 : 0;
+    complete(committed.block().transactions());
+  }
+
+  private synchronized void complete(List<SignedTransaction> included) {
+    signing = true;
     long now = clock.nanos();
-    for (SignedTransaction signed : committed.block().transactions()) {
+    for (SignedTransaction signed : included) {
       Outstanding one = outstanding.remove(signed.signature());
       if (one != null) {
         done++;
@@ -206,7 +243,8 @@ final class LoadGenerator implements AutoCloseable {
         latencies.add(now - one.begun());
         senders.done(one.transfer());
         if (loop == Loop.CLOSED) {
-          begin();
+          // Each node keeps its share of the window, so that a batch stays together.
+          begin(window < queues.size() ? senders.next() : senders.next(one.transfer().node()));
         }
       }
     }

@@ -13,7 +13,7 @@ import org.alphadelta.api.json.Json.Numeric;
  * @param clientBusy the same for this process, which makes the load
  * @param othersBusy the same for unrelated processes, if known
  * @param secondRoundBlocks how many of the {@code blocks} of the loaded chain needed more than one
- *     round
+ *     round. Clients whose posts wait read hardly any block.
  */
 record LoadResult(
     BigDecimal txPerSecond,

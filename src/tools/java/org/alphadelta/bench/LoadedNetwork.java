@@ -12,7 +12,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongFunction;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.chain.ChainKind;
@@ -20,6 +22,8 @@ import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.Memory;
+import org.alphadelta.harness.OperatorCommands;
+import org.alphadelta.harness.Terminal;
 import org.alphadelta.harness.Waiting;
 import org.alphadelta.harness.WireClient;
 import org.alphadelta.ledger.CertifiedBlock;
@@ -43,12 +47,18 @@ record LoadedNetwork(
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
   private static final Duration POLL = Duration.ofMillis(50);
 
+  /** A first start may have to write a million accounts. */
+  private static final Duration START_TIMEOUT = Duration.ofMinutes(15);
+
   /** The longest wait for the block that ends a warm-up or a measurement. */
   private static final Duration LAST_BLOCK = Duration.ofSeconds(20);
 
   /**
    * The result of measuring a network under one transfer load, with the validators' memory use in
    * MiB.
+   *
+   * @param collecting the share of validators whose collector ran, as the mean of the first and the
+   *     last moment
    */
   record Measured(
       @JsonUnwrapped LoadResult result,
@@ -58,6 +68,7 @@ record LoadedNetwork(
       @JsonProperty("anonymous_mb_each_30_s") List<Integer> anonymousSamples,
       @JsonProperty("warm_up_tx_per_second_each_30_s") List<BigDecimal> warmUpRates,
       @JsonProperty("warm_up_written_bytes_per_tx_each_30_s") List<BigDecimal> warmUpBytes,
+      BigDecimal collecting,
       int warmUpS,
       int measuredS) {}
 
@@ -69,7 +80,7 @@ record LoadedNetwork(
       options.add(MeteredNode.option(NetworkSample.counts(member)));
       network.start(member, MeteredNode.class, options, new SyncMeter(member).install());
     }
-    awaitBlocks(network, nodes, TIMEOUT);
+    awaitBlocks(network, nodes, START_TIMEOUT);
     PeerTraffic.of(nodes); // The first scrape is slow, and must not fall into a measurement.
   }
 
@@ -93,19 +104,70 @@ record LoadedNetwork(
     return member.height(ChainKind.DELTA) >= 1 && member.height(ChainKind.ALPHA) >= 1;
   }
 
+  /**
+   * Waits for a new block on all validators. They may have to reconnect after a comparison has
+   * frozen them.
+   */
+  void awaitProgress() throws IOException {
+    long height = validators.stream().mapToLong(LiveMember::newestHeight).max().orElseThrow();
+    awaitAll("a new block", member -> member.newestHeight() > height);
+  }
+
+  /** Gives warm validators the block interval of a real network. */
+  void voteForDefaultInterval() throws IOException {
+    String id =
+        OperatorCommands.json(
+                Terminal.words(
+                    "validator propose parameters --block-interval-ms 2000 --min-block-interval-ms 1900 --home %s",
+                    validators.getFirst().home()))
+            .at("/change/change_id")
+            .asText();
+    awaitAll("the proposal", member -> member.has("validators", "change-proposed"));
+    // The votes that come after the deciding one may be refused.
+    awaitAll(
+        "a vote",
+        member ->
+            OperatorCommands.succeeds("proposal vote %s yes --yes --home %s", id, member.home())
+                || hasNewParameters(member));
+    awaitAll("the new block interval", LoadedNetwork::hasNewParameters);
+  }
+
+  private static boolean hasNewParameters(LiveMember member) {
+    return member.has("validators", "delta-followed");
+  }
+
+  private void awaitAll(String what, Predicate<LiveMember> condition) throws IOException {
+    for (LiveMember member : validators) {
+      if (!Waiting.until(TIMEOUT, POLL, () -> condition.test(member))) {
+        throw new IOException(
+            member.name() + " still lacks " + what + ": " + network.logTail(member));
+      }
+    }
+  }
+
+  private double readCollectingShare() {
+    return CollectorWatch.readShare(validators.stream().map(network::pid).toList());
+  }
+
   /** Measures the network with a fixed number of transfers in flight, or at a positive rate. */
-  Measured measure(Phase phase, int perSecond) throws IOException {
+  Measured measure(Phase phase) throws IOException {
     for (LiveMember member : validators) {
       new SyncMeter(member).delay(phase.syncDelayMillis);
     }
-    Load load = new Load(phase.window, phase.via);
-    try (BlockWatch watch = watch(height -> Optional.empty());
+    senders.useFirst(phase.senders);
+    senders.signAhead(phase.signAhead);
+    Load load = new Load(phase.window, phase.via, phase.isRemote, phase.waits);
+    try (BlockWatch watch = watch(load.isRemote(), height -> Optional.empty());
         LoadGenerator clients = clients(load)) {
-      if (perSecond > 0) {
-        clients.offer(perSecond);
-        return measure(watch, clients, phase.run);
+      if (phase.rate > 0) {
+        clients.offer(phase.rate);
+      } else {
+        clients.keep(load.window());
       }
-      clients.keep(load.window());
+      for (int left = phase.collectionWait; left > 0 && readCollectingShare() < 0.5; left--) {
+        follow(watch, clients, 1);
+        LoadGenerator.Progress unused = clients.take();
+      }
       Measured measured = measure(watch, clients, phase.run);
       drain(watch, clients);
       return measured;
@@ -129,7 +191,7 @@ record LoadedNetwork(
       if (clock.nanos() - begun > TIMEOUT.toNanos()) {
         throw new IOException("some transfers were never included in a block");
       }
-      watch.next(clients::included);
+      watch.next(clients);
     }
   }
 
@@ -142,6 +204,7 @@ record LoadedNetwork(
       stretches.add(clients.take());
       samples.add(sample());
     }
+    double collecting = readCollectingShare();
     List<Integer> largest = new ArrayList<>();
     List<Integer> anonymous = new ArrayList<>();
     for (int left = run.seconds; left > 0; left -= SAMPLE_SECONDS) {
@@ -168,6 +231,7 @@ record LoadedNetwork(
         anonymous,
         warmUp.stream().map(LoadResult::txPerSecond).toList(),
         warmUp.stream().map(LoadResult::writtenBytesPerTx).toList(),
+        Rounded.to(2, (collecting + readCollectingShare()) / 2),
         run.warmUp,
         run.seconds);
   }
@@ -202,27 +266,45 @@ record LoadedNetwork(
    * Follows the first validator. It need not spend CPU time on serving the {@code known} blocks.
    */
   BlockWatch watch(LongFunction<Optional<CertifiedBlock>> known) throws IOException {
+    return watch(false, known);
+  }
+
+  private BlockWatch watch(boolean isRemote, LongFunction<Optional<CertifiedBlock>> known)
+      throws IOException {
     LiveMember first = validators.getFirst();
-    return new BlockWatch(dial(first), first, senders.chain(), known);
+    return new BlockWatch(dial(first), first, isRemote, senders.chain(), known);
   }
 
   private LoadGenerator clients(Load load) throws IOException {
-    int connections = Math.min(Math.ceilDiv(load.window(), entryNodes.size()), MAX_CONNECTIONS);
+    int connections =
+        load.via() == Via.REST || load.waits()
+            ? Math.min(Math.ceilDiv(load.window(), entryNodes.size()), MAX_CONNECTIONS)
+            : 1;
+    AtomicBoolean isWaitingOffered = new AtomicBoolean();
     List<List<SubmitChannel>> all = new ArrayList<>();
     for (LiveMember member : entryNodes) {
       List<SubmitChannel> own = new ArrayList<>();
-      switch (load.via()) {
-        case P2P -> own.add(new PeerSubmitChannel(dial(member)));
-        case BATCH -> own.add(new BatchSubmitChannel(new RestConnection(member.restPort())));
-        case REST -> {
-          while (own.size() < connections) {
-            own.add(new RestSubmitChannel(new RestConnection(member.restPort())));
-          }
-        }
+      while (own.size() < connections) {
+        own.add(openChannel(member, load, isWaitingOffered));
       }
       all.add(own);
     }
     return new LoadGenerator(senders, all);
+  }
+
+  private SubmitChannel openChannel(LiveMember member, Load load, AtomicBoolean isWaitingOffered)
+      throws IOException {
+    if (load.via() == Via.P2P) {
+      return new PeerSubmitChannel(dial(member));
+    }
+    RestConnection connection =
+        new RestConnection(member.restPort(), RestConnection.source(load.isRemote(), 1));
+    if (load.waits()) {
+      return new WaitingChannel(connection, load.via() == Via.BATCH, isWaitingOffered);
+    }
+    return load.via() == Via.BATCH
+        ? new BatchSubmitChannel(connection)
+        : new RestSubmitChannel(connection);
   }
 
   /**
@@ -250,7 +332,7 @@ record LoadedNetwork(
     long end = clock.nanos() + Duration.ofSeconds(seconds).toNanos();
     boolean atBlock = true;
     while (clock.nanos() - end < (atBlock ? 0 : LAST_BLOCK.toNanos())) {
-      atBlock = watch.next(clients::included);
+      atBlock = watch.next(clients);
     }
   }
 }

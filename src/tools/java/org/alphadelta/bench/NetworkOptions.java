@@ -34,8 +34,18 @@ final class NetworkOptions {
   /** The genesis options of a network with default timing. Only Delta starts sooner. */
   static final List<String> DEFAULT_TIMING = List.of("--delta-min-alpha-blocks", "1");
 
+  /** With these periods and the shortest notice, a phase can vote for another block interval. */
+  private static final List<String> QUICK_VOTES =
+      Terminal.words(
+          "--voting-period 2000blocks --freeze 2blocks --horizon 1000000blocks --resubmission-pause 0");
+
   private static final int MAX_DELAY_MILLIS = 1_000;
   private static final int MAX_KBIT = 1_000_000;
+
+  /** A history is made by accounts that do not send later. There are at least so many. */
+  private static final int HISTORY_ACCOUNTS = 1_000;
+
+  private static final int MAX_HISTORY = 100_000_000;
 
   enum Timing implements Labeled {
     FAST,
@@ -94,6 +104,18 @@ final class NetworkOptions {
   private @Nullable Path keep;
 
   @Option(
+      names = "--history",
+      description =
+          "Number of transfers that Alpha's stores hold before the load. Needs --keep (default: ${DEFAULT-VALUE}).")
+  private int historyTransfers;
+
+  @Option(
+      names = "--before-collection",
+      description =
+          "Keep only 100 states, and add history until the collector of old states is nearly due. Needs --keep and many accounts.")
+  private boolean beforeCollection;
+
+  @Option(
       names = "--set",
       paramLabel = "KEY=VALUE",
       description = "A line to add to each validator's adn.conf. May be repeated.")
@@ -105,30 +127,55 @@ final class NetworkOptions {
     Benchmark.requireWithin("--uplink-kbit", uplinkKbit, 0, MAX_KBIT);
     Benchmark.requireWithin(
         "--stopped", stopped, 0, validators - (int) Quorum.agreementNeeded(validators));
+    Benchmark.requireWithin("--history", historyTransfers, 0, MAX_HISTORY);
+    if (keep == null && !history().isEmpty()) {
+      throw OperatorError.usage("A history takes long to write. Name a folder for it with --keep.");
+    }
     if (keep != null && delayMillis + uplinkKbit > 0) {
       throw OperatorError.usage("--keep does not work with slow links. Leave it out.");
     }
   }
 
+  private StoreHistory history() {
+    return new StoreHistory(historyTransfers, beforeCollection);
+  }
+
   /** Creates a network in a new folder, as a copy of the kept one if there is {@code --keep}. */
-  LiveNetwork foundOrCopy(Path folder, int validators, List<PublicKey> accounts, List<String> java)
+  LiveNetwork foundOrCopy(
+      Path folder, int validators, List<KeyPair> senders, int accounts, List<String> java)
       throws IOException {
     if (keep == null) {
-      return found(folder, validators, accounts);
+      return found(folder, validators, Senders.padded(senders, accounts));
     }
-    Path kept =
-        keep.toAbsolutePath().resolve(validators + "-" + accounts.size() + "-" + timing.label());
+    SystemCommand.run(
+        Terminal.words("cp -Rp %s %s", prepare(validators, senders, accounts, java), folder));
+    SystemCommand.run(List.of("sync"));
+    return LiveNetwork.open(folder);
+  }
+
+  /** Creates the kept network unless it exists, and returns its folder. */
+  Path prepare(int validators, List<KeyPair> senders, int accounts, List<String> java)
+      throws IOException {
+    if (keep == null) {
+      throw OperatorError.usage("--prepare needs --keep.");
+    }
+    String name = validators + "-" + accounts + "-" + timing.label() + "-" + historyTransfers;
+    Path kept = keep.toAbsolutePath().resolve(beforeCollection ? name + "-due" : name);
     if (!Files.exists(kept)) {
       Path draft = Path.of(kept + ".new");
       new FileTree(new FileDisk(), draft).delete();
-      try (LiveNetwork network = found(draft, validators, accounts)) {
+      int least = history().isEmpty() ? 0 : senders.size() + HISTORY_ACCOUNTS;
+      List<PublicKey> all = Senders.padded(senders, Math.max(accounts, least));
+      try (LiveNetwork network = found(draft, validators, all)) {
         LoadedNetwork.start(network, network.members(), java); // The first start writes the state.
+        network.stop(network.members());
+        if (!history().isEmpty()) {
+          history().write(network, all.subList(senders.size(), all.size()));
+        }
       }
       Files.move(draft, kept);
     }
-    SystemCommand.run(Terminal.words("cp -Rp %s %s", kept, folder));
-    SystemCommand.run(List.of("sync"));
-    return LiveNetwork.open(folder);
+    return kept;
   }
 
   private LiveNetwork found(Path folder, int validators, List<PublicKey> accounts)
@@ -139,18 +186,26 @@ final class NetworkOptions {
         validators,
         accounts,
         timing == Timing.FAST
-            ? LiveNetwork.withoutPause(LoadedNetwork.BLOCK_INTERVAL_MILLIS)
+            ? Terminal.words(
+                "%s %s --notice %s",
+                LiveNetwork.withoutPause(LoadedNetwork.BLOCK_INTERVAL_MILLIS),
+                QUICK_VOTES,
+                (validators + 2) + "blocks")
             : DEFAULT_TIMING,
         new SlowLinks(Duration.ofMillis(delayMillis), uplinkKbit),
         HomeSetup.QUIET);
   }
 
   /** Starts the nodes, waits until both chains have blocks, and kills the stopped validators. */
-  LoadedNetwork start(LiveNetwork network, List<KeyPair> accounts, List<String> java)
+  LoadedNetwork start(LiveNetwork network, List<KeyPair> senders, int accounts, List<String> java)
       throws IOException {
     List<LiveMember> all = network.members();
+    List<String> lines = new ArrayList<>(settings);
+    if (beforeCollection) {
+      lines.addFirst("adn.state.keep-heights=" + StoreHistory.FEW_STATES.states());
+    }
     for (LiveMember member : all) {
-      Files.write(new HomeLayout(member.home()).config(), settings, StandardOpenOption.APPEND);
+      Files.write(new HomeLayout(member.home()).config(), lines, StandardOpenOption.APPEND);
     }
     List<LiveMember> running = all.subList(0, all.size() - stopped);
     List<LiveMember> entries = entry == Entry.OBSERVER ? List.of(observer(network)) : running;
@@ -161,7 +216,11 @@ final class NetworkOptions {
         network,
         running,
         entries,
-        new Senders(network.pair().chain(chain), accounts, entries.size()));
+        new Senders(
+            network.pair().chain(chain),
+            senders,
+            Senders.padded(senders, accounts),
+            entries.size()));
   }
 
   private static LiveMember observer(LiveNetwork network) throws IOException {

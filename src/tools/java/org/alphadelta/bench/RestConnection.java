@@ -1,5 +1,6 @@
 package org.alphadelta.bench;
 
+import com.google.common.net.InetAddresses;
 import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
@@ -21,6 +22,7 @@ import org.alphadelta.core.Digits;
 final class RestConnection implements AutoCloseable {
   private static final int BUFFER = 64 * 1024;
   private static final String LENGTH = "content-length:";
+  private static final String APPLIED = "preference-applied:";
   private static final int OK = 200;
   private static final Set<Integer> BUSY = Set.of(429, 503);
   private static final Duration BUSY_PAUSE = Duration.ofMillis(50);
@@ -29,12 +31,27 @@ final class RestConnection implements AutoCloseable {
   private final Socket socket;
   private final InputStream in;
 
-  record Response(int status, Bytes body) {}
+  /** {@code hasWaited} says whether the node has honoured a request to wait. */
+  record Response(int status, Bytes body, boolean hasWaited) {}
 
   RestConnection(int port) throws IOException {
-    this.socket = new Socket(InetAddress.getLoopbackAddress(), port);
+    this(port, InetAddress.getLoopbackAddress());
+  }
+
+  RestConnection(int port, InetAddress source) throws IOException {
+    this.socket = new Socket(InetAddress.getLoopbackAddress(), port, source, 0);
     socket.setTcpNoDelay(true);
     this.in = new BufferedInputStream(socket.getInputStream(), BUFFER);
+  }
+
+  /**
+   * Returns a client's address. Linux has all of 127/8, but a node takes only 127.0.0.1 for its own
+   * host.
+   */
+  static InetAddress source(boolean isRemote, int client) {
+    return isRemote
+        ? InetAddresses.forString("127.1." + client + ".1")
+        : InetAddress.getLoopbackAddress();
   }
 
   /** Makes a request fail if the node sends nothing for this long. */
@@ -60,10 +77,15 @@ final class RestConnection implements AutoCloseable {
   }
 
   Response post(String path, Bytes body) throws IOException {
+    return post(path, body, false);
+  }
+
+  Response post(String path, Bytes body, boolean waits) throws IOException {
     String head =
         "POST "
             + path
             + " HTTP/1.1\r\nHost: node\r\nContent-Type: application/octet-stream\r\n"
+            + (waits ? "Prefer: wait=5\r\n" : "")
             + "Content-Length: "
             + body.length()
             + "\r\n\r\n";
@@ -75,12 +97,14 @@ final class RestConnection implements AutoCloseable {
     socket.getOutputStream().write(request.toArray());
     String[] status = line().split(" ", 3);
     int length = 0;
+    boolean hasWaited = false;
     for (String line = line(); !line.isEmpty(); line = line()) {
+      hasWaited |= line.regionMatches(true, 0, APPLIED, 0, APPLIED.length());
       if (line.toLowerCase(Locale.ROOT).startsWith(LENGTH)) {
         length = Digits.toInt(line.substring(LENGTH.length()).trim());
       }
     }
-    return new Response(Digits.toInt(status[1]), Bytes.of(in.readNBytes(length)));
+    return new Response(Digits.toInt(status[1]), Bytes.of(in.readNBytes(length)), hasWaited);
   }
 
   private String line() throws IOException {

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import org.alphadelta.core.Bytes;
@@ -26,39 +27,84 @@ import org.alphadelta.store.leveldb.NativeLibrary;
  * Thread-safe.
  */
 final class Senders {
-  /** The size of each signed transfer, which a memo pads. */
+  /**
+   * The size of each signed transfer, which a memo pads. It is random, so that no store can
+   * compress it.
+   */
   static final int BYTES = 256;
 
   private final ChainId chain;
   private final List<KeyPair> accounts;
+  private final List<PublicKey> recipients;
   private final long[] sequences;
   private final List<Deque<Integer>> idle = new ArrayList<>();
 
-  /**
-   * Refused transfers, kept so that they need not be signed again. Signing would take CPU time from
-   * the nodes.
-   */
-  private final Map<Integer, SignedTransaction> refused = new HashMap<>();
+  /** The next transfers of each account that are signed already, in advance or before a refusal. */
+  private final Map<Integer, Deque<SignedTransaction>> signed = new HashMap<>();
 
   /** The size of the memo, by the number of leading zeros of the sequence, whose encoding grows. */
   private final Map<Integer, Integer> memos = new ConcurrentHashMap<>();
 
+  private int active;
   private int cursor;
 
   /** A signed transfer, with the index of its account and of the node that it is sent to. */
   record Transfer(int account, int node, SignedTransaction signed) {}
 
   Senders(ChainId chain, List<KeyPair> accounts, int nodes) {
+    this(chain, accounts, padded(accounts, accounts.size()), nodes);
+  }
+
+  Senders(ChainId chain, List<KeyPair> accounts, List<PublicKey> recipients, int nodes) {
     NativeLibrary.unpack(Ed25519::loadNative); // Signing competes with the nodes for the CPU.
     this.chain = chain;
     this.accounts = List.copyOf(accounts);
+    this.recipients = List.copyOf(recipients);
     this.sequences = new long[accounts.size()];
     for (int node = 0; node < nodes; node++) {
       idle.add(new ArrayDeque<>());
     }
-    for (int account = 0; account < accounts.size(); account++) {
-      idle.get(account % nodes).add(account);
+    useFirst(accounts.size());
+  }
+
+  /** Lets at most so many accounts send. No transfer may be in flight. */
+  synchronized void useFirst(int most) {
+    int count = Math.min(most, accounts.size());
+    if (count != active) {
+      active = count;
+      idle.forEach(Deque::clear);
+      for (int account = 0; account < count; account++) {
+        idle.get(account % idle.size()).add(account);
+      }
     }
+  }
+
+  /**
+   * Signs about so many of the next transfers now, because signing takes CPU time from the nodes.
+   * No transfer may be in flight.
+   */
+  synchronized void signAhead(int count) {
+    int each = Math.ceilDiv(count, active);
+    Map<Integer, Deque<SignedTransaction>> due = new HashMap<>();
+    idle.stream()
+        .flatMap(node -> node.stream().limit(count / idle.size()))
+        .forEach(account -> due.put(account, signedBy(account)));
+    due.entrySet().parallelStream()
+        .forEach(
+            entry -> {
+              Deque<SignedTransaction> ready = entry.getValue();
+              while (ready.size() < each) {
+                ready.add(sign(entry.getKey(), sequences[entry.getKey()] + ready.size()));
+              }
+            });
+  }
+
+  private Deque<SignedTransaction> signedBy(int account) {
+    return signed.computeIfAbsent(account, any -> new ArrayDeque<>(1));
+  }
+
+  List<PublicKey> recipients() {
+    return recipients;
   }
 
   ChainId chain() {
@@ -89,15 +135,23 @@ final class Senders {
   synchronized Optional<Transfer> next() {
     for (int tried = 0; tried < idle.size(); tried++) {
       cursor = (cursor + 1) % idle.size();
-      Integer account = idle.get(cursor).poll();
-      if (account != null) {
-        SignedTransaction again = refused.remove(account);
-        return Optional.of(
-            new Transfer(
-                account, cursor, again == null ? sign(account, sequences[account]) : again));
+      Optional<Transfer> next = next(cursor);
+      if (next.isPresent()) {
+        return next;
       }
     }
     return Optional.empty();
+  }
+
+  /** Returns a signed transfer for this node, unless all its accounts have one in flight. */
+  synchronized Optional<Transfer> next(int node) {
+    Integer account = idle.get(node).poll();
+    if (account == null) {
+      return Optional.empty();
+    }
+    SignedTransaction ready = signedBy(account).poll();
+    return Optional.of(
+        new Transfer(account, node, ready == null ? sign(account, sequences[account]) : ready));
   }
 
   /**
@@ -127,13 +181,15 @@ final class Senders {
   }
 
   private Transaction transfer(int account, long sequence, int memoBytes) {
-    PublicKey recipient =
-        accounts.get((int) ((account + 1 + 31 * sequence) % accounts.size())).publicKey();
+    SplittableRandom random = new SplittableRandom(sequence * accounts.size() + account);
+    PublicKey recipient = recipients.get(random.nextInt(recipients.size()));
+    byte[] memo = new byte[memoBytes];
+    random.nextBytes(memo);
     return new Transaction(
         chain,
         accounts.get(account).publicKey(),
         sequence,
-        new Payload.TransferPublic(recipient, 1, Bytes.of(new byte[memoBytes])));
+        new Payload.TransferPublic(recipient, 1, Bytes.of(memo)));
   }
 
   /** Records that a transfer has been committed, so that its account is free to send again. */
@@ -147,7 +203,7 @@ final class Senders {
    * returns this transfer again when it is the same node's turn.
    */
   synchronized void takeBack(Transfer transfer) {
-    refused.put(transfer.account(), transfer.signed());
+    signedBy(transfer.account()).addFirst(transfer.signed());
     idle.get(transfer.node()).addFirst(transfer.account());
   }
 }

@@ -34,10 +34,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/**
- * The {@code adn bench store} command. {@code .ci/storage.py} also compiles it against 0.3.0, so it
- * may use only what that release has.
- */
+/** The {@code adn bench store} command. */
 @Command(
     name = "store",
     description =
@@ -51,9 +48,6 @@ final class StoreBench extends Benchmark {
   private static final int MAX_COUNT = 5_000_000;
   private static final long BLOCKS_PER_DAY = Duration.ofDays(1).dividedBy(AgedChains.INTERVAL);
   private static final Duration START_TIMEOUT = Duration.ofMinutes(5);
-
-  /** With the usual 1,000 states, the first collection would come much later. */
-  private static final Retention FEW_STATES = new Retention(100, 0, 0);
 
   /** By this height, a store drops an old state and a certificate for each new one. */
   private static final int SETTLED_HEIGHT = 2_000;
@@ -126,7 +120,8 @@ final class StoreBench extends Benchmark {
             new TemporaryFolder(Files.createTempDirectory(MEMORY, "adn-bench"))) {
       return switch (job) {
         case TRANSFERS -> measureStore(disk.path(), Retention.STANDARD, transfers);
-        case COLLECTOR -> measureStore(disk.path(), FEW_STATES, StoreLoad.BLOCK_TRANSFERS);
+        case COLLECTOR ->
+            measureStore(disk.path(), StoreHistory.FEW_STATES, StoreLoad.BLOCK_TRANSFERS);
         case NODE -> measureNode(disk.path(), memory.path());
         case IDLE -> Map.of("disk_mb_per_day", measureGrowth(memory.path()));
         case AGE -> Map.of("home_mb", ageHome(keep.orElseThrow().toAbsolutePath()));
@@ -195,7 +190,7 @@ final class StoreBench extends Benchmark {
                   done),
               Rounded.ratio(0, done, (double) (node.height(ChainKind.ALPHA) - height)));
       while (!clients.drain()) {
-        watch.next(clients::included);
+        watch.next(clients);
       }
       return writes;
     }
@@ -205,7 +200,7 @@ final class StoreBench extends Benchmark {
       throws IOException {
     long done = 0;
     while (done < least) {
-      watch.next(clients::included);
+      watch.next(clients);
       done += clients.take().done();
     }
     return done;

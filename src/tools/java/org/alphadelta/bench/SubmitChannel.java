@@ -23,6 +23,11 @@ interface SubmitChannel extends AutoCloseable {
    */
   List<SignedTransaction> send(List<SignedTransaction> transactions) throws IOException;
 
+  /** Returns whether all transactions that the last {@link #send} did not return are final. */
+  default boolean hasAwaitedBlocks() {
+    return false;
+  }
+
   @Override
   void close() throws IOException;
 }

@@ -1,9 +1,9 @@
 package org.alphadelta.bench;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.alphadelta.consensus.message.CommitCertificate;
 import org.alphadelta.consensus.message.VoteSignature;
 import org.alphadelta.core.Bytes;
@@ -33,16 +33,22 @@ final class UnsignedBlocks {
 
   /** Takes the number of accounts, which must be those of {@link BenchChain#origin}. */
   UnsignedBlocks(int accounts) {
-    this.accounts = IntStream.range(0, accounts).mapToObj(BenchChain::key).toList();
-    this.sequences = new long[accounts];
+    this(IntStream.range(0, accounts).mapToObj(BenchChain::key).toList());
+  }
+
+  /** Takes funded accounts that have sent nothing yet. */
+  UnsignedBlocks(List<PublicKey> accounts) {
+    this.accounts = accounts;
+    this.sequences = new long[accounts.size()];
+  }
+
+  List<SignedTransaction> nextTransfers(ChainHead head, int count) {
+    return Stream.generate(() -> nextTransfer(head)).limit(count).toList();
   }
 
   /** Stores a block of transfers between random accounts, with the certificate of a bare quorum. */
   ChainHead append(ChainHead head, BlockStore store, AlphaView alpha, long millis, int transfers) {
-    List<SignedTransaction> content = new ArrayList<>();
-    while (content.size() < transfers) {
-      content.add(nextTransfer(head));
-    }
+    List<SignedTransaction> content = nextTransfers(head, transfers);
     List<PublicKey> members = head.committee().keys();
     PublicKey proposer = members.get((int) (head.height() % members.size()));
     if (!(BlockBuilder.build(head, alpha, proposer, millis, content, BenchChain.TRUSTING)
