@@ -21,6 +21,9 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @NotInMainnetBuild
 class RealSyncsIT {
+  /** Among so many small blocks, one syncs the segment. */
+  private static final int SEGMENT_HEIGHTS = 34;
+
   private static final int HEIGHTS = 5;
 
   private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -40,6 +43,7 @@ class RealSyncsIT {
         mappings.addAll(mappings(node.pid()));
         sole.awaitBlocks(HEIGHTS);
         mappings.addAll(mappings(node.pid()));
+        sole.awaitAlphaBlocks(SEGMENT_HEIGHTS);
         sole.stop(); // the stop is journaled
       } finally {
         observer.destroy();

@@ -4,7 +4,10 @@ import com.google.common.collect.Lists;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
@@ -66,6 +69,9 @@ final class AccountPages implements AutoCloseable {
 
   /** How many more appends the last file takes. Only the adding thread uses this. */
   private int appendsLeft;
+
+  /** The pages that have begun to wait in this opening, so that moving them needs no lookups. */
+  private final Map<Long, Page> recent = new ConcurrentHashMap<>();
 
   private AccountPages(Disk disk, CheckedRecords database, Retention retention) {
     this.database = database;
@@ -151,12 +157,16 @@ final class AccountPages implements AutoCloseable {
       throw new UnsafeState(folder + " already has page " + pages.getFirst().number());
     }
     if (mayWait && pages.getLast().number() - list.lastPage() <= maxWaiting) {
-      pages.forEach(page -> batch.put(key(page.number()), page.bytes()));
+      for (Page page : pages) {
+        batch.put(key(page.number()), page.bytes());
+        recent.put(page.number(), page);
+      }
       return batch;
     }
     List<Page> all = read(list.lastPage() + 1, pages.getFirst().number() - 1);
     all.forEach(waiting -> batch.delete(key(waiting.number())));
     all.addAll(pages);
+    recent.clear();
     int listed = list.files().size();
     append(all);
     return list.files().size() == listed ? list.putGrowth(batch) : list.put(batch);
@@ -164,10 +174,12 @@ final class AccountPages implements AutoCloseable {
 
   private List<Page> read(long first, long last) {
     return LongStream.rangeClosed(first, last)
-        .mapToObj(
-            number ->
-                new Page(number, get(number).orElseThrow(() -> damaged(number, "is missing"))))
+        .mapToObj(number -> Objects.requireNonNullElseGet(recent.get(number), () -> read(number)))
         .collect(Collectors.toCollection(ArrayList::new));
+  }
+
+  private Page read(long number) {
+    return new Page(number, get(number).orElseThrow(() -> damaged(number, "is missing")));
   }
 
   private void append(List<Page> pages) {
@@ -302,6 +314,7 @@ final class AccountPages implements AutoCloseable {
   /** Frees the open files. The next read opens them again. */
   void release() {
     files.release();
+    recent.clear();
   }
 
   /** Waits until a collection has finished its current file. */
@@ -311,6 +324,7 @@ final class AccountPages implements AutoCloseable {
     replacing.lock();
     try {
       files.close();
+      recent.clear();
     } finally {
       replacing.unlock();
     }

@@ -41,7 +41,7 @@ final class BlockIndexes {
   static final String HASHES = "index/hashes";
   static final String ACCOUNTS = "index/accounts";
 
-  /** The number of transactions at which a run in memory is full. It then takes about 4 MB. */
+  /** The number of transactions at which a run in memory is full. It then takes about 1.5 MB. */
   static final int RUN_WEIGHT = 32_000;
 
   /** After failed work, lookups start no more for this long. */

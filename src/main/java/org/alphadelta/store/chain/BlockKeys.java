@@ -158,6 +158,11 @@ final class BlockKeys {
     return numbered('p', slot);
   }
 
+  /** Returns the key of one slot in the ring of {@link WaitingBlocks}. */
+  static byte[] waitingBlock(long slot) {
+    return numbered('q', slot);
+  }
+
   /** Returns the key of a certificate in the {@link CertificateWindow}. */
   static byte[] certificate(long height) {
     return numbered('w', height);

@@ -107,7 +107,7 @@ record BlockReader(
   }
 
   private Optional<SegmentRecord> read(long height, byte[] pruned, boolean withTransactions) {
-    if (!segments.isLoaded() || height <= number(pruned) || height > segments.end().height()) {
+    if (!segments.isLoaded() || height <= number(pruned) || height > segments.height()) {
       return Optional.empty();
     }
     try {

@@ -20,7 +20,8 @@ import org.iq80.leveldb.WriteBatch;
 record BlockWriter(BlockReader stored, Retention retention) {
 
   /**
-   * Syncs the next blocks. {@linkplain Segments#publish Publish} the result after the commit.
+   * Adds the next blocks, which are durable when the batch is. {@linkplain Segments#publish
+   * Publish} the result after the commit.
    *
    * @param newAccounts for each block, the transfers that created an account
    * @param isSplit whether the last block is the split of an upgrade
@@ -91,10 +92,14 @@ record BlockWriter(BlockReader stored, Retention retention) {
 
   private Segments.Tail write(
       WriteBatch batch, List<SegmentRecord> records, CertificateWindow window) {
-    Segments.Tail tail = stored.segments().write(records, retention.segmentBlocks());
+    Segments.Tail tail = stored.segments().add(records, retention.segmentBlocks());
     batch.put(BlockKeys.WINDOW, window.encode());
-    batch.put(BlockKeys.SEGMENTS, tail.end().encode());
-    batch.put(BlockKeys.HEAD, BlockKeys.number(tail.end().height()));
+    if (tail.waiting().isEmpty()) {
+      batch.put(BlockKeys.SEGMENTS, tail.end().encode());
+    } else {
+      WaitingBlocks.put(batch, tail.height(), tail.waiting().getLast());
+    }
+    batch.put(BlockKeys.HEAD, BlockKeys.number(tail.height()));
     return tail;
   }
 }

@@ -1,10 +1,7 @@
 package org.alphadelta.store.chain;
 
 import java.util.List;
-import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.TreeSet;
-import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
@@ -72,8 +69,7 @@ final class DerivedIndex {
 
   /** Adds the next block in memory, and returns whether that has filled a run. */
   synchronized boolean add(Block block) {
-    NavigableSet<IndexEntry> all =
-        growing.map(IndexRun.InMemory::entries).orElseGet(ConcurrentSkipListSet::new);
+    SortedEntries all = growing.map(IndexRun.InMemory::entries).orElseGet(SortedEntries::new);
     entries.apply(block).forEach(all::add);
     long first = growing.map(run -> run.heights().first()).orElse(block.height());
     IndexRun.InMemory run =
@@ -129,7 +125,7 @@ final class DerivedIndex {
     }
     IndexRun.Heights gap = gaps.getLast();
     Optional<Hash> origin = store.hash(gap.last());
-    NavigableSet<IndexEntry> all = new TreeSet<>();
+    SortedEntries all = new SortedEntries();
     long first = gap.last() + 1;
     for (int read = 0; read < runWeight && first > gap.first(); first--) {
       Optional<CommittedBlock> stored = store.block(first - 1);

@@ -2,7 +2,6 @@ package org.alphadelta.store.chain;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.NavigableSet;
 import java.util.Optional;
 import org.alphadelta.core.Hash;
 
@@ -40,11 +39,10 @@ sealed interface IndexRun permits RunFile, IndexRun.InMemory {
   Optional<IndexEntry> seek(IndexEntry target, boolean upwards);
 
   /** A run that is not saved yet. The newest one shares its growing set with its successor. */
-  record InMemory(Heights heights, Hash origin, NavigableSet<IndexEntry> entries)
-      implements IndexRun {
+  record InMemory(Heights heights, Hash origin, SortedEntries entries) implements IndexRun {
     @Override
     public Optional<IndexEntry> seek(IndexEntry target, boolean upwards) {
-      return Optional.ofNullable(upwards ? entries.ceiling(target) : entries.floor(target));
+      return entries.seek(target, upwards);
     }
   }
 }

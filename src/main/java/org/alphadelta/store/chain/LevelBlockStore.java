@@ -145,7 +145,7 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
       BlockReader blocks =
           new BlockReader(
               database::get, segments, new BlockRecords(database::get, database::damaged), found);
-      database.get(BlockKeys.SEGMENTS).map(Segments.End::decode).ifPresent(segments::load);
+      segments.load(directory, database::get);
       blocks.requireNoLostCommit();
       if (segments.isLoaded()) {
         segments.cutUnfinished();

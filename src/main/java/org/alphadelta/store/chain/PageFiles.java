@@ -58,9 +58,61 @@ final class PageFiles implements AutoCloseable {
    */
   record Slot(long number, int index, int offset, int length, int checksum) {}
 
-  private record Table(List<Slot> slots, int checksum, Bytes bytes) {
+  /**
+   * A verified table, which fills {@code content} up to its limit and lies at {@code offset} in its
+   * file.
+   */
+  private record Table(int group, int offset, ByteBuffer content) {
+    int count() {
+      return content.getInt(0);
+    }
+
+    long number(int entry) {
+      return content.getLong(Integer.BYTES + entry * ENTRY_BYTES);
+    }
+
+    int length(int entry) {
+      return content.getInt(Integer.BYTES + entry * ENTRY_BYTES + Long.BYTES);
+    }
+
+    int checksum() {
+      return content.getInt(content.limit() - Integer.BYTES);
+    }
+
+    Bytes bytes() {
+      return Bytes.first(content.array(), content.limit());
+    }
+
+    /** Returns the offset of the first page. */
+    int start() {
+      return offset + content.limit();
+    }
+
     int end() {
-      return slots.getLast().offset() + slots.getLast().length();
+      int end = start();
+      for (int entry = 0; entry < count(); entry++) {
+        end += length(entry);
+      }
+      return end;
+    }
+
+    List<Slot> slots() {
+      return slots(Long.MIN_VALUE, Long.MAX_VALUE);
+    }
+
+    /** Decodes only the entries of the pages from {@code first} to {@code last}. */
+    List<Slot> slots(long first, long last) {
+      List<Slot> slots = new ArrayList<>();
+      int at = start();
+      for (int entry = 0; entry < count() && number(entry) <= last; entry++) {
+        if (number(entry) >= first) {
+          int checksum = content.getInt((entry + 1) * ENTRY_BYTES);
+          slots.add(
+              new Slot(number(entry), group * GROUP_PAGES + entry, at, length(entry), checksum));
+        }
+        at += length(entry);
+      }
+      return slots;
     }
   }
 
@@ -88,6 +140,9 @@ final class PageFiles implements AutoCloseable {
   /** By file id, from its first lookup on. They take about 200 kB for each GB of large groups. */
   private final Map<Long, Groups> groups = new ConcurrentHashMap<>();
 
+  /** By file id, so that no lookup builds a path. */
+  private final Map<Long, Path> paths = new ConcurrentHashMap<>();
+
   PageFiles(Disk disk, Path folder) {
     this.disk = disk;
     this.folder = folder;
@@ -95,7 +150,7 @@ final class PageFiles implements AutoCloseable {
   }
 
   Path path(PageFile file) {
-    return folder.resolve(file.name());
+    return paths.computeIfAbsent(file.id(), id -> folder.resolve(file.name()));
   }
 
   /** Appends pages durably, and returns the file's new entry. An empty file is created first. */
@@ -140,14 +195,9 @@ final class PageFiles implements AutoCloseable {
     Groups known = groupsOf(file);
     int found = Arrays.binarySearch(known.firsts, number);
     int group = found >= 0 ? found : -found - 2;
-    if (group >= 0) {
-      for (Slot slot : readTable(file, group, known.offsets[group]).slots()) {
-        if (slot.number() == number) {
-          return Optional.of(slot);
-        }
-      }
-    }
-    return Optional.empty();
+    List<Slot> slots =
+        group < 0 ? List.of() : readTable(file, group, known.offsets[group]).slots(number, number);
+    return slots.isEmpty() ? Optional.empty() : Optional.of(slots.getFirst());
   }
 
   /** Lists the pages of a file that no longer grows. */
@@ -168,7 +218,7 @@ final class PageFiles implements AutoCloseable {
         file,
         Groups.NONE,
         table -> {
-          int start = table.slots().getFirst().offset();
+          int start = table.start();
           byte[] pages = readBytes(file, start, table.end() - start);
           for (Slot slot : table.slots()) {
             int from = slot.offset() - start;
@@ -237,7 +287,7 @@ final class PageFiles implements AutoCloseable {
     while (at < file.length()) {
       Table table = readTable(file, offsets.size(), at);
       each.accept(table);
-      firsts.add(table.slots().getFirst().number());
+      firsts.add(table.number(0));
       offsets.add(at);
       checksum = combine(checksum, table.checksum());
       at = table.end();
@@ -260,12 +310,7 @@ final class PageFiles implements AutoCloseable {
         || bytes.getInt(covered) != checksum(bytes.array(), covered)) {
       throw damage(path(file), at, "a table of account pages does not match its checksum");
     }
-    List<Slot> slots = new ArrayList<>(count);
-    for (int offset = at + size; slots.size() < count; offset += slots.getLast().length()) {
-      int index = group * GROUP_PAGES + slots.size();
-      slots.add(new Slot(bytes.getLong(), index, offset, bytes.getInt(), bytes.getInt()));
-    }
-    return new Table(slots, bytes.getInt(covered), Bytes.first(bytes.array(), size));
+    return new Table(group, at, bytes.limit(size));
   }
 
   private byte[] readBytes(PageFile file, int at, int length) {
@@ -309,6 +354,7 @@ final class PageFiles implements AutoCloseable {
     disk.delete(path(file));
     open.release();
     groups.remove(file.id());
+    paths.remove(file.id());
   }
 
   /** Deletes the files with the chosen names, unless they are listed. */
@@ -325,11 +371,13 @@ final class PageFiles implements AutoCloseable {
   void release() {
     open.release();
     groups.clear();
+    paths.clear();
   }
 
   @Override
   public void close() {
     open.close();
     groups.clear();
+    paths.clear();
   }
 }

@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.store.disk.Checksum;
@@ -57,6 +56,11 @@ record SegmentFile(Path path, DiskFile file, Hash genesis, long first) {
     int recordBytes() {
       return FRAME + summary + transactions;
     }
+  }
+
+  /** Returns the number of bytes that {@link #encode} returns. */
+  static int sizeOf(SegmentRecord record) {
+    return FRAME + 2 * CHECKSUM + record.summaryBytes() + record.transactions().length();
   }
 
   Bytes encode(long height, SegmentRecord record, boolean beginsAppend) {
@@ -114,12 +118,14 @@ record SegmentFile(Path path, DiskFile file, Hash genesis, long first) {
     return positions.build();
   }
 
-  /** Returns whether a second append follows the one that begins with this height and position. */
-  boolean hasTwoAppendsFrom(long height, long position) {
+  /**
+   * Returns whether an append begins above {@code limit}, reading on from this height and position.
+   */
+  boolean hasAppendAbove(long limit, long height, long position) {
     long at = position;
     for (long next = height; ; next++) {
       Optional<Frame> frame = content(next, file.read(at, FRAME), FRAME).map(Frame::of);
-      if (frame.isEmpty() || (next > height && frame.get().beginsAppend())) {
+      if (frame.isEmpty() || (next > limit && frame.get().beginsAppend())) {
         return frame.isPresent();
       }
       at += frame.get().recordBytes();
@@ -185,8 +191,12 @@ record SegmentFile(Path path, DiskFile file, Hash genesis, long first) {
   }
 
   private Bytes withChecksums(long height, Bytes... pieces) {
-    return Bytes.join(
-        Stream.of(pieces).flatMap(piece -> Stream.of(piece, checksum(height, piece))).toList());
+    List<Bytes> all = new ArrayList<>();
+    for (Bytes piece : pieces) {
+      all.add(piece);
+      all.add(checksum(height, piece));
+    }
+    return Bytes.join(all);
   }
 
   private Bytes checksum(long height, Bytes content) {

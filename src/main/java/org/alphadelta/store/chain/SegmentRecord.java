@@ -1,8 +1,7 @@
 package org.alphadelta.store.chain;
 
-import com.google.common.primitives.Ints;
 import java.nio.ByteBuffer;
-import java.util.stream.Stream;
+import java.util.List;
 import org.alphadelta.core.Bytes;
 
 /**
@@ -22,10 +21,20 @@ record SegmentRecord(
 
   /** Returns all parts but the transactions, each after its length in 4 bytes. */
   Bytes summary() {
-    return Bytes.join(
-        Stream.of(header, subtrees, newAccounts, certificate, previousCertificate)
-            .flatMap(part -> Stream.of(Bytes.of(Ints.toByteArray(part.length())), part))
-            .toList());
+    ByteBuffer out = ByteBuffer.allocate(summaryBytes());
+    for (Bytes part : List.of(header, subtrees, newAccounts, certificate, previousCertificate)) {
+      out.putInt(part.length()).put(part.toArray());
+    }
+    return Bytes.of(out.array());
+  }
+
+  int summaryBytes() {
+    return 5 * Integer.BYTES
+        + header.length()
+        + subtrees.length()
+        + newAccounts.length()
+        + certificate.length()
+        + previousCertificate.length();
   }
 
   static SegmentRecord of(Bytes summary, Bytes transactions) {

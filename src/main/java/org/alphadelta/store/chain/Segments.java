@@ -2,6 +2,7 @@ package org.alphadelta.store.chain;
 
 import com.google.common.base.Strings;
 import com.google.common.base.Suppliers;
+import com.google.common.collect.Iterables;
 import com.google.common.primitives.ImmutableIntArray;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Digits;
 import org.alphadelta.core.Hash;
@@ -30,6 +32,9 @@ import org.alphadelta.store.disk.StoreDamage;
  * A chain's blocks in the {@link SegmentFile}s of one folder. Blocks are appended to the open
  * segment, and count once the caller has committed the new {@link End} to LevelDB. Bytes beyond it
  * are an unfinished append, and anything wrong before it is damage.
+ *
+ * <p>A small block is spared the segment's sync: it is one of the {@link WaitingBlocks} until a
+ * later append writes it. The files get the same bytes either way.
  *
  * <p>Any thread may read, one may append, and one may delete. Source:
  * docs/adr/0178-blocks-in-segment-files.md.
@@ -48,7 +53,7 @@ final class Segments implements AutoCloseable {
   private static final Pattern NAME = Pattern.compile("[0-9]{12,18}\\.blocks");
 
   /**
-   * Where the committed blocks end.
+   * Where the committed blocks in the files end.
    *
    * @param first the first height of the open segment. All earlier segments are closed.
    * @param length its committed bytes. With 0, it need not exist.
@@ -74,8 +79,14 @@ final class Segments implements AutoCloseable {
     }
   }
 
-  /** An end, with the positions of the records in its open segment. */
-  record Tail(End end, Supplier<ImmutableIntArray> positions) {}
+  /**
+   * An end, the positions of the records in its open segment, and the blocks that wait after it.
+   */
+  record Tail(End end, Supplier<ImmutableIntArray> positions, List<SegmentRecord> waiting) {
+    long height() {
+      return end.height() + waiting.size();
+    }
+  }
 
   private final Disk disk;
   private final Path folder;
@@ -95,9 +106,23 @@ final class Segments implements AutoCloseable {
 
   /** Makes the blocks up to a committed end readable. It changes no file. */
   void load(End end) {
+    load(end, List.of());
+  }
+
+  /**
+   * Like {@link #load(End)}, for all blocks that the LevelDB in {@code directory} has committed.
+   */
+  void load(Path directory, Function<byte[], Optional<byte[]>> database) {
+    database
+        .apply(BlockKeys.SEGMENTS)
+        .map(End::decode)
+        .ifPresent(end -> load(end, WaitingBlocks.read(directory, database, end.height())));
+  }
+
+  void load(End end, List<SegmentRecord> waiting) {
     firsts.clear();
     firsts.addAll(list());
-    tail = Optional.of(new Tail(end, Suppliers.memoize(() -> scan(end))));
+    tail = Optional.of(new Tail(end, Suppliers.memoize(() -> scan(end)), waiting));
   }
 
   private ImmutableIntArray scan(End end) {
@@ -113,6 +138,11 @@ final class Segments implements AutoCloseable {
 
   End end() {
     return tail.orElseThrow().end();
+  }
+
+  /** Returns the height of the newest committed block, which may be waiting. */
+  long height() {
+    return tail.orElseThrow().height();
   }
 
   /** Returns the first heights of the files in the folder, whether or not they are committed. */
@@ -136,12 +166,15 @@ final class Segments implements AutoCloseable {
   }
 
   /**
-   * Reads a committed block.
+   * Reads a committed block. Without {@code withTransactions}, they may be left out.
    *
    * @throws StoreDamage also if its segment has been deleted
    */
   SegmentRecord read(long height, boolean withTransactions) {
     Tail now = tail.orElseThrow();
+    if (height > now.end().height()) {
+      return now.waiting().get((int) (height - now.end().height() - 1));
+    }
     long open = now.end().first();
     if (height >= open) {
       int position = now.positions().get().get((int) (height - open));
@@ -163,8 +196,33 @@ final class Segments implements AutoCloseable {
   }
 
   /**
-   * Writes and syncs the next blocks. Commit the result's end, and then {@link #publish} it. After
-   * a failure, the store must be opened again.
+   * Like {@link #write}, but lets a small block wait, unless it begins or closes a segment. The
+   * caller commits a waiting block itself.
+   */
+  Tail add(List<SegmentRecord> records, long maxBlocks) {
+    Tail now = tail.orElseThrow();
+    List<SegmentRecord> waiting = Stream.concat(now.waiting().stream(), records.stream()).toList();
+    long length = now.end().length();
+    for (SegmentRecord record : waiting) {
+      length += SegmentFile.sizeOf(record);
+    }
+    return records.size() == 1
+            && WaitingBlocks.admits(now.height() + 1, records.getFirst())
+            && now.end().length() > 0
+            && !isFull(now.height() + 1, length, maxBlocks)
+        ? new Tail(now.end(), now.positions(), waiting)
+        : write(records, maxBlocks);
+  }
+
+  private boolean isFull(long height, long length, long maxBlocks) {
+    long before = end().first() - 1;
+    return length >= MAX_BYTES
+        || height - before >= Math.min(maxBlocks, Math.max(FIRST_BLOCKS, before));
+  }
+
+  /**
+   * Writes and syncs the waiting blocks and the next ones. Commit the result's end, and then {@link
+   * #publish} it. After a failure, the store must be opened again.
    *
    * @param maxBlocks closes the segment if it has this many blocks
    */
@@ -181,11 +239,11 @@ final class Segments implements AutoCloseable {
         throw SegmentFile.damage(path, file.size(), "another program has changed the file's size");
       }
       Tail next = writeRecords(segment, records);
-      ImmutableIntArray positions = next.positions().get();
-      if (next.end().length() >= MAX_BYTES
-          || positions.length() >= Math.min(maxBlocks, Math.max(FIRST_BLOCKS, end.first() - 1))) {
-        segment.appendTable(positions);
-        next = new Tail(End.after(end.genesis(), next.end().height()), ImmutableIntArray::of);
+      if (isFull(next.height(), next.end().length(), maxBlocks)) {
+        segment.appendTable(next.positions().get());
+        next =
+            new Tail(
+                End.after(end.genesis(), next.end().height()), ImmutableIntArray::of, List.of());
       }
       file.sync();
       if (isNew) {
@@ -197,21 +255,23 @@ final class Segments implements AutoCloseable {
 
   private Tail writeRecords(SegmentFile segment, List<SegmentRecord> records) {
     End end = end();
+    List<SegmentRecord> waiting = tail.orElseThrow().waiting();
     ImmutableIntArray before = tail.orElseThrow().positions().get();
     ImmutableIntArray.Builder positions =
-        ImmutableIntArray.builder(before.length() + records.size()).addAll(before);
+        ImmutableIntArray.builder(before.length() + waiting.size() + records.size()).addAll(before);
     List<Bytes> encoded = new ArrayList<>();
     long height = end.height();
     int length = end.length();
-    for (SegmentRecord record : records) {
+    for (SegmentRecord record : Iterables.concat(waiting, records)) {
       positions.add(length);
-      encoded.add(segment.encode(++height, record, encoded.isEmpty()));
+      encoded.add(segment.encode(++height, record, encoded.size() <= waiting.size()));
       length += encoded.getLast().length();
     }
     segment.file().write(end.length(), Bytes.join(encoded));
     return new Tail(
         new End(end.genesis(), height, end.first(), length),
-        Suppliers.ofInstance(positions.build()));
+        Suppliers.ofInstance(positions.build()),
+        List.of());
   }
 
   void publish(Tail committed) {
@@ -238,18 +298,20 @@ final class Segments implements AutoCloseable {
   }
 
   /**
-   * Throws {@link StoreDamage} if more than one append lies beyond the end. LevelDB has then lost a
-   * commit, and these may be the only copies of final blocks. Nobody may be appending.
+   * Throws {@link StoreDamage} if more than one append follows the newest block. LevelDB has then
+   * lost a commit, and these may be the only copies of final blocks. Nobody may be appending.
    */
   void requireNoLaterCommit() {
     End end = end();
     if (firsts.higher(end.first()) != null
         || (firsts.contains(end.first())
-            && use(end.first(), open -> open.hasTwoAppendsFrom(end.height() + 1, end.length())))) {
+            && use(
+                end.first(),
+                open -> open.hasAppendAbove(height() + 1, end.height() + 1, end.length())))) {
       throw SegmentFile.damage(
           path(end.first()),
           end.length(),
-          "final blocks follow, but the LevelDB beside this folder ends at height " + end.height());
+          "final blocks follow, but the LevelDB beside this folder ends at height " + height());
     }
   }
 

@@ -18,6 +18,7 @@ import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.ReadOnlyDisk;
@@ -42,13 +43,16 @@ final class StoredSegments implements AutoCloseable {
             new BlockRecords(this::get, (key, what) -> CheckedRecords.damage(directory, key, what)),
             damage -> {});
     fetch(
-        List.of(
-            BlockKeys.SEGMENTS,
-            BlockKeys.HEAD,
-            BlockKeys.WINDOW,
-            BlockKeys.PRUNED,
-            BlockKeys.PRUNED_HEADERS));
-    get(BlockKeys.SEGMENTS).map(Segments.End::decode).ifPresent(segments::load);
+        Stream.concat(
+                WaitingBlocks.keys().stream(),
+                Stream.of(
+                    BlockKeys.SEGMENTS,
+                    BlockKeys.HEAD,
+                    BlockKeys.WINDOW,
+                    BlockKeys.PRUNED,
+                    BlockKeys.PRUNED_HEADERS))
+            .toList());
+    segments.load(directory, this::get);
   }
 
   /**

@@ -10,8 +10,9 @@
  *       {@code AccountPages} syncs them to a file, or adds them to the LevelDB batch if they are
  *       few (ADR 180).
  *   <li><b>Block.</b> {@code BlockWriter} appends the block to the {@code Segments}, and syncs it.
- *       {@code CertificateWindow} decides whether its certificate goes with it, or into the batch
- *       until it expires (ADR 178).
+ *       A small block waits in the batch instead ({@code WaitingBlocks}, ADR 183). {@code
+ *       CertificateWindow} decides whether its certificate goes with it, or into the batch until it
+ *       expires (ADR 178).
  *   <li><b>Commit.</b> {@code CheckedRecords} syncs the batch, which names the new height, the
  *       state roots and the lengths of the files. After a crash before this step, nothing of the
  *       block counts.

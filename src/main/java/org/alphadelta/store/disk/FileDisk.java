@@ -34,6 +34,9 @@ public final class FileDisk implements Disk {
   /** Linux gives up on a path after following this many links. */
   private static final int MAX_LINKS = 40;
 
+  /** Up to this length, a buffer that is too large costs less than asking for the file's size. */
+  private static final int SMALL_READ_BYTES = 8192;
+
   private final FileAttribute<?>[] mode;
 
   /** Takes the attributes of new files. Without any, the umask decides their mode. */
@@ -203,7 +206,8 @@ public final class FileDisk implements Disk {
     @Override
     public Bytes read(long position, int length) {
       ByteBuffer buffer =
-          ByteBuffer.allocate((int) Math.min(length, Math.max(0, size() - position)));
+          ByteBuffer.allocate(
+              length <= SMALL_READ_BYTES ? length : Math.clamp(size() - position, 0, length));
       try (Underway call = Underway.disk(file)) {
         while (buffer.hasRemaining()) {
           if (channel.read(buffer, position + buffer.position()) < 0) {

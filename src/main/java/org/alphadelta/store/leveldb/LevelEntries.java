@@ -25,6 +25,9 @@ import org.alphadelta.core.Bytes;
  * <p>Memory holds one block of each overlapping table, plus the logs, which are a few MiB at most.
  */
 public final class LevelEntries {
+  /** How often {@link #values} reads, if compactions keep overtaking it. */
+  private static final int LOOKUP_ATTEMPTS = 10;
+
   private final Path directory;
   private final Range range;
   private final LevelFindings faults;
@@ -112,7 +115,8 @@ public final class LevelEntries {
 
   /**
    * Looks up several keys in a LevelDB's files and returns their current values. Keys that do not
-   * exist are omitted. The write-ahead logs are read only once for all keys.
+   * exist are omitted. The write-ahead logs are read only once for all keys. The values are those
+   * of one moment, even while another process writes.
    */
   public static Map<Bytes, byte[]> values(
       Path directory, LevelLog.Content origin, List<byte[]> keys) {
@@ -124,8 +128,18 @@ public final class LevelEntries {
         new Range(
             Collections.min(keys, Arrays::compareUnsigned),
             behind(Collections.max(keys, Arrays::compareUnsigned)));
-    Function<byte[], Optional<byte[]>> reader = reader(directory, origin, all);
-    keys.forEach(key -> reader.apply(key).ifPresent(value -> values.put(Bytes.of(key), value)));
+    Optional<LevelManifest> manifest = LevelDirectory.live(directory);
+    for (int attempt = 0; attempt < LOOKUP_ATTEMPTS; attempt++) {
+      values.clear();
+      Function<byte[], Optional<byte[]>> reader = reader(directory, manifest, origin, all);
+      keys.forEach(key -> reader.apply(key).ifPresent(value -> values.put(Bytes.of(key), value)));
+      // LevelDB deletes a file only after it has changed the manifest.
+      Optional<LevelManifest> used = manifest;
+      manifest = LevelDirectory.live(directory);
+      if (manifest.map(LevelManifest::tables).equals(used.map(LevelManifest::tables))) {
+        break;
+      }
+    }
     return values;
   }
 
@@ -134,24 +148,27 @@ public final class LevelEntries {
    * memory.
    */
   public static Function<byte[], Optional<byte[]>> reader(Path directory, LevelLog.Content origin) {
-    return reader(directory, origin, Range.ALL);
+    return reader(directory, LevelDirectory.live(directory), origin, Range.ALL);
   }
 
   private static Function<byte[], Optional<byte[]>> reader(
-      Path directory, LevelLog.Content origin, Range range) {
-    Optional<LevelManifest> manifest = LevelDirectory.live(directory);
+      Path directory, Optional<LevelManifest> manifest, LevelLog.Content origin, Range range) {
     if (manifest.isEmpty()) {
       return key -> Optional.empty();
     }
     LevelManifest live = manifest.get();
-    Map<Bytes, List<Entry>> logged = new HashMap<>();
+    Map<Bytes, Entry> logged = new HashMap<>();
     new LevelEntries(directory, range, live, new LevelFindings())
         .ofLogs(LevelDirectory.logs(directory, live), origin)
-        .forEach(entry -> logged.putIfAbsent(Bytes.of(entry.key()), List.of(entry)));
+        .forEach(entry -> logged.putIfAbsent(Bytes.of(entry.key()), entry));
     return key -> {
+      Entry recent = logged.get(Bytes.of(key));
+      if (recent != null) {
+        return recent.value(); // The logs are newer than all tables.
+      }
       LevelEntries entries =
           new LevelEntries(directory, new Range(key, behind(key)), live, new LevelFindings());
-      entries.begin(new Run(logged.getOrDefault(Bytes.of(key), List.of()).iterator()));
+
       List<byte[]> found = new ArrayList<>();
       entries.run(
           newest -> {

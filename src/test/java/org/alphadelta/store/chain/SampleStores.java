@@ -121,6 +121,7 @@ final class SampleStores {
           batch -> {
             LongStream.rangeClosed(1, height)
                 .forEach(at -> batch.delete(BlockKeys.certificate(at)));
+            WaitingBlocks.keys().forEach(batch::delete);
             batch.delete(BlockKeys.SEGMENTS).delete(BlockKeys.WINDOW);
             old.forEach((key, value) -> batch.put(key.toArray(), value));
             return batch.put(BlockKeys.HEAD, BlockKeys.number(height));

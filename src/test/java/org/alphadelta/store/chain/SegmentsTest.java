@@ -35,6 +35,8 @@ class SegmentsTest {
   /** Stands for the record in LevelDB. */
   private Segments.End committed = Segments.End.after(GENESIS, 0);
 
+  private List<SegmentRecord> waiting = List.of();
+
   private static SegmentRecord record(long height) {
     Bytes part = Bytes.of((byte) height);
     return new SegmentRecord(
@@ -43,7 +45,7 @@ class SegmentsTest {
 
   private Segments load() {
     Segments segments = new Segments(disk, FOLDER);
-    segments.load(committed);
+    segments.load(committed, waiting);
     return segments;
   }
 
@@ -199,5 +201,64 @@ class SegmentsTest {
         assertThat(disk.files()).map(this::read).isEqualTo(expected);
       }
     }
+  }
+
+  /** Adds single blocks to segments of five, and returns the tail after each. */
+  private List<Segments.Tail> addUpTo(long last) {
+    List<Segments.Tail> tails = new ArrayList<>();
+    Segments segments = open();
+    while (segments.height() < last) {
+      tails.add(segments.add(List.of(record(segments.height() + 1)), 5));
+      commit(tails.getLast());
+      segments.publish(tails.getLast());
+    }
+    return tails;
+  }
+
+  private void commit(Segments.Tail tail) {
+    committed = tail.end();
+    waiting = tail.waiting();
+  }
+
+  @ParameterizedTest
+  @EnumSource(FaultyDisk.Fault.class)
+  void waitingBlocksGiveTheSameFilesDespiteAFaultAtAnyDiskCall(FaultyDisk.Fault fault) {
+    Segments direct = open();
+    LongStream.rangeClosed(1, 10)
+        .forEach(at -> direct.publish(direct.write(List.of(record(at)), 5)));
+    List<Bytes> expected = disk.files().stream().map(this::read).toList();
+    disk = new FaultyDisk();
+    addUpTo(10);
+    Random random = new Random(1);
+    for (long call = disk.operations(); call > 0; call--) {
+      for (int trial = 0; trial < 8; trial++) {
+        committed = Segments.End.after(GENESIS, 0);
+        disk = new FaultyDisk();
+        disk.strike(call, fault);
+        assertThatThrownBy(() -> addUpTo(10))
+            .isInstanceOfAny(FaultyDisk.Crash.class, DiskFailure.class);
+        disk = trial == 0 ? disk.afterKill() : disk.afterPowerLoss(random);
+        addUpTo(10);
+        assertThat(disk.files()).map(this::read).isEqualTo(expected);
+      }
+    }
+  }
+
+  @Test
+  void cutsOffNoWrittenBlockThatHadWaitedInALostCommit() {
+    List<Segments.Tail> tails = addUpTo(5);
+    assertThat(tails).map(tail -> tail.waiting().size()).containsExactly(0, 1, 2, 3, 0);
+    commit(tails.get(2));
+    assertThatThrownBy(this::open).isInstanceOf(StoreDamage.class);
+    commit(tails.get(3));
+    assertThat(open().read(4, true)).isEqualTo(record(4));
+  }
+
+  @Test
+  void aLargeBlockDoesNotWait() {
+    addUpTo(2);
+    SegmentRecord large =
+        SegmentRecord.of(record(3).summary(), Bytes.of(new byte[WaitingBlocks.MAX_BYTES]));
+    assertThat(open().add(List.of(large), 5).end().height()).isEqualTo(3);
   }
 }
