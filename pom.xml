@@ -1050,7 +1050,7 @@
             </goals>
             <configuration>
               <includeScope>runtime</includeScope>
-              <excludeGroupIds>org.bouncycastle,software.amazon.cryptools</excludeGroupIds>
+              <excludeGroupIds>org.bouncycastle,software.amazon.cryptools,info.picocli</excludeGroupIds>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
               <silent>true</silent>
             </configuration>
@@ -1149,6 +1149,29 @@
                   <zipfileset src="${software.amazon.cryptools:AmazonCorrettoCryptoProvider:jar:linux-x86_64}"
                               excludes="META-INF/services/**"/>
                 </repack>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- picocli is compiled for Java 5, which costs every command time: findings/picocli-is-not-archived.sh. -->
+            <id>repack-picocli</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <property name="tool" value="${project.basedir}/deploy/packaging/AddStackMaps.java"/>
+                <property name="copy" value="${project.build.directory}/lib/picocli-${picocli.version}.jar"/>
+                <uptodate property="copied" srcfile="${tool}" targetfile="${copy}"/>
+                <sequential xmlns:unless="ant:unless" unless:set="copied">
+                  <java sourcefile="${tool}" fork="true" failonerror="true"
+                        classpath="${org.ow2.asm:asm:jar}:${info.picocli:picocli:jar}">
+                    <arg value="${info.picocli:picocli:jar}"/>
+                    <arg value="${copy}.part"/>
+                  </java>
+                  <move file="${copy}.part" tofile="${copy}"/>
+                </sequential>
               </target>
             </configuration>
           </execution>
