@@ -8,6 +8,9 @@ import { UNDECIDED, request } from "adn-verifier/verify.js";
 
 export const POLL_MILLIS = 250;
 
+/** The longest wait for a block in one request. The verifier gives up on a response after 15 s. */
+const MAX_WAIT_SECONDS = 10;
+
 export const publicKey = (key) => Buffer.from(createPublicKey(key).export({ format: "jwk" }).x, "base64url").toString("hex");
 
 /** Signs a transfer: {recipient, amount, memo, nonce, lastValidHeight, idempotent, maxFee}. Returns its id and the bytes to broadcast. */
@@ -42,8 +45,9 @@ export async function pay(chain, key, transfer, { sequence, timeoutMillis, onSig
   const { id, signed } = signTransfer(chain.id, key, sequence, { ...transfer, maxFee });
   onSigned({ id, sequence, maxFee });
   try {
-    await broadcast(chain, signed);
-    return await poll(timeoutMillis, async () => (await receiptOf(chain, sender, transfer)) ?? blockOf(chain, id));
+    const deadline = performance.now() + timeoutMillis;
+    await broadcast(chain, signed, Math.min(MAX_WAIT_SECONDS, Math.floor(timeoutMillis / 1000)));
+    return await poll(deadline, timeoutMillis, async () => (await receiptOf(chain, sender, transfer)) ?? blockOf(chain, id));
   } catch (error) {
     const same = transfer.idempotent ? "the same --idempotency-key" : `--sequence ${sequence}`;
     error.message += ` The payment is not proven, but may still count. Repeat it only with ${same}.`;
@@ -64,8 +68,10 @@ async function receiptOf(chain, sender, transfer) {
   return receipt;
 }
 
-async function broadcast(chain, signed) {
-  const options = { method: "POST", headers: { "Content-Type": "application/octet-stream" }, body: Buffer.from(signed, "hex") };
+/** Asks the node to respond once the transfer is final. It may respond sooner, and its word proves nothing. */
+async function broadcast(chain, signed, waitSeconds) {
+  const headers = { "Content-Type": "application/octet-stream", Prefer: `wait=${waitSeconds}` };
+  const options = { method: "POST", headers, body: Buffer.from(signed, "hex") };
   await request(chain.node, "network/transaction/broadcast", options).catch(({ problem }) => {
     // Without an answer, the transfer may have arrived. With these codes, a receipt will show who has used the key.
     const mayBePaid = !problem || ["nonce-used", "nonce-pending"].includes(problem.code);
@@ -84,8 +90,8 @@ async function blockOf(chain, id) {
 }
 
 /** Repeats a question until it has an answer. It outlasts a node that restarts or lags. */
-async function poll(timeoutMillis, question) {
-  for (const deadline = performance.now() + timeoutMillis; ; await sleep(POLL_MILLIS)) {
+async function poll(deadline, timeoutMillis, question) {
+  for (; ; await sleep(POLL_MILLIS)) {
     const answer = await question().catch((error) => (UNDECIDED.includes(error.code) ? null : Promise.reject(error)));
     if (answer) return answer;
     check(performance.now() < deadline, "timeout", `The transfer is in no block after ${timeoutMillis / 1000} s.`);

@@ -29,6 +29,12 @@ public final class Deadline {
     return clock.millis() - beganMillis >= Duration.ofSeconds(seconds).toMillis();
   }
 
+  /** Returns the whole seconds that are left, or 0. */
+  public long remainingSeconds() {
+    return Math.max(
+        0, Duration.ofSeconds(seconds).minusMillis(clock.millis() - beganMillis).toSeconds());
+  }
+
   /** Sleeps until the next poll. Returns false at once if the time is over. */
   public boolean pause() throws InterruptedException {
     if (hasPassed()) {

@@ -9,7 +9,6 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
@@ -171,9 +170,21 @@ public final class NodeHttpClient {
   }
 
   public JsonNode post(String path, String contentType, Bytes body) {
-    BodyPublisher publisher = BodyPublishers.ofByteArray(body.toArray());
-    HttpRequest request = request(path).header("Content-Type", contentType).POST(publisher).build();
-    return json(exchange(request));
+    return json(exchange(buildPost(path, contentType, body).build()));
+  }
+
+  /**
+   * Posts a body, and asks the node to hold its response until the outcome is known, for at most so
+   * many seconds. A node may decline, as those up to 0.3.0 always do.
+   */
+  public void postAndWait(String path, String contentType, Bytes body, long seconds) {
+    exchange(buildPost(path, contentType, body).header("Prefer", "wait=" + seconds).build());
+  }
+
+  private HttpRequest.Builder buildPost(String path, String contentType, Bytes body) {
+    return request(path)
+        .header("Content-Type", contentType)
+        .POST(BodyPublishers.ofByteArray(body.toArray()));
   }
 
   /**

@@ -4,6 +4,7 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.api.json.ChainApi.TransactionJson;
 import org.alphadelta.api.json.ChainApi.TransactionStatus;
 import org.alphadelta.api.json.ChainApi.TransactionStatusJson;
 import org.alphadelta.cli.Shell;
@@ -37,6 +38,9 @@ record Delivery(OutcomeProver prover, Payer payer, boolean waits, Shell shell) {
 
   /** A transaction that the node does not hold is offered again on every fourth poll. */
   private static final int POLLS_PER_OFFER = 4;
+
+  /** The longest wait at the node. Only polls notice an upgrade, so they take over after that. */
+  private static final long MAX_WAIT_SECONDS = 10;
 
   /** The node's answer to the first offer. */
   enum Offer {
@@ -91,6 +95,9 @@ record Delivery(OutcomeProver prover, Payer payer, boolean waits, Shell shell) {
             sent.payload() instanceof TransferPublic transfer
                 ? " and a fee of at most " + Quantities.credits(transfer.maxFee())
                 : ""));
+    if (waits && first == Offer.ACCEPTED) {
+      awaitBlock(sent);
+    }
     int polls = 0;
     do {
       try {
@@ -140,15 +147,40 @@ record Delivery(OutcomeProver prover, Payer payer, boolean waits, Shell shell) {
    * can still count.
    */
   boolean isPending(Transaction sent) {
-    return prover.chains().runs(sent.chain())
-        && prover
-            .chains()
-            .reader(sent.chain())
-            .hint(sent.id())
-            .filter(known -> known.status() == TransactionStatus.PENDING)
-            .flatMap(TransactionStatusJson::transaction)
-            .filter(held -> held.afterSplit().isEmpty())
-            .isPresent();
+    return findPending(sent).isPresent();
+  }
+
+  private Optional<TransactionJson> findPending(Transaction sent) {
+    return Optional.of(sent.chain())
+        .filter(prover.chains()::runs)
+        .flatMap(chain -> prover.chains().reader(chain).hint(sent.id()))
+        .filter(known -> known.status() == TransactionStatus.PENDING)
+        .flatMap(TransactionStatusJson::transaction)
+        .filter(held -> held.afterSplit().isEmpty());
+  }
+
+  /**
+   * Posts the node's own copy of a pending transaction back to it, and asks for the response to
+   * wait for the block. The first offer does not wait, because the user needs the id before
+   * anything can interrupt the command. The response proves nothing, and is ignored.
+   */
+  private void awaitBlock(Transaction sent) {
+    long seconds = Math.min(MAX_WAIT_SECONDS, prover.deadline().remainingSeconds());
+    try {
+      findPending(sent)
+          .ifPresent(
+              held ->
+                  prover
+                      .chains()
+                      .node()
+                      .postAndWait(
+                          "/network/transaction/broadcast",
+                          "application/octet-stream",
+                          held.canonical(),
+                          seconds));
+    } catch (OperatorError failure) {
+      // The block may just have come. Otherwise the polls meet the same problem, and report it.
+    }
   }
 
   static OperatorError undecided(OutcomeProver prover, Transaction sent) {
