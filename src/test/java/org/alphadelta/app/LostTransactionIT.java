@@ -49,7 +49,13 @@ class LostTransactionIT {
 
       try (Adn.RunningNode rpc = Adn.RunningNode.start(home, directory.resolve("rpc.log"))) {
         validator.until(rpc, "/network/delta/height/latest", answer -> answer.status() == 200);
-        awaitStatus(validator, rpc, post(rpc, pay(alpha, b, 0, 1_000)), "included");
+        JsonNode waited = validator.broadcastAndWait(rpc, pay(alpha, b, 0, 1_000)).body();
+        JsonNode status =
+            NodeHttpClient.at(URI.create(rpc.rest()))
+                .get("/network/alpha/transaction/" + waited.path("id").asText());
+        assertThat(waited.path("height").asLong())
+            .isPositive()
+            .isEqualTo(status.path("height").asLong());
         JsonNode funded =
             Wallet.type(
                     "tx transfer --home %s --chain alpha --to %s --amount 5000 --wait",
@@ -84,7 +90,9 @@ class LostTransactionIT {
         assertThat(dropped.path("scope").asText()).isEqualTo("this-node");
         JsonNode shown = Wallet.type("tx show %s --node %s", stranded.id(), rpc.rest()).json();
         assertThat(shown.at("/dropped/reason").asText()).isEqualTo("expired");
-        post(rpc, pay(alpha, A, 1, 2)); // The sequence number is free again.
+        // The sequence number is free again.
+        JsonNode waited = validator.broadcastAndWait(rpc, pay(alpha, A, 1, 2)).body();
+        assertThat(waited.at("/dropped/reason").asText()).isEqualTo("expired");
       }
     }
   }

@@ -343,6 +343,15 @@ final class SoleValidator implements AutoCloseable {
             .POST(BodyPublishers.ofByteArray(transaction.canonical().toArray())));
   }
 
+  /** Posts a signed transaction to a node, which responds once it is final. */
+  Answer broadcastAndWait(Adn.RunningNode to, SignedTransaction transaction) {
+    return send(
+        HttpRequest.newBuilder(URI.create(to.rest() + "/network/transaction/broadcast"))
+            .header("Content-Type", "application/octet-stream")
+            .header("Prefer", "wait=30")
+            .POST(BodyPublishers.ofByteArray(transaction.canonical().toArray())));
+  }
+
   /** Sends a POST request to the admin port. */
   Answer postAsAdmin(String path, String contentType, BodyPublisher body) {
     return send(

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainId;
@@ -220,6 +221,70 @@ class MempoolTest extends ActorSystemTest {
 
     assertThat(relays.dropped(ChainKind.ALPHA, waiting.id()))
         .contains(new TransactionFate.Dropped(waiting.id(), DropReasons.CHAIN_LEFT));
+  }
+
+  private TransactionWatch watch(SignedTransaction... transactions) {
+    var watch =
+        new TransactionWatch(
+            chains.alpha.chain(), Stream.of(transactions).map(SignedTransaction::id).toList());
+    mempool.tell(new Mempool.Watch(watch));
+    return watch;
+  }
+
+  private boolean hasEnded(TransactionWatch watch) throws InterruptedException {
+    fate(watch.ids().getFirst()); // the mempool has then handled all earlier messages
+    return watch.await(0);
+  }
+
+  @Test
+  void aWatchEndsWithTheBlockOfItsLastTransaction() throws InterruptedException {
+    add(pay(2, 0));
+    add(pay(2, 1));
+    TransactionWatch both = watch(pay(2, 0), pay(2, 1), pay(2, 0));
+    TransactionWatch abandoned = watch(pay(2, 0));
+    mempool.tell(new Mempool.Unwatch(abandoned));
+    block(pay(2, 0));
+    assertThat(hasEnded(both)).isFalse();
+    block(pay(2, 1));
+    assertThat(hasEnded(both)).isTrue();
+    assertThat(both.ids())
+        .map(id -> both.exit(id).orElseThrow().height().orElseThrow())
+        .containsExactly(chains.alpha.height() - 1, chains.alpha.height());
+    assertThat(hasEnded(abandoned)).as("the mempool has forgotten it").isFalse();
+  }
+
+  @Test
+  void aWatchGuessesNoHeightAfterBlockSyncOrIfItComesAfterTheBlock() throws InterruptedException {
+    add(pay(2, 0));
+    TransactionWatch early = watch(pay(2, 0));
+    chains.alphaBlock(pay(2, 0));
+    chains.alphaBlock();
+    advance(pay(2, 0));
+    for (TransactionWatch watch : List.of(early, watch(pay(2, 0)))) {
+      assertThat(hasEnded(watch)).isTrue();
+      assertThat(watch.exit(pay(2, 0).id())).contains(TransactionWatch.Exit.UNKNOWN);
+    }
+  }
+
+  @Test
+  void aWatchLearnsOfADropWhicheverComesFirst() throws InterruptedException {
+    add(pay(2, 0));
+    TransactionWatch early = watch(pay(2, 0));
+    mempool.tell(new Mempool.Leave());
+    for (TransactionWatch watch : List.of(early, watch(pay(2, 0)))) {
+      assertThat(hasEnded(watch)).isTrue();
+      assertThat(watch.exit(pay(2, 0).id()).orElseThrow().drop()).contains(DropReasons.CHAIN_LEFT);
+    }
+  }
+
+  @Test
+  void aWatchEndsWhenTheMempoolStops() throws InterruptedException {
+    add(pay(2, 0));
+    TransactionWatch watch = watch(pay(2, 0));
+    assertThat(hasEnded(watch)).isFalse();
+    life.kit.stop(mempool);
+    assertThat(watch.await(Duration.ofSeconds(20).toNanos())).isTrue();
+    assertThat(watch.exit(pay(2, 0).id())).isEmpty();
   }
 
   @Test

@@ -184,10 +184,19 @@ class ClientPolicyTest {
     String method = "Access-Control-Request-Method: POST";
     assertThat(all(send(PROXY, "OPTIONS /quick", "Origin: " + ORIGIN, method)))
         .startsWith("HTTP/1.1 204 ")
-        .contains("Access-Control-Allow-Origin: " + ORIGIN, "POST", "Content-Type", "Last-Event-ID")
+        .contains(
+            "Access-Control-Allow-Origin: " + ORIGIN,
+            "POST",
+            "Content-Type",
+            "Last-Event-ID",
+            "Prefer")
         .doesNotContain("Access-Control-Allow-Credentials");
     assertThat(all(send(PROXY, "GET /quick", "Origin: " + ORIGIN)))
-        .contains("Access-Control-Allow-Origin: " + ORIGIN, "Vary: Origin", "Retry-After");
+        .contains(
+            "Access-Control-Allow-Origin: " + ORIGIN,
+            "Vary: Origin",
+            "Retry-After",
+            "Preference-Applied");
     for (String other :
         List.of("https://wallet-example", ORIGIN + ".evil", "http://wallet.example", "null")) {
       assertThat(all(send(PROXY, "OPTIONS /quick", "Origin: " + other, method)))

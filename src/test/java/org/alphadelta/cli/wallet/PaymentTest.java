@@ -96,6 +96,15 @@ class PaymentTest extends WalletFixture {
     assertThat(node.received()).isEqualTo(paid);
   }
 
+  @ParameterizedTest
+  @CsvSource({"key", "home"})
+  void waitsAtTheNodeForAPendingTransfer(String signer) {
+    node.isLosing = true;
+    node.onOffer(signed -> node.held = Optional.of(signed));
+    node.pay(signer, PAY).exitsWith(0);
+    assertThat(node.received()).isEqualTo(250);
+  }
+
   @Test
   void aRestartLosesTheTransferThePortAndTheToken() throws Exception {
     CompletableFuture<Void> arrived = new CompletableFuture<>();

@@ -29,6 +29,7 @@ import org.alphadelta.api.RestSettings;
 import org.alphadelta.api.http.HttpServer;
 import org.alphadelta.bootstrap.ServedGenesis;
 import org.alphadelta.chain.LedgerView;
+import org.alphadelta.chain.TransactionWatch;
 import org.alphadelta.cli.Cli;
 import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.client.AdminFile;
@@ -69,6 +70,7 @@ import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.SplitProof;
 import org.alphadelta.ledger.TestChains;
+import org.alphadelta.ledger.pool.TransactionFate;
 import org.alphadelta.ledger.pool.TransactionPool;
 import org.alphadelta.node.NodePort;
 import org.alphadelta.node.PairSelector;
@@ -110,6 +112,9 @@ final class ScriptedNode implements AutoCloseable {
 
   /** Whether ancestor proofs are made from the {@link #forged} blocks too. */
   volatile boolean forgesProofs;
+
+  /** A pending transaction, whose block is made only when a client waits for it. */
+  volatile Optional<SignedTransaction> held = Optional.empty();
 
   volatile boolean isLosing;
   volatile long shownHeight = Long.MAX_VALUE;
@@ -302,6 +307,15 @@ final class ScriptedNode implements AutoCloseable {
       case "pairs" ->
           CompletableFuture.completedFuture(
               stored.reversed().stream().map(one -> one.pair().id()).toList());
+      case "fate" ->
+          CompletableFuture.completedFuture(
+              held.map(one -> new TransactionFate.Pending(one.id(), one, 1_000)));
+      case "watch" -> {
+        chains().alphaBlock(held.orElseThrow());
+        held = Optional.empty();
+        ((TransactionWatch) arguments[0]).end();
+        yield null;
+      }
       case "available" -> CompletableFuture.completedFuture(available);
       case "broadcast" -> CompletableFuture.completedFuture(take((SignedTransaction) arguments[0]));
       case "submit" -> CompletableFuture.completedFuture(sign((Draft) arguments[1]));

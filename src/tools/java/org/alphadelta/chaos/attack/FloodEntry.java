@@ -13,11 +13,12 @@ record FloodEntry(String name, String description, String mustHold, List<Need> n
 
   /**
    * Returns empty for a flood that no scenario can name. A peer does not know the admin port, and a
-   * scenario mixes floods with several rules.
+   * scenario mixes floods with several rules. Waiting posts need an account that is funded in the
+   * genesis.
    */
   static Optional<FloodEntry> of(FloodKind kind) {
     return switch (kind) {
-      case SLOW_ADMIN, ALL -> Optional.empty();
+      case SLOW_ADMIN, ALL, WAITING_POSTS -> Optional.empty();
       case SIZE_LIAR ->
           classic(kind, "Announces frames of 1 GiB on new connections, and starts to send them.");
       case SLOW_LORIS ->

@@ -101,6 +101,7 @@ final class FloodAttacks {
       case UNSIGNED_PROPOSALS_REST ->
           FloodConnections.forgedPosts("broadcast", governance(working).unsigned().canonical());
       case FORGED_BATCHES -> FloodConnections.forgedPosts("batch", transactions.forgedBatch());
+      case WAITING_POSTS -> FloodConnections.waitingPosts(transactions.validBatches());
       case MEMBER_PROPOSALS ->
           new FloodFrames(governance(working).proposals(), FrameKind.GOODBYE, 0);
       case VOTE_CHANGES ->

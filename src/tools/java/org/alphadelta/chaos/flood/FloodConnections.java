@@ -1,5 +1,7 @@
 package org.alphadelta.chaos.flood;
 
+import static java.util.Objects.requireNonNull;
+
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,7 +15,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import org.alphadelta.core.Bytes;
@@ -207,24 +211,50 @@ final class FloodConnections {
    * over. The attack counts the refused signatures.
    */
   static FloodAttack forgedPosts(String route, Bytes forged) {
-    byte[] body = forged.toArray();
-    byte[] head =
-        ascii(
-            "POST /network/transaction/"
-                + route
-                + " HTTP/1.0\r\nContent-Type: application/octet-stream\r\nContent-Length: "
-                + body.length
-                + "\r\n\r\n");
+    return session ->
+        session.handled(countIn(post(session, route, "", forged), "problem:bad-signature"));
+  }
+
+  /**
+   * Returns an attack in which all attackers post the same batch and wait for its block. The first
+   * to learn that it is final takes the next one.
+   */
+  static FloodAttack waitingPosts(Supplier<Bytes> batches) {
+    AtomicReference<Bytes> current = new AtomicReference<>(batches.get());
     return session -> {
-      try (Socket socket = session.connect(session.victim().rest().orElseThrow())) {
-        socket.setSoTimeout(RESPONSE_MILLIS);
-        socket.getOutputStream().write(head);
-        socket.getOutputStream().write(body);
-        String response =
-            new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        session.handled(response.split("problem:bad-signature", -1).length - 1);
+      Bytes batch = requireNonNull(current.get());
+      String response = post(session, "batch", "Prefer: wait=3600\r\n", batch);
+      if (countIn(response, "\"height\":") == FloodTransactions.VALID_BATCH) {
+        session.handled(1);
+        synchronized (current) {
+          if (batch.equals(current.get())) {
+            current.set(batches.get());
+          }
+        }
       }
     };
+  }
+
+  private static String post(AttackSession session, String route, String headers, Bytes body)
+      throws IOException {
+    String head =
+        "POST /network/transaction/"
+            + route
+            + " HTTP/1.0\r\n"
+            + headers
+            + "Content-Type: application/octet-stream\r\nContent-Length: "
+            + body.length()
+            + "\r\n\r\n";
+    try (Socket socket = session.connect(session.victim().rest().orElseThrow())) {
+      socket.setSoTimeout(RESPONSE_MILLIS);
+      socket.getOutputStream().write(ascii(head));
+      socket.getOutputStream().write(body.toArray());
+      return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    }
+  }
+
+  private static int countIn(String text, String part) {
+    return text.split(part, -1).length - 1;
   }
 
   private static byte[] ascii(String text) {

@@ -77,6 +77,11 @@ public enum FloodKind {
    */
   FORGED_BATCHES(Network.WHOLE, 2, 0, 20),
   /**
+   * More clients than may wait post the same valid batch, and ask to wait for its block. The test
+   * counts the responses that have waited for it.
+   */
+  WAITING_POSTS(Network.WHOLE, 144, 0, 5),
+  /**
    * A flood of address announcements for nodes that do not exist, with both valid and forged
    * signatures. The test counts the announcements that the attacked nodes have read.
    */
@@ -240,7 +245,8 @@ public enum FloodKind {
     return this == SLOW_REST
         || this == REST_REQUESTS
         || this == UNSIGNED_PROPOSALS_REST
-        || this == FORGED_BATCHES;
+        || this == FORGED_BATCHES
+        || this == WAITING_POSTS;
   }
 
   int untrustedPeers() {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.alphadelta.api.routes.BatchBody;
@@ -30,6 +31,9 @@ import org.alphadelta.wire.PeerMessage;
 final class FloodTransactions {
   /** The number of funded accounts in the genesis of a flooded network. */
   static final int ACCOUNTS = 400;
+
+  /** The number of transfers in each of the {@link #validBatches}. */
+  static final int VALID_BATCH = 4;
 
   private static final int QUEUE = 2_000;
   private static final int SENDERS = 40;
@@ -80,6 +84,13 @@ final class FloodTransactions {
             target.sign(from, sequence, payment).transaction(),
             target.sign(from, sequence + 1, payment).signature());
     return BatchBody.encode(Collections.nCopies(BatchBody.MAX_TRANSACTIONS, forged));
+  }
+
+  /** Returns bodies for the batch route, each of which is valid once the one before it is final. */
+  Supplier<Bytes> validBatches() {
+    KeyPair from = next();
+    AtomicLong sequence = new AtomicLong();
+    return () -> BatchBody.encode(transfers(from, sequence.getAndAdd(VALID_BATCH), VALID_BATCH));
   }
 
   /** Returns valid transfers from one account, in sequence order. */
