@@ -84,8 +84,9 @@ class OpenApiTest {
     for (HttpOperation operation : port.operations) {
       JsonNode described = port.described(operation);
       assertThat(described.path("summary").asText()).isEqualTo(operation.summary());
+      int prefer = operation.contract().id().startsWith("broadcast") ? 1 : 0;
       assertThat(described.path("parameters").size())
-          .isEqualTo(operation.pathParams().size() + operation.queries().size());
+          .isEqualTo(operation.pathParams().size() + operation.queries().size() + prefer);
       assertThat(described.path("responses")).allMatch(response -> response.has("content"));
     }
   }
