@@ -11,6 +11,7 @@ import org.alphadelta.cli.Shell;
 import org.alphadelta.cli.node.VersionCommand;
 import org.alphadelta.cli.root.Commands;
 import org.alphadelta.config.BuildInfo;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.journal.NodeEvents;
 import org.alphadelta.log.CapturedOutput;
 import org.alphadelta.log.LogCode;
@@ -27,13 +28,25 @@ public final class Main {
     boolean isNode = args.length > 0 && args[0].equals("start");
     if (isNode) {
       CapturedOutput.captureJdkLogging();
+      Dial.disableNameCache();
     } else if (args.length > 1 && args[0].equals("signer") && args[1].equals("serve")) {
       ProcessLog.watchSignals(LogCode.SIGNER_STOPPING);
+      Dial.disableNameCache();
     }
-    Dial.disableNameCache();
     Shell shell = Shell.ofProcess();
 
-    System.exit(isNode ? start(context(shell), NodeWiring.standard(), args) : run(shell, args));
+    int code = isNode ? start(context(shell), NodeWiring.standard(), args) : run(shell, args);
+    // System.exit opens every jar to look for a logger, as disabling the name cache does. That
+    // takes
+    // a tenth of a short command's time. The last user thread can end the process by returning.
+    if (code != ExitCode.DONE || hasOtherUserThreads()) {
+      System.exit(code);
+    }
+  }
+
+  private static boolean hasOtherUserThreads() {
+    return Thread.getAllStackTraces().keySet().stream()
+        .anyMatch(thread -> !thread.isDaemon() && !thread.equals(Thread.currentThread()));
   }
 
   /** Runs one command and returns its exit code. */

@@ -4,17 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.net.URISyntaxException;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.jar.Attributes;
+import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.Opcodes;
+import picocli.CommandLine;
 
 /** Checks that the node's jar contains no tests or tools. */
 @Tag("mission")
@@ -63,6 +69,29 @@ class ProductJarIT {
               .as(name)
               .noneMatch(e -> e.endsWith(".SF") && !name.contains("Corretto"));
         }
+      }
+    }
+  }
+
+  /** The build rewrites these classes, and the unit tests use the published ones. */
+  @Test
+  void everyClassOfPicocliIsVerifiedByItsStackMaps() throws IOException, ClassNotFoundException {
+    Path file =
+        Path.of(ChildMaven.property("adn.jar"))
+            .resolveSibling("lib/picocli-" + CommandLine.VERSION + ".jar");
+    try (JarFile library = new JarFile(file.toFile());
+        var loader =
+            new URLClassLoader(
+                new URL[] {file.toUri().toURL()}, ClassLoader.getPlatformClassLoader())) {
+      List<JarEntry> classes =
+          library.stream().filter(entry -> entry.getName().matches("picocli/.*\\.class")).toList();
+      assertThat(classes).isNotEmpty();
+      for (JarEntry entry : classes) {
+        ClassReader reader = new ClassReader(library.getInputStream(entry));
+        assertThat(reader.readUnsignedShort(6))
+            .as("the major version of " + entry)
+            .isGreaterThanOrEqualTo(Opcodes.V1_8);
+        Class.forName(reader.getClassName().replace('/', '.'), true, loader);
       }
     }
   }
