@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.alphadelta.api.http.Turn;
 import org.alphadelta.node.NodeFeed;
 import org.alphadelta.node.NodePort;
 import org.alphadelta.api.RestServer;

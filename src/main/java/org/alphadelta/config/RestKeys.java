@@ -56,8 +56,9 @@ public final class RestKeys {
           "adn.rest.time-percent",
           "25",
           ValueFormat.integer(1, 100),
-          "Percentage of the time in which the node works on requests of remote clients. Each "
-              + "percent also lets it read 40 requests or kilobytes per second. Raise it only on "
+          "Percentage of the time in which the node works for remote clients while consensus "
+              + "needs the processor. Each percent also lets it read 40 requests or kilobytes per "
+              + "second. An idle node serves them without pauses. Raise it only on "
               + "a node that does not sign.");
   public static final Setting<List<String>> CORS_ORIGINS =
       KEYS.add(

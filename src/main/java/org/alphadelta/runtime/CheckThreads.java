@@ -22,19 +22,18 @@ final class CheckThreads {
   private final FairQueue<BooleanSupplier> queue;
   private int running;
 
-  /** Creates up to {@code most} threads with a common budget, in percent of one core. */
+  /** Creates up to {@code most} threads that share the budgets of {@code queue}. */
   CheckThreads(
       String name,
       int most,
-      int percent,
-      ProcessorDemand demand,
+      FairQueue<BooleanSupplier> queue,
       MonotonicClock clock,
       LongSupplier cpuNanos) {
     this.name = name;
     this.most = most;
     this.clock = clock;
     this.cpuNanos = cpuNanos;
-    this.queue = new FairQueue<>(percent, demand, clock.nanos());
+    this.queue = queue;
   }
 
   /** Queues work. {@code step} runs once in each of the peer's turns, until it returns false. */

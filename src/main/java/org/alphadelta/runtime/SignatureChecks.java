@@ -72,10 +72,20 @@ public final class SignatureChecks {
     int cores = Runtime.getRuntime().availableProcessors();
     this.verifier = verifier;
     this.demand = demand;
-    this.oneCore = new CheckThreads("adn-signature-checks", 1, PERCENT, demand, clock, cpuNanos);
+    this.oneCore =
+        new CheckThreads(
+            "adn-signature-checks",
+            1,
+            new FairQueue<>(PERCENT, demand, clock.nanos()),
+            clock,
+            cpuNanos);
     this.allCores =
         new CheckThreads(
-            "adn-transfer-checks", cores, cores * PERCENT_OF_EACH_CORE, demand, clock, cpuNanos);
+            "adn-transfer-checks",
+            cores,
+            new FairQueue<>(cores * PERCENT_OF_EACH_CORE, demand, clock.nanos()),
+            clock,
+            cpuNanos);
   }
 
   ProcessorDemand demand() {

@@ -101,6 +101,7 @@ public final class FakeNode implements NodePort {
 
   final SmallWorld world = new SmallWorld();
   volatile Optional<Bar> alphaBar = Optional.empty();
+  final List<Integer> batchSizes = new CopyOnWriteArrayList<>();
   private final NodeMetrics metrics = new NodeMetrics();
   final List<String> commands = new ArrayList<>();
   private final NodeFeed feed = new NodeFeed();
@@ -270,6 +271,7 @@ public final class FakeNode implements NodePort {
   @Override
   public CompletionStage<List<CommandResult>> broadcastBatch(
       List<SignedTransaction> transactions, boolean isLocal) {
+    batchSizes.add(transactions.size());
     return broadcast(transactions.getFirst(), isLocal).thenApply(List::of);
   }
 

@@ -378,6 +378,18 @@ class RestServerTest {
   }
 
   @Test
+  void aRemoteBatchGoesWholeAndItsUnansweredRestInSmallParts() {
+    servers.node.batchSizes.clear();
+    byte[] body = BatchBody.encode(Collections.nCopies(5, world.transfer)).toArray();
+    servers.send(
+        HttpRequest.newBuilder(servers.open.resolve("/network/transaction/batch"))
+            .header("Content-Type", "application/octet-stream")
+            .header("X-Forwarded-For", "192.0.2.1")
+            .POST(HttpRequest.BodyPublishers.ofByteArray(body)));
+    assertThat(servers.node.batchSizes).containsExactly(5, 2, 2, 2, 1);
+  }
+
+  @Test
   void aBatchIsBounded() {
     String target = "/network/transaction/batch";
     String binary = "application/octet-stream";

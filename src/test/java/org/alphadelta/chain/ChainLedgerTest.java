@@ -40,6 +40,7 @@ import org.alphadelta.runtime.ActorSystemTest;
 import org.alphadelta.runtime.FakePeer;
 import org.alphadelta.runtime.NodeEnvironment;
 import org.alphadelta.runtime.Pairs;
+import org.alphadelta.runtime.ProcessorDemand;
 import org.alphadelta.store.chain.LevelBlockStore;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
@@ -62,6 +63,7 @@ class ChainLedgerTest extends ActorSystemTest {
 
   private final Map<Question, Integer> checked = new ConcurrentHashMap<>();
   private volatile CompletableFuture<Boolean> mayCheck = CompletableFuture.completedFuture(true);
+  private ProcessorDemand demand;
   private LevelBlockStore store;
   private ChainHead head;
   private TestProbe<ChainLedger.Notification> pair;
@@ -91,6 +93,7 @@ class ChainLedgerTest extends ActorSystemTest {
             Optional.of(Actors.pair(1)),
             Pairs.pins(PAIR));
     ChainEnvironment environment = new ChainEnvironment(node, Pairs.settings(Actors.v(1)));
+    demand = node.demand();
     ChainOrigin origin = GenesisGenerator.origin(PAIR.alpha());
     store = openBlockStore();
     store.initialize(origin);
@@ -300,5 +303,12 @@ class ChainLedgerTest extends ActorSystemTest {
     BuiltBlock built =
         BlockBuilder.build(head, view, Actors.v(2), timeMillis, transactions, TestChains.VERIFIER);
     return ((BuiltBlock.Built) built).block();
+  }
+
+  @Test
+  void theSharesOfClientsApplyWhileTheLedgerWorks() {
+    CompletableFuture<Long> price = new CompletableFuture<>();
+    ledger.tell(new ChainLedger.StopSharing(() -> price.complete(demand.priceNanos(1, 0.25))));
+    assertThat(price).succeedsWithin(Duration.ofMinutes(1)).isEqualTo(4L);
   }
 }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -73,6 +74,7 @@ class ConsensusTest extends ActorSystemTest {
   private static final GenesisPair PAIR = Pairs.testnet(FOUR, 1000);
 
   private final HeldBlocks held = new HeldBlocks();
+  private final ProcessorDemand demand = new ProcessorDemand(() -> 0);
   private final NodeMetrics metrics = new NodeMetrics();
   private TestProbe<ChainLedger.Command> ledger;
   private TestProbe<Mempool.Command> mempool;
@@ -115,9 +117,7 @@ class ConsensusTest extends ActorSystemTest {
             new RoundTimer(metrics.chains(), ChainKind.ALPHA, MonotonicClock.system()),
             false,
             signState::close);
-    consensus =
-        life.kit.spawn(
-            Consensus.create(ChainKind.ALPHA, ProcessorDemand.constant(), pair.getRef()));
+    consensus = life.kit.spawn(Consensus.create(ChainKind.ALPHA, demand, pair.getRef()));
     consensus.tell(new Consensus.Begin(() -> setup));
   }
 
@@ -412,5 +412,12 @@ class ConsensusTest extends ActorSystemTest {
   private static PeerMessage frame(SignedVote vote) {
     return PeerMessage.ConsensusFrame.fitting(
         ChainKind.ALPHA, new ConsensusMessage.VoteMessage(vote));
+  }
+
+  @Test
+  void theSharesOfClientsApplyWhileConsensusWorks() {
+    CompletableFuture<Long> price = new CompletableFuture<>();
+    consensus.tell(new Consensus.End(() -> price.complete(demand.priceNanos(1, 0.25))));
+    assertThat(price).succeedsWithin(Duration.ofMinutes(1)).isEqualTo(4L);
   }
 }

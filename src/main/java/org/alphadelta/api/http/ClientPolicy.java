@@ -7,7 +7,8 @@ import java.util.List;
  *
  * @param requests the maximum number of requests in progress, including event streams
  * @param requestsPerClient the same for one remote client
- * @param timePercent the percentage of the time in which the node works for remote clients
+ * @param timePercent the percentage of the time in which the node works for remote clients while
+ *     consensus needs the processor
  * @param origins the origins whose web pages may call the port (CORS); {@code *} allows all
  */
 public record ClientPolicy(

@@ -131,4 +131,11 @@ class WorkBudgetTest {
     assertThat(outsider).isGreaterThan(Duration.ofSeconds(3));
     assertThat(member).isGreaterThan(Duration.ofMillis(200));
   }
+
+  @Test
+  void untrustedPeersShareAWholeCoreOfAnIdleNode() {
+    WorkBudget idle = new WorkBudget(new ProcessorDemand(() -> 0));
+    assertThat(idle.spend(PeerClass.UNTRUSTED, CostAccount.single("a"), SECOND, 0))
+        .hasNanos(SECOND - WorkBudget.BURST_NANOS);
+  }
 }

@@ -50,6 +50,8 @@ record FloodEntry(String name, String description, String mustHold, List<Need> n
           anybody(kind, "Gossips upgrade proposals in an honest validator's name.");
       case FORGED_BATCHES ->
           member(kind, "Posts full batches of forged transfers to the public HTTP port.");
+      case UNFUNDED_BATCHES ->
+          anybody(kind, "Posts full batches of unfunded transfers to the public HTTP port.");
       case UNSIGNED_PROPOSALS_REST ->
           anybody(
               kind,

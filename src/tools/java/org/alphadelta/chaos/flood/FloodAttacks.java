@@ -19,6 +19,7 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.genesis.Genesis;
+import org.alphadelta.ledger.LedgerRejections;
 import org.alphadelta.wire.FrameKind;
 import org.alphadelta.wire.GenesisMessage;
 import org.alphadelta.wire.PeerMessage;
@@ -102,6 +103,9 @@ final class FloodAttacks {
           FloodConnections.forgedPosts("broadcast", governance(working).unsigned().canonical());
       case FORGED_BATCHES -> FloodConnections.forgedPosts("batch", transactions.forgedBatch());
       case WAITING_POSTS -> FloodConnections.waitingPosts(transactions.validBatches());
+      case UNFUNDED_BATCHES ->
+          FloodConnections.refusedPosts(
+              "batch", transactions.unfundedBatch(), LedgerRejections.INSUFFICIENT_BALANCE);
       case MEMBER_PROPOSALS ->
           new FloodFrames(governance(working).proposals(), FrameKind.GOODBYE, 0);
       case VOTE_CHANGES ->

@@ -211,8 +211,13 @@ final class FloodConnections {
    * over. The attack counts the refused signatures.
    */
   static FloodAttack forgedPosts(String route, Bytes forged) {
+    return refusedPosts(route, forged, "bad-signature");
+  }
+
+  /** Like {@link #forgedPosts}, but counts the refusals with this code. */
+  static FloodAttack refusedPosts(String route, Bytes content, String code) {
     return session ->
-        session.handled(countIn(post(session, route, "", forged), "problem:bad-signature"));
+        session.handled(countIn(post(session, route, "", content), "problem:" + code));
   }
 
   /**

@@ -82,6 +82,11 @@ public enum FloodKind {
    */
   WAITING_POSTS(Network.WHOLE, 144, 0, 5),
   /**
+   * Full batches of transfers from accounts that do not exist, posted to the public HTTP port. They
+   * occupy the mempool, and no signature check slows them down. The test counts the refusals.
+   */
+  UNFUNDED_BATCHES(Network.WHOLE, 8, 0, 100),
+  /**
    * A flood of address announcements for nodes that do not exist, with both valid and forged
    * signatures. The test counts the announcements that the attacked nodes have read.
    */
@@ -246,7 +251,8 @@ public enum FloodKind {
         || this == REST_REQUESTS
         || this == UNSIGNED_PROPOSALS_REST
         || this == FORGED_BATCHES
-        || this == WAITING_POSTS;
+        || this == WAITING_POSTS
+        || this == UNFUNDED_BATCHES;
   }
 
   int untrustedPeers() {

@@ -93,6 +93,14 @@ final class FloodTransactions {
     return () -> BatchBody.encode(transfers(from, sequence.getAndAdd(VALID_BATCH), VALID_BATCH));
   }
 
+  /** Returns a body for the batch route, in which each transfer costs the lookup of an account. */
+  Bytes unfundedBatch() {
+    return BatchBody.encode(
+        keys(target.seed() + 1, BatchBody.MAX_TRANSACTIONS).stream()
+            .map(from -> transfers(from, 0, 1).getFirst())
+            .toList());
+  }
+
   /** Returns valid transfers from one account, in sequence order. */
   List<FloodBatch> oneQueue() {
     return batches(transfers(next(), 0, QUEUE), false);
