@@ -2,8 +2,8 @@ package org.alphadelta.store.chain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -159,10 +159,11 @@ class LevelBlockStoreTest {
     int kept = 1;
     try (LevelBlockStore store =
         LevelBlockStore.open(directory.resolve("a"), new Retention(kept, 0, 0))) {
-      grow(store, 40);
-      await()
-          .ignoreExceptions()
-          .until(() -> !Files.exists(store.files().pages().resolve("000001.pages")));
+      for (int height = 1; height <= 40; height++) {
+        grow(store, height);
+        awaitCollections();
+      }
+      assertThat(store.files().pages().resolve("000001.pages")).doesNotExist();
     }
     try (OpenState state = new OpenState(directory.resolve("a"), Retention.STANDARD)) {
       assertThat(state.numbers()).hasSizeLessThan(30);
@@ -308,5 +309,12 @@ class LevelBlockStoreTest {
       end--;
     }
     return end;
+  }
+
+  /** An append starts no collection while the previous one runs. */
+  private static void awaitCollections() {
+    Thread.getAllStackTraces().keySet().stream()
+        .filter(thread -> thread.getName().equals("page-collector"))
+        .forEach(Uninterruptibles::joinUninterruptibly);
   }
 }
