@@ -131,6 +131,12 @@ public final class GeneratedClient implements AutoCloseable {
     for (HttpOperation.Query known : operation.queries()) {
       query.addObject().put("name", known.name()).put("value", query(target).get(known.name()));
     }
+    // A generated method takes an optional header like one more query parameter.
+    for (JsonNode parameter : port.described(operation).path("parameters")) {
+      if (parameter.path("in").asText().equals("header")) {
+        query.addObject().put("name", parameter.path("name").asText()).putNull("value");
+      }
+    }
     relayed.set(null);
     Optional<JsonNode> value = ask(target.toString(), order);
     if (value.isPresent()) {
