@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.alphadelta.api.http.ConnectionEviction.Activity;
+import org.alphadelta.core.Digits;
 import org.alphadelta.core.MonotonicClock;
 
 /**
@@ -52,7 +53,7 @@ public final class WaitingRequests {
     return header
         .map(WAIT::matcher)
         .filter(Matcher::find)
-        .map(found -> Math.min(MAX_SECONDS, Long.parseLong(found.group(2))))
+        .map(found -> Math.min(MAX_SECONDS, Digits.toLong(found.group(2))))
         .orElse(0L);
   }
 
