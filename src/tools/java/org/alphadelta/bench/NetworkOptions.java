@@ -19,7 +19,6 @@ import org.alphadelta.harness.HomeSetup;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.SlowLinks;
-import org.alphadelta.harness.SystemCommand;
 import org.alphadelta.harness.Terminal;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.FileTree;
@@ -147,9 +146,7 @@ final class NetworkOptions {
     if (keep == null) {
       return found(folder, validators, Senders.padded(senders, accounts));
     }
-    SystemCommand.run(
-        Terminal.words("cp -Rp %s %s", prepare(validators, senders, accounts, java), folder));
-    SystemCommand.run(List.of("sync"));
+    StoreHistory.copyFolder(prepare(validators, senders, accounts, java), folder);
     return LiveNetwork.open(folder);
   }
 

@@ -24,7 +24,7 @@ final class RestConnection implements AutoCloseable {
   private static final String LENGTH = "content-length:";
   private static final String APPLIED = "preference-applied:";
   private static final int OK = 200;
-  private static final Set<Integer> BUSY = Set.of(429, 503);
+  private static final Set<Integer> NOT_YET = Set.of(404, 429, 503);
   private static final Duration BUSY_PAUSE = Duration.ofMillis(50);
   private static final int MAX_READS = 200;
 
@@ -63,10 +63,13 @@ final class RestConnection implements AutoCloseable {
     return exchange("GET " + path + " HTTP/1.1\r\nHost: node\r\n\r\n", Bytes.EMPTY);
   }
 
-  /** Returns the body of a resource. It waits while the node is too busy to serve it. */
+  /**
+   * Returns the body of a resource. It waits while the node is too busy, or has announced a block
+   * that its port does not serve yet.
+   */
   Bytes read(String path) throws IOException {
     Response response = get(path);
-    for (int tried = 1; BUSY.contains(response.status()) && tried < MAX_READS; tried++) {
+    for (int tried = 1; NOT_YET.contains(response.status()) && tried < MAX_READS; tried++) {
       Uninterruptibles.sleepUninterruptibly(BUSY_PAUSE);
       response = get(path);
     }

@@ -10,8 +10,6 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
-import org.alphadelta.harness.SystemCommand;
-import org.alphadelta.harness.Terminal;
 import org.alphadelta.ledger.AlphaView;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.StoredAlphaView;
@@ -63,8 +61,20 @@ record StoreHistory(int transfers, boolean beforeCollection) {
     for (Path other : stores) {
       if (!other.equals(longest)) {
         new FileTree(new FileDisk(), other).delete();
-        SystemCommand.run(Terminal.words("cp -Rp %s %s", longest, other));
+        copyFolder(longest, other);
       }
+    }
+  }
+
+  /** Copies and syncs gigabytes, so that no measurement pays for that. It has no time limit. */
+  static void copyFolder(Path from, Path to) throws IOException {
+    Process copy =
+        new ProcessBuilder(
+                "sh", "-c", "cp -Rp \"$0\" \"$1\" && sync", from.toString(), to.toString())
+            .redirectError(ProcessBuilder.Redirect.INHERIT)
+            .start();
+    if (copy.onExit().join().exitValue() != 0) {
+      throw new IOException("cannot copy " + from + " to " + to);
     }
   }
 
