@@ -29,6 +29,8 @@ from performance import install_with_our_bench, machine, number, recorded, say, 
 BLOCKS_PER_DAY = 43_200
 START_TIMEOUT_SECONDS = 300
 ROUNDS = 3
+# The benchmark has signed the aged blocks, and not the node, so a validator would refuse to start. Its stores are the same.
+UNSIGNING = {"ADN_ROLE": "observer", "ADN_LEDGER_ACCOUNT_INDEX": "false"}
 
 # The arguments of `adn bench store`. --short divides those that are numbers here.
 COUNTED = {
@@ -94,7 +96,7 @@ class Build:
 
     def age(self) -> Json:
         """Writes a home of five days, and its backup of the fourth. That happens in memory, because each block is synced."""
-        for folder in (self.home, self.backups):
+        for folder in (self.home, self.backups, self.folder / "started"):
             shutil.rmtree(folder, ignore_errors=True)
         self.backups.mkdir()
         with tempfile.TemporaryDirectory(dir="/dev/shm") as memory:
@@ -113,10 +115,13 @@ class Build:
 
     def time_start(self) -> float:
         """Returns the node's CPU seconds when it serves both chains."""
-        port = re.search(r"rest\b.*?port\s*=\s*(\d+)", (self.home / "config/adn.conf").read_text(), re.DOTALL)[1]
+        port = re.search(r'^adn.rest.port = "?(\d+)', (self.home / "config/adn.conf").read_text(), re.MULTILINE)[1]
+        copy = self.folder / "started"
+        if not copy.exists():
+            shutil.copytree(self.home, copy, ignore=shutil.ignore_patterns("validator.key", "*.state"))
         deadline = time.monotonic() + START_TIMEOUT_SECONDS
         log = self.folder / "node.log"
-        with log.open("w") as out, started(self.checkout, "start", "--home", self.home, stdout=out, stderr=out) as node:
+        with log.open("w") as out, started(self.checkout, "start", "--home", copy, env=os.environ | UNSIGNING, stdout=out, stderr=out) as node:
             while not all(has_blocks(port, chain) for chain in ("alpha", "delta")):
                 if node.poll() is not None or time.monotonic() > deadline:
                     sys.exit(f"The node did not start. See {log}.")
@@ -127,7 +132,7 @@ class Build:
 
 def has_blocks(port: str, chain: str) -> bool:
     direct = urllib.request.build_opener(urllib.request.ProxyHandler({}))
-    with contextlib.suppress(OSError), direct.open(f"http://127.0.0.1:{port}/network/{chain}/height/latest", timeout=30) as answer:
+    with contextlib.suppress(OSError), direct.open(f"http://127.0.0.1:{port}/devnet/{chain}/height/latest", timeout=30) as answer:
         return int(json.load(answer)["height"]) > 0
     return False
 
