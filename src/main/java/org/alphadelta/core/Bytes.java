@@ -1,10 +1,12 @@
 package org.alphadelta.core;
 
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.zip.CRC32C;
 
 /** An immutable byte sequence with value equality, ordered as unsigned bytes. */
 public final class Bytes implements Comparable<Bytes> {
@@ -52,6 +54,16 @@ public final class Bytes implements Comparable<Bytes> {
 
   public byte[] toArray() {
     return content.clone();
+  }
+
+  /** Returns a read-only view, which copies nothing. */
+  public ByteBuffer asBuffer() {
+    return ByteBuffer.wrap(content).asReadOnlyBuffer();
+  }
+
+  /** Adds all bytes to a checksum, without an intermediate copy. */
+  public void addTo(CRC32C checksum) {
+    checksum.update(content);
   }
 
   /** Copies all bytes into {@code target} from {@code at}, without an intermediate copy. */

@@ -20,7 +20,7 @@ public final class Checksum {
   /** Returns the checksum of the concatenation of {@code parts}, reading one part at a time. */
   static int of(Iterator<Bytes> parts) {
     CRC32C crc = new CRC32C();
-    parts.forEachRemaining(part -> crc.update(part.toArray()));
+    parts.forEachRemaining(part -> part.addTo(crc));
     return (int) crc.getValue();
   }
 

@@ -222,7 +222,7 @@ public final class FileDisk implements Disk {
 
     @Override
     public void write(long position, Bytes content) {
-      ByteBuffer buffer = ByteBuffer.wrap(content.toArray());
+      ByteBuffer buffer = content.asBuffer();
       try (Underway call = Underway.disk(file)) {
         while (buffer.hasRemaining()) {
           channel.write(buffer, position + buffer.position());

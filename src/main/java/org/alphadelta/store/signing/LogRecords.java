@@ -113,9 +113,8 @@ final class LogRecords {
     }
     ByteBuffer record = ByteBuffer.allocate(FRAME + content.length());
     record.putInt(mark).putInt(0).putInt(content.length()).putLong(synced).put(kind);
-    record.put(content.toArray());
-    Bytes covered = Bytes.of(record.array()).slice(COVERED_FROM, HEADER + content.length());
-    int checksum = Checksum.of(seed, covered);
+    record.put(content.asBuffer());
+    int checksum = Checksum.of(seed, Bytes.between(record.array(), COVERED_FROM, HEADER), content);
     record.putInt(Integer.BYTES, checksum).putInt(checksum);
     return Bytes.of(record.array());
   }
