@@ -1,15 +1,14 @@
 package org.alphadelta.crypto;
 
 import java.util.List;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiPredicate;
+import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.SignatureVerifier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A thread-safe verifier that caches valid signatures. A node verifies a signature when it arrives,
@@ -26,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class VerifiedSignatures implements SignatureVerifier {
   /**
    * The capacity of each of the two sets (young and old) that make up the signature cache. One set
-   * holds the signatures of three full blocks (about 4 MB).
+   * holds the signatures of three full blocks (1.3 MB).
    */
   public static final int GENERATION = 32_768;
 
@@ -38,14 +37,12 @@ public final class VerifiedSignatures implements SignatureVerifier {
 
   private final SignatureVerifier verifier;
   private final int most;
-  private volatile Generations known = new Generations(fresh(), fresh());
 
-  /**
-   * The cached signatures, as two sets of hashes. When {@code young} is full, it replaces {@code
-   * old}. The maps serve as sets, so their values are always true.
-   */
-  private record Generations(
-      ConcurrentHashMap<Hash, Boolean> young, ConcurrentHashMap<Hash, Boolean> old) {}
+  /** A signature is verified under the lock that the first byte of its cache key selects. */
+  private final Object[] locks = Stream.generate(Object::new).limit(1 << Byte.SIZE).toArray();
+
+  private PackedHashes young = new PackedHashes();
+  private PackedHashes old = new PackedHashes();
 
   public VerifiedSignatures(SignatureVerifier verifier) {
     this(verifier, GENERATION);
@@ -59,25 +56,16 @@ public final class VerifiedSignatures implements SignatureVerifier {
   @Override
   public boolean verify(PublicKey key, Bytes message, Signature signature) {
     Hash cacheKey = Sha256.tagged("adn/verified", key.bytes(), message, signature.bytes());
-    Generations now = known;
-    if (now.young().containsKey(cacheKey)) {
-      return true;
+    synchronized (locks[Byte.toUnsignedInt(cacheKey.bytes().at(0))]) {
+      if (renewIfCached(cacheKey)) {
+        return true;
+      }
+      boolean isValid = verifier.verify(key, message, signature);
+      if (isValid) {
+        addToCache(cacheKey);
+      }
+      return isValid;
     }
-    @Nullable Boolean valid =
-        now.young()
-            .computeIfAbsent(
-                cacheKey,
-                asked ->
-                    now.old().containsKey(asked) || verifier.verify(key, message, signature)
-                        ? true
-                        : null);
-    if (valid == null) {
-      return false;
-    }
-    if (now.young().size() >= most) {
-      age(now);
-    }
-    return true;
   }
 
   /**
@@ -91,13 +79,24 @@ public final class VerifiedSignatures implements SignatureVerifier {
     }
   }
 
-  private synchronized void age(Generations full) {
-    if (known == full) {
-      known = new Generations(fresh(), full.young());
+  private synchronized boolean renewIfCached(Hash cacheKey) {
+    if (young.contains(cacheKey)) {
+      return true;
     }
+    boolean isOld = old.contains(cacheKey);
+    if (isOld) {
+      addToCache(cacheKey);
+    }
+    return isOld;
   }
 
-  private static ConcurrentHashMap<Hash, Boolean> fresh() {
-    return new ConcurrentHashMap<>();
+  private synchronized void addToCache(Hash cacheKey) {
+    young.add(cacheKey);
+    if (young.size() >= most) {
+      PackedHashes dropped = old;
+      dropped.clear();
+      old = young;
+      young = dropped;
+    }
   }
 }
