@@ -6,21 +6,20 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.pool.CompactBlock;
 
-/** Abbreviates this validator's proposed blocks where {@link CompactPolicy} says that it pays. */
+/** Abbreviates this validator's proposed blocks, in a committee of any size (ADR 184). */
 public final class CompactSender {
-  private final CompactPolicy policy = new CompactPolicy();
-  private final SecureRandom random = new SecureRandom();
-  private final MonotonicClock clock;
-  private Set<Hash> recent = Set.of();
+  /**
+   * A block is sent whole unless short ids save this many bytes for all receivers together, because
+   * a receiver that lacks a transaction pays a round trip.
+   */
+  private static final int MIN_SAVED_BYTES = 16 * 1024;
 
-  public CompactSender(MonotonicClock clock) {
-    this.clock = clock;
-  }
+  private final SecureRandom random = new SecureRandom();
+  private Set<Hash> recent = Set.of();
 
   /** Names the transactions to send in full; see {@link RecentEntries}. */
   public void attach(Set<Hash> ids) {
@@ -29,7 +28,6 @@ public final class CompactSender {
 
   public void heightEnded() {
     recent = Set.of();
-    policy.settle(clock.millis());
   }
 
   /** Returns the compact form of a block that is sent now, or empty to send it whole. */
@@ -40,7 +38,7 @@ public final class CompactSender {
             .filter(attached.negate())
             .mapToLong(SignedTransaction::size)
             .sum();
-    if (!policy.compacts(saved, members, clock.millis())) {
+    if (saved * (members - 1) < MIN_SAVED_BYTES) {
       return Optional.empty();
     }
     byte[] salt = new byte[CompactBlock.SALT_BYTES];

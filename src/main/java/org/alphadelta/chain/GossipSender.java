@@ -73,7 +73,7 @@ final class GossipSender {
     gossipFresh();
   }
 
-  void onNews(Mempool.News news) {
+  void onNews(Mempool.GossipNews news) {
     switch (news) {
       case Mempool.Fresh added -> collect(added);
       case Mempool.Proposers(Committee committee) -> routes.proposers(committee);

@@ -155,20 +155,29 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   /** A peer has connected. The listener receives a {@link Backlog} if transactions are pending. */
   record AskBacklog(Source peer) implements Command {}
 
-  /** Transactions to gossip, and who can propose them. */
+  /** What the mempool tells its {@link TransactionRelay}. */
   sealed interface News extends LocalMessage {}
 
+  /**
+   * The mempool lacks transactions of a {@link Match}. The relay adds those that it is still
+   * checking, and replies.
+   */
+  record Incomplete(PartialBlock block, ActorRef<Matched> replyTo) implements News {}
+
+  /** Transactions to gossip, and who can propose them. */
+  sealed interface GossipNews extends News {}
+
   /** The committee of the next block. It is sent at the start, and whenever it changes. */
-  record Proposers(Committee committee) implements News {}
+  record Proposers(Committee committee) implements GossipNews {}
 
   /** This node has begun or ceased to sign, so its pending transactions have other routes. */
-  record RoleChanged(boolean signs, List<TransactionTracker.Offer> offers) implements News {}
+  record RoleChanged(boolean signs, List<TransactionTracker.Offer> offers) implements GossipNews {}
 
   /** The first pending transactions, for a peer that has just connected. */
-  record Backlog(String peer, List<TransactionTracker.Offer> offers) implements News {}
+  record Backlog(String peer, List<TransactionTracker.Offer> offers) implements GossipNews {}
 
   /** Transactions that still wait, and may have been lost on their way to the proposers. */
-  record Overdue(List<TransactionTracker.Offer> offers) implements News {}
+  record Overdue(List<TransactionTracker.Offer> offers) implements GossipNews {}
 
   /**
    * Reports transactions that were just added to the mempool.
@@ -178,7 +187,7 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
    */
   record Fresh(
       List<SignedTransaction> transactions, Source source, boolean urgent, Duration interval)
-      implements News {}
+      implements GossipNews {}
 
   /** Sets how long the proposer waits after a block before it builds an empty block. */
   record SetEmptyBlockInterval(Duration duration) implements Command {}
@@ -284,10 +293,7 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
       }
       case Submit submit -> submit(submit);
       case Gather gather -> gather(gather);
-      case Match(CompactBlock compact, ActorRef<Matched> replyTo) ->
-          replyTo.tell(
-              new Matched(
-                  PartialBlock.of(compact, pool.map(PendingTransactions::all).orElse(List.of()))));
+      case Match match -> match(match);
       case Advanced advanced -> advanced(advanced);
       case Listen listen -> {
         listener = Optional.of(listen.listener());
@@ -320,6 +326,16 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
       }
     }
     return this;
+  }
+
+  private void match(Match match) {
+    PartialBlock block =
+        PartialBlock.of(match.compact(), pool.map(PendingTransactions::all).orElse(List.of()));
+    if (listener.isPresent() && !block.missing().isEmpty()) {
+      listener.get().tell(new Incomplete(block, match.replyTo()));
+    } else {
+      match.replyTo().tell(new Matched(block));
+    }
   }
 
   private Optional<ValidatorKeys> keys() {

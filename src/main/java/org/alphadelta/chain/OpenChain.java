@@ -263,7 +263,7 @@ record OpenChain(
           new Engine(config(pair.of(chain.kind())), storage, signing.verifier(), held, term.keys()),
           signer,
           open.blocks(),
-          new Consensus.Bodies(held, new CompactSender(environment.monotonic()), metrics),
+          new Consensus.Bodies(held, new CompactSender(), metrics),
           new SignatureTally(metrics, chain, environment::holds),
           new RoundTimer(metrics, chain.kind(), environment.monotonic()),
           term.tenure().isPresent(),

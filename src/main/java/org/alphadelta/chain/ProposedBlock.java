@@ -1,5 +1,6 @@
 package org.alphadelta.chain;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.SignatureVerifier;
@@ -53,10 +54,14 @@ final class ProposedBlock {
    */
   boolean checkSome(SignatureVerifier verifier) {
     List<SignedTransaction> transactions = block.map(Block::transactions).orElse(List.of());
-    int end = Math.min(checked + STEP, transactions.size());
-    boolean valid = areSigned(transactions.subList(checked, end), verifier);
-    checked = end;
-    return valid && checked < transactions.size();
+    List<SignedTransaction> step = new ArrayList<>();
+    while (checked < transactions.size() && step.size() < STEP) {
+      SignedTransaction next = transactions.get(checked++);
+      if (!next.isAcceptedBy(verifier)) {
+        step.add(next);
+      }
+    }
+    return areSigned(step, verifier) && checked < transactions.size();
   }
 
   /**

@@ -326,7 +326,6 @@ final class TermEngine {
       case Effect.ValidateBlock judge -> validate(judge);
       case Effect.Decided decided -> {
         timers.cancelAll();
-        bodies.sender().heightEnded();
         signer.ifPresent(channel -> channel.decided(decided.certificate()));
         blocks.ledger().tell(new ChainLedger.Decided(decided.body(), decided.certificate()));
         signatures.decided(decided.certificate());

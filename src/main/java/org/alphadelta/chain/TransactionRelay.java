@@ -18,9 +18,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.ledger.BlockLimits;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.TransactionRules;
 import org.alphadelta.ledger.pool.CostlyCheck;
+import org.alphadelta.ledger.pool.PartialBlock;
 import org.alphadelta.ledger.pool.TransactionPool.Check;
 import org.alphadelta.metrics.MempoolMetrics;
 import org.alphadelta.p2p.PeerConnection;
@@ -29,6 +31,7 @@ import org.alphadelta.runtime.LocalMessage;
 import org.alphadelta.runtime.NodeEnvironment;
 import org.alphadelta.runtime.SignatureChecks;
 import org.alphadelta.wire.Limits;
+import org.alphadelta.wire.PeerClass;
 import org.alphadelta.wire.PeerMessage.TransactionGossip;
 
 /**
@@ -144,11 +147,26 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
       case Event event -> onEvent(event.event());
       case Screened(Mempool.Screened result) -> screened(result.checks());
       case Handled(TransactionBatch batch) -> done(batch);
-      case News(Mempool.News news) -> sender.onNews(news);
+      case News(Mempool.GossipNews news) -> sender.onNews(news);
+      case News(Mempool.Incomplete(PartialBlock block, var replyTo)) ->
+          replyTo.tell(new Mempool.Matched(block.with(queuedFromMembers())));
       case Offered(PeerConnection peer) -> sender.offerWritten(peer);
       case GossipDue gossipDue -> sender.intervalEnded();
     }
     return this;
+  }
+
+  /**
+   * Returns the members' gossip that has not reached the mempool yet. Under load, a proposal often
+   * overtakes it. The ledger verifies the signatures of a rebuilt block, as it does for any other.
+   */
+  private List<SignedTransaction> queuedFromMembers() {
+    return queues.values().stream()
+        .flatMap(Deque::stream)
+        .filter(batch -> batch.from() == PeerClass.MEMBER)
+        .flatMap(batch -> batch.transactions().stream())
+        .limit(BlockLimits.MAX_TRANSACTIONS)
+        .toList();
   }
 
   private void onEvent(PeerConnection.Event event) {

@@ -84,9 +84,8 @@ public final class SignedTransaction implements Canonical {
    * verifier that has accepted this object is not asked again, because it would give the same
    * answer. Any other verifier is asked.
    */
-  @SuppressWarnings("ReferenceEquality")
   public boolean verify(SignatureVerifier verifier) {
-    if (acceptedBy == verifier) {
+    if (isAcceptedBy(verifier)) {
       return true;
     }
     boolean valid =
@@ -96,6 +95,12 @@ public final class SignedTransaction implements Canonical {
       acceptedBy = verifier;
     }
     return valid;
+  }
+
+  /** Returns whether {@link #verify} would succeed without asking this verifier. */
+  @SuppressWarnings("ReferenceEquality")
+  public boolean isAcceptedBy(SignatureVerifier verifier) {
+    return acceptedBy == verifier;
   }
 
   private boolean verifyApplication(SignatureVerifier verifier) {

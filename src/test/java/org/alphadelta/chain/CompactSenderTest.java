@@ -5,7 +5,6 @@ import static org.alphadelta.ledger.pool.SampleBlocks.transfers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
-import java.util.List;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.pool.CompactBlock;
@@ -13,8 +12,8 @@ import org.junit.jupiter.api.Test;
 
 class CompactSenderTest {
   private final Block block = block(1, Actors.v(1), transfers(50));
-  private long nowMillis;
-  private final CompactSender sender = new CompactSender(() -> nowMillis * 1_000_000);
+
+  private final CompactSender sender = new CompactSender();
 
   @Test
   void eachProposalHasOtherIds() {
@@ -38,19 +37,7 @@ class CompactSenderTest {
   }
 
   @Test
-  void fourValidatorsGetWholeBlocksUnlessThoseAreSlow() {
-    sendsWholeIn(CompactPolicy.SLOW_MILLIS - 1);
-    for (int pauses : List.of(1, 2, 4)) {
-      sendsWholeIn(CompactPolicy.SLOW_MILLIS);
-      nowMillis += pauses * CompactPolicy.FIRST_PAUSE_MILLIS - 1;
-      assertThat(sender.abbreviate(block, 4)).isPresent();
-      nowMillis++;
-    }
-  }
-
-  private void sendsWholeIn(long millis) {
-    assertThat(sender.abbreviate(block, 4)).isEmpty();
-    nowMillis += millis;
-    sender.heightEnded();
+  void fourValidatorsGetShortIdsToo() {
+    assertThat(sender.abbreviate(block, 4)).isPresent();
   }
 }

@@ -112,7 +112,7 @@ class ConsensusTest extends ActorSystemTest {
             engine,
             Optional.empty(),
             new Consensus.Blocks(ledger.getRef(), mempool.getRef(), heights),
-            new Consensus.Bodies(held, new CompactSender(() -> 0), metrics.chains()),
+            new Consensus.Bodies(held, new CompactSender(), metrics.chains()),
             new SignatureTally(metrics.chains(), engine.chain(), self.publicKey()::equals),
             new RoundTimer(metrics.chains(), ChainKind.ALPHA, MonotonicClock.system()),
             false,

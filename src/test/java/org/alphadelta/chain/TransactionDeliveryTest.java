@@ -7,18 +7,22 @@ import akka.actor.typed.ActorRef;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.alphadelta.Records;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Actors;
+import org.alphadelta.ledger.Block;
 import org.alphadelta.ledger.BlockContext;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.TestChains;
+import org.alphadelta.ledger.pool.CompactBlock;
 import org.alphadelta.ledger.pool.FullPool;
 import org.alphadelta.ledger.pool.Share;
 import org.alphadelta.ledger.pool.TransactionFate;
@@ -164,6 +168,33 @@ class TransactionDeliveryTest extends ActorSystemTest {
                     ? dropped.reason().code()
                     : "pending")
         .orElse("none");
+  }
+
+  @Test
+  void aCompactBlockFindsTheGossipOfMembersThatIsStillBeingChecked() {
+    post(pay(1, 0));
+    TestProbe<Mempool.Command> stalled = life.probe();
+    NodeEnvironment node = Pairs.machine(home, Pairs.pins(SOURCE), Optional.empty());
+    relay =
+        life.kit.spawn(
+            TransactionRelay.create(chains.alpha.chain(), stalled.getRef(), node, life::after));
+    mempool.tell(stalled.expectMessageClass(Mempool.Listen.class));
+    Map.of(PeerClass.MEMBER, pay(2, 0), PeerClass.UNTRUSTED, pay(3, 0))
+        .forEach(
+            (kind, transfer) ->
+                new FakePeer(
+                        life,
+                        kind.name(),
+                        kind,
+                        event -> relay.tell(new TransactionRelay.Event(event)))
+                    .says(new TransactionGossip(List.of(transfer))));
+    Block block = chains.alphaBlock(pay(1, 0), pay(2, 0), pay(3, 0)).block();
+    Bytes salt = Bytes.of(new byte[CompactBlock.SALT_BYTES]);
+
+    TestProbe<Mempool.Matched> consensus = life.probe();
+    mempool.tell(new Mempool.Match(CompactBlock.of(block, salt, any -> false), consensus.getRef()));
+
+    assertThat(consensus.receiveMessage().block().missing().stream()).containsExactly(2);
   }
 
   @Test

@@ -39,7 +39,7 @@ final class PlayedMember {
   private final List<SignedTransaction> fresh = new ArrayList<>();
   private final MonotonicClock clock = MonotonicClock.system();
   private final RecentEntries recent = new RecentEntries();
-  private final CompactSender sender = new CompactSender(clock);
+  private final CompactSender sender = new CompactSender();
   private final Duration gossipInterval;
   private boolean collecting;
 
