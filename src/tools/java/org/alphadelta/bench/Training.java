@@ -39,9 +39,9 @@ final class Training {
   private static final List<Load> LOADS =
       List.of(
           new Load(50, Via.REST),
-          new Load(50, Via.BATCH),
-          new Load(SENDERS, Via.P2P),
-          new Load(1, Via.REST));
+          new Load(50, Via.BATCH, /* isRemote= */ true, /* waits= */ true),
+          new Load(SENDERS, Via.BATCH, /* isRemote= */ false, /* waits= */ true),
+          new Load(1, Via.REST, /* isRemote= */ false, /* waits= */ true));
 
   /**
    * The cache notes which methods were queued for the optimizing compiler. These options queue a
