@@ -49,28 +49,12 @@ public final class ChainState {
       List<StateTree> trees,
       Supplier<GovernanceState> governance,
       AccountCache recent) {
-    this(
-        network,
-        kind,
-        trees,
-        governance,
-        recent,
-        Mappings.root(Mappings.program(kind), rootsOf(trees)));
-  }
-
-  private ChainState(
-      NetworkId network,
-      ChainKind kind,
-      List<StateTree> trees,
-      Supplier<GovernanceState> governance,
-      AccountCache recent,
-      Hash root) {
     this.network = network;
     this.kind = kind;
     this.trees = List.copyOf(trees);
     this.governance = governance;
     this.recent = recent;
-    this.root = root;
+    this.root = Mappings.root(Mappings.program(kind), roots());
   }
 
   /**
@@ -78,10 +62,6 @@ public final class ChainState {
    * {@link Mappings#of}.
    */
   List<Hash> roots() {
-    return rootsOf(trees);
-  }
-
-  private static List<Hash> rootsOf(List<StateTree> trees) {
     return trees.stream().map(tree -> tree.root().hash()).toList();
   }
 
@@ -150,11 +130,11 @@ public final class ChainState {
    * are this state's trees, as the store returned them after writing them.
    */
   public ChainState in(List<StateTree> stored) {
-    if (!rootsOf(stored).equals(roots())) {
-      throw new UnsafeState(
-          lenientFormat("found %s in the store, expected %s", lazy(network, kind, stored), this));
+    ChainState same = new ChainState(network, kind, stored, governance, recent.enabled());
+    if (!same.equals(this)) {
+      throw new UnsafeState(lenientFormat("found %s in the store, expected %s", same, this));
     }
-    return new ChainState(network, kind, stored, governance, recent.enabled(), root);
+    return same;
   }
 
   /**
