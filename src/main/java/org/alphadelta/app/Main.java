@@ -36,9 +36,8 @@ public final class Main {
     Shell shell = Shell.ofProcess();
 
     int code = isNode ? start(context(shell), NodeWiring.standard(), args) : run(shell, args);
-    // System.exit opens every jar to look for a logger, as disabling the name cache does. That
-    // takes
-    // a tenth of a short command's time. The last user thread can end the process by returning.
+    // System.exit opens every jar to look for a logger, which takes a tenth of a short command's
+    // time. The last user thread can end the process by returning.
     if (code != ExitCode.DONE || hasOtherUserThreads()) {
       System.exit(code);
     }
