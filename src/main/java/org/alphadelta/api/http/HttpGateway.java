@@ -259,7 +259,15 @@ public final class HttpGateway {
         : turns.serve(
             connection.client(),
             connection::now,
-            turn -> limitLarge(routes.answer(operation, whole.in(turn)), exchange));
+            turn -> runHandler(operation, whole.in(turn), exchange));
+  }
+
+  private Answer runHandler(HttpOperation operation, Call call, Exchange exchange) {
+    if (operation.method() == HttpOperation.Method.POST) {
+      // From now on an eviction must not send a 503, which says that nothing was done.
+      exchange.connection().beginResponse();
+    }
+    return limitLarge(routes.answer(operation, call), exchange);
   }
 
   private Answer checkHealth(HttpOperation operation, Call call, ClientConnection connection)

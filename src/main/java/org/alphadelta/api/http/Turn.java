@@ -30,7 +30,8 @@ public interface Turn {
 
   /**
    * Starts a submission to the mempool once few others are in progress, and waits for its result.
-   * The client pays a fixed price for each transaction.
+   * The client pays a fixed price for each transaction. Once the submission has started, its result
+   * is returned even if the request has to make room.
    */
   <T> T submit(int transactions, Supplier<CompletionStage<T>> submission);
 }

@@ -95,7 +95,16 @@ final class Turns {
         return submission.get().toCompletableFuture().join();
       } finally {
         slots.release();
+        takeAfterSubmission();
+      }
+    }
+
+    /** Without a turn the handler still reports the result, or the client might pay again. */
+    private void takeAfterSubmission() {
+      try {
         take();
+      } catch (ProblemException busy) {
+        activity.accept(Activity.SERVED);
       }
     }
 

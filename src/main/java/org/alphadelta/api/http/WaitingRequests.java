@@ -74,8 +74,6 @@ public final class WaitingRequests {
       return first;
     }
     try (Awaitable.Wait wait = admitted.get()) {
-      connection
-          .beginResponse(); // an eviction must not send a 503, which says that nothing was done
       connection.now(Activity.STREAMING);
       long deadline = MonotonicClock.system().nanos() + TimeUnit.SECONDS.toNanos(seconds);
       while (!wait.await(CHECK_INTERVAL.toNanos())) {

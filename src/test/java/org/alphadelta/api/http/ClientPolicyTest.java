@@ -2,11 +2,13 @@ package org.alphadelta.api.http;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.net.SocketException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,6 +50,11 @@ class ClientPolicyTest {
               HttpOperation.get("/livez", "", call -> DONE).vital(),
               HttpOperation.get("/quick", "", call -> DONE),
               HttpOperation.get("/held", "", call -> RouteTable.await(held.copy())),
+              HttpOperation.post(
+                  "/submit",
+                  "",
+                  HttpOperation.Body.NONE,
+                  call -> call.turn().submit(1, held::copy)),
               HttpOperation.get("/stream", "", call -> STREAM)));
   private final ClientPolicy policy =
       new ClientPolicy(
@@ -157,6 +164,19 @@ class ClientPolicyTest {
     }
 
     assertThat(all(oldest)).startsWith("HTTP/1.1 503 ").contains("Retry-After: 1", "busy");
+  }
+
+  @Test
+  void anEvictedSubmissionIsNotToldThatNothingWasDone() throws IOException {
+    server.close();
+    HttpGateway gateway = new HttpGateway(routes, authorization -> Optional.empty());
+    server = HttpServer.listen(PROXY, 0, gateway, new ConnectionEviction(CONNECTIONS, 1)).serve();
+    Socket submitted = send("127.0.0.2", "POST /submit", "Content-Length: 0");
+    waiting().until(() -> held.getNumberOfDependents() == 1);
+
+    connect("127.0.0.2");
+
+    assertThatThrownBy(() -> all(submitted)).isInstanceOf(SocketException.class);
   }
 
   @Test

@@ -83,6 +83,19 @@ class TurnsTest {
   }
 
   @Test
+  void aRequestThatIsDismissedAfterItsSubmissionStillGetsTheResult() throws InterruptedException {
+    demand.beginWork();
+    reply.complete("accepted");
+    int many = (int) (ClientTimeShare.BURST_NANOS / Turns.TRANSACTION_NANOS);
+    Thread paused = start("10.0.0.1", turn -> seen.add(turn.submit(many, () -> reply)));
+
+    paused.interrupt();
+    paused.join();
+
+    assertThat(seen).containsExactly("accepted");
+  }
+
+  @Test
   void submissionsAreBoundedAndGoRoundRobin() throws InterruptedException {
     CompletableFuture<String> first = new CompletableFuture<>();
     start("10.0.0.1", turn -> turn.submit(1, () -> first));
