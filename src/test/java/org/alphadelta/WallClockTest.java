@@ -63,6 +63,7 @@ class WallClockTest {
           Map.entry(
               "org.alphadelta.cli.journal.JournalShow", "whether an event is dated in the future"),
           Map.entry("org.alphadelta.bench.AgeBench", "the time of a block"),
+          Map.entry("org.alphadelta.bench.StoreHistory", "the time of a block"),
           Map.entry("org.alphadelta.bench.StoreBench", "the time of a block"),
           Map.entry("org.alphadelta.harness.SimulatedDatabase", "the clock of a simulated server"),
           Map.entry("org.alphadelta.harness.played.PlayedChain", "the time of a block"),
