@@ -52,8 +52,7 @@ final class Training {
           "-XX:AOTMode=record",
           "-XX:TieredStopAtLevel=4",
           "-XX:CompileThresholdScaling=0.1",
-          "-XX:Tier4InvocationThreshold=1500",
-          "-XX:Tier2InvokeNotifyFreqLog=8",
+          "-XX:Tier4InvocationThreshold=1500", // a tenth of a node's own gives too short profiles
           "-XX:Tier3DelayOn=100000",
           "-XX:Tier3LoadFeedback=100000",
           "-XX:Tier4LoadFeedback=100000");
