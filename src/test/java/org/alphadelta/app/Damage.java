@@ -20,7 +20,7 @@ enum Damage {
   BYTE_REMOVED("a byte removed"),
   OLDER("an older copy");
 
-  private static final int SECTOR = 512;
+  static final int SECTOR = 512;
 
   private final String label;
 

@@ -1,5 +1,6 @@
 package org.alphadelta.app;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -14,6 +15,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.cli.Typed;
@@ -47,6 +49,16 @@ class DamageTableIT {
       Path.of(System.getProperty("adn.basedir", "."), "docs/monitoring/damage.md");
   private static final int SAFETY_STOP = 10;
   private static final String LATEST = "/network/alpha/height/latest";
+
+  /**
+   * How the key of a witness begins, which is the second copy of a record's checksum. Witnesses
+   * come first in a table. The startup checks read none, whereas it depends on the height which
+   * other records they read.
+   */
+  private static final String WITNESS = "!";
+
+  /** It is written only once, and a node reads it whenever it opens the store. */
+  private static final String GENESIS_WITNESS = WITNESS + "mo";
 
   /** The table rows whose results depend on the moment at which the node was stopped. */
   private static final List<String> UNSTEADY = List.of("| consensus.log |", "| run/admin.json |");
@@ -201,10 +213,8 @@ class DamageTableIT {
   void damageInTheDataOfATableEndsTheRunningNode() throws IOException {
     try (SoleValidator sole = SoleValidator.used(directory)) {
       Path table = Kind.BLOCKS_TABLE.in(sole.home()).orElseThrow();
-      for (int at = 100; at < Files.size(table) / 2; at += 200) {
-        Damage.ONE_BIT.to(table, at, table);
-      }
-      assertThat(LevelFiles.checkBeforeOpening(table.getParent()).damages()).isEmpty();
+      Damage.ONE_BIT.to(table, findTableBlock(table, GENESIS_WITNESS::equals), table);
+      assertThat(verdict(sole.home(), table)).isEqualTo("starts");
 
       Adn.Outcome outcome = Adn.process("start", "--home", sole.home().toString());
       assertThat(outcome.exitCode()).as(outcome.err()).isEqualTo(SAFETY_STOP);
@@ -244,7 +254,7 @@ class DamageTableIT {
         verdicts.append(" - |");
         continue;
       }
-      damage.to(file, place(Files.readAllBytes(file), kind), before);
+      damage.to(file, place(file, kind), before);
       String verified = verified(copy);
       String verdict = verdict(copy, file);
       if (kind.agreement && verdict.equals("starts")) {
@@ -310,14 +320,16 @@ class DamageTableIT {
   }
 
   /**
-   * Returns the offset to damage: the middle of the file, or the newer slot of a file with two
-   * alternating slots.
+   * Returns the offset to damage: the middle of the file, the newer slot of a file with two
+   * alternating slots, or the last sector of a table that holds only witnesses.
    */
-  private static int place(byte[] file, Kind kind) {
+  private static int place(Path path, Kind kind) throws IOException {
     if (kind == Kind.BLOCKS_TABLE) {
-      // The second copies of checksums are here. After them is the committee, which a start reads.
-      return file.length / 8;
+      int witnessBytes = findTableBlock(path, key -> !key.startsWith(WITNESS));
+      assertThat(witnessBytes).isGreaterThanOrEqualTo(2 * Damage.SECTOR);
+      return witnessBytes - Damage.SECTOR;
     }
+    byte[] file = Files.readAllBytes(path);
     int half = file.length / 2 + (kind == Kind.CONSENSUS_LOG ? 13 : 0);
     if (kind != Kind.SIGN_STATE && kind != Kind.ANCHOR) {
       return half;
@@ -325,6 +337,21 @@ class DamageTableIT {
     ByteBuffer slots = ByteBuffer.wrap(file);
     boolean first = slots.getLong(Integer.BYTES) > slots.getLong(half + Integer.BYTES);
     return (first ? 0 : half) + 40;
+  }
+
+  /** Returns the offset of the first block of a LevelDB table that holds such a key. */
+  private static int findTableBlock(Path table, Predicate<String> isWanted) {
+    LongStream.Builder offsets = LongStream.builder();
+    LevelFiles.checkBlocks(
+            table.getParent(),
+            entry -> {
+              if (entry.file().equals(table)
+                  && isWanted.test(new String(entry.key(), ISO_8859_1))) {
+                offsets.add(entry.offset());
+              }
+            })
+        .requireUndamaged();
+    return Math.toIntExact(offsets.build().min().orElseThrow());
   }
 
   /**

@@ -66,8 +66,9 @@ final class SoleValidator implements AutoCloseable {
   static final Duration PATIENCE = Duration.ofSeconds(60);
 
   /**
-   * The number of blocks needed for a LevelDB table whose first third the node does not read at
-   * startup.
+   * The least number of blocks in the first run of a {@link #used} validator, whose second run adds
+   * at least half as many. Their witnesses fill two sectors of a LevelDB table, and blocks 1 to 32
+   * are in a segment. Tests must not rely on an exact height.
    */
   private static final int TABLE_BLOCKS = 30;
 
