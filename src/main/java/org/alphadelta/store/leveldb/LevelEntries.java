@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.function.Function;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.store.disk.DiskFailure;
 
 /**
  * Iterates over the entries of a LevelDB by reading its files directly. Entries come in key order,
@@ -117,6 +118,8 @@ public final class LevelEntries {
    * Looks up several keys in a LevelDB's files and returns their current values. Keys that do not
    * exist are omitted. The write-ahead logs are read only once for all keys. The values are those
    * of one moment, even while another process writes.
+   *
+   * @throws DiskFailure also if compactions overtake every attempt
    */
   public static Map<Bytes, byte[]> values(
       Path directory, LevelLog.Content origin, List<byte[]> keys) {
@@ -128,19 +131,29 @@ public final class LevelEntries {
         new Range(
             Collections.min(keys, Arrays::compareUnsigned),
             behind(Collections.max(keys, Arrays::compareUnsigned)));
-    Optional<LevelManifest> manifest = LevelDirectory.live(directory);
     for (int attempt = 0; attempt < LOOKUP_ATTEMPTS; attempt++) {
+      Optional<LevelManifest> manifest = LevelDirectory.live(directory);
       values.clear();
-      Function<byte[], Optional<byte[]>> reader = reader(directory, manifest, origin, all);
-      keys.forEach(key -> reader.apply(key).ifPresent(value -> values.put(Bytes.of(key), value)));
-      // LevelDB deletes a file only after it has changed the manifest.
-      Optional<LevelManifest> used = manifest;
-      manifest = LevelDirectory.live(directory);
-      if (manifest.map(LevelManifest::tables).equals(used.map(LevelManifest::tables))) {
-        break;
+      try {
+        Function<byte[], Optional<byte[]>> reader = reader(directory, manifest, origin, all);
+        keys.forEach(key -> reader.apply(key).ifPresent(value -> values.put(Bytes.of(key), value)));
+        if (isCurrent(directory, manifest)) {
+          return values;
+        }
+      } catch (DiskFailure failure) {
+        if (isCurrent(directory, manifest)) {
+          throw failure;
+        }
       }
     }
-    return values;
+    throw new DiskFailure("read", directory, "a running node keeps replacing its files; try again");
+  }
+
+  /** LevelDB deletes a file only after it has changed the manifest. */
+  private static boolean isCurrent(Path directory, Optional<LevelManifest> manifest) {
+    return LevelDirectory.live(directory)
+        .map(LevelManifest::tables)
+        .equals(manifest.map(LevelManifest::tables));
   }
 
   /**
