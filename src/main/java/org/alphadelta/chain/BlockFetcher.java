@@ -104,6 +104,12 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
   private final MemberHeights heights;
   private final GaugeShare lag;
   private ChainHead head;
+
+  /**
+   * The head that peers are told. It waits for the pair, from which the HTTP port gets its view.
+   */
+  private ChainHead announcedHead;
+
   private ChainTrouble.Lag reportedLag = ChainTrouble.NONE.lag();
 
   /** The end of the batch for which this actor awaits the ledger's reply, or 0 if none. */
@@ -138,6 +144,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
     this.own = environment::holds;
     this.wallClock = environment.clock();
     this.head = head;
+    this.announcedHead = head;
     this.ledger = receivers.ledger();
     this.evidence = receivers.evidence();
     this.taken = context.messageAdapter(ChainLedger.Taken.class, Taken::new);
@@ -163,7 +170,10 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
   public Behavior<Command> onMessage(Command command) {
     switch (command) {
       case Event event -> onEvent(event.event());
-      case Advanced advanced -> advanced(advanced.head());
+      case Advanced(ChainHead newer) -> {
+        advanced(newer);
+        announceHead(newer);
+      }
       case Keep keep -> {
         sync.keep(keep.decided());
         startPolling();
@@ -174,7 +184,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
       case Taken(ChainLedger.Taken result) -> taken(result.head());
       case VerifiedEarly verified -> early.finished();
       case Due due -> {
-        announcer.announceIfDue(head);
+        announcer.announceIfDue(announcedHead);
         applyNext();
         ask();
         reportLag();
@@ -229,7 +239,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
 
   private PeerMessage status() {
     return new PeerMessage.ChainStatus(
-        head.kind(), head.height(), head.hash(), Math.max(0, wallClock.millis()));
+        head.kind(), announcedHead.height(), announcedHead.hash(), Math.max(0, wallClock.millis()));
   }
 
   private void reportClock() {
@@ -346,6 +356,12 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
       head = newer;
       reportHead();
       sync.advanced(head, clock.millis());
+    }
+  }
+
+  private void announceHead(ChainHead newer) {
+    if (newer.height() > announcedHead.height()) {
+      announcedHead = newer;
       announcer.announceNew();
     }
   }

@@ -527,8 +527,6 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
       followKeys();
     }
     endAtSplits();
-    // A client that learns of the block from the mempool must not then read the view before it.
-    links.relays().withdrawView(advanced.view().chain());
     chains.get(kind).advanced(advanced);
     boolean isRoutine = routine.advanced(advanced.view().head()) && ready(kind).isPresent();
     if (!isRoutine || snapshotAlarm.isDue(views)) {

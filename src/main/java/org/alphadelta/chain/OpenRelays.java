@@ -72,14 +72,9 @@ public final class OpenRelays {
    * because a client must be neither ahead of an actor nor behind what an actor has announced.
    */
   void publish(LedgerView view, Runnable telling) {
-    withdrawView(view.chain());
+    views.remove(view.chain());
     telling.run();
     views.put(view.chain(), view);
-  }
-
-  /** Makes clients ask the {@link ChainPair}, until it publishes the next view. */
-  void withdrawView(ChainId chain) {
-    views.remove(chain);
   }
 
   /** Returns why a mempool that has stopped since dropped a client's transaction. */

@@ -192,6 +192,22 @@ class BlockFetcherTest extends ActorSystemTest {
         .isBetween(hour, hour + ActorSystemRun.PATIENCE.toMillis());
   }
 
+  /** Whoever learns of a block may ask the HTTP port for it, which serves the pair's view. */
+  @Test
+  void announcesASyncedBlockOnlyOnceThePairHasIt() {
+    FakePeer source = peer("source", 4);
+    source.hears(BlocksRequest.class);
+    source.says(answer(block(1)));
+    assertThat(source.hears(BlocksRequest.class).from()).isEqualTo(2);
+    source.says(answer(block(2)));
+    reaches(2); // so the fetcher has had the ledger's reply for block 1
+
+    FakePeer follower = peer("follower", 0);
+    assertThat(follower.hears(ChainStatus.class).height()).isZero();
+    fetcher.tell(new BlockFetcher.Advanced(chains.alphaHeads.get(1)));
+    assertThat(follower.hears(ChainStatus.class).height()).isOne();
+  }
+
   @Test
   void announcesABlockToObserversAtOnceAndToMembersAtTheNextPoll() {
     FakePeer follower = peer("follower", 0);
