@@ -213,6 +213,23 @@ class ChainLedgerTest extends ActorSystemTest {
     }
   }
 
+  /** A rebuilt block mixes verified transactions with gossip that nobody has checked yet. */
+  @Test
+  void refusesARebuiltBlockWithAForgedTransfer() {
+    SignatureVerifier credulous = (key, message, signature) -> true;
+    SignedTransaction forged = new SignedTransaction(pay(1).transaction(), pay(0).signature());
+    StoredAlphaView view = new StoredAlphaView(GenesisGenerator.origin(PAIR.alpha()), store);
+    Block block =
+        ((BuiltBlock.Built)
+                BlockBuilder.build(head, view, Actors.v(2), 0, List.of(pay(0), forged), credulous))
+            .block();
+
+    var whole = (ChainLedger.Validate) judging(head.nextHeight(), block.hash(), block.canonical());
+    ledger.tell(new ChainLedger.Validate(whole.candidate(), Optional.of(block), whole.replyTo()));
+
+    assertThat(agreement.expectMessageClass(ChainLedger.Validated.class).refusal()).isPresent();
+  }
+
   @Test
   void aBlockWithAWrongHeaderCostsNoSignatureCheck() {
     Block stale = foreignBlock(0, List.of(pay(0), pay(1)));

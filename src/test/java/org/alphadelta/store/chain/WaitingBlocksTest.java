@@ -5,13 +5,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.alphadelta.harness.InterceptedDisk;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.StoreDamage;
+import org.alphadelta.store.leveldb.LevelDatabase;
+import org.alphadelta.store.leveldb.LevelEntries;
 import org.alphadelta.store.leveldb.LevelFiles;
+import org.alphadelta.store.leveldb.LevelLog;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -56,5 +62,36 @@ class WaitingBlocksTest {
     assertThat(new StoreFiles(directory).check(LevelFiles::checkBeforeOpening).damages())
         .hasSize(1);
     assertThatThrownBy(() -> LevelBlockStore.open(directory)).isInstanceOf(StoreDamage.class);
+  }
+
+  @Test
+  void everyFlippedBitAndEveryCutOfAWaitingBlockIsDamage() {
+    try (LevelBlockStore store = LevelBlockStore.open(directory)) {
+      SampleStores.grow(store, 3, 1);
+    }
+    byte[] key = WaitingBlocks.key(2);
+    byte[] stored =
+        LevelEntries.reader(directory, LevelLog.Content.OF_PEERS).apply(key).orElseThrow();
+    try (LevelDatabase database = LevelDatabase.open(directory)) {
+      database.commit(batch -> batch.put(key, flipBit(stored, stored.length * Byte.SIZE / 2)));
+    }
+    assertThatThrownBy(() -> StoredBlocks.read(directory, Set.of(2L)))
+        .isInstanceOf(StoreDamage.class);
+    assertThatThrownBy(() -> LevelBlockStore.open(directory)).isInstanceOf(StoreDamage.class);
+
+    // Both readers pass this check, which is much cheaper than opening a store for each bit.
+    Stream.concat(
+            IntStream.range(0, stored.length * Byte.SIZE).mapToObj(bit -> flipBit(stored, bit)),
+            IntStream.range(0, stored.length).mapToObj(length -> Arrays.copyOf(stored, length)))
+        .forEach(
+            damaged ->
+                assertThatThrownBy(() -> CheckedRecords.content(directory, key, damaged))
+                    .isInstanceOf(StoreDamage.class));
+  }
+
+  private static byte[] flipBit(byte[] bytes, int bit) {
+    byte[] changed = bytes.clone();
+    changed[bit / Byte.SIZE] ^= (byte) (1 << (bit % Byte.SIZE));
+    return changed;
   }
 }
