@@ -88,6 +88,8 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
   /** Each Delta block needs the committee of its anchor, which is rarely another one. */
   private volatile Optional<Map.Entry<Hash, Committee>> lastCommittee = Optional.empty();
 
+  private final DecodedBlocks decodedBlocks = new DecodedBlocks();
+
   /** The state that {@link #append} returned last. Its cache holds the next block's recipients. */
   private volatile Optional<ChainState> newest = Optional.empty();
 
@@ -427,7 +429,11 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
 
   @Override
   public Optional<CommittedBlock> block(long at) {
-    return encoded(at).map(value -> decoded(value, CommittedBlock.CODEC));
+    return encoded(at)
+        .map(
+            value ->
+                decodedBlocks.decodeBlock(
+                    at, value, bytes -> decoded(bytes, CommittedBlock.CODEC)));
   }
 
   @Override
