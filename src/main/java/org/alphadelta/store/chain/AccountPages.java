@@ -236,6 +236,11 @@ final class AccountPages implements AutoCloseable {
     }
   }
 
+  /** Returns the number of the newest page that is in a file. */
+  long lastFiledPage() {
+    return list.lastPage();
+  }
+
   Sweep sweep() {
     return list.sweep();
   }

@@ -1,6 +1,7 @@
 package org.alphadelta.store.chain;
 
 import com.google.common.collect.Lists;
+import com.google.common.util.concurrent.Uninterruptibles;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -181,7 +182,11 @@ final class LevelState {
             .toList();
     // No page of these trees can be missing, so the height is one that is never dropped.
     return Optional.of(
-        new PageCollector(pages, page -> read(ACCOUNTS, page, Long.MAX_VALUE), roots));
+        new PageCollector(
+            pages,
+            page -> read(ACCOUNTS, page, Long.MAX_VALUE),
+            roots,
+            Uninterruptibles::sleepUninterruptibly));
   }
 
   Optional<BlockStore.Hold> hold(long height) {

@@ -1,11 +1,13 @@
 package org.alphadelta.store.chain;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.alphadelta.ledger.tree.StateNode;
 import org.alphadelta.ledger.tree.StateNode.Branch;
@@ -23,6 +25,9 @@ import org.alphadelta.store.chain.StateNodes.Page;
  * <p>A page is written after its children, and each tree is derived from the one before it. So the
  * pages of a tree that are no newer than an earlier root are pages of that earlier tree. Blocks can
  * therefore be appended during a collection, which looks only at pages up to its newest root.
+ *
+ * <p>Marking reads and hashes the whole tree. At full speed it would take a core from consensus, so
+ * it pauses for as long as it is ahead of the blocks.
  */
 final class PageCollector {
   /** A collection reads and rewrites the live pages. It waits for this many times more garbage. */
@@ -39,10 +44,20 @@ final class PageCollector {
   /** Neighbours are joined up to this size, so that small files do not add up. */
   private static final int JOINED_BYTES = AccountPages.FILE_BYTES / 2;
 
+  /** Marking may pause after this many pages, which makes about 4,000 pages a second. */
+  static final int STEP_PAGES = 256;
+
+  private static final Duration PAUSE = Duration.ofMillis(60);
+
+  /** Marking keeps this pace with the blocks, so it ends halfway to the next collection. */
+  private static final int WRITTEN_PER_MARKED = GROWTH / 2;
+
   private final AccountPages pages;
   private final Function<Stored, StateNode> reader;
   private final List<Stored> roots;
   private final long limit;
+  private final long lastPageAtStart;
+  private final Consumer<Duration> sleeper;
 
   /** The files to collect, by their last page. */
   private final NavigableMap<Long, Marks> files = new TreeMap<>();
@@ -57,8 +72,15 @@ final class PageCollector {
    *
    * @param reader reads and verifies a page
    * @param roots the accounts trees to keep, oldest first. All later trees are kept too.
+   * @param sleeper pauses the calling thread
    */
-  PageCollector(AccountPages pages, Function<Stored, StateNode> reader, List<Stored> roots) {
+  PageCollector(
+      AccountPages pages,
+      Function<Stored, StateNode> reader,
+      List<Stored> roots,
+      Consumer<Duration> sleeper) {
+    this.sleeper = sleeper;
+    this.lastPageAtStart = pages.lastFiledPage();
     this.pages = pages;
     this.reader = reader;
     this.roots = List.copyOf(roots);
@@ -98,8 +120,15 @@ final class PageCollector {
     } else if (node instanceof Stored page && page.number() > marked) {
       markSlot(page.number());
       live++;
+      if (live % STEP_PAGES == 0 && isAheadOfBlocks()) {
+        sleeper.accept(PAUSE);
+      }
       mark(reader.apply(page), marked);
     }
+  }
+
+  private boolean isAheadOfBlocks() {
+    return pages.lastFiledPage() - lastPageAtStart < WRITTEN_PER_MARKED * live;
   }
 
   /** A page that is newer than all files needs no mark. The reader reports one that is missing. */

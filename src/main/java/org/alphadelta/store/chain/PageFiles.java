@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -51,6 +52,9 @@ final class PageFiles implements AutoCloseable {
 
   private static final int OPEN_FILES = 64;
 
+  /** A page is written right after its new children, so a walk often needs a table again. */
+  private static final int RECENT_TABLES = 64;
+
   /**
    * The place of a page in its file.
    *
@@ -62,7 +66,7 @@ final class PageFiles implements AutoCloseable {
    * A verified table, which fills {@code content} up to its limit and lies at {@code offset} in its
    * file.
    */
-  private record Table(int group, int offset, ByteBuffer content) {
+  private record Table(long fileId, int group, int offset, ByteBuffer content) {
     int count() {
       return content.getInt(0);
     }
@@ -143,6 +147,10 @@ final class PageFiles implements AutoCloseable {
   /** By file id, so that no lookup builds a path. */
   private final Map<Long, Path> paths = new ConcurrentHashMap<>();
 
+  /** Emptied when a file is deleted, because an inherited file may get its id. */
+  private volatile AtomicReferenceArray<Table> recentTables =
+      new AtomicReferenceArray<>(RECENT_TABLES);
+
   PageFiles(Disk disk, Path folder) {
     this.disk = disk;
     this.folder = folder;
@@ -196,8 +204,18 @@ final class PageFiles implements AutoCloseable {
     int found = Arrays.binarySearch(known.firsts, number);
     int group = found >= 0 ? found : -found - 2;
     List<Slot> slots =
-        group < 0 ? List.of() : readTable(file, group, known.offsets[group]).slots(number, number);
+        group < 0 ? List.of() : findTable(file, group, known.offsets[group]).slots(number, number);
     return slots.isEmpty() ? Optional.empty() : Optional.of(slots.getFirst());
+  }
+
+  private Table findTable(PageFile file, int group, int offset) {
+    int index = Math.floorMod(31 * file.id() + group, RECENT_TABLES);
+    Table table = recentTables.get(index);
+    if (table == null || table.fileId() != file.id() || table.group() != group) {
+      table = readTable(file, group, offset);
+      recentTables.set(index, table);
+    }
+    return table;
   }
 
   /** Lists the pages of a file that no longer grows. */
@@ -310,7 +328,7 @@ final class PageFiles implements AutoCloseable {
         || bytes.getInt(covered) != checksum(bytes.array(), covered)) {
       throw damage(path(file), at, "a table of account pages does not match its checksum");
     }
-    return new Table(group, at, bytes.limit(size));
+    return new Table(file.id(), group, at, bytes.limit(size));
   }
 
   private byte[] readBytes(PageFile file, int at, int length) {
@@ -353,6 +371,7 @@ final class PageFiles implements AutoCloseable {
   void delete(PageFile file) {
     disk.delete(path(file));
     open.release();
+    forgetTables();
     groups.remove(file.id());
     paths.remove(file.id());
   }
@@ -370,14 +389,18 @@ final class PageFiles implements AutoCloseable {
   /** Frees the open files and the memory. The next read takes them again. */
   void release() {
     open.release();
+    forgetTables();
     groups.clear();
     paths.clear();
+  }
+
+  private void forgetTables() {
+    recentTables = new AtomicReferenceArray<>(RECENT_TABLES);
   }
 
   @Override
   public void close() {
     open.close();
-    groups.clear();
-    paths.clear();
+    release();
   }
 }

@@ -13,6 +13,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -46,6 +47,8 @@ import org.alphadelta.store.leveldb.LevelCopy;
 import org.alphadelta.store.leveldb.LevelFiles;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class AccountPagesTest {
   private static final Retention KEPT = new Retention(1, 0, 0);
@@ -355,12 +358,35 @@ class AccountPagesTest {
       open.database.commit(
           batch -> open.pages.add(batch, pages(1, live.getLast().intValue(), 8), false));
       for (int run = 0; run < 2; run++) {
-        new PageCollector(open.pages, page -> new StateNode.Empty(), roots).run();
+        new PageCollector(open.pages, page -> new StateNode.Empty(), roots, pause -> {}).run();
         List<PageFiles.Slot> kept =
             open.pages.readFiles(files -> files.slots(open.list().files().getFirst()));
         assertThat(kept).extracting(PageFiles.Slot::number).isEqualTo(live);
       }
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 4", "5, 2", "8, 0"})
+  void markingPausesOnlyWhileItIsAheadOfTheBlocks(int writtenSteps, int expectedPauses) {
+    int live = 4 * PageCollector.STEP_PAGES;
+    List<Stored> roots =
+        LongStream.rangeClosed(1, live)
+            .mapToObj(number -> new Stored(number, Sha256.plain(Bytes.EMPTY)))
+            .toList();
+    List<Duration> pauses = new ArrayList<>();
+    try (OpenState open = open(REAL)) {
+      open.database.commit(batch -> open.pages.add(batch, pages(1, live, 8), false));
+      PageCollector collector =
+          new PageCollector(open.pages, page -> new StateNode.Empty(), roots, pauses::add);
+      open.database.commit(
+          batch ->
+              open.pages.add(
+                  batch, pages(live + 1, writtenSteps * PageCollector.STEP_PAGES, 8), false));
+
+      assertThat(collector.run().live()).isEqualTo(live);
+    }
+    assertThat(pauses).hasSize(expectedPauses);
   }
 
   @Test
