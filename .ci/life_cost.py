@@ -22,7 +22,7 @@ from pathlib import Path
 from typing import Iterator
 
 sys.dont_write_bytecode = True
-from performance import ROOT, WORK, baseline
+from performance import ROOT, TARGET_MISSED, WORK, baseline
 
 BASELINE = "5325228e0"
 POLL_SECONDS = 0.02
@@ -137,7 +137,7 @@ def main() -> None:
     parser.add_argument("--new", type=Path, help="the built checkout to measure (default: build this one)")
     parser.add_argument("--folder", type=Path, default=WORK / "lives", help="the scenario files; drawn by the old checkout if missing")
     parser.add_argument("--lives", type=int, default=30, help="how many lives count (default: 30)")
-    parser.add_argument("--at-most", type=float, default=float("inf"), help="fail if the ratio of the totals is higher")
+    parser.add_argument("--at-most", type=float, default=float("inf"), help="exit with code 3 if the ratio of the totals is higher")
     options = parser.parse_args()
     old = options.old or build(baseline(BASELINE, None))
     new = options.new or build(ROOT)
@@ -157,7 +157,8 @@ def main() -> None:
         warm_up(sides, warm_ups[-1])
         ratio = compare(*sides, lives)
     if ratio > options.at_most:
-        sys.exit(f"A life costs {ratio:.2f} of the old CPU time, which is more than {options.at_most}.")
+        print(f"A life costs {ratio:.2f} of the old CPU time, which is more than {options.at_most}.")
+        sys.exit(TARGET_MISSED)
 
 
 if __name__ == "__main__":

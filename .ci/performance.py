@@ -34,6 +34,7 @@ SIDES = ("old", "new")
 BUILD = os.environ.get("ADN_BUILD", "network-upgrades")
 
 USAGE_ERROR = 2  # an exit code of adn
+TARGET_MISSED = 3  # the exit code of a measurement that .ci/full only reports
 RUN_TIMEOUT_SECONDS = 1800
 MAX_OTHERS_BUSY = 0.1  # the share of the CPU that other processes may use before a run is flagged
 
@@ -411,6 +412,12 @@ def verdict(summary: Json, target: Target) -> str:
     return "met" if (ratio >= target.must if target.is_lower_bound() else ratio <= target.must) else "**missed**"
 
 
+def choose_exit_code(verdicts: set[str]) -> int:
+    if verdicts - {"", "met", "**missed**"}:
+        return 1
+    return TARGET_MISSED if "**missed**" in verdicts else 0
+
+
 def targets_table(summary: Json) -> str:
     rows = []
     for target in TARGETS:
@@ -500,7 +507,7 @@ def prepare_builds(given: argparse.Namespace, old: Path, networks: list[str]) ->
     return builds
 
 
-def compare(given: argparse.Namespace) -> bool:
+def compare(given: argparse.Namespace) -> int:
     """run the old and the new build in turn, and print the table (about 30 minutes on two cores, and 15 to prepare)"""
     file, checkouts = given.results / "compare.jsonl", {"old": baseline(given.commit, given.baseline_dir), "new": ROOT}
     if file.exists() and not given.resume:
@@ -523,24 +530,27 @@ def compare(given: argparse.Namespace) -> bool:
         failures += not record(file, checkouts, f"{name} {start + 1}", work)
     if failures:
         say(f"{failures} runs failed; add --resume to repeat them")
-    return (show(given) or given.short or not given.starts) and not failures
+    code = show(given)
+    if failures:
+        return 1
+    return 0 if given.short or not given.starts else code
 
 
-def show(given: argparse.Namespace) -> bool:
+def show(given: argparse.Namespace) -> int:
     """print the table of a finished, running or interrupted comparison"""
     summary = summarize(recorded(given.results / "compare.jsonl"))
     print(targets_table(summary))
     asked = [load.run for name in given.only for load in TURNS.get(name, [])] + [*(COMMANDS if "commands" in given.only else ())]
-    return all(verdict(summary, target) in ("", "met") for target in TARGETS if target.run in asked)
+    return choose_exit_code({verdict(summary, target) for target in TARGETS if target.run in asked})
 
 
-def measure(given: argparse.Namespace) -> bool:
+def measure(given: argparse.Namespace) -> int:
     """measure the loads and committees that the comparison leaves out, on this checkout only (about 15 minutes)"""
     train(ROOT)
-    return all([record(given.results / "measure.jsonl", {"new": ROOT}, run, run_alone(run)) for run in given.only])
+    return 0 if all([record(given.results / "measure.jsonl", {"new": ROOT}, run, run_alone(run)) for run in given.only]) else 1
 
 
-def write(given: argparse.Namespace) -> bool:
+def write(given: argparse.Namespace) -> int:
     """save the results, if there are any, in docs/background/performance.json; then regenerate the tables from that file"""
     saved, page = DOCS / "performance.json", DOCS / "performance.md"
     compared = [run for run in recorded(given.results / "compare.jsonl") if run["side"] == "new"]
@@ -555,11 +565,11 @@ def write(given: argparse.Namespace) -> bool:
         begin, end = f"<!-- {name} -->\n", f"<!-- end of {name} -->\n"
         text = f"{text[: text.index(begin)]}{begin}\n{part}\n{text[text.index(end) :]}"
     page.write_text(text, encoding="utf-8")
-    return True
+    return 0
 
 
 def main(arguments: list[str]) -> int:
-    parser = argparse.ArgumentParser(description=__doc__, epilog="The exit code is 1 if a run fails or a must is not met.")
+    parser = argparse.ArgumentParser(description=__doc__, epilog="The exit code is 1 if a run fails, and 3 if a must is missed.")
     commands = parser.add_subparsers(required=True, dest="command")
     for name, action, runs in (("compare", compare, COMPARED), ("table", show, COMPARED), ("measure", measure, MEASURED), ("write", write, {})):
         command = commands.add_parser(name, help=action.__doc__, description=action.__doc__)
@@ -576,7 +586,7 @@ def main(arguments: list[str]) -> int:
     given = parser.parse_args(arguments)
     if getattr(given, "short", False):
         given.results, given.starts = given.results / "short", min(given.starts, 1)
-    return 0 if given.action(given) else 1
+    return given.action(given)
 
 
 if __name__ == "__main__":

@@ -24,7 +24,7 @@ from pathlib import Path
 from typing import Any, Callable, NamedTuple
 
 from performance import BASELINE, ROOT, SIDES, Json, adn, await_report, baseline, children_seconds, find_jars, find_jdk, git
-from performance import install_with_our_bench, machine, number, recorded, say, started, table
+from performance import choose_exit_code, install_with_our_bench, machine, number, recorded, say, started, table
 
 BLOCKS_PER_DAY = 43_200
 START_TIMEOUT_SECONDS = 300
@@ -147,8 +147,8 @@ def time_in_turn(builds: dict[str, Build]) -> dict[str, Json]:
     return reports
 
 
-def show(file: Path) -> bool:
-    """Prints the newest result of each job, and returns whether every must is met."""
+def show(file: Path) -> int:
+    """Prints the newest result of each job, and returns the exit code."""
     reports = [{run["job"]: run["report"] for run in recorded(file) if run["side"] == side} for side in SIDES]
     lines = []
     for row in ROWS:
@@ -159,11 +159,11 @@ def show(file: Path) -> bool:
         except (KeyError, ZeroDivisionError):
             lines.append([row.label, "", "", "", number(row.must), "not measured"])
     print(table(["", "0.3.0", "now", "ratio", "at most", "verdict"], lines))
-    return all(line[-1] in ("", "met") for line in lines)
+    return choose_exit_code({line[-1] for line in lines})
 
 
 def main() -> int:
-    parser = argparse.ArgumentParser(description=__doc__, epilog="The exit code is 1 if a job fails or a must is not met.")
+    parser = argparse.ArgumentParser(description=__doc__, epilog="The exit code is 1 if a job fails, and 3 if a must is missed.")
     parser.add_argument("--results", type=Path, default=ROOT / "target/storage", metavar="DIR", help="default: target/storage")
     parser.add_argument("--baseline-dir", type=Path, metavar="DIR", help=f"an existing checkout of {BASELINE}")
     parser.add_argument("--only", nargs="*", choices=JOBS, default=JOBS, help="keep the results of the other jobs; times needs the homes of age")
@@ -187,7 +187,8 @@ def main() -> int:
             with file.open("a") as out:
                 out.write("\n" + json.dumps({"job": job, "side": side, "commit": commit, "machine": machine(), "report": report}))
             say(f"{job} {side}: {json.dumps(report)}; {children_seconds():.0f} CPU seconds so far")
-    return 0 if show(file) or given.short else 1
+    code = show(file)
+    return 0 if given.short else code
 
 
 if __name__ == "__main__":

@@ -66,7 +66,7 @@ class PerformanceTest(unittest.TestCase):
         self.assertEqual("old1 new1 old2 new2 new1 old1 new2 old2".split(), (self.folder / "turns").read_text().split())
 
     def test_fails_if_a_must_is_missed_or_not_measured(self):
-        self.assertEqual(1, self.run_script("compare --only aged --starts 1", "100", "260")[0])
+        self.assertEqual(3, self.run_script("compare --only aged --starts 1", "100", "260")[0])
         self.assertEqual(0, self.run_script("compare --only aged --starts 1", "100", "300")[0])
         self.assertEqual(1, self.run_script("table")[0])
 
