@@ -103,6 +103,11 @@ install_chromium() {
   export TEST_CHROMIUM
 }
 
+install_mkdocs() {
+  dpkg -s mkdocs-material >/dev/null 2>&1 || apt_install mkdocs-material ||
+    fail "The documentation site needs Debian's package mkdocs-material, and apt does not offer it."
+}
+
 # install_server PROGRAM PACKAGE: installs a server that tests start themselves. Under systemd its service is masked
 # first, so that the package cannot start it.
 install_server() {
@@ -158,5 +163,6 @@ install_tools() {
   for package in umoci crun; do
     command -v $package >/dev/null || apt_install $package || echo "No $package: the packages will not be installed."
   done
+  install_mkdocs
   mvn -v
 }

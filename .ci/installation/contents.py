@@ -88,9 +88,16 @@ class Contents(unittest.TestCase):
         for package in (name for name in self.packages if not name.endswith(".oci.tar")):
             pages = {Path(path).name: content for path, content in self.files(package, "/docs/reference/").items()}
             self.assertIn(b"\n## adn proposal vote\n", pages["commands.md"])
-            self.assertIn(b"\n## adn chaos show equivocate-votes\n", pages["chaos-catalogue.md"])
+            self.assertIn(b"\n## equivocate-votes\n", pages["chaos-catalogue.md"])
             self.assertIn("/readyz", json.loads(pages["openapi.json"])["paths"])
             self.assertIn("/v1/admin/votes", json.loads(pages["admin-openapi.json"])["paths"])
+
+    def test_the_documents_include_the_site_with_its_search_and_licences(self):
+        for package in (name for name in self.packages if not name.endswith(".oci.tar")):
+            site = {path.partition("/site/")[2]: content for path, content in self.files(package, "/site/").items()}
+            self.assertIn(b"Wallets and exchanges", site["index.html"])
+            self.assertIn(b"reference/public-api.html#get-readyz", site["search/search_index.js"])
+            self.assertIn(b"Material for MkDocs", site["notices.txt"])
 
     def test_the_native_libraries_are_unpacked(self):
         for package in self.packages:

@@ -30,10 +30,25 @@ import org.alphadelta.toolbox.ToolboxMain;
 import picocli.CommandLine;
 
 /**
- * Writes the packages' copies of {@code --help}, of the chaos catalogue and of the OpenAPI
- * documents into a directory. build.py runs this file with the tools jar on the class path.
+ * Writes the help of all commands, the chaos catalogue and the OpenAPI documents into a directory.
+ * documents.py runs this file with the tools jar on the class path.
  */
 final class Reference {
+  private static final String COMMANDS =
+      """
+      # Commands
+
+      Look up the options and examples of any command here. Each section is what `--help` prints.
+      [Use the command line](../tasks/command-line.md) explains what all commands have in common.
+      """;
+  private static final String CATALOGUE =
+      """
+      # Chaos catalogue
+
+      Look up everything that a [chaos scenario](../tasks/chaos-testing.md) can name. The list comes first.
+      Each further section is what `adn chaos show NAME` prints.
+      """;
+
   private final StringWriter output = new StringWriter();
   private final CommandLine adn;
 
@@ -47,7 +62,7 @@ final class Reference {
   public static void main(String[] arguments) throws IOException {
     Path folder = Files.createDirectories(Path.of(arguments[0]));
     Reference reference = new Reference();
-    Files.writeString(folder.resolve("commands.md"), "# Commands\n" + help(reference.adn));
+    Files.writeString(folder.resolve("commands.md"), COMMANDS + help(reference.adn));
     Files.writeString(folder.resolve("chaos-catalogue.md"), reference.catalogue());
 
     NodePort node = absentNode();
@@ -65,16 +80,19 @@ final class Reference {
             section(
                 command.getCommandSpec().qualifiedName(),
                 command.getUsageMessage(CommandLine.Help.Ansi.OFF)));
-    command.getSubcommands().values().forEach(subcommand -> page.append(help(subcommand)));
+    command.getSubcommands().values().stream()
+        .distinct()
+        .filter(subcommand -> !subcommand.getCommandSpec().usageMessage().hidden())
+        .forEach(subcommand -> page.append(help(subcommand)));
     return page.toString();
   }
 
   private String catalogue() throws IOException {
-    StringBuilder page = new StringBuilder("# Chaos catalogue\n");
+    StringBuilder page = new StringBuilder(CATALOGUE);
     page.append(section("adn chaos list", run("chaos", "list")));
     for (JsonNode entry : new ObjectMapper().readTree(run("chaos", "list", "-o", "json"))) {
       String name = entry.path("name").asText();
-      page.append(section("adn chaos show " + name, run("chaos", "show", name)));
+      page.append(section(name, run("chaos", "show", name)));
     }
     return page.toString();
   }

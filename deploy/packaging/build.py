@@ -3,8 +3,8 @@
 
 usage: build.py VERSION TIMESTAMP MAVEN_BOM
 
-It needs Debian or Ubuntu and JDK 25 or newer, but neither root nor Docker. The same sources, JDK and C libraries give
-the same bytes.
+It needs Debian or Ubuntu with mkdocs-material, and JDK 25 or newer, but neither root nor Docker. The same sources, JDK,
+MkDocs and C libraries give the same bytes.
 """
 
 import io
@@ -23,6 +23,7 @@ from string import Template
 from typing import NamedTuple
 
 import formats
+from documents import REFERENCE, SITE, build_site
 from formats import Directory, File, Link, read, read_tree, sha256, text, under
 from notices import Libraries, hashes
 from runtime import Runtime, output, release_of, system
@@ -106,13 +107,6 @@ def javadoc(jdk, folder):
     return read_tree(folder)
 
 
-def reference(jdk, folder):
-    """Returns the copies of `--help`, of the chaos catalogue and of the OpenAPI documents."""
-    output(jdk / "bin/java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Duser.language=en", "-Duser.country=US",
-           "-cp", SOURCES / "target/network-upgrades/adn-tools.jar", HERE / "Reference.java", folder, env={})
-    return read_tree(folder)
-
-
 class Packages:
     """Lays out the packages. The public methods return a file name, its content and its SBOM."""
 
@@ -126,7 +120,7 @@ class Packages:
             build: {shell: text(launch(jdk, build, "completion", shell)) for shell in COMPLETIONS} for build in builds
         }
         api = pool.submit(javadoc, jdk, scratch / "javadoc")
-        pages = pool.submit(reference, jdk, scratch / "reference")
+        site = pool.submit(build_site, jdk)
         self.jars = {build: read(SOURCES / "target" / build / "adn.jar") for build in builds}
         self.lib = {name: read(SOURCES / "target/mainnet/lib" / name) for name in class_path(self.jars["mainnet"])}
         self.native = native_libraries(self.lib.values())
@@ -135,7 +129,9 @@ class Packages:
         output(jdk / "bin/javac", "-Xlint:all,-restricted", "-Werror", "-XDstringConcat=inline", "-d", scratch / "entry",
                HERE / "image/Entry.java")
         self.entry = read_tree(scratch / "entry")
-        self.runtime, self.javadoc, self.reference = runtime.result(), api.result(), pages.result()
+        self.runtime, self.javadoc = runtime.result(), api.result()
+        site.result()
+        self.generated = under("docs/reference", read_tree(REFERENCE)) | under("site", read_tree(SITE))
         base, self.system_components = system(self.runtime.libraries())
         # Both images share these layers, and so do releases with the same JDK and libraries.
         libraries = under("lib", self.lib) | under("native", self.native.get(PLATFORM, {}))
@@ -174,8 +170,8 @@ class Packages:
         return under("licenses", self.licences) | {"LICENSE": read(SOURCES / "LICENSE"), "sbom.cdx.json": sbom}
 
     def _documents(self, flavour):
-        """Returns the pages and the examples. The wallet finds its verifier at the same path as in a checkout."""
-        tree = {path.name: read(path) for path in SOURCES.glob("*.md")} | under("docs/reference", self.reference)
+        """Returns the pages, their site and the examples. The wallet finds its verifier at the same path as in a checkout."""
+        tree = {path.name: read(path) for path in SOURCES.glob("*.md")} | self.generated
         for folder in ("docs", "spec", "examples", "src/main/proto", "src/main/resources/org/alphadelta/console/verifier"):
             tree |= under(folder, read_tree(SOURCES / folder))
         if "network-upgrades" in flavour.builds:

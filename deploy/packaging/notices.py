@@ -17,6 +17,7 @@ NOTICE = re.compile(r"(?i)(^|/)(licen[cs]e|notice|copying)[^/]*$|-(licen[cs]e|no
 WEBJAR_README = re.compile(r"META-INF/resources/webjars/[^/]+/[^/]+/README\.md")
 HEADING = """The jars, the licences that they declare, and the files here that hold the texts. They include the JavaScript of the web console.
 A bundled Java runtime has its licences in runtime/legal, and the Javadoc has those of its scripts in javadoc/legal.
+The documentation site has those of its theme in site/notices.txt.
 Akka's releases declare BUSL-1.1, which turns into Apache-2.0 three years after a release. adn uses only releases that old.
 The class files of picocli are modified: the build adds stack maps to them, and raises their version.
 This product includes software developed by Stiftung SIC (the IAIK PKCS#11 Wrapper, in ipkcs11wrapper).

@@ -1,0 +1,149 @@
+# The documentation site. `.ci/site` builds it in target/site; see CONTRIBUTING.md.
+site_name: adn
+site_dir: target/site
+strict: true
+use_directory_urls: false  # so that the pages also work as files, without a server
+hooks: [deploy/packaging/site/hooks.py]
+
+theme:
+  name: material
+  custom_dir: deploy/packaging/site/theme
+  font: false  # fonts would come from another host
+extra_css: [assets/adn.css]
+
+markdown_extensions:
+  - sane_lists
+  - pymdownx.superfences
+  - pymdownx.highlight: {use_pygments: false}
+  - toc: {permalink: true}
+
+# Every page of docs/ must be here, except the design decisions. project/ stands for the top of the repository.
+nav:
+  - Start here: README.md
+  - Tutorials:
+      - tutorials/tutorial.md
+      - tutorials/cluster.md
+  - Run a validator:
+      - tasks/install.md
+      - tasks/run-a-validator.md
+      - tasks/remote-signer.md
+      - tasks/sentries.md
+      - tasks/run-a-clustered-validator.md
+      - tasks/cluster-database.md
+      - tasks/kubernetes.md
+      - tasks/several-disks.md
+      - tasks/run-behind-a-proxy.md
+      - tasks/command-line.md
+  - Monitor and investigate:
+      - monitoring/monitoring.md
+      - monitoring/console.md
+      - monitoring/reading-the-log.md
+      - monitoring/reading-the-journal.md
+      - monitoring/investigate-an-incident.md
+  - Runbooks:
+      - runbooks/what-did-you-lose.md
+      - runbooks/README.md
+      - Loss and damage:
+          - runbooks/restore.md
+          - runbooks/lost-disk.md
+          - runbooks/signer-recover.md
+          - monitoring/damage.md
+          - runbooks/lost-key.md
+          - runbooks/stolen-key.md
+          - runbooks/lost-quorum.md
+      - A node in trouble:
+          - runbooks/not-signing.md
+          - runbooks/node-behind.md
+          - runbooks/joining.md
+          - runbooks/peers.md
+          - runbooks/slow-link.md
+          - runbooks/signer.md
+          - runbooks/full-disk.md
+          - runbooks/resources.md
+          - runbooks/limits.md
+          - runbooks/time.md
+          - runbooks/stuck-mempool.md
+      - A cluster in trouble:
+          - runbooks/database.md
+          - runbooks/restore-the-database.md
+          - runbooks/forged-records.md
+      - A network in trouble:
+          - runbooks/stalled-chain.md
+          - runbooks/lost-margin.md
+          - runbooks/double-signing.md
+          - runbooks/faulty-release.md
+          - runbooks/blocked-upgrade.md
+          - runbooks/left-behind.md
+          - runbooks/inherited-accounts.md
+      - Planned work:
+          - runbooks/new-binary.md
+          - runbooks/new-rules.md
+          - runbooks/move.md
+          - runbooks/add-a-validator.md
+          - runbooks/open-proposal.md
+          - runbooks/firewall.md
+  - Govern a network:
+      - tasks/change-validators.md
+      - tasks/change-parameters.md
+      - tasks/upgrade-a-network.md
+      - tasks/rehearse-an-upgrade.md
+      - tasks/ipfs.md
+      - tasks/handover.md
+  - Wallets and exchanges:
+      - tasks/send-credits.md
+      - tasks/recovery-phrases.md
+      - tasks/run-an-exchange.md
+      - tasks/write-a-wallet.md
+      - tasks/state-proofs.md
+      - project/examples/wallet/README.md
+  - Test a network:
+      - tasks/local-network.md
+      - tasks/compose.md
+      - tasks/chaos-testing.md
+      - tasks/write-a-liar.md
+      - tasks/extend-chaos.md
+      - tasks/chaos-campaigns.md
+  - Reference:
+      - reference/glossary.md
+      - reference/commands.md
+      - A node:
+          - reference/configuration.md
+          - reference/home.md
+          - reference/cluster.md
+          - reference/exit-codes.md
+          - reference/limits.md
+          - reference/memory.md
+          - reference/connection-slots.md
+          - reference/damaged-files.md
+          - reference/formats.md
+      - Monitoring:
+          - reference/conditions.md
+          - reference/log-codes.md
+          - reference/metrics.md
+          - reference/journal-format.md
+      - HTTP:
+          - reference/rest.md
+          - reference/public-api.md
+          - reference/admin-api.md
+          - reference/events.md
+      - The chains:
+          - reference/governance.md
+          - reference/consensus-rules.md
+      - Chaos tests:
+          - reference/chaos-scenarios.md
+          - reference/chaos-catalogue.md
+          - reference/chaos-limits.md
+  - Understand the design:
+      - background/consensus.md
+      - background/joining.md
+      - background/trust.md
+      - background/security-model.md
+      - background/performance.md
+      - project/spec/README.md
+      - adr/README.md
+  - The project:
+      - project/README.md
+      - project/CHANGELOG.md
+      - project/SECURITY.md
+      - project/ARCHITECTURE.md
+      - project/CONTRIBUTING.md
