@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.ChainKind;
@@ -22,16 +24,20 @@ class ChaosJoinIT {
 
   @Test
   void leavesEvidenceWithTheOthersAndAHomeThatValidatesAgain(@TempDir Path directory)
-      throws IOException {
-    try (LiveNetwork network = LiveNetwork.found(directory, 4, 1_000)) {
+      throws Exception {
+    try (LiveNetwork network = LiveNetwork.found(directory, 4, 1_000);
+        ExecutorService thread = Executors.newSingleThreadExecutor()) {
       List<LiveMember> others = network.members().subList(0, 3);
       LiveMember own = network.members().getLast();
-      others.forEach(network::start);
+      // Two are no quorum, so the scenario's heights cannot pass while the liar is still starting.
+      others.subList(0, 2).forEach(network::start);
 
-      Joining joining =
-          Joining.join(
-              own.home(),
-              """
+      Future<Joining> run =
+          thread.submit(
+              () ->
+                  Joining.join(
+                      own.home(),
+                      """
               byzantine.me = [
                 { does = equivocate-votes, sides = [[v1], [v2, v3]], heights = "2-" }
                 { does = skip-storm, heights = "3-" }
@@ -39,9 +45,14 @@ class ChaosJoinIT {
               calm = never
               end { height = 12, at-most = 3m }
               """,
-              "--yes",
-              "-o",
-              "json");
+                      "--yes",
+                      "-o",
+                      "json"));
+      await()
+          .atMost(PATIENCE)
+          .until(() -> run.isDone() || others.getFirst().height(ChainKind.ALPHA) >= 1);
+      network.start(others.getLast());
+      Joining joining = run.get();
 
       assertThat(joining.exitCode()).as(joining.err() + joining.out()).isEqualTo(ExitCode.DONE);
       JsonNode result = Json.parse(joining.out());
