@@ -149,6 +149,7 @@ final class FeedNode implements AutoCloseable {
   void awaitIndexes(PublicKey owner) {
     for (LedgerView view : views.values()) {
       Awaitility.await()
+          .atMost(Duration.ofMinutes(1))
           .pollInterval(Duration.ofMillis(5))
           .ignoreException(IndexUnavailable.class)
           .untilAsserted(

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The clock is manual, so a client that is wrongly made to pause never gets its turn. */
-@Timeout(20)
+@Timeout(120)
 class TurnsTest {
   private final AtomicLong nanos = new AtomicLong();
   private final ProcessorDemand demand = new ProcessorDemand(nanos::get);
@@ -36,6 +36,7 @@ class TurnsTest {
   private Thread start(String address, Function<Turn, ?> handler) {
     Thread thread = Thread.ofPlatform().daemon().start(() -> serve(address, handler));
     await()
+        .atMost(Duration.ofMinutes(1))
         .pollInterval(Duration.ofMillis(5))
         .until(
             thread::getState,

@@ -410,8 +410,11 @@ class DamagedRecordsTest {
   private Path grow(int height) {
     Path path = directory.resolve("store");
     try (LevelBlockStore store = open(path)) {
-      grow(store, height);
-      store.prune();
+      // Pruning runs in the background. Waiting for it gives the same writes in every run.
+      while (store.height() < height) {
+        grow(store, (int) store.height() + 1);
+        store.prune();
+      }
     }
     return path;
   }

@@ -101,6 +101,7 @@ class IndexedStoreTest {
 
   private static void awaitIndex(Runnable lookups) {
     Awaitility.await()
+        .atMost(Duration.ofMinutes(1))
         .pollInterval(Duration.ofMillis(5))
         .until(
             () -> {

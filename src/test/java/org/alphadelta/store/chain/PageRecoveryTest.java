@@ -105,6 +105,7 @@ class PageRecoveryTest {
       grow(store, 1, 1);
       for (int height = 1 + batch; height <= HEIGHT; height += batch) {
         grow(store, height, batch);
+        store.prune();
         assertRecovers(cut(store), height);
       }
     }
