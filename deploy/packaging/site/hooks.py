@@ -172,6 +172,7 @@ def find_bad_links(site):
     pages = {name: (site / name).read_text(encoding="utf-8") for name in sorted(files) if name.endswith(".html")}
     anchors = {name: set(re.findall(r' id="([^"]*)"', text)) for name, text in pages.items()}
     for name, text in pages.items():
+        text = re.sub(r"<a [^>]*md-nav__link[^>]*>", "", text)  # MkDocs checks the navigation, and not again on every page
         for tag, link in sorted(set(re.findall(r'<(\w+)[^<>]*?\s(?:href|src)="([^"]*)"', text))):
             url = urlsplit(html.unescape(link))
             target = os.path.normpath(os.path.join(os.path.dirname(name), unquote(url.path))) if url.path else name
