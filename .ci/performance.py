@@ -49,6 +49,7 @@ IDLE = "member --rate 0 --warm-up 1 --seconds 7 --committee"
 # These networks are written once for each build, and kept in the results folder. Each start uses a copy.
 NETWORKS = {"aged": "--accounts 4000 --history 1000000", "million": "--accounts 1000000 --before-collection"}
 SHORT_NETWORKS = {"aged": "--accounts 4000 --history 5000", "million": "--accounts 5000 --before-collection"}
+# The last one has its old name, which both sides of a comparison know.
 COMMANDS = ("tx transfer --help", "keys --help", "validator propose parameters --help")
 COMPARED = [*NETWORKS, "commands"]
 ROUNDS = (3, 2)  # of the first start and of the second

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.OldNames;
 import org.alphadelta.cli.ProcessText;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.cli.node.VersionCommand;
@@ -49,7 +50,8 @@ public final class Main {
   }
 
   /** Runs one command and returns its exit code. */
-  public static int run(Shell shell, String... args) {
+  public static int run(Shell shell, String... typed) {
+    String[] args = OldNames.replaceOld(List.of(typed), shell).toArray(new String[0]);
     // Build only the named command, because building all of them takes longer than most commands
     // run.
     String name = args.length == 0 ? "" : args[0];
@@ -70,7 +72,7 @@ public final class Main {
     Optional<CommandLine> named =
         name.equals("start")
             ? Optional.of(node(context, NodeWiring.standard()))
-            : Commands.named(context, name);
+            : Commands.named(context, args);
     return named.orElseGet(() -> commands(context, List.of())).execute(args);
   }
 

@@ -209,7 +209,7 @@ final class ChangeSearch {
               .and(ForkProof.of(rival.changes(), rivalSplit.map(SplitProof::asChange)))
               .canonical());
       LogCode.GENESIS_RIVAL_HISTORY.log(
-          "peers have proven two histories of {}; to name the guilty keys, run 'adn proof verify --fork {} --genesis FILE'",
+          "peers have proven two histories of {}; to name the guilty keys, run 'adn verify proof --fork {} --genesis FILE'",
           chain,
           forkFile.path());
     } catch (DiskFailure failure) {

@@ -27,7 +27,7 @@ final class CommandList {
           "adn",
               ImmutableMap.of(
                   "Run a node",
-                  "init start status watch config log debug",
+                  "init start status watch config debug",
                   "Develop and test",
                   "testnet chaos bench",
                   "Hold and send credits",
@@ -37,7 +37,7 @@ final class CommandList {
                   "Protect a validator",
                   "backup signer cluster token",
                   "Audit",
-                  "journal certificate proof",
+                  "journal verify",
                   "About adn",
                   "version completion"),
           "adn journal",
@@ -52,6 +52,8 @@ final class CommandList {
               ImmutableMap.of(
                   "Review and vote",
                   "list show verify vote tally",
+                  "Propose a change of the validators or parameters",
+                  "add-validator remove-validator replace-key set-role set-parameters",
                   "Propose an upgrade",
                   "draft publish submit withdraw"),
           "adn signer",

@@ -1,18 +1,13 @@
 package org.alphadelta.cli;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import org.alphadelta.config.NearestKey;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 
-/** Describes a mistake on the command line in one line, with the nearest command or option. */
+/** Describes a mistake on the command line in one line, with a suggestion if there is one. */
 final class UsageErrors {
 
   /** picocli's words for a value that is not in an enum. They show the constants' Java names. */
@@ -62,34 +57,18 @@ final class UsageErrors {
     return "Unknown option '"
         + typed
         + "'"
-        + nearest(typed, known).map(name -> ". The nearest option is " + name).orElse("");
-  }
-
-  private static String unknownCommand(CommandSpec group, String typed) {
-    List<String> known = new ArrayList<>(group.subcommands().keySet());
-    Set<String> tools = CommandList.tools(group).keySet();
-    if (tools.contains(typed)) {
-      return "The command '" + typed + "' needs adn-tools.jar, which is not in use here";
-    }
-    known.addAll(tools);
-    // A verb without its noun, such as 'adn vote'.
-    Optional<String> below =
-        group.subcommands().values().stream()
-            .flatMap(noun -> Stream.ofNullable(noun.getSubcommands().get(typed)))
-            .map(verb -> verb.getCommandSpec().qualifiedName())
-            .findFirst();
-    return "Unknown command '"
-        + typed
-        + "'"
-        + below
-            .or(() -> nearest(typed, known).map(name -> group.qualifiedName() + " " + name))
-            .map(name -> ". The nearest command is '" + name + "'")
+        + Suggestions.findNear(typed, known)
+            .map(name -> ". The nearest option is " + name)
             .orElse("");
   }
 
-  /** Prefers a name that begins with what was typed. */
-  private static Optional<String> nearest(String typed, List<String> known) {
-    List<String> longer = known.stream().filter(name -> name.startsWith(typed)).toList();
-    return NearestKey.of(typed, longer.isEmpty() ? known : longer);
+  private static String unknownCommand(CommandSpec group, String typed) {
+    if (CommandList.tools(group).containsKey(typed)) {
+      return "The command '" + typed + "' needs adn-tools.jar, which is not in use here";
+    }
+    return "Unknown command '"
+        + typed
+        + "'"
+        + Suggestions.suggestCommand(group, typed).map(advice -> ". " + advice).orElse("");
   }
 }

@@ -278,7 +278,7 @@ public final class LightClient {
           case Trust.REPLACED -> " The block is forged. Try another node.";
           case BEHIND -> " Ask again when that chain has caught up, or try another node.";
           case Dispute.CODE ->
-              ". Run 'adn genesis pin' on a node that you trust, and pass its file with --pins. 'adn proof verify --fork' names the guilty keys.";
+              ". Run 'adn genesis pin' on a node that you trust, and pass its file with --pins. 'adn verify proof --fork' names the guilty keys.";
           default -> "";
         };
     boolean undecided = List.of(ChainTrust.SPLIT_UNKNOWN, BEHIND).contains(rejection.code());

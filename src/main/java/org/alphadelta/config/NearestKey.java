@@ -15,7 +15,10 @@ public final class NearestKey {
     return known.stream().min(Comparator.comparingInt(k -> distance(typed, k)));
   }
 
-  static int distance(String a, String b) {
+  /**
+   * Counts the characters that must be inserted, deleted or replaced to turn one into the other.
+   */
+  public static int distance(String a, String b) {
     int[] row = new int[b.length() + 1];
     for (int j = 0; j <= b.length(); j++) {
       row[j] = j;

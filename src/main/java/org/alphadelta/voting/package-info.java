@@ -9,9 +9,10 @@
  * <h2>A validator change, from the vote to the new committee</h2>
  *
  * <ol>
- *   <li><b>Proposal.</b> {@code adn validator propose} reaches the {@code ChangeVoter} actor, which
- *       journals it and sends it as a transaction. {@code governance/ChangeRules} records it and
- *       its votes in Alpha's state. The node of a newcomer signs a recent block hash on chain.
+ *   <li><b>Proposal.</b> A command such as {@code adn proposal add-validator} reaches the {@code
+ *       ChangeVoter} actor, which journals it and sends it as a transaction. {@code
+ *       governance/ChangeRules} records it and its votes in Alpha's state. The node of a newcomer
+ *       signs a recent block hash on chain.
  *   <li><b>Approval.</b> At the start of each block, {@code governance/ChangeSchedule} approves at
  *       most one change, and lapses all other proposals.
  *   <li><b>Alpha.</b> Nine blocks later, a header names the next committee. {@code

@@ -15,6 +15,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.cli.Typed;
 import org.alphadelta.config.PinFile;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
@@ -412,15 +413,12 @@ class BadInputIT {
     int before = validator().get("/v1/proposals").body().path("proposals").size();
     says(
         Adn.run(
-            "proposal",
-            "draft",
-            directory.resolve("never.terms").toString(),
-            "--params",
-            validator().genesis(1).toString(),
-            "--home",
-            validator().home().toString(),
-            "--activation-height",
-            "1"),
+            Typed.words(
+                Typed.DRAFT + " --home %s",
+                directory.resolve("never.terms"),
+                validator().genesis(1),
+                1,
+                validator().home())),
         NO,
         List.of("found|expected"));
     assertThat(directory.resolve("never.terms")).doesNotExist();

@@ -37,7 +37,7 @@ class HelpExamplesIT {
    */
   private static final Pattern NOT_RUN =
       Pattern.compile(
-          "^adn (start|cluster|certificate|genesis found|proposal publish|validator (?!list)|journal serve|signer (serve|approv|withdraw|log|stop|add-key|init .*--(from|key))|testnet|upgrade (rehearse|follow)|bench|chaos|backup (restore|ticket))|watch( |$)| -f |--move-to|--fork|signer recover");
+          "^adn (start|cluster|verify certificate|genesis found|proposal (publish|add-|remove-|replace-|set-)|validator (?!list)|journal serve|signer (serve|approv|withdraw|log|stop|add-key|init .*--(from|key))|testnet|upgrade (rehearse|follow)|bench|chaos|backup (restore|ticket))|watch( |$)| -f |--move-to|--fork|signer recover");
 
   /** The input that a command creates, and that must therefore not exist. */
   private static final Map<String, String> CREATES =
@@ -164,7 +164,7 @@ class HelpExamplesIT {
         "answers.json",
         Files.writeString(directory.resolve("answers.json"), account + "\n" + block));
     // That argument may also be a URL, so the converter of paths does not see it.
-    words.put("(?<=proof verify )answers.json", directory.resolve("answers.json").toString());
+    words.put("(?<=verify proof )answers.json", directory.resolve("answers.json").toString());
     prepareWallet(sole);
     files.put("node1-monday", directory.resolve("monday"));
     tree.type("adn backup create " + files.get("node1-monday") + " --home " + sole.home())

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.cli.Cli;
+import org.alphadelta.cli.Typed;
 import org.alphadelta.harness.ChainTiming;
 import org.alphadelta.harness.Simulated;
 import org.junit.jupiter.api.Test;
@@ -44,7 +45,7 @@ class IdentityIT {
               "adn_validator_info{validator=\"" + first,
               "adn_signatures_made_total{chain=\"alpha\",validator=\"" + first);
       new Cli()
-          .type("validator propose role v1 public --home %s", sole.home())
+          .type("proposal set-role v1 public --home %s", sole.home())
           .isRefused(3, "no-governor-left");
     }
   }
@@ -60,9 +61,7 @@ class IdentityIT {
         .type("genesis create --from %s --yes --out %s --block-interval-ms 100", sole.home(), next)
         .exitsWith(0);
     new Cli()
-        .type(
-            "proposal draft %s --params %s --activation-height %s --home %s",
-            terms, next, String.valueOf(activation), sole.home())
+        .type(Typed.DRAFT + " --home %s", terms, next, String.valueOf(activation), sole.home())
         .exitsWith(0);
     new Cli()
         .type("proposal submit %s --yes --params %s --home %s", terms, next, sole.home())

@@ -63,7 +63,7 @@ class KuboIT {
       kubo.collectGarbage();
       assertThat(fetchedBytes(kubo, Cid.ofContent(largest))).isEqualTo(2 * 1024 * 1024);
       sole.start();
-      adn.type("adn log level governance info --home " + sole.home()).exitsWith(0);
+      adn.type("adn debug log-level governance info --home " + sole.home()).exitsWith(0);
 
       String id = proposeWithoutTheFiles(sole);
 

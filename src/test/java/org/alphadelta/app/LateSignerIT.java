@@ -99,9 +99,7 @@ class LateSignerIT {
         "genesis create --from %s --yes --network mainnet --inherit-accounts --out %s",
         node.home(), next);
     long activation = TIMING.activation(node.newestHeight());
-    adn(
-        "proposal draft %s --params %s --home %s --activation-height %s --readiness-required",
-        terms, next, node.home(), activation);
+    adn(Typed.DRAFT + " --home %s --readiness-required", terms, next, activation, node.home());
     JsonNode submitted =
         adn("proposal submit %s --yes --params %s --home %s --wait", terms, next, node.home());
     return new ProposedUpgrade(

@@ -106,7 +106,8 @@ class LogIT {
   }
 
   private static int level(SoleValidator sole, String logger, String level) {
-    return Adn.run("log", "level", logger, level, "--home", sole.home().toString()).exitCode();
+    return Adn.run("debug", "log-level", logger, level, "--home", sole.home().toString())
+        .exitCode();
   }
 
   /**

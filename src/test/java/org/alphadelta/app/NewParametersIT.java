@@ -35,7 +35,7 @@ class NewParametersIT {
     String id =
         type(
                 one,
-                "validator propose parameters --block-interval-ms 20000 --min-block-interval-ms 8000"
+                "proposal set-parameters --block-interval-ms 20000 --min-block-interval-ms 8000"
                     + " --transfer-fee 7 -o json")
             .json()
             .findValue("change_id")

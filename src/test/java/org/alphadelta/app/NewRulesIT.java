@@ -57,11 +57,11 @@ class NewRulesIT {
       load.start();
       assertFee(1 + MEMO_BYTES);
 
-      approve(first, "adn validator propose parameters --transfer-fee 5 --home node1");
+      approve(first, "adn proposal set-parameters --transfer-fee 5 --home node1");
       awaitInForce("transfer_fee", 5);
       assertFee(5 + MEMO_BYTES);
 
-      String change = approve(first, command("adn validator propose"));
+      String change = approve(first, command("adn proposal set-parameters"));
       mainnet.await(observer, "the condition", () -> Mainnet.has(observer, RULES_UNKNOWN));
       assertThat(second.run(typed(command("adn version"), v1, "")))
           .contains("rules up to version 2");

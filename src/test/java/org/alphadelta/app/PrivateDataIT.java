@@ -171,7 +171,7 @@ class PrivateDataIT extends OnPostgres {
   void raisingJettysLevelPutsNoTokenIntoTheLogOrADump() throws IOException {
     home = new HomeLayout(SoleValidator.found(directory).home());
     try (Adn.RunningNode node = Adn.RunningNode.start(home.root(), directory.resolve("node.log"))) {
-      adn("log level org.eclipse.jetty.http.HttpParser debug");
+      adn("debug log-level org.eclipse.jetty.http.HttpParser debug");
       sendTokens();
 
       assertThat(node.log()).contains("log.level-changed");

@@ -102,6 +102,6 @@ class ReceiptsIT {
     JsonNode block = sole.get("/network/delta/block/" + entry.path("height").asText()).body();
     Path answers = Files.writeString(directory.resolve("answers.json"), entry + "\n" + block);
     return SoleValidator.command(
-        "proof", "verify", answers.toString(), "--genesis", sole.pair().toString());
+        "verify", "proof", answers.toString(), "--genesis", sole.pair().toString());
   }
 }

@@ -31,7 +31,7 @@ class RunbooksIT {
    * and ForkSearchTest type them. ReleasedHomeIT makes the backup before an update.
    */
   private static final String ELSEWHERE =
-      "adn (start|backup create|signer recover|block drop|cluster|proof verify --fork both.fork) .*";
+      "adn (start|backup create|signer recover|block drop|cluster|verify proof --fork both.fork) .*";
 
   @TempDir private Path directory;
   private SoleValidator validator;
@@ -108,7 +108,7 @@ class RunbooksIT {
 
   /** This validator has a blocked upgrade, and no fork. */
   private static int exitCode(String command) {
-    if (command.startsWith("adn proof verify --fork")) {
+    if (command.startsWith("adn verify proof --fork")) {
       return ExitCode.CANNOT_TELL;
     }
     return command.startsWith("adn upgrade preflight") ? ExitCode.PREFLIGHT_FAILS : ExitCode.DONE;

@@ -419,8 +419,11 @@ final class SoleValidator implements AutoCloseable {
     Path terms = directory.resolve(name);
     command(
         Typed.words(
-            "proposal draft %s --params %s --source %s --activation-height %s --readiness-required",
-            terms, genesis(1), pair(), String.valueOf(activationHeight)));
+            Typed.DRAFT + " --source %s --readiness-required",
+            terms,
+            genesis(1),
+            activationHeight,
+            pair()));
     return terms;
   }
 

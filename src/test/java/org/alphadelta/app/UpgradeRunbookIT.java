@@ -39,7 +39,7 @@ class UpgradeRunbookIT {
 
   /** These need a glob, an IPFS node, the tools jar or a stopped node. */
   private static final String ELSEWHERE =
-      "adn (certificate|proposal publish|upgrade rehearse|block drop) .*";
+      "adn (verify certificate|proposal publish|upgrade rehearse|block drop) .*";
 
   @TempDir private Path directory;
   private SoleValidator validator;

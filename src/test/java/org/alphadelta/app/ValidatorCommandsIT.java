@@ -54,11 +54,11 @@ class ValidatorCommandsIT {
       assertThat(sole.metrics()).contains("name=\"v1\",validator=\"" + sole.address());
 
       assertThat(type(sole, "leave", "--yes").exitsWith(3).err()).contains("no-governor-left");
-      type(sole, "propose", "role", "v1", "public").isRefused(3, "no-governor-left");
+      adn(sole, "proposal set-role v1 public").isRefused(3, "no-governor-left");
       type(sole, "apply").isRefused(3, "already-a-member");
-      type(sole, "propose", "add", sole.pair().toString(), "--role", "public").exitsWith(3);
-      type(sole, "propose", "add", sole.pair().toString()).isRefused(2, "--role");
-      String add = "validator propose add %s --home %s";
+      String add = "proposal add-validator %s --home %s";
+      new Cli().type(add + " --role public", sole.pair(), sole.home()).exitsWith(3);
+      new Cli().type(add, sole.pair(), sole.home()).isRefused(2, "--role");
       new Cli().answering("").type(add, sole.pair(), sole.home()).exitsWith(2);
       new Cli().answering("governor").type(add, sole.pair(), sole.home()).exitsWith(3);
       votesOnANewcomer(sole);
@@ -70,9 +70,9 @@ class ValidatorCommandsIT {
     try (SoleValidator sole = SoleValidator.found(directory)) {
       sole.start();
       sole.awaitAlphaBlocks(ChainTiming.DELTA_GATE + 1);
-      adn(sole, "validator propose parameters").isRefused(3, "same-parameters");
-      adn(sole, "validator propose parameters --max-block-bytes 5").exitsWith(2);
-      adn(sole, "validator propose parameters --voting-period 10m")
+      adn(sole, "proposal set-parameters").isRefused(3, "same-parameters");
+      adn(sole, "proposal set-parameters --max-block-bytes 5").exitsWith(2);
+      adn(sole, "proposal set-parameters --voting-period 10m")
           .isRefused(3, "parameter-out-of-bounds");
 
       assertThat(voteFor(sole, "--transfer-fee 2"))
@@ -104,7 +104,7 @@ class ValidatorCommandsIT {
   }
 
   private static String proposeParameters(SoleValidator sole, String options) throws IOException {
-    return adn(sole, "validator propose parameters -o json " + options)
+    return adn(sole, "proposal set-parameters -o json " + options)
         .json()
         .at("/change/change_id")
         .asText();
@@ -131,8 +131,10 @@ class ValidatorCommandsIT {
         Files.write(
             directory.resolve(name + ".json"),
             Json.write(ApplicationJson.of(sole.alpha(), application)).toArray());
-    return type(
-        sole, "propose", "add", file.toString(), "--role=public", "--title=Welcome", "-o", format);
+    return new Cli()
+        .type(
+            "proposal add-validator %s --role=public --title=Welcome -o %s --home %s",
+            file, format, sole.home());
   }
 
   private static Cli.Outcome adn(SoleValidator sole, String line) {

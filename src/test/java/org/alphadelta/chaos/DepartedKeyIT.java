@@ -170,7 +170,7 @@ class DepartedKeyIT {
                 .map(JsonNode::toString)
                 .toList());
     ProposedUpgrade.adn(
-        "proof", "verify", answers, "--genesis", directory.resolve("genesis/genesis.pair"));
+        "verify", "proof", answers, "--genesis", directory.resolve("genesis/genesis.pair"));
   }
 
   private void isJoinedFromASnapshotAfterTheSplit(LiveNetwork network, LiveMember stayer)

@@ -74,8 +74,8 @@ class GovernanceIT {
     Path answers = Files.writeString(directory.resolve("answers"), stored + "\n" + block);
 
     assertThat(stored.path("value").path("proposal_id").asText()).isEqualTo(id);
-    adn(0, "proof", "verify", answers, "--genesis", directory.resolve("genesis/genesis.pair"));
-    adn(3, "proof", "verify", answers, "--genesis", directory.resolve("successor/genesis.pair"));
+    adn(0, "verify", "proof", answers, "--genesis", directory.resolve("genesis/genesis.pair"));
+    adn(3, "verify", "proof", answers, "--genesis", directory.resolve("successor/genesis.pair"));
   }
 
   private void proposalVerifyRebuildsBothGenesisBlocksBeforeAnyoneVotes() {
@@ -179,7 +179,7 @@ class GovernanceIT {
         .isNotEqualTo(get(key + node.height(ChainKind.ALPHA)).at("/proof/value"));
     assertThat(get(key + (created - 1)).path("value").isNull()).isTrue();
     assertThat(node.node().find(key + 10 * VOTING_PERIOD)).isEmpty();
-    adn(0, "proof", "verify", answers, "--genesis", directory.resolve("genesis/genesis.pair"));
+    adn(0, "verify", "proof", answers, "--genesis", directory.resolve("genesis/genesis.pair"));
   }
 
   private void aProposalCanBeWithdrawnByItsProposerAndNothingStaysPreparedForIt() {

@@ -76,15 +76,13 @@ class ProposalBudgetIT {
       assertThat(
               refused(
                   2,
-                  "proposal",
-                  "draft",
-                  directory.resolve("terms"),
-                  "--params",
-                  successor,
-                  "--home",
-                  proposer.home(),
-                  "--activation-height",
-                  byRoot.activation()))
+                  (Object[])
+                      Typed.words(
+                          Typed.DRAFT + " --home %s",
+                          directory.resolve("terms"),
+                          successor,
+                          byRoot.activation(),
+                          proposer.home())))
           .contains("--accounts");
 
       Files.write(alpha, fitting);

@@ -109,7 +109,7 @@ public final class Cli {
     CliContext context = context(new PrintWriter(out, true), new PrintWriter(err, true));
     // As in Main, because building all commands takes longer than most of them run.
     int exitCode =
-        Commands.named(context, texts.length == 0 ? "" : texts[0])
+        Commands.named(context, texts)
             .orElseGet(() -> Commands.root(context, List.of()))
             .execute(texts);
     return new Outcome(exitCode, out.toString(), err.toString());
@@ -122,8 +122,7 @@ public final class Cli {
 
   /** Drafts a proposal for height 100000 and prints it as JSON. */
   Outcome draft(Path terms, Path parameters, Path source) {
-    String line = "proposal draft %s --params %s --source %s --activation-height 100000 -o json";
-    return type(line, terms, parameters, source);
+    return type(Typed.DRAFT + " --source %s -o json", terms, parameters, 100_000, source);
   }
 
   /** Creates a home with keys that are quick to read, and returns its validator's address. */

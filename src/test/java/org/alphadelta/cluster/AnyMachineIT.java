@@ -33,7 +33,7 @@ class AnyMachineIT extends OnSimulatedCluster {
     assertThat(adn(m2, "keys list").toString()).contains("\"committee\"");
     assertThatThrownBy(() -> adn(m2, "upgrade retry")).hasMessageNotContaining("body-too-large");
     String change =
-        adn(m2, "validator propose parameters --transfer-fee 2").at("/change/change_id").asText();
+        adn(m2, "proposal set-parameters --transfer-fee 2").at("/change/change_id").asText();
 
     adn(m1, "cluster seat move m2");
     awaitReadyStandby();

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.alphadelta.cli.Typed;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.governance.Ballot;
@@ -81,7 +82,7 @@ record Intrusion(ClusterDatabase database, LiveNetwork network, LiveMember m1, L
         Terminal.words(
             "genesis create --from %s --yes --network testnet --inherit-accounts --out %s",
             m1.home(), next));
-    adn(m1, "proposal draft %s --params %s --activation-height 200000", terms, next);
+    adn(m1, Typed.DRAFT, terms, next, 200_000);
     String id =
         adn(m1, "proposal submit %s --yes --params %s --wait", terms, next)
             .path("proposal_id")

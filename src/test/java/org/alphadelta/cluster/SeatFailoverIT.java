@@ -98,7 +98,7 @@ class SeatFailoverIT extends OnSimulatedCluster {
             Mishap.LOST_REQUEST, 0, request -> request.sql().contains("INSERT INTO event_journal"));
     assertThat(
             OperatorCommands.succeeds(
-                "validator propose parameters --transfer-fee 2 --home %s", m1.home()))
+                "proposal set-parameters --transfer-fee 2 --home %s", m1.home()))
         .isFalse();
     outlive(journal);
     assertThat(Files.readString(network.log(m1)) + Files.readString(network.log(m2)))

@@ -60,8 +60,7 @@ class SeatSafetyIT extends OnSimulatedCluster {
   @Tag("full")
   void aDecisionThatArrivesAfterATakeoverIsRefused() throws IOException {
     start(1, NO_LINK);
-    CompletableFuture<Boolean> proposed =
-        inBackground("validator propose parameters --transfer-fee 2");
+    CompletableFuture<Boolean> proposed = inBackground("proposal set-parameters --transfer-fee 2");
     Runnable late = holdBack("m1", sql -> sql.startsWith("INSERT INTO event_journal"));
     adn(m2, "cluster seat release");
     awaitSigning(3);

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.cli.Typed;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.harness.ChainTiming;
 import org.alphadelta.harness.LiveMember;
@@ -80,12 +81,7 @@ class SeatUpgradeIT extends OnSimulatedCluster {
         Terminal.words(
             "genesis create --from %s --yes --network %s --inherit-accounts --out %s",
             holder.home(), target, next));
-    adn(
-        holder,
-        "proposal draft %s --params %s --activation-height %s",
-        terms,
-        next,
-        timing.activation(holder.newestHeight()));
+    adn(holder, Typed.DRAFT, terms, next, timing.activation(holder.newestHeight()));
     String id =
         adn(holder, "proposal submit %s --yes --params %s --wait", terms, next)
             .path("proposal_id")

@@ -187,7 +187,7 @@ class SurvivorIT extends OnSimulatedCluster {
                     && writes.incrementAndGet() > 1);
     CompletableFuture<Throwable> failure =
         CompletableFuture.supplyAsync(
-            () -> catchThrowable(() -> adn(m2, "validator propose parameters --transfer-fee 2")));
+            () -> catchThrowable(() -> adn(m2, "proposal set-parameters --transfer-fee 2")));
     await("the holder journals the request", () -> !database.query(events).equals(before));
     repair.run();
     then.run();

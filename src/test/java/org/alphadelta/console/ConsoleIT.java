@@ -92,9 +92,8 @@ class ConsoleIT {
     JsonNode proposed =
         type(
             scene.node(),
-            "validator",
-            "propose",
-            "role",
+            "proposal",
+            "set-role",
             scene.movers().getLast().name(),
             "public",
             "--title=<b>Fewer</b> governors",
@@ -119,13 +118,7 @@ class ConsoleIT {
         .containsText("Effective");
     assertThat(tab.main().locator("td:text-is('Public')")).hasCount(1);
 
-    type(
-        scene.node(),
-        "validator",
-        "propose",
-        "parameters",
-        "--transfer-fee=7",
-        "--rules-version=1000");
+    type(scene.node(), "proposal", "set-parameters", "--transfer-fee=7", "--rules-version=1000");
     assertThat(tab.main().locator(".differs")).containsText("7 credits");
     assertThat(tab.main()).containsText("Not confirmed");
     tab.inspect("parameter-change");

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.alphadelta.api.json.Json;
+import org.alphadelta.cli.Typed;
 import org.alphadelta.harness.HomeSetup;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.Postgres;
@@ -222,7 +223,7 @@ class LocalNetworkIT {
     adn(
         "genesis create --from %s --yes --out %s --block-interval-ms 200 %s",
         home(), next, differences);
-    adn("proposal draft %s/terms --params %<s --home %s --activation-height 100000", next, home());
+    adn(Typed.DRAFT + " --home %s", next + "/terms", next, 100_000, home());
     return adn("proposal submit %s/terms --yes --home %s --wait", next, home())
         .path("proposal_id")
         .asText();

@@ -119,13 +119,57 @@ class CommandHabitsTest {
   }
 
   @Test
-  void aMistypedCommandGetsTheNearestOne() {
+  void aMistypedCommandGetsTheNearestOneUnlessThatMayBeFinal() {
     assertThat(tree.all().skip(1))
         .allSatisfy(
-            command ->
-                tree.type(command.qualifiedName().replaceFirst(" (.)([^ ]*)$", " $1q$2"))
-                    .isRefused(2, "'" + command.qualifiedName() + "'"));
-    tree.type("adn vote").isRefused(2, "'adn proposal vote'");
+            command -> {
+              String name = command.qualifiedName();
+              boolean mayBeFinal =
+                  command.findOption("--yes") != null
+                      || name.matches(
+                          "adn (tx (transfer|send)|token revoke|signer withdraw|cluster schema)");
+              String typed = command.name().replaceFirst(".", "$0q");
+              tree.type(command.parent().qualifiedName() + " " + typed)
+                  .isRefused(2, mayBeFinal ? "'" + typed + "' (see " : "'" + name + "'");
+            });
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "strat, adn start",
+    "val, adn validator",
+    "doctor, adn status",
+    "balance, adn account show",
+    "evidence, adn journal explain evidence",
+    "logs, adn journal show",
+    "vote, adn proposal",
+    "validator propose, adn proposal",
+    "proof, adn verify"
+  })
+  void aSlipOrSynonymLeadsToACommandThatExists(String typed, String meant) {
+    tree.type("adn " + typed).isRefused(2, "'" + meant + "'");
+    assertThat(tree.root().parseArgs(CommandTree.arguments(meant + " --help")).asCommandLineList())
+        .allSatisfy(command -> assertThat(command.getUnmatchedArguments()).isEmpty());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "stop",
+        "leave",
+        "drop",
+        "frobnicate",
+        "signer sto",
+        "signer stpo",
+        "version --banana"
+      })
+  void aFarOrFinalCommandIsNotSuggested(String typed) {
+    assertThat(tree.type("adn " + typed).exitsWith(2).err()).doesNotContain("nearest", "'adn ");
+  }
+
+  @Test
+  void noGroupHasOnlyOneCommand() {
+    assertThat(tree.all()).noneMatch(group -> group.subcommands().size() == 1);
   }
 
   @Test
@@ -187,7 +231,7 @@ class CommandHabitsTest {
                         command.args().stream()
                             .anyMatch(argument -> argument.auxiliaryTypes()[0] == Hash.class))
                 .map(CommandSpec::qualifiedName))
-        .containsExactlyInAnyOrder("adn genesis create", "adn certificate verify");
+        .containsExactlyInAnyOrder("adn genesis create", "adn verify certificate");
   }
 
   @Test
@@ -279,7 +323,7 @@ class CommandHabitsTest {
         "proposal vote",
         "proposal withdraw",
         "genesis import",
-        "log level"
+        "debug log-level"
       })
   void aCommandThatSignsOrChangesANodeNeedsItsHome(String command) {
     String example =

@@ -124,7 +124,7 @@ final class VerifierTrial {
     if (given.isEmpty() || (isTrue && !honest)) {
       return;
     }
-    List<Object> words = new ArrayList<>(List.of("certificate", "verify", "--pins", pinFile()));
+    List<Object> words = new ArrayList<>(List.of("verify", "certificate", "--pins", pinFile()));
     for (UpgradeCertificate certificate : given) {
       words.add(write(words.size() + ".certificate", certificate.canonical()));
     }
@@ -156,7 +156,7 @@ final class VerifierTrial {
     Path genesis = write("genesis.pair", truth.get(index).pair().canonical());
     judge(
         "proof",
-        new Cli().run("proof", "verify", answers, "--genesis", genesis, "--pins", pinFile()),
+        new Cli().run("verify", "proof", answers, "--genesis", genesis, "--pins", pinFile()),
         isTrue(chain));
   }
 

@@ -115,6 +115,7 @@ record LoadedNetwork(
 
   /** Gives warm validators the block interval of a real network. */
   void voteForDefaultInterval() throws IOException {
+    // The command's old name, because comparisons run this class with the jars of earlier releases.
     String id =
         OperatorCommands.json(
                 Terminal.words(

@@ -27,6 +27,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.alphadelta.api.json.Json;
+import org.alphadelta.cli.OldNames;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.store.disk.HomeLayout;
 
@@ -136,7 +137,8 @@ public final class Terminal {
 
   /**
    * Returns a terminal that runs other releases. {@code launchers} maps the words of an adn command
-   * to the launcher of an installation, or to empty for this release.
+   * to the launcher of an installation, or to empty for this release. An installation gets the old
+   * name of a renamed command, because it may know no other.
    */
   public Terminal using(Function<List<String>, Optional<Path>> launchers) {
     return new Terminal(script, echo, launch, variables, new Route(route.host, launchers));
@@ -241,7 +243,11 @@ public final class Terminal {
 
   private String line(List<String> words) {
     return SystemCommand.quoted(
-        words("%s %s", route.launchers.apply(words).orElse(Path.of("adn")), words));
+        route
+            .launchers
+            .apply(words)
+            .map(launcher -> words("%s %s", launcher, OldNames.restoreOld(words)))
+            .orElseGet(() -> words("adn %s", words)));
   }
 
   private List<String> command(List<String> words) {
@@ -249,7 +255,7 @@ public final class Terminal {
         route
             .launchers
             .apply(words)
-            .map(launcher -> launch.through(launcher, words))
+            .map(launcher -> launch.through(launcher, OldNames.restoreOld(words)))
             .orElseGet(
                 () ->
                     variables.contains("ADN_BUILD=mainnet")

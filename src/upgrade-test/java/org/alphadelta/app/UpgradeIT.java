@@ -184,7 +184,7 @@ class UpgradeIT {
     String file = kept.path(kept.all().getFirst()).toString();
     String pins = sole.genesis(0).resolve("pins.json").toString();
     assertThat(
-            SoleValidator.command("certificate", "verify", file, "--pins", pins).path("upgrades"))
+            SoleValidator.command("verify", "certificate", file, "--pins", pins).path("upgrades"))
         .hasSize(1);
   }
 

@@ -1,4 +1,4 @@
-/** {@code adn debug dump}, which collects the files for a bug report. */
+/** {@code adn debug}, which collects the files for a bug report and changes the log levels. */
 @NullMarked
 package org.alphadelta.cli.debug;
 

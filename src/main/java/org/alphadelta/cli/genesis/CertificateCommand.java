@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.AdnCommand;
-import org.alphadelta.cli.CommandGroup;
 import org.alphadelta.cli.InputFile;
 import org.alphadelta.cli.MinHeightOption;
 import org.alphadelta.cli.Table;
@@ -40,171 +39,160 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code adn certificate}: verifies upgrade certificates. It works offline and needs no node
+ * {@code adn verify certificate}: verifies upgrade certificates. It works offline and needs no node
  * directory.
  */
 @Command(
     name = "certificate",
-    subcommands = CertificateCommand.VerifyCertificate.class,
-    description = "Verify the certificates that prove an upgrade, offline.",
-    footer = "  adn certificate verify node1/signing/certificates/*.certificate --pins pins.json")
-public final class CertificateCommand extends CommandGroup {
+    description =
+        "Verify upgrade certificates from a pin file. Exits with 3 if one is invalid, or 10 if two contradict each other. Without --pins, it only shows them, and exits with 4.",
+    footer = "  adn verify certificate upgrade.certificate --pins genesis0/pins.json")
+public final class CertificateCommand extends AdnCommand {
+  @Parameters(
+      arity = "1..*",
+      paramLabel = "FILE",
+      description = "Upgrade certificates, one for each upgrade, in any order.")
+  private List<Path> files = List.of();
 
-  @Command(
-      name = "verify",
+  @Option(
+      names = "--pins",
+      paramLabel = "FILE",
+      description = "Pin file with the governors that you trust.")
+  private Optional<Path> pins = Optional.empty();
+
+  @Option(
+      names = "--proposal",
+      paramLabel = "ID",
       description =
-          "Verify upgrade certificates from a pin file. Exits with 3 if one is invalid, or 10 if two contradict each other. Without --pins, it only shows them, and exits with 4.",
-      footer = "  adn certificate verify upgrade.certificate --pins genesis0/pins.json")
-  static final class VerifyCertificate extends AdnCommand {
-    @Parameters(
-        arity = "1..*",
-        paramLabel = "FILE",
-        description = "Upgrade certificates, one for each upgrade, in any order.")
-    private List<Path> files = List.of();
+          "Exit with 3 unless the last upgrade is the one with this proposal id. Give all 64 digits, because a few can be forged.")
+  private Optional<Hash> proposal = Optional.empty();
 
-    @Option(
-        names = "--pins",
-        paramLabel = "FILE",
-        description = "Pin file with the governors that you trust.")
-    private Optional<Path> pins = Optional.empty();
+  @Mixin private final MinHeightOption minHeight = new MinHeightOption();
 
-    @Option(
-        names = "--proposal",
-        paramLabel = "ID",
-        description =
-            "Exit with 3 unless the last upgrade is the one with this proposal id. Give all 64 digits, because a few can be forged.")
-    private Optional<Hash> proposal = Optional.empty();
-
-    @Mixin private final MinHeightOption minHeight = new MinHeightOption();
-
-    private record Upgrade(
-        String source,
-        Hash proposalId,
-        long activationHeight,
-        Hash activationBlock,
-        String target,
-        int foundingGovernors,
-        int attestations,
-        int validatorChanges,
-        int governors,
-        int yesVotes,
-        int stayers) {
-      static Upgrade of(UpgradeCertificate certificate) {
-        return new Upgrade(
-            certificate.source().chain().toString(),
-            certificate.proposal(),
-            certificate.activation().height(),
-            certificate.activation().hash(),
-            UpgradeCertificates.successor(certificate.terms()).toString(),
-            certificate.founders().keys(Role.GOVERNOR).size(),
-            certificate.attestations().size(),
-            certificate.changes().size(),
-            certificate.committee().keys(Role.GOVERNOR).size(),
-            certificate.yesVotes().size(),
-            certificate.stayers().size());
-      }
-
-      String sentence() {
-        String changes = ", after " + Quantities.counted(validatorChanges, "validator change");
-        return lenientFormat(
-            "the upgrade at height %s of %s led to %s by proposal %s%s",
-            activationHeight, source, target, proposalId, validatorChanges == 0 ? "" : changes);
-      }
+  private record Upgrade(
+      String source,
+      Hash proposalId,
+      long activationHeight,
+      Hash activationBlock,
+      String target,
+      int foundingGovernors,
+      int attestations,
+      int validatorChanges,
+      int governors,
+      int yesVotes,
+      int stayers) {
+    static Upgrade of(UpgradeCertificate certificate) {
+      return new Upgrade(
+          certificate.source().chain().toString(),
+          certificate.proposal(),
+          certificate.activation().height(),
+          certificate.activation().hash(),
+          UpgradeCertificates.successor(certificate.terms()).toString(),
+          certificate.founders().keys(Role.GOVERNOR).size(),
+          certificate.attestations().size(),
+          certificate.changes().size(),
+          certificate.committee().keys(Role.GOVERNOR).size(),
+          certificate.yesVotes().size(),
+          certificate.stayers().size());
     }
 
-    private record Report(boolean verified, List<Upgrade> upgrades) {}
-
-    @Override
-    protected int run() throws IOException, ConfigException {
-      Optional<Pins> pinned = PinFile.read(pins);
-      List<UpgradeCertificate> certificates = new ArrayList<>();
-      for (Path file : files) {
-        certificates.add(read(file));
-      }
-      if (pinned.isEmpty()) {
-        return show(Json.list(certificates, Upgrade::of));
-      }
-      SignatureVerifier verifier = new VerifiedSignatures(Ed25519.verifier());
-      Trust trust = Trust.of(pinned.get()).withCertificates(certificates, verifier);
-      if (trust.contradiction().isPresent()) {
-        Succession.Contradiction both = trust.contradiction().get();
-        throw OperatorError.safetyStop(
-            lenientFormat(
-                "%s, in %s and %s. %s Run 'adn genesis pin' on a node that you trust to decide between them.",
-                both.sentence(),
-                files.get(certificates.indexOf(both.one())),
-                files.get(certificates.indexOf(both.other())),
-                both.blame(verifier)));
-      }
-      LightClient.require(trust.dispute(), pins.orElseThrow());
-      return follow(certificates, trust);
+    String sentence() {
+      String changes = ", after " + Quantities.counted(validatorChanges, "validator change");
+      return lenientFormat(
+          "the upgrade at height %s of %s led to %s by proposal %s%s",
+          activationHeight, source, target, proposalId, validatorChanges == 0 ? "" : changes);
     }
+  }
 
-    private int show(List<Upgrade> upgrades) {
-      Table table = new Table();
-      upgrades.forEach(upgrade -> table.fields(upgrade).row(""));
-      print(table.row("NOT VERIFIED: add --pins FILE"), new Report(false, upgrades));
-      return ExitCode.CANNOT_TELL;
+  private record Report(boolean verified, List<Upgrade> upgrades) {}
+
+  @Override
+  protected int run() throws IOException, ConfigException {
+    Optional<Pins> pinned = PinFile.read(pins);
+    List<UpgradeCertificate> certificates = new ArrayList<>();
+    for (Path file : files) {
+      certificates.add(read(file));
     }
+    if (pinned.isEmpty()) {
+      return show(Json.list(certificates, Upgrade::of));
+    }
+    SignatureVerifier verifier = new VerifiedSignatures(Ed25519.verifier());
+    Trust trust = Trust.of(pinned.get()).withCertificates(certificates, verifier);
+    if (trust.contradiction().isPresent()) {
+      Succession.Contradiction both = trust.contradiction().get();
+      throw OperatorError.safetyStop(
+          lenientFormat(
+              "%s, in %s and %s. %s Run 'adn genesis pin' on a node that you trust to decide between them.",
+              both.sentence(),
+              files.get(certificates.indexOf(both.one())),
+              files.get(certificates.indexOf(both.other())),
+              both.blame(verifier)));
+    }
+    LightClient.require(trust.dispute(), pins.orElseThrow());
+    return follow(certificates, trust);
+  }
 
-    private int follow(List<UpgradeCertificate> all, Trust trust) {
-      Succession line = trust.line();
-      for (int i = 0; i < all.size(); i++) {
-        if (!line.certificates().contains(all.get(i))) {
-          throw OperatorError.no(
-              files.get(i)
-                  + " is not part of the verified sequence of upgrades: "
-                  + why(all.get(i), trust));
-        }
-      }
-      UpgradeCertificate last = line.certificates().getLast();
-      Path file = files.get(all.indexOf(last));
-      if (proposal.filter(id -> !id.equals(last.proposal())).isPresent()) {
+  private int show(List<Upgrade> upgrades) {
+    Table table = new Table();
+    upgrades.forEach(upgrade -> table.fields(upgrade).row(""));
+    print(table.row("NOT VERIFIED: add --pins FILE"), new Report(false, upgrades));
+    return ExitCode.CANNOT_TELL;
+  }
+
+  private int follow(List<UpgradeCertificate> all, Trust trust) {
+    Succession line = trust.line();
+    for (int i = 0; i < all.size(); i++) {
+      if (!line.certificates().contains(all.get(i))) {
         throw OperatorError.no(
-            lenientFormat(
-                "%s: found proposal %s, expected %s.", file, last.proposal(), proposal.get()));
+            files.get(i)
+                + " is not part of the verified sequence of upgrades: "
+                + why(all.get(i), trust));
       }
-      minHeight.require(last.activation().height(), file);
-      List<Upgrade> upgrades = Json.list(line.certificates(), Upgrade::of);
-      print(Json.list(upgrades, one -> "verified: " + one.sentence()), new Report(true, upgrades));
-      return ExitCode.DONE;
     }
+    UpgradeCertificate last = line.certificates().getLast();
+    Path file = files.get(all.indexOf(last));
+    if (proposal.filter(id -> !id.equals(last.proposal())).isPresent()) {
+      throw OperatorError.no(
+          lenientFormat(
+              "%s: found proposal %s, expected %s.", file, last.proposal(), proposal.get()));
+    }
+    minHeight.require(last.activation().height(), file);
+    List<Upgrade> upgrades = Json.list(line.certificates(), Upgrade::of);
+    print(Json.list(upgrades, one -> "verified: " + one.sentence()), new Report(true, upgrades));
+    return ExitCode.DONE;
+  }
 
-    /** Judges a certificate by the governors of its own generation, if the line reaches it. */
-    private String why(UpgradeCertificate certificate, Trust trust) {
-      Succession line = trust.line();
-      if (line.pinned().retires(certificate.source().chain())) {
-        return "it is of a generation before the pinned one. Leave it out, or use an older pin file.";
-      }
-      if (line.certificates().isEmpty()) {
-        Optional<String> wrong =
-            WrongPins.explain(
-                certificate.source().chain(),
-                certificate.founders(),
-                line.pinned(),
-                pins.orElseThrow());
-        if (wrong.isPresent()) {
-          return wrong.get() + " After several upgrades, give the certificates of all of them.";
-        }
-      }
-      Succession before =
-          Optional.of(certificate)
-              .filter(one -> !one.attestations().isEmpty())
-              .flatMap(one -> line.until(UpgradeCertificates.source(one)))
-              .orElse(line);
-      return switch (UpgradeCertificates.verify(
-          certificate,
-          before.pins(),
-          before.newest(),
-          new VerifiedSignatures(Ed25519.verifier()))) {
-        case UpgradeVerdict.Refused refused -> refused.rejection().sentence();
-        case UpgradeVerdict.Verified valid ->
-            trust
-                .rulesOut(certificate.history())
-                .map(Rejection::sentence)
-                .orElse("the same upgrade was given twice");
-      };
+  /** Judges a certificate by the governors of its own generation, if the line reaches it. */
+  private String why(UpgradeCertificate certificate, Trust trust) {
+    Succession line = trust.line();
+    if (line.pinned().retires(certificate.source().chain())) {
+      return "it is of a generation before the pinned one. Leave it out, or use an older pin file.";
     }
+    if (line.certificates().isEmpty()) {
+      Optional<String> wrong =
+          WrongPins.explain(
+              certificate.source().chain(),
+              certificate.founders(),
+              line.pinned(),
+              pins.orElseThrow());
+      if (wrong.isPresent()) {
+        return wrong.get() + " After several upgrades, give the certificates of all of them.";
+      }
+    }
+    Succession before =
+        Optional.of(certificate)
+            .filter(one -> !one.attestations().isEmpty())
+            .flatMap(one -> line.until(UpgradeCertificates.source(one)))
+            .orElse(line);
+    return switch (UpgradeCertificates.verify(
+        certificate, before.pins(), before.newest(), new VerifiedSignatures(Ed25519.verifier()))) {
+      case UpgradeVerdict.Refused refused -> refused.rejection().sentence();
+      case UpgradeVerdict.Verified valid ->
+          trust
+              .rulesOut(certificate.history())
+              .map(Rejection::sentence)
+              .orElse("the same upgrade was given twice");
+    };
   }
 
   /**

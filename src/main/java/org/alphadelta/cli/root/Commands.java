@@ -27,15 +27,12 @@ import org.alphadelta.cli.TimeInput;
 import org.alphadelta.cli.backup.BackupCommand;
 import org.alphadelta.cli.cluster.ClusterCommand;
 import org.alphadelta.cli.debug.DebugCommand;
-import org.alphadelta.cli.genesis.CertificateCommand;
 import org.alphadelta.cli.genesis.GenesisCommandGroup;
 import org.alphadelta.cli.journal.JournalCommand;
 import org.alphadelta.cli.node.BlockDrop;
 import org.alphadelta.cli.node.ConfigCommand;
 import org.alphadelta.cli.node.InitCommand;
 import org.alphadelta.cli.node.KeysCommand;
-import org.alphadelta.cli.node.LogCommand;
-import org.alphadelta.cli.node.ProofCommand;
 import org.alphadelta.cli.node.SignerCommand;
 import org.alphadelta.cli.node.StatusCommand;
 import org.alphadelta.cli.node.TokenCommand;
@@ -81,7 +78,7 @@ public final class Commands {
     return of(
         context,
         Stream.of(
-                byName().values().stream().map(Supplier::get),
+                byName("").values().stream().map(Supplier::get),
                 extra.stream(),
                 Stream.<Object>of(new CompletionCommand()))
             .<Object>flatMap(some -> some)
@@ -89,11 +86,13 @@ public final class Commands {
   }
 
   /**
-   * Returns a picocli command tree with only the named subcommand, which is faster to build than
-   * the whole tree. Returns empty if this class does not know the name.
+   * Returns a picocli command tree with only the subcommand that a command line names, which is
+   * faster to build than the whole tree. Returns empty if this class does not know the name.
    */
-  public static Optional<CommandLine> named(CliContext context, String name) {
-    return Optional.ofNullable(byName().get(name))
+  public static Optional<CommandLine> named(CliContext context, String... words) {
+    String name = words.length > 0 ? words[0] : "";
+    String verb = words.length > 1 ? words[1] : "";
+    return Optional.ofNullable(byName(verb).get(name))
         .map(command -> of(context, List.of(command.get())));
   }
 
@@ -137,21 +136,19 @@ public final class Commands {
     command.getSubcommands().values().forEach(below -> setVersion(below, version));
   }
 
-  private static Map<String, Supplier<Object>> byName() {
+  private static Map<String, Supplier<Object>> byName(String verb) {
     Map<String, Supplier<Object>> all = new LinkedHashMap<>();
     all.put("init", () -> new InitCommand());
     all.put("status", () -> new StatusCommand());
     all.put("watch", () -> new WatchCommand());
     all.put("version", () -> new VersionCommand());
-    all.put("log", () -> new LogCommand());
     all.put("debug", () -> new DebugCommand(Commands::named));
     all.put("config", () -> new ConfigCommand());
     all.put("keys", () -> new KeysCommand());
     all.put("genesis", () -> new GenesisCommandGroup());
-    all.put("proposal", () -> new ProposalCommand());
+    all.put("proposal", () -> ProposalCommand.buildFor(verb));
     all.put("validator", () -> new ValidatorCommand());
-    all.put("certificate", () -> new CertificateCommand());
-    all.put("proof", () -> new ProofCommand());
+    all.put("verify", () -> new VerifyCommand());
     all.put("account", () -> new AccountCommand());
     all.put("tx", () -> new TxCommand());
     all.put("block", () -> new CommandLine(new BlockCommand()).addSubcommand(new BlockDrop()));

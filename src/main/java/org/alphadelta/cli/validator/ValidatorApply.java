@@ -101,7 +101,7 @@ final class ValidatorApply extends AdnCommand {
     say(
         founding.isPresent()
             ? "Send it to the other founders. When you have theirs, run 'adn genesis found'."
-            : "Send it to a governor, who runs 'adn validator propose add FILE'. Keep this node running.");
+            : "Send it to a governor, who runs 'adn proposal add-validator FILE'. Keep this node running.");
     return ExitCode.DONE;
   }
 

@@ -3,17 +3,18 @@ package org.alphadelta.cli.validator;
 import org.alphadelta.cli.CommandGroup;
 import picocli.CommandLine.Command;
 
-/** {@code adn validator}: shows and changes the committee of a running network. */
+/** {@code adn validator}: shows the committee, and makes the requests that need no vote. */
 @Command(
     name = "validator",
     subcommands = {
       ValidatorList.class,
       ValidatorApply.class,
-      ValidatorPropose.class,
       ValidatorRequests.RotateKey.class,
       ValidatorRequests.Leave.class
     },
-    description =
-        "List and change the validators and the parameters, and rotate a validator's key.",
+    description = {
+      "List the validators and the parameters, apply to be a validator, rotate a key or leave.",
+      "Changes that need the governors' vote are made with 'adn proposal'."
+    },
     footer = "  adn validator list --home node1")
 public final class ValidatorCommand extends CommandGroup {}

@@ -18,6 +18,7 @@ import org.alphadelta.chaos.scenario.Operation;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioReader;
 import org.alphadelta.chaos.workload.Mixed;
+import org.alphadelta.cli.Typed;
 import org.alphadelta.harness.Terminal;
 import org.alphadelta.harness.simulator.Sandbox;
 
@@ -79,7 +80,7 @@ final class RivalProposals implements Narrator, Function<Path, String> {
   @Override
   public void before(Operation operation, Scene scene) {
     switch (++number) {
-      case 1, 2 -> rival = propose(scene, "role", scene.node("v3").address(), "public");
+      case 1, 2 -> rival = propose(scene, "set-role", scene.node("v3").address(), "public");
       case 4 -> approveUpgrade(scene);
       case 5 -> electAbsentNewcomer(scene);
       default -> {}
@@ -97,7 +98,7 @@ final class RivalProposals implements Narrator, Function<Path, String> {
   private static String propose(Scene scene, Object... change) {
     return scene
         .terminal()
-        .adn("validator propose %s --home %s", List.of(change), scene.node("v2").home())
+        .adn("proposal %s --home %s", List.of(change), scene.node("v2").home())
         .findPath("change_id")
         .asText();
   }
@@ -125,8 +126,7 @@ final class RivalProposals implements Narrator, Function<Path, String> {
         "genesis create --from %s --yes --out %s --network devnet --inherit-accounts",
         home, genesis);
     terminal.adn(
-        "proposal draft %s --params %s --activation-height %s --home %s",
-        terms, genesis, scene.height(ChainName.ALPHA) + 50, home);
+        Typed.DRAFT + " --home %s", terms, genesis, scene.height(ChainName.ALPHA) + 50, home);
     approve(
         scene,
         terminal
@@ -139,6 +139,6 @@ final class RivalProposals implements Narrator, Function<Path, String> {
     Path home = scene.node("v5").home();
     Path application = home.resolveSibling("early-application.json");
     scene.terminal().adn("validator apply --name v5 --out %s --home %s", application, home);
-    approve(scene, propose(scene, "add", application, "--role", "public"));
+    approve(scene, propose(scene, "add-validator", application, "--role", "public"));
   }
 }

@@ -50,7 +50,7 @@ class CertificateCommandTest {
   }
 
   private Cli.Outcome verify(List<String> options, String... files) {
-    List<Object> words = new ArrayList<>(List.of("certificate", "verify"));
+    List<Object> words = new ArrayList<>(List.of("verify", "certificate"));
     Stream.of(files).map(directory::resolve).forEach(words::add);
     words.addAll(List.of("--pins", directory.resolve("pins.json")));
     words.addAll(options);
@@ -104,7 +104,7 @@ class CertificateCommandTest {
       Path file = files.findFirst().orElseThrow();
       String name = directory.relativize(file).toString();
       verify(name).exitsWith(0);
-      assertThat(cli.run("certificate", "verify", file.toString()).exitsWith(4).out())
+      assertThat(cli.run("verify", "certificate", file.toString()).exitsWith(4).out())
           .containsIgnoringWhitespaces(ONE.proposal().hex(), "yes_votes 3", "NOT VERIFIED");
       TestFiles.flipBit(file, Files.size(file) - 1);
       verify(name).exitsWith(3);

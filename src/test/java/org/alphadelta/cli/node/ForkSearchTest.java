@@ -42,7 +42,7 @@ import org.alphadelta.store.disk.HomeLayout;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs {@code adn proof verify --fork} on the homes of nodes that have stored different blocks. */
+/** Runs {@code adn verify proof --fork} on the homes of nodes that have stored different blocks. */
 class ForkSearchTest {
   private static final int FORK = 6;
   private static final List<Integer> ONE_SIDE = List.of(1, 2, 3);
@@ -102,7 +102,7 @@ class ForkSearchTest {
     return new Cli()
         .run(
             Stream.concat(
-                    Stream.of("proof", "verify", "--fork", "--genesis", genesis, "-o", "json"),
+                    Stream.of("verify", "proof", "--fork", "--genesis", genesis, "-o", "json"),
                     Stream.of(words))
                 .toArray());
   }

@@ -145,7 +145,7 @@ class ProofCommandTest {
     return new Cli()
         .run(
             Stream.concat(
-                    Stream.of("proof", "verify", file, "--genesis", genesis), Stream.of(options))
+                    Stream.of("verify", "proof", file, "--genesis", genesis), Stream.of(options))
                 .toArray());
   }
 

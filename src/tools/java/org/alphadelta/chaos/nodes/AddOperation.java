@@ -71,7 +71,7 @@ final class AddOperation extends CommitteeOperation {
   Supplier<Hash> prepareCommand(Operator operator, Change change) {
     Path application =
         writeApplication(operator, change.node(), HomeSetup.nameOptions(change.node()));
-    List<Object> words = List.of("add", application, "--role", change.role().label());
+    List<Object> words = List.of("add-validator", application, "--role", change.role().label());
     return () -> operator.governance().elect(change, words);
   }
 }

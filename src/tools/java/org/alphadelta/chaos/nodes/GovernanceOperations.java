@@ -197,7 +197,7 @@ final class GovernanceOperations {
   }
 
   private static List<Object> parameters(List<Object> options) {
-    return Stream.concat(Stream.<Object>of("parameters"), options.stream()).toList();
+    return Stream.concat(Stream.<Object>of("set-parameters"), options.stream()).toList();
   }
 
   /** Asks the first validator that knows the answer, and a liar only if no other runs. */
@@ -365,7 +365,7 @@ final class GovernanceOperations {
         ask(
             proposer,
             GovernanceOperations::isWrongUsage,
-            () -> typeChange(proposer, "validator propose %s", proposal));
+            () -> typeChange(proposer, "proposal %s", proposal));
     BiPredicate<String, Class<? extends Payload>> isDone =
         (node, kind) ->
             hasSplit()
@@ -397,8 +397,8 @@ final class GovernanceOperations {
   }
 
   /**
-   * Lets a governor propose a change with these words of 'adn validator propose', and lets the
-   * others vote. Returns its id.
+   * Lets a governor propose a change with these words of 'adn proposal', and lets the others vote.
+   * Returns its id.
    */
   Hash elect(Change change, List<Object> words) {
     return elect(voters(change.node()).getFirst(), words, Optional.of(change));

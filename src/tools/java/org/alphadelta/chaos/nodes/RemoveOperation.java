@@ -33,7 +33,7 @@ final class RemoveOperation extends CommitteeOperation {
 
   @Override
   Supplier<Hash> prepareCommand(Operator operator, Change change) {
-    List<Object> words = List.of("remove", addressOf(operator, change));
+    List<Object> words = List.of("remove-validator", addressOf(operator, change));
     return () -> operator.governance().elect(change, words);
   }
 }

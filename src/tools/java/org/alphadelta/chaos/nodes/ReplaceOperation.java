@@ -57,7 +57,7 @@ final class ReplaceOperation extends CommitteeOperation {
   Supplier<Hash> prepareCommand(Operator operator, Change change) {
     List<Object> words =
         List.of(
-            "replace",
+            "replace-key",
             addressOf(operator, change),
             writeApplication(operator, change.successor().orElseThrow(), List.of()));
     return () -> operator.governance().elect(change, words);

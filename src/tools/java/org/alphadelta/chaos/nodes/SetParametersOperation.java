@@ -53,7 +53,7 @@ final class SetParametersOperation implements LifeOperation {
                         Parameter.optional(
                             name,
                             Parameter.Type.NUMBER,
-                            "As --" + name + " of 'adn validator propose parameters'.")),
+                            "As --" + name + " of 'adn proposal set-parameters'.")),
             Deployment.PARAMETERS.stream()
                 .map(
                     name ->

@@ -191,7 +191,7 @@ final class FollowCommand extends AdnCommand {
           .contains(named.get(i).activation())) {
         throw OperatorError.no(
             files.get(i)
-                + " proves no upgrade from this home's pin file. Run 'adn certificate verify' to see why.");
+                + " proves no upgrade from this home's pin file. Run 'adn verify certificate' to see why.");
       }
     }
     return line.stream()

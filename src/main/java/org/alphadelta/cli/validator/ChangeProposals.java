@@ -2,6 +2,7 @@ package org.alphadelta.cli.validator;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.api.json.Json;
@@ -9,7 +10,6 @@ import org.alphadelta.api.json.ValidatorApi.ApplicationJson;
 import org.alphadelta.api.json.ValidatorApi.ChainValidatorsJson;
 import org.alphadelta.api.json.ValidatorApi.ChangeRequestJson;
 import org.alphadelta.api.json.ValidatorApi.ParameterChangeJson;
-import org.alphadelta.cli.CommandGroup;
 import org.alphadelta.cli.RationaleOptions;
 import org.alphadelta.cli.genesis.ApplicationFile;
 import org.alphadelta.cli.genesis.ChainParameterOptions;
@@ -25,20 +25,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code adn validator propose}: a governor's proposals to change the committee. */
-@Command(
-    name = "propose",
-    subcommands = {
-      ValidatorPropose.Add.class,
-      ValidatorPropose.Remove.class,
-      ValidatorPropose.Replace.class,
-      ValidatorPropose.SetRole.class,
-      ValidatorPropose.SetParameters.class
-    },
-    description =
-        "Propose a change of the validators or of the parameters to the governors. Proposing is not voting.",
-    footer = "  adn validator propose add application.json --role governor --home node1")
-final class ValidatorPropose extends CommandGroup {
+/** The subcommands of {@code adn proposal} that propose to change the validators or parameters. */
+public final class ChangeProposals {
+  public static final List<Class<?>> COMMANDS =
+      List.of(Add.class, Remove.class, Replace.class, SetRole.class, SetParameters.class);
+
+  private ChangeProposals() {}
 
   @Command
   private abstract static class Propose extends GovernanceCommand {
@@ -75,9 +67,9 @@ final class ValidatorPropose extends CommandGroup {
   }
 
   @Command(
-      name = "add",
+      name = "add-validator",
       description = "Propose to admit the validator that has written an application.",
-      footer = "  adn validator propose add application.json --role governor --home node1")
+      footer = "  adn proposal add-validator application.json --role governor --home node1")
   static final class Add extends Propose {
     @Parameters(
         index = "0",
@@ -117,9 +109,9 @@ final class ValidatorPropose extends CommandGroup {
   }
 
   @Command(
-      name = "remove",
+      name = "remove-validator",
       description = "Propose to remove a validator.",
-      footer = "  adn validator propose remove dave --title Retired --home node1")
+      footer = "  adn proposal remove-validator dave --title Retired --home node1")
   static final class Remove extends OfMember {
 
     @Override
@@ -129,10 +121,10 @@ final class ValidatorPropose extends CommandGroup {
   }
 
   @Command(
-      name = "replace",
+      name = "replace-key",
       description =
           "Propose to replace a validator's lost or stolen key by the key in an application.",
-      footer = "  adn validator propose replace dave application.json --home node1")
+      footer = "  adn proposal replace-key dave application.json --home node1")
   static final class Replace extends OfMember {
 
     @Parameters(
@@ -148,9 +140,9 @@ final class ValidatorPropose extends CommandGroup {
   }
 
   @Command(
-      name = "role",
+      name = "set-role",
       description = "Propose to make a validator a governor or a public validator.",
-      footer = "  adn validator propose role dave governor --home node1")
+      footer = "  adn proposal set-role dave governor --home node1")
   static final class SetRole extends OfMember {
 
     @Parameters(index = "1", paramLabel = "governor|public", description = "The new role.")
@@ -163,12 +155,12 @@ final class ValidatorPropose extends CommandGroup {
   }
 
   @Command(
-      name = "parameters",
+      name = "set-parameters",
       description = {
         "Propose to change fees, periods, limits or the version of the rules on both chains.",
-        "A value that you do not name stays as it is, and 'adn validator list --parameters' shows it.  After the vote, a notice period runs before the change is approved."
+        "A value that you do not name stays as it is, and 'adn validator list --parameters' shows it. After the vote, a notice period runs before the change is approved."
       },
-      footer = "  adn validator propose parameters --transfer-fee 2 --home node1")
+      footer = "  adn proposal set-parameters --transfer-fee 2 --home node1")
   static final class SetParameters extends Propose {
     @Mixin private final ChainParameterOptions values = new ChainParameterOptions();
 
