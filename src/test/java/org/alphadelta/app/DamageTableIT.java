@@ -40,13 +40,13 @@ import org.junit.jupiter.api.io.TempDir;
  * must refuse the home and name the file, or restore the file, unless it does not matter. The test
  * also records the verdict of {@code adn journal verify}.
  *
- * <p>The results must match the two tables in {@code docs/monitoring/damage.md}. Run with {@code
- * -Dadn.docs.write=true} to regenerate them.
+ * <p>The results must match the two tables in {@code docs/reference/damaged-files.md}. Run with
+ * {@code -Dadn.docs.write=true} to regenerate them.
  */
 @NotInMainnetBuild
 class DamageTableIT {
   private static final Path TABLE =
-      Path.of(System.getProperty("adn.basedir", "."), "docs/monitoring/damage.md");
+      Path.of(System.getProperty("adn.basedir", "."), "docs/reference/damaged-files.md");
   private static final int SAFETY_STOP = 10;
   private static final String LATEST = "/network/alpha/height/latest";
 
