@@ -77,9 +77,11 @@ class UsersJarTest {
   @Test
   @Tag("slow")
   void everyClassOfTheGuideCompilesAsPrinted() throws IOException {
+    String guides =
+        Files.readString(Path.of("docs/tasks/write-a-liar.md"))
+            + Files.readString(Path.of("docs/tasks/extend-chaos.md"));
     Matcher listing =
-        Pattern.compile("(?s)```java\n(.*?public final class (\\w+).*?)```")
-            .matcher(Files.readString(Path.of("docs/tasks/chaos-testing.md")));
+        Pattern.compile("(?s)```java\n(.*?public final class (\\w+).*?)```").matcher(guides);
     List<Path> sources = new ArrayList<>();
     while (listing.find()) {
       sources.add(
