@@ -39,7 +39,7 @@ class FloodVerdictTest {
       String problem) {
     Pace pace = new Pace(8, before, during, after);
     FloodVerdict verdict =
-        new FloodVerdict(KIND, 10, HANDLED + more, pace, resident, joiner, status, List.of());
+        new FloodVerdict(KIND, 3, 10, HANDLED + more, pace, resident, joiner, status, List.of());
 
     assertThat(verdict.ok(false)).isEqualTo(problem.isEmpty());
     assertThat(verdict.problems())
@@ -79,6 +79,6 @@ class FloodVerdictTest {
 
   private static FloodVerdict verdict(double during, String... problems) {
     return new FloodVerdict(
-        KIND, 10, HANDLED, new Pace(8, 8, during, 8), 300, 2.5, 12, List.of(problems));
+        KIND, 3, 10, HANDLED, new Pace(8, 8, during, 8), 300, 2.5, 12, List.of(problems));
   }
 }

@@ -36,6 +36,9 @@ public final class FloodCommand extends ToolCommand {
   /** The value of {@code --kind} that selects every kind. */
   private static final String EACH = "each";
 
+  /** Longer floods would need more funded accounts than a genesis holds. */
+  private static final int MAX_SECONDS = 3_600;
+
   /** The flood kinds selected with {@code --kind}. */
   record Choice(List<FloodKind> kinds) {}
 
@@ -123,6 +126,9 @@ public final class FloodCommand extends ToolCommand {
     if (seconds < 1 || blockInterval < 1) {
       throw OperatorError.usage("--seconds and --block-interval-ms must be at least 1.");
     }
+    if (seconds > MAX_SECONDS) {
+      throw OperatorError.usage("--seconds must be at most " + MAX_SECONDS + ".");
+    }
     if (committee < FloodNetwork.REAL_COMMITTEE || committee > PlayedCommittee.MAX_MEMBERS) {
       throw OperatorError.usage(
           "--committee must be from %s to %s."
@@ -155,7 +161,12 @@ public final class FloodCommand extends ToolCommand {
     for (int number = 1; !left.isEmpty(); number++) {
       FloodKind.Network setup = left.getFirst().network();
       try (var network =
-          new FloodNetwork(directory.resolve("network" + number), committee, blockInterval, seed)) {
+          new FloodNetwork(
+              directory.resolve("network" + number),
+              committee,
+              blockInterval,
+              seed,
+              FloodTrial.countAttacks(seconds))) {
         FloodTrial trial = new FloodTrial(network, setup);
         while (!left.isEmpty() && left.getFirst().network() == setup && trial.isHealthy()) {
           verdicts.add(trial.flood(left.removeFirst(), seconds));

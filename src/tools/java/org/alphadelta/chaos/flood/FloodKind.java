@@ -264,7 +264,7 @@ public enum FloodKind {
   }
 
   /**
-   * Returns the minimum number of messages or connections per second that the attacked nodes
+   * Returns the minimum number of messages or connections per second that three attacked nodes
    * together must handle. A lower rate fails the test, because the flood did not really reach the
    * nodes.
    */

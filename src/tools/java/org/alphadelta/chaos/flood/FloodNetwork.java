@@ -32,6 +32,7 @@ import org.alphadelta.store.genesis.ParameterStore;
  */
 final class FloodNetwork implements AutoCloseable {
   static final int REAL_COMMITTEE = 4;
+  static final int REAL_VICTIMS = REAL_COMMITTEE - 1;
 
   private static final int PARAMETERS_BYTES = 1 << 20;
 
@@ -41,9 +42,11 @@ final class FloodNetwork implements AutoCloseable {
   private final FloodAttacks attacks;
 
   /** Creates the homes, and stores a 1 MiB file in each for the attackers to request. */
-  FloodNetwork(Path directory, int committee, long blockIntervalMillis, long seed)
+  FloodNetwork(
+      Path directory, int committee, long blockIntervalMillis, long seed, int attacksPerKind)
       throws IOException {
-    List<KeyPair> accounts = FloodTransactions.keys(seed, FloodTransactions.ACCOUNTS);
+    List<KeyPair> accounts =
+        FloodTransactions.keys(seed, FloodTransactions.countAccountsFor(attacksPerKind));
     // No pause between blocks or proposals slows the attacker down.
     List<String> timing = new ArrayList<>(LiveNetwork.withoutPause(blockIntervalMillis));
     timing.addAll(List.of("--resubmission-pause", "0"));
@@ -92,7 +95,7 @@ final class FloodNetwork implements AutoCloseable {
   }
 
   List<LiveMember> victims() {
-    return nodes.members().stream().limit(REAL_COMMITTEE - 1).toList();
+    return nodes.members().stream().limit(REAL_VICTIMS).toList();
   }
 
   /** Returns a sentence for each node that has exited. Throws if a played member has failed. */

@@ -29,8 +29,11 @@ import org.alphadelta.wire.PeerMessage;
  * turn.
  */
 final class FloodTransactions {
-  /** The number of funded accounts in the genesis of a flooded network. */
-  static final int ACCOUNTS = 400;
+  /** Other floods sign statements and proposals with these keys. */
+  private static final int MIN_ACCOUNTS = 400;
+
+  /** Five kinds of flood take one account for each attack. */
+  private static final int SINGLE_SENDERS = 5;
 
   /** The number of transfers in each of the {@link #validBatches}. */
   static final int VALID_BATCH = 4;
@@ -51,6 +54,14 @@ final class FloodTransactions {
     this.target = target;
     this.funded = funded;
     this.accounts = accounts;
+  }
+
+  /**
+   * Returns how many accounts suffice to run every kind this often. An account that has sent before
+   * would have its transfers refused unchecked.
+   */
+  static int countAccountsFor(int attacksPerKind) {
+    return Math.max(MIN_ACCOUNTS, attacksPerKind * (SENDERS + SINGLE_SENDERS));
   }
 
   /** Returns keys that are derived when they are first used. */

@@ -101,6 +101,7 @@ final class FloodTrial {
     inspect(kind, after, problems);
     return new FloodVerdict(
         kind,
+        network.victims().size(),
         flooded,
         handled,
         new FloodVerdict.Pace(reference, paces.before(), paces.during(), after),
@@ -110,10 +111,21 @@ final class FloodTrial {
         problems);
   }
 
+  /**
+   * Returns how often a flood of this length attacks, including the burst in which a node joins.
+   */
+  static int countAttacks(int seconds) {
+    return 1 + countMeasuredBursts(seconds);
+  }
+
+  private static int countMeasuredBursts(int seconds) {
+    return Math.max(1, seconds / MIN_BURST_SECONDS);
+  }
+
   private record Paces(double before, double during, long handled) {}
 
   private Paces paces(FloodKind kind, int seconds, FloodEffort effort) {
-    int bursts = Math.max(1, seconds / MIN_BURST_SECONDS);
+    int bursts = countMeasuredBursts(seconds);
     Duration burst = Duration.ofSeconds(seconds).dividedBy(bursts);
     double before = 0;
     double during = 0;

@@ -11,6 +11,7 @@ import org.alphadelta.api.json.Json.Numeric;
  * The result of measuring a network under one kind of flood. The safety checks are kept apart from
  * the block-rate checks, because unrelated load on the machine can lower the block rate.
  *
+ * @param victims the number of attacked nodes
  * @param handled the number of messages or connections that the attacked nodes handled
  * @param residentMib the highest resident memory of any attacked node
  * @param joinerSeconds the time that a new node needed to download and verify the genesis
@@ -20,6 +21,7 @@ import org.alphadelta.api.json.Json.Numeric;
  */
 public record FloodVerdict(
     FloodKind kind,
+    int victims,
     double floodedSeconds,
     long handled,
     Pace pace,
@@ -57,7 +59,7 @@ public record FloodVerdict(
 
   public FloodVerdict {
     List<String> all = new ArrayList<>(problems);
-    double least = kind.leastPerSecond() * floodedSeconds;
+    double least = kind.leastPerSecond() * floodedSeconds * victims / FloodNetwork.REAL_VICTIMS;
     expect(all, handled >= least, "handled", handled, "at least " + Math.round(least));
     expect(all, pace.before() > 0, "before", pace.before(), "more than 0 blocks/s");
     expect(all, pace.during() > 0, "during", pace.during(), "more than 0 blocks/s");
