@@ -975,6 +975,13 @@
                 <include>**/alphadelta/client/*Test.java</include>
                 <include>**/alphadelta/home/*Test.java</include>
                 <include>**/alphadelta/inspect/**/*Test.java</include>
+                <include>**/alphadelta/access/*Test.java</include>
+                <include>**/alphadelta/forensics/*Test.java</include>
+                <include>**/alphadelta/founding/*Test.java</include>
+                <include>**/alphadelta/proposal/*Test.java</include>
+                <include>**/alphadelta/recovery/*Test.java</include>
+                <include>**/alphadelta/relaunch/*Test.java</include>
+                <include>**/alphadelta/wallet/*Test.java</include>
               </includes>
               <excludedGroups>full</excludedGroups>
               <!-- Printing help changes the default locale for a moment, so classes run one at a time. -->

@@ -50,6 +50,9 @@ import org.alphadelta.config.BuildInfo;
 import org.alphadelta.core.PublicText;
 import org.alphadelta.core.Stopping;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.genesis.StopReport;
+import org.alphadelta.ledger.Transaction;
+import org.alphadelta.store.signing.Recovery;
 
 /** Enforces the layers that ARCHITECTURE.md lists, and what each layer may use. */
 @ArchTag("slow")
@@ -99,6 +102,75 @@ public class ArchitectureTest {
   private static boolean writesALine(String target) {
     return WRITES_A_LINE.matcher(target).matches();
   }
+
+  private static final String[] COMMANDS = in("cli");
+
+  /** The subsystems that do the work of commands. */
+  private static final String[] BEHIND_COMMANDS =
+      in("access", "forensics", "founding", "proposal", "recovery", "relaunch", "wallet");
+
+  /** Commands and options choose a home, a node or a key. All else in cli works on values. */
+  @ArchTest
+  static final ArchRule cliWithoutPicocliOnlyParsesAndPrints =
+      noClasses()
+          .that()
+          .resideInAnyPackage(COMMANDS)
+          .and(DescribedPredicate.describe("use no picocli", type -> !usesPicocli(type)))
+          .should()
+          .dependOnClassesThat(
+              perClass(
+                  resideInAnyPackage(
+                      in(
+                          "client",
+                          "crypto",
+                          "store.disk",
+                          "store.chain",
+                          "store.genesis",
+                          "store.leveldb"))))
+          .because("code that asks a node, opens a home or uses a key belongs to a subsystem");
+
+  private static boolean usesPicocli(JavaClass type) {
+    return type.getDirectDependenciesFromSelf().stream()
+            .anyMatch(use -> use.getTargetClass().getPackageName().equals("picocli"))
+        || type.getRawSuperclass().filter(ArchitectureTest::usesPicocli).isPresent()
+        || type.getEnclosingClass().filter(ArchitectureTest::usesPicocli).isPresent();
+  }
+
+  @ArchTest
+  static final ArchRule cliDecidesNoRecoveryStopOrPayment =
+      noClasses()
+          .that()
+          .resideInAnyPackage(COMMANDS)
+          .should()
+          .callConstructorWhere(
+              target(
+                  owner(
+                      or(
+                          equivalentTo(Recovery.class),
+                          equivalentTo(StopReport.class),
+                          equivalentTo(Transaction.class)))))
+          .because("the packages recovery, relaunch and wallet have the rules for these values");
+
+  @ArchTest
+  static final ArchRule subsystemsParseNoCommandLine =
+      noClasses()
+          .that()
+          .resideInAnyPackage(BEHIND_COMMANDS)
+          .should()
+          .dependOnClassesThat(perClass(resideInAnyPackage("picocli..")))
+          .because("cli parses and prints");
+
+  @ArchTest
+  static final ArchRule onlyTheWorkOfCommandsTalksToTheOperator =
+      noClasses()
+          .that()
+          .resideOutsideOfPackages(BEHIND_COMMANDS)
+          .should()
+          .accessTargetWhere(
+              perTarget(
+                  "a note is shown",
+                  target -> target.startsWith("org.alphadelta.access.OperatorShell.say(")))
+          .because("a node writes its lines through LogCode");
 
   /** A class joins this list when a review has shown that the strings it vouches for are public. */
   @ArchTest

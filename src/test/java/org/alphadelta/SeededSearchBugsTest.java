@@ -158,7 +158,7 @@ class SeededSearchBugsTest {
         bug(
             "SEARCH_RETIRED_IN_SAME_FILE",
             SEARCH + "proofVerifyAcceptsOnlyTheTruth",
-            edit("cli.node.SavedHistory", "client.show(signers, Optional.of(last));", "")),
+            edit("forensics.SavedHistory", "client.show(signers, Optional.of(last));", "")),
         bug(
             "SEARCH_FIRST_INHERITANCE_WINS",
             MEMBER,

@@ -76,7 +76,7 @@ class WallClockTest {
               "the date of a new anchor, for people"),
           Map.entry("org.alphadelta.cli.backup.BackupCreate", "when a backup was made"),
           Map.entry("org.alphadelta.cli.backup.BackupRestore", "whether a move is too old"),
-          Map.entry("org.alphadelta.cli.node.CertifiedHeights", "whether a block is new"),
+          Map.entry("org.alphadelta.recovery.CertifiedHeights", "whether a block is new"),
           Map.entry("org.alphadelta.cli.journal.EventFilterOptions", "what an hour ago means"),
           Map.entry("org.alphadelta.cli.wallet.AccountShow", "how old a balance is, for people"),
           Map.entry("org.alphadelta.chain.ChainPair", "when evidence was found, for people"),

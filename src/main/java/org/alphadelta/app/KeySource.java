@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
-import org.alphadelta.cli.HomeFiles;
+import org.alphadelta.access.HomeFiles;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.config.RemoteSignerKeys;
 import org.alphadelta.config.Settings;

@@ -20,13 +20,13 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.alphadelta.access.OperatorErrors;
 import org.alphadelta.api.RestSettings;
 import org.alphadelta.api.http.BindFailure;
 import org.alphadelta.api.http.HttpServer;
 import org.alphadelta.chain.ChainSettings;
 import org.alphadelta.chain.MemberHeights;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.Failures;
 import org.alphadelta.config.ConfigKeys;
 import org.alphadelta.config.IpfsKeys;
 import org.alphadelta.config.NodeConfig;
@@ -369,7 +369,7 @@ final class NodeProcess {
   /** Returns the exit code and the words with which {@code adn start} reports an exception. */
   private static Stop asReported(Exception failure) {
     OperatorError told =
-        Failures.told(
+        OperatorErrors.of(
             failure instanceof DiskFailure ofDisk ? StartCommand.asWhileRunning(ofDisk) : failure);
 
     String details = String.join(" ", told.lines()).replaceFirst("\\.$", "");

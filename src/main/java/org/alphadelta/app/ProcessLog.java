@@ -1,7 +1,7 @@
 package org.alphadelta.app;
 
 import java.util.Optional;
-import org.alphadelta.cli.Failures;
+import org.alphadelta.access.OperatorErrors;
 import org.alphadelta.config.BuildInfo;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
@@ -45,7 +45,7 @@ final class ProcessLog {
   }
 
   private static int report(Exception failure) {
-    OperatorError told = Failures.told(failure);
+    OperatorError told = OperatorErrors.of(failure);
     if (told.exitCode() == ExitCode.FAILURE && !(failure instanceof OperatorError)) {
       LogCode.NODE_FAILED.with("exit_code", told.exitCode()).log("{}", told.getMessage(), failure);
     } else {

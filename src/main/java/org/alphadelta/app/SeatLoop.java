@@ -10,9 +10,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeoutException;
+import org.alphadelta.access.OperatorErrors;
 import org.alphadelta.app.ClusterLinks.OpenNode;
 import org.alphadelta.chain.MemberHeights;
-import org.alphadelta.cli.Failures;
 import org.alphadelta.cluster.HeldSeat;
 import org.alphadelta.cluster.JournalTail;
 import org.alphadelta.cluster.MachinePoller;
@@ -264,7 +264,7 @@ final class SeatLoop {
     if (failure instanceof Stopping own) {
       return new Stop(own.exitCode(), own.kind().withDetails(failure));
     }
-    OperatorError told = Failures.told(failure);
+    OperatorError told = OperatorErrors.of(failure);
     return new Stop(told.exitCode(), String.join("; ", told.lines()));
   }
 

@@ -11,11 +11,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.alphadelta.access.HomeFiles;
+import org.alphadelta.access.OperatorErrors;
+import org.alphadelta.access.SharedRecords;
 import org.alphadelta.cli.AdnCommand;
-import org.alphadelta.cli.Failures;
-import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
-import org.alphadelta.cli.SharedRecords;
 import org.alphadelta.cluster.ClusterKey;
 import org.alphadelta.cluster.ClusterSettings;
 import org.alphadelta.cluster.Database;
@@ -113,7 +113,7 @@ final class StartCommand extends AdnCommand {
    * a cluster's database keep theirs.
    */
   static RuntimeException asWhileRunning(DiskFailure failure) {
-    if (Failures.told(failure).exitCode() != ExitCode.FAILURE
+    if (OperatorErrors.of(failure).exitCode() != ExitCode.FAILURE
         || Throwables.getCausalChain(failure).stream().anyMatch(SQLException.class::isInstance)) {
       return failure;
     }
@@ -168,9 +168,9 @@ final class StartCommand extends AdnCommand {
       requireOnlyMachine(existing);
       LateFiles.requireChains(existing);
       List<PublicText> recovered = check(existing);
-      HomeFiles.requireBuildRuns(
-          handedOver.map(GenesisPairId::network).orElseGet(() -> HomeFiles.network(config)),
-          context().build());
+      context()
+          .requireBuildRuns(
+              handedOver.map(GenesisPairId::network).orElseGet(() -> HomeFiles.network(config)));
       PortCheck.requireFree(config, LogCode.NODE_WAITING::log);
       KeyPair nodeKey = HomeFiles.nodeKey(config);
       try (KeySource source = KeySource.open(config, nodeKey)) {
@@ -276,8 +276,7 @@ final class StartCommand extends AdnCommand {
               + handedOver.get()
               + ": start the mainnet build");
     }
-    HomeFiles.requireBuildRuns(
-        handedOver.map(GenesisPairId::network).orElse(config.network()), build);
+    context().requireBuildRuns(handedOver.map(GenesisPairId::network).orElse(config.network()));
   }
 
   /**
@@ -295,14 +294,14 @@ final class StartCommand extends AdnCommand {
                 ConfigKeys.GENESIS_FOLLOW.key(),
                 NodeConfig.Follow.CHAIN.label()),
             context());
-    HomeFiles.requireBuildRuns(config.network(), context().build());
+    context().requireBuildRuns(config.network());
     Pins pinned = HomeFiles.pins(config);
     awaitSpace(config, existing);
     try (HomeLock lock = HomeFiles.lock(existing)) {
       requireEngine(config, Optional.empty());
       MainnetHandover handover = handover(existing);
       Optional<GenesisPairId> served = handover.archived();
-      served.ifPresent(pair -> HomeFiles.requireBuildRuns(pair.network(), context().build()));
+      served.ifPresent(pair -> context().requireBuildRuns(pair.network()));
       if (served.filter(pair -> disk.exists(existing.dropped(pair))).isPresent()) {
         throw OperatorError.usage(
             "The chains of this archive were dropped, so it has nothing to serve. Disable its service.");

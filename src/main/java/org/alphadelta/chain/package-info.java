@@ -9,9 +9,9 @@
  * <h2>A transfer, from the command to the disk</h2>
  *
  * <ol>
- *   <li><b>Command.</b> {@code adn tx transfer} ({@code cli/wallet/Payment}) drafts a transfer with
- *       a nonce and the sender's next sequence number. It later reports success, or drafts another,
- *       only when {@code cli/wallet/OutcomeProver} has proven the outcome ({@code
+ *   <li><b>Command.</b> {@code adn tx transfer} ({@code wallet/Payment}) drafts a transfer with a
+ *       nonce and the sender's next sequence number. It later reports success, or drafts another,
+ *       only when {@code wallet/OutcomeProver} has proven the outcome ({@code
  *       docs/adr/0142-a-payment-ends-with-proof.md}).
  *   <li><b>Signature.</b> With {@code --key}, the command signs and posts to any node's public
  *       port. With {@code --home}, it posts to the admin port, which listens on loopback and needs

@@ -1,9 +1,14 @@
 package org.alphadelta.cli;
 
+import static com.google.common.base.Strings.lenientFormat;
+
 import java.util.List;
 import java.util.function.Supplier;
+import org.alphadelta.access.CommandContext;
 import org.alphadelta.config.BuildInfo;
 import org.alphadelta.config.Setting;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.inspect.verify.SemanticCheck;
 import org.alphadelta.journal.EventCodecs;
@@ -17,7 +22,8 @@ import org.alphadelta.runtime.Journaled;
  *     class
  */
 public record CliContext(
-    Shell shell, BuildInfo build, List<Setting<?>> settings, Supplier<JournalTypes> journal) {
+    Shell shell, BuildInfo build, List<Setting<?>> settings, Supplier<JournalTypes> journal)
+    implements CommandContext {
   /**
    * What this build knows about journals.
    *
@@ -32,10 +38,12 @@ public record CliContext(
     settings = List.copyOf(settings);
   }
 
+  @Override
   public EventCodecs codecs() {
     return journal.get().codecs();
   }
 
+  @Override
   public List<Supplier<SemanticCheck>> checks() {
     return journal.get().checks();
   }
@@ -44,8 +52,19 @@ public record CliContext(
     return journal.get().actors();
   }
 
-  /** Returns whether this build can run the given network. */
+  @Override
   public boolean runs(NetworkId network) {
     return build.kind().runs(network);
+  }
+
+  /** Fails with exit code 11 if this build cannot run the network. */
+  public void requireBuildRuns(NetworkId network) {
+    if (!build.kind().runs(network)) {
+      throw new OperatorError(
+          ExitCode.WRONG_BUILD,
+          lenientFormat(
+              "refused by this build (%s): it runs %s, but not %s. Use a build for %s.",
+              build.kind(), build.kind().networks(), network, network));
+    }
   }
 }

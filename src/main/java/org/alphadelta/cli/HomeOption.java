@@ -1,6 +1,7 @@
 package org.alphadelta.cli;
 
 import java.nio.file.Path;
+import org.alphadelta.access.HomeFiles;
 import org.alphadelta.store.disk.HomeLayout;
 import picocli.CommandLine.Option;
 

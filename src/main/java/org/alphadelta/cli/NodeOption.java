@@ -5,6 +5,9 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.alphadelta.access.AdminAccess;
+import org.alphadelta.access.HomeFiles;
+import org.alphadelta.access.NameLookup;
 import org.alphadelta.client.AdminFile;
 import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.config.ConfigException;
@@ -99,7 +102,7 @@ public final class NodeOption implements KnownNames.Node {
 
   @Override
   public ValidatorNames names() {
-    return node.map(NodeHttpClient::at).map(KnownNames::reported).orElse(ValidatorNames.NONE);
+    return node.map(NodeHttpClient::at).map(NameLookup::reported).orElse(ValidatorNames.NONE);
   }
 
   /** Fails with exit code 2 unless exactly one of {@code --node} and {@code --home} is given. */

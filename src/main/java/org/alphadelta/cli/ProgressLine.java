@@ -3,10 +3,11 @@ package org.alphadelta.cli;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.alphadelta.access.ProgressDisplay;
 import org.alphadelta.core.MonotonicClock;
 
 /** Shows a progress line on the terminal once a command has run for more than a second. */
-public final class ProgressLine implements AutoCloseable {
+public final class ProgressLine implements ProgressDisplay, AutoCloseable {
   /**
    * The launcher script sets this system property when stdout is redirected but stderr is a
    * terminal. The progress line is then still shown.
@@ -33,6 +34,7 @@ public final class ProgressLine implements AutoCloseable {
     return isWatched;
   }
 
+  @Override
   public void show(Supplier<String> text) {
     if (isWatched && clock.nanos() - due >= 0) {
       write(text.get());
@@ -40,6 +42,7 @@ public final class ProgressLine implements AutoCloseable {
   }
 
   /** Shows a count followed by its label, if there is a terminal. */
+  @Override
   public void count(long number, String what) {
     if (isWatched) {
       show(() -> number + " " + what);
@@ -50,6 +53,7 @@ public final class ProgressLine implements AutoCloseable {
    * Shows {@code activity} and the seconds that it has taken, until {@link #erase}. This is for
    * work that has nothing to count. Call {@link #erase} before asking a question.
    */
+  @Override
   public synchronized void busy(String activity) {
     erase();
     if (isWatched) {
@@ -92,6 +96,7 @@ public final class ProgressLine implements AutoCloseable {
     }
   }
 
+  @Override
   public synchronized void erase() {
     timer.ifPresent(Thread::interrupt);
     timer = Optional.empty();

@@ -12,6 +12,7 @@ import java.security.SecureRandom;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import org.alphadelta.access.OperatorShell;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Printable;
@@ -28,7 +29,8 @@ public record Shell(
     PrintWriter err,
     Map<String, String> environment,
     Optional<BufferedReader> terminal,
-    SecureRandom random) {
+    SecureRandom random)
+    implements OperatorShell {
   public Shell {
     environment = Map.copyOf(environment);
   }
@@ -60,6 +62,7 @@ public record Shell(
   }
 
   /** Prints a message to stderr as one line, with control characters escaped. */
+  @Override
   public void say(String line) {
     err.println(Printable.line(line));
     err.flush();
@@ -99,6 +102,7 @@ public record Shell(
 
   /** Reads a line without showing it, or returns empty if there is no terminal. */
   @SuppressWarnings("SystemConsoleNull") // System.console() can be null on JDK 21
+  @Override
   public Optional<String> askSecret(String question) {
     Console console = System.console();
     if (console == null || terminal.isEmpty()) {

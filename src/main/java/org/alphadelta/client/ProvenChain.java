@@ -68,7 +68,7 @@ public record ProvenChain(
     return value.map(bytes -> RemoteGenesis.decoded(bytes, Account.CODEC)).orElse(Account.EMPTY);
   }
 
-  /** Returns a sender's receipt at {@link #height}. Only the genesis of a restart has any. */
+  /** Returns a sender's receipt at {@link #height}. Only the genesis of a relaunch has any. */
   public Optional<Receipt> receipt(PublicKey sender, Bytes nonce) {
     StateKey at = Mappings.receipt(id().network(), id().kind(), sender, nonce);
     Genesis genesis = client.pair().of(id().kind());

@@ -79,9 +79,9 @@ public final class ProvenChains {
     }
     if (!now.equals(PairJson.of(pair().id()))) {
       GenesisPair next = RemoteGenesis.pair(node());
-      Optional<String> restart = WrongPins.restart(next, Pins.of(pair()));
-      if (restart.isPresent()) {
-        throw OperatorError.no(node() + ": " + restart.get());
+      Optional<String> relaunch = WrongPins.explainRelaunch(next, Pins.of(pair()));
+      if (relaunch.isPresent()) {
+        throw OperatorError.no(node() + ": " + relaunch.get());
       }
       running.client().show(RemoteGenesis.upgrades(node()));
       LightClient client =

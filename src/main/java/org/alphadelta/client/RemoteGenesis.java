@@ -153,7 +153,7 @@ public final class RemoteGenesis {
       Predicate<Pins> needsAttestations,
       Supplier<List<SignedAttestation>> attestations) {
     LightClient.require(trust.dispute(), node);
-    WrongPins.requireNoRestart(node, pair, trust.pins(), pins);
+    WrongPins.requireNoRelaunch(node, pair, trust.pins(), pins);
     Pins governors = governors(node, pair.id(), trust);
     WrongPins.requireMatch(node, pair, governors, pins);
     if (needsAttestations.test(governors)) {

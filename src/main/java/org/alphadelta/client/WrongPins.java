@@ -35,27 +35,27 @@ public final class WrongPins {
    */
   public static void requireMatch(Object subject, GenesisPair pair, Pins pins, Path file) {
     OperatorError.requireValid(subject, GenesisGenerator.check(pair));
-    requireNoRestart(subject, pair, pins, file);
+    requireNoRelaunch(subject, pair, pins, file);
     Optional<String> why = explain(pair.id(), pair.committee(), pins, file);
     if (why.isPresent()) {
       throw OperatorError.no(subject + ": " + why.get());
     }
   }
 
-  /** Fails with exit code 3 if a genesis claims to restart the network that the pins are for. */
-  public static void requireNoRestart(Object subject, GenesisPair pair, Pins pins, Path file) {
-    Optional<String> restart =
-        restart(pair, pins)
+  /** Fails with exit code 3 if a genesis claims to relaunch the network that the pins are for. */
+  public static void requireNoRelaunch(Object subject, GenesisPair pair, Pins pins, Path file) {
+    Optional<String> relaunch =
+        explainRelaunch(pair, pins)
             .filter(any -> explain(pair.id(), pair.committee(), pins, file).isPresent());
-    if (restart.isPresent()) {
-      throw OperatorError.no(subject + ": " + restart.get());
+    if (relaunch.isPresent()) {
+      throw OperatorError.no(subject + ": " + relaunch.get());
     }
   }
 
   /**
-   * Explains a genesis that claims to restart the network of these pins. Anybody can claim that.
+   * Explains a genesis that claims to relaunch the network of these pins. Anybody can claim that.
    */
-  public static Optional<String> restart(GenesisPair pair, Pins pins) {
+  public static Optional<String> explainRelaunch(GenesisPair pair, Pins pins) {
     return pair.alpha()
         .parameters()
         .restart()
@@ -63,7 +63,7 @@ public final class WrongPins {
         .map(
             old ->
                 lenientFormat(
-                    "network-restarted: its genesis claims to restart %s after block %s, because the quorum was lost. The pin file is from before that restart, and no signature can prove it. Get the new pin file from a source that you trust; see docs/runbooks/lost-quorum.md.",
+                    "network-restarted: its genesis claims to relaunch %s after block %s, because the quorum was lost. The pin file is from before that relaunch, and no signature can prove it. Get the new pin file from a source that you trust; see docs/runbooks/lost-quorum.md.",
                     old.chain(), old.block().height()));
   }
 

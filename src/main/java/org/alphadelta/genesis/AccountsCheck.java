@@ -14,7 +14,7 @@ import org.alphadelta.ledger.tree.StateChunk;
  * accounts must match the {@link AccountsRoot}, and their total balance must be below 2^63. The
  * caller must first verify the hash of each chunk.
  *
- * <p>The accounts of a restart may have any sequence number, and the declared number of receipts.
+ * <p>The accounts of a relaunch may have any sequence number, and the declared number of receipts.
  */
 public final class AccountsCheck {
   private final AccountsRoot expected;
@@ -38,8 +38,8 @@ public final class AccountsCheck {
   }
 
   private Optional<Rejection> add(StateChunk.Entry entry) {
-    boolean isRestart = expected.restart().isPresent();
-    if (isRestart && Receipt.isTreeKey(entry.key())) {
+    boolean isRelaunch = expected.restart().isPresent();
+    if (isRelaunch && Receipt.isTreeKey(entry.key())) {
       receipts++;
       return Receipt.CODEC.decode(entry.value()).toOptional().isPresent()
           ? Optional.empty()
@@ -52,7 +52,7 @@ public final class AccountsCheck {
           "a public key of 32 bytes");
     }
     if (!(Account.CODEC.decode(entry.value()) instanceof Decoded.Ok<Account>(Account account))
-        || (account.nextSequence() != 0 && !isRestart)) {
+        || (account.nextSequence() != 0 && !isRelaunch)) {
       return impossible(
           "account " + entry.key().hex() + " with a value of " + entry.value().length() + " bytes",
           "a balance with sequence number 0");

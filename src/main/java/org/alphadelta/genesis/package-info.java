@@ -20,14 +20,14 @@
  * <h2>A new network</h2>
  *
  * <p>Each founder signs a {@code governance/Application} for the values of a {@code
- * cli/genesis/FoundingFile}. {@code cli/genesis/GenesisFound} builds an ordinary genesis from them
- * on every founder's machine, so a node knows nothing of founding.
+ * founding/FoundingFile}. {@code cli/genesis/GenesisFound} builds an ordinary genesis from them on
+ * every founder's machine, so a node knows nothing of founding.
  *
  * <p>After a lost quorum, the founding file names the old network's last blocks. Each survivor
- * stops signing and writes a {@code genesis/StopReport}. {@code cli/genesis/ForeignHome} verifies a
- * copy of the old chains as a wallet would, and ends them at a split. {@code
- * cli/genesis/DeadNetwork} checks the choice against the reports, and the genesis takes both
- * accounts trees as they are ({@code docs/adr/0167-restart-after-a-lost-quorum.md}).
+ * stops signing and writes a {@code genesis/StopReport}. {@code relaunch/ForeignHome} verifies a
+ * copy of the old chains as a wallet would, and ends them at a split. {@code relaunch/DeadNetwork}
+ * checks the choice against the reports, and the genesis takes both accounts trees as they are
+ * ({@code docs/adr/0167-restart-after-a-lost-quorum.md}).
  */
 @NullMarked
 package org.alphadelta.genesis;

@@ -12,7 +12,7 @@ import java.util.StringJoiner;
 import java.util.TreeSet;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
-import org.alphadelta.cli.HomeFiles;
+import org.alphadelta.access.HomeFiles;
 import org.alphadelta.crypto.SyncedFiles;
 
 /** A home as text. Each paragraph has a file's path, and then its content in gzip and Base64. */

@@ -3,8 +3,8 @@ package org.alphadelta.app;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.alphadelta.access.HomeFiles;
 import org.alphadelta.cli.Cli;
-import org.alphadelta.cli.HomeFiles;
 
 /** A holder of credits, who has an encrypted key file and the URL of a node, but no home. */
 record Wallet(Path key, Path passphrase, String address) {

@@ -2,6 +2,7 @@ package org.alphadelta.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.alphadelta.access.OperatorErrors;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.UnsafeState;
 import org.junit.jupiter.api.Test;
@@ -10,7 +11,7 @@ class FailuresTest {
   /** A block store throws this if LevelDB cannot write, also during a conversion. */
   @Test
   void anUnsafeStateIsASafetyStopAsInARunningNode() {
-    assertThat(Failures.told(new UnsafeState("cannot write")).exitCode())
+    assertThat(OperatorErrors.of(new UnsafeState("cannot write")).exitCode())
         .isEqualTo(ExitCode.SAFETY_STOP);
   }
 }

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.alphadelta.TestFiles;
+import org.alphadelta.access.InputFile;
 import org.alphadelta.config.BuildInfo;
 import org.alphadelta.config.PinFile;
 import org.alphadelta.core.Bytes;

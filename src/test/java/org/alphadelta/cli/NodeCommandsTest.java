@@ -18,6 +18,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.alphadelta.Records;
+import org.alphadelta.access.InputFile;
+import org.alphadelta.access.NameLookup;
 import org.alphadelta.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.api.json.ChainApi.CommitteeAtJson;
 import org.alphadelta.api.json.ChainApi.CommitteeJson;
@@ -37,7 +39,6 @@ import org.alphadelta.api.json.ValidatorApi.ChangeJson;
 import org.alphadelta.api.json.ValidatorApi.ChangeListJson;
 import org.alphadelta.api.json.ValidatorApi.NameJson;
 import org.alphadelta.api.json.ValidatorApi.NamesJson;
-import org.alphadelta.cli.proposal.SentryAdvice;
 import org.alphadelta.client.AdminFile;
 import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.config.ConfigException;
@@ -71,6 +72,7 @@ import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.TestChains;
 import org.alphadelta.ledger.Transaction;
+import org.alphadelta.proposal.SentryAdvice;
 import org.alphadelta.runtime.Pairs;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
@@ -160,11 +162,11 @@ class NodeCommandsTest {
     Address own = Address.ofAnyNetwork(address).orElseThrow();
     String names =
         "{\"names\":[{\"address\":\"" + address + "\",\"name\":\"alice\",\"earlier_key\":false}]}";
-    assertThat(KnownNames.ofRunning(layout)).isEqualTo(KnownNames.stored(layout));
+    assertThat(NameLookup.ofRunning(layout)).isEqualTo(NameLookup.stored(layout));
     node.on("GET /v1/validators/names", 200, names);
-    assertThat(KnownNames.ofRunning(layout).of(own)).contains("alice", "this node");
+    assertThat(NameLookup.ofRunning(layout).of(own)).contains("alice", "this node");
     node.on("GET /v1/validators/names", 200, names.replace("false", "true"));
-    assertThat(KnownNames.ofRunning(layout)).isEqualTo(KnownNames.stored(layout));
+    assertThat(NameLookup.ofRunning(layout)).isEqualTo(NameLookup.stored(layout));
   }
 
   @Test

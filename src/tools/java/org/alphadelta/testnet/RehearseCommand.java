@@ -4,10 +4,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.alphadelta.access.HashPrefix;
 import org.alphadelta.chaos.run.Interruption;
 import org.alphadelta.cli.AdnCommand;
-import org.alphadelta.cli.HashPrefix;
-import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cli.ShowsAddresses;
 import org.alphadelta.core.ExitCode;
@@ -93,7 +92,7 @@ public final class RehearseCommand extends AdnCommand {
     if (Progression.isFinal(network)) {
       throw OperatorError.no("This home runs " + network + ", which cannot be upgraded.");
     }
-    HomeFiles.requireBuildRuns(network, context().build());
+    context().requireBuildRuns(network);
     RehearsalReport report = rehearse(new Rehearsal.Request(real, id, params, validators), base);
     print(report.lines(), report);
     return report.passes() ? ExitCode.DONE : ExitCode.NO;

@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
+import org.alphadelta.access.HomeFiles;
 import org.alphadelta.api.json.GenesisApi.PairJson;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.ConfirmOption;
-import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.ShowsAddresses;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
@@ -108,7 +108,7 @@ final class UpCommand extends AdnCommand {
     if (port.filter(chosen -> chosen < 1 || chosen > MAX_PORT).isPresent()) {
       throw OperatorError.usage("--port", port.get().toString(), "1 to " + MAX_PORT);
     }
-    HomeFiles.requireBuildRuns(NetworkId.DEVNET, context().build());
+    context().requireBuildRuns(NetworkId.DEVNET);
     where.requireFreeFor(run);
     if (from.isPresent()) {
       from = Optional.of(HomeFiles.existing(from.get()).root().toRealPath());

@@ -1,8 +1,8 @@
 package org.alphadelta.cli.cluster;
 
 import java.sql.SQLException;
+import org.alphadelta.access.HomeFiles;
 import org.alphadelta.cli.AdnCommand;
-import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cluster.Database;
 import org.alphadelta.config.ConfigException;

@@ -1,9 +1,9 @@
 package org.alphadelta.cli.cluster;
 
 import java.io.IOException;
+import org.alphadelta.access.HomeFiles;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.ConfirmOption;
-import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cluster.ClusterKey;
 import org.alphadelta.cluster.ClusterSettings;

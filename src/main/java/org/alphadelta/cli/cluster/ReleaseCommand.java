@@ -1,9 +1,9 @@
 package org.alphadelta.cli.cluster;
 
 import java.sql.SQLException;
+import org.alphadelta.access.AdminAccess;
 import org.alphadelta.api.json.AccessApi.Scope;
 import org.alphadelta.api.json.Json;
-import org.alphadelta.cli.AdminAccess;
 import org.alphadelta.cluster.Database;
 import org.alphadelta.cluster.Seat;
 import org.alphadelta.cluster.SeatHandoff;

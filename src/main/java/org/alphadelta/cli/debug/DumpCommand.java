@@ -29,24 +29,24 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.alphadelta.access.AdminAccess;
+import org.alphadelta.access.HomeFiles;
+import org.alphadelta.access.OperatorErrors;
+import org.alphadelta.access.ScratchFolder;
+import org.alphadelta.access.SharedRecords;
 import org.alphadelta.api.json.AccessApi;
 import org.alphadelta.api.json.AccessApi.Scope;
-import org.alphadelta.cli.AdminAccess;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.Failures;
-import org.alphadelta.cli.HomeFiles;
-import org.alphadelta.cli.ScratchFolder;
-import org.alphadelta.cli.SharedRecords;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.cli.StandardOutput;
 import org.alphadelta.cli.Table;
-import org.alphadelta.cli.journal.DumpedJournal;
 import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.crypto.SyncedFiles;
+import org.alphadelta.forensics.DumpedJournal;
 import org.alphadelta.log.RecentLog;
 import org.alphadelta.store.disk.AtomicFile;
 import org.alphadelta.store.disk.HomeLayout;
@@ -281,7 +281,7 @@ final class DumpCommand extends AdnCommand {
           new Missing(
               name,
               String.join(
-                  " ", Failures.told(Objects.requireNonNullElse(e.getCause(), e)).lines())));
+                  " ", OperatorErrors.of(Objects.requireNonNullElse(e.getCause(), e)).lines())));
     } catch (TimeoutException e) {
       missing.add(new Missing(name, "no result within " + timeout.toSeconds() + " s"));
     }

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.founding.AccountsFile;
 import org.alphadelta.genesis.GenesisAccount;
 import picocli.CommandLine.Option;
 

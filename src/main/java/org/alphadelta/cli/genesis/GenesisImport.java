@@ -8,11 +8,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.access.HomeFiles;
+import org.alphadelta.access.InputFile;
+import org.alphadelta.access.SharedRecords;
 import org.alphadelta.cli.AdnCommand;
-import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.HomeOption;
-import org.alphadelta.cli.InputFile;
-import org.alphadelta.cli.SharedRecords;
 import org.alphadelta.client.WrongPins;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.NodeConfig;
@@ -27,6 +27,7 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.crypto.KeyFileException;
+import org.alphadelta.founding.GenesisAccounts;
 import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
@@ -93,7 +94,7 @@ final class GenesisImport extends AdnCommand {
   protected int run() throws IOException, ConfigException, KeyFileException {
     HomeLayout existing = home.existing();
     NodeConfig config = HomeFiles.config(existing, context());
-    HomeFiles.requireBuildRuns(config.network(), context().build());
+    context().requireBuildRuns(config.network());
     Pins pins = pins(config);
     GenesisPair pair = InputFile.read(file, GenesisPair.CODEC);
     if (pair.id().network() != config.network()) {
@@ -115,7 +116,7 @@ final class GenesisImport extends AdnCommand {
     try {
       requireNoOther(existing, pair, pins);
       List<AccountsRoot> missing =
-          GenesisAccounts.of(pair, GenesisAccounts.beside(file), shell())
+          GenesisAccounts.of(pair, GenesisAccounts.beside(file), progress())
               .check(Optional.of(new StateFiles(disk, existing.state())));
       if (!Files.exists(existing.pins())) {
         HomeFiles.write(existing.pins(), PinFile.text(pins.withGenesis(pair.id())), false);

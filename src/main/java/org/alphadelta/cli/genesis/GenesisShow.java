@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.alphadelta.access.InputFile;
 import org.alphadelta.api.json.ChainApi;
 import org.alphadelta.cli.AdnCommand;
-import org.alphadelta.cli.InputFile;
 import org.alphadelta.cli.Table;
 import org.alphadelta.client.WrongPins;
 import org.alphadelta.config.ConfigException;
@@ -21,10 +21,15 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.founding.AccountsFile;
+import org.alphadelta.founding.GenesisAccounts;
+import org.alphadelta.founding.GenesisFolder;
 import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.ledger.AccountTotals;
+import org.alphadelta.proposal.AccountCounts;
+import org.alphadelta.proposal.ParameterFiles;
 import org.alphadelta.store.chain.StateFiles;
 import org.alphadelta.store.disk.FileDisk;
 import picocli.CommandLine.Command;
@@ -113,7 +118,7 @@ final class GenesisShow extends AdnCommand {
   private void verify(GenesisPair pair, Path state) throws ConfigException {
     WrongPins.requireMatch(path, pair, PinFile.read(pins.orElseThrow()), pins.orElseThrow());
     List<AccountsRoot> missing =
-        GenesisAccounts.of(pair, new StateFiles(new FileDisk(), state), shell())
+        GenesisAccounts.of(pair, new StateFiles(new FileDisk(), state), progress())
             .check(Optional.empty());
     if (!missing.isEmpty()) {
       throw OperatorError.cannotTell(

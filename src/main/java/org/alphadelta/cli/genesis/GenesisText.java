@@ -61,7 +61,7 @@ record GenesisText(List<GenesisParameters> chains, List<Optional<AccountTotals>>
             value("fee of a new account", one -> Quantities.credits(one.chain().newAccountFee())),
             value("block size limit", one -> Parameter.MAX_BLOCK_BYTES.text(one.chain())),
             value("version of the rules", one -> Parameter.RULES_VERSION.text(one.chain())),
-            once(GenesisText::restart),
+            once(GenesisText::relaunch),
             once(this::accounts))
         .flatMap(List::stream)
         .forEach(row -> table.row(row.label(), row.value()));
@@ -89,12 +89,12 @@ record GenesisText(List<GenesisParameters> chains, List<Optional<AccountTotals>>
     return lines;
   }
 
-  private static List<Row> restart(GenesisParameters chain) {
+  private static List<Row> relaunch(GenesisParameters chain) {
     return chain.restart().stream()
         .flatMap(
             old ->
                 Stream.of(
-                    new Row("restarts", old.chain() + " after block " + old.block().height()),
+                    new Row("relaunches", old.chain() + " after block " + old.block().height()),
                     new Row("  block hash", old.block().hash().hex()),
                     new Row("  receipts", Quantities.number(old.receipts()))))
         .toList();

@@ -7,10 +7,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.access.HomeFiles;
+import org.alphadelta.access.InputFile;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.HomeFiles;
-import org.alphadelta.cli.InputFile;
 import org.alphadelta.cli.NodeOption;
 import org.alphadelta.client.RemoteGenesis;
 import org.alphadelta.client.WrongPins;
@@ -20,6 +20,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.founding.GenesisAccounts;
 import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.Pins;
@@ -152,7 +153,7 @@ public final class GenesisViews {
       GenesisPair pair = home.isPresent() ? held(home.get(), context()) : download();
       HomeFiles.write(file, pair.canonical().toArray(), false);
       if (home.isPresent()) {
-        GenesisAccounts.of(pair, new StateFiles(new FileDisk(), home.get().state()), shell())
+        GenesisAccounts.of(pair, new StateFiles(new FileDisk(), home.get().state()), progress())
             .check(Optional.of(GenesisAccounts.beside(file)))
             .forEach(
                 one ->

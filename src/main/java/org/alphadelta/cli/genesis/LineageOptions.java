@@ -9,8 +9,8 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.alphadelta.access.HomeFiles;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.NodeOption;
 import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.client.RemoteGenesis;
@@ -21,6 +21,7 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Progression;
+import org.alphadelta.proposal.SourcePair;
 import org.alphadelta.store.disk.HomeLayout;
 import picocli.CommandLine.Option;
 

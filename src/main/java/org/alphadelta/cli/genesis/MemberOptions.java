@@ -17,6 +17,7 @@ import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.crypto.Ed25519;
+import org.alphadelta.proposal.SourcePair;
 import picocli.CommandLine.Option;
 
 /** A picocli mixin for the committee of a genesis. */

@@ -9,12 +9,13 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.alphadelta.api.json.ChainApi.MemberJson;
 import org.alphadelta.cli.Table;
-import org.alphadelta.cli.genesis.PairSummary.Chain;
 import org.alphadelta.core.Quantities;
 import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.core.chain.GovernorBound;
 import org.alphadelta.core.chain.Parameter;
 import org.alphadelta.core.chain.Role;
+import org.alphadelta.proposal.PairSummary;
+import org.alphadelta.proposal.PairSummary.Chain;
 
 /**
  * Compares the source chains of an upgrade with its target chains, for a voter. The record is also

@@ -10,9 +10,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import org.alphadelta.cli.HashPrefix;
+import org.alphadelta.access.HashPrefix;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.condition.Severity;
+import org.alphadelta.forensics.FollowedJournal;
+import org.alphadelta.forensics.Journal;
 import org.alphadelta.inspect.explain.Question;
 import org.alphadelta.inspect.read.EventFilter;
 import org.alphadelta.journal.EventCodecs;
@@ -95,7 +97,7 @@ final class EventFilterOptions {
     stream.ifPresent(selected::add);
     List<Journal> opened = journals.stream().flatMap(one -> one.journal().stream()).toList();
     if (opened.size() == journals.size()) {
-      selected.forEach(name -> require(opened, name));
+      selected.forEach(name -> Journal.requireStream(opened, name));
     }
     return new EventFilter(
         selected,
@@ -135,31 +137,6 @@ final class EventFilterOptions {
    */
   private static String kind(String type) {
     return type.matches("[^.]+[.].+[.][0-9]+") ? EventCodecs.kind(type) : type;
-  }
-
-  /**
-   * Fails with exit code 3 if the journal has no such stream. A damaged journal is exempt, because
-   * the stream may have been lost.
-   */
-  static void require(Journal journal, String stream) {
-    require(List.of(journal), stream);
-  }
-
-  private static void require(List<Journal> journals, String stream) {
-    Set<String> known = new TreeSet<>();
-    journals.forEach(journal -> known.addAll(journal.source().allStreams()));
-    if (!known.contains(stream) && journals.stream().noneMatch(Journal::isDamaged)) {
-      if (journals.stream().anyMatch(journal -> journal.source().hasOnlyMachines())) {
-        throw OperatorError.cannotTell(
-            lenientFormat(
-                "The stream '%s' is not among those that could be read: %s",
-                stream, String.join(", ", known)));
-      }
-      throw OperatorError.no(
-          lenientFormat(
-              "The journal has no stream '%s'. Its streams are: %s",
-              stream, String.join(", ", known)));
-    }
   }
 
   /**

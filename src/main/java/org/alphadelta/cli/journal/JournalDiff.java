@@ -11,6 +11,8 @@ import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
+import org.alphadelta.forensics.ContinuityCheck;
+import org.alphadelta.forensics.Journal;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.inspect.explain.Story;
 import org.alphadelta.inspect.verify.DecidedFacts;

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.forensics.Journal;
 import org.alphadelta.inspect.read.RecordJson;
 import org.alphadelta.inspect.read.StoredEntry;
 import org.alphadelta.inspect.read.Timeline;
@@ -31,7 +32,7 @@ final class JournalEvent extends JournalVerb {
   @Override
   protected int show(Journal journal) {
     EventId wanted = TypedIds.event("event", String.join(" ", id));
-    EventFilterOptions.require(journal, wanted.stream());
+    journal.requireStream(wanted.stream());
     Optional<StoredEntry> found = journal.source().find(wanted);
     if (found.isEmpty()) {
       throw OperatorError.no(

@@ -8,15 +8,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.alphadelta.access.HomeFiles;
 import org.alphadelta.api.json.JournalViewApi.MissedReportJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.AdnCommand;
-import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ValidatorNames;
+import org.alphadelta.forensics.FollowedJournal;
+import org.alphadelta.forensics.Journal;
+import org.alphadelta.forensics.JournalSource;
 import org.alphadelta.inspect.explain.BlockTimes;
 import org.alphadelta.inspect.explain.MissedStory;
 import org.alphadelta.inspect.explain.Question;
@@ -103,7 +106,7 @@ final class JournalExplain extends AdnCommand {
 
   @Override
   protected int run() {
-    List<JournalSources.Source> given = sources.list(context());
+    List<JournalSource> given = sources.list(context());
     if (given.size() > 1 && topic != Question.Topic.MISSED) {
       throw OperatorError.usage(
           "Only the topic 'missed' joins several journals. Give exactly one of --home, --node and --file.");
@@ -209,7 +212,7 @@ final class JournalExplain extends AdnCommand {
           .getFirst()
           .journal()
           .filter(one -> !one.source().hasOnlyMachines())
-          .ifPresent(one -> EventFilterOptions.require(one, Streams.NODE));
+          .ifPresent(one -> one.requireStream(Streams.NODE));
     }
     MissedStory story =
         FollowedJournal.readIncidents(journals, Long.MAX_VALUE, progress()).between(from, to);

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.cli.ShowsAddresses;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.forensics.Journal;
 import org.alphadelta.inspect.read.RecordJson;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.read.Timeline;

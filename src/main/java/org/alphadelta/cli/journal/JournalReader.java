@@ -5,10 +5,12 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.alphadelta.access.HomeFiles;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.forensics.HomeJournal;
+import org.alphadelta.forensics.Journal;
 import org.alphadelta.store.disk.HomeLayout;
 import picocli.CommandLine.Option;
 

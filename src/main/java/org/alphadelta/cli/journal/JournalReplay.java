@@ -13,6 +13,7 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.forensics.Journal;
 import org.alphadelta.inspect.read.StateJson;
 import org.alphadelta.inspect.read.Timeline;
 import org.alphadelta.journal.EventId;
@@ -67,7 +68,7 @@ final class JournalReplay extends JournalVerb {
     if (journal.source().hasOnlyMachines()) {
       throw OperatorError.cannotTell("Cannot replay without the validator's events.");
     }
-    stream.ifPresent(name -> EventFilterOptions.require(journal, name));
+    stream.ifPresent(name -> journal.requireStream(name));
     Optional<EventId> event =
         to.filter(TypedIds::isEvent).map(text -> TypedIds.event("--to", text));
     long untilMillis =

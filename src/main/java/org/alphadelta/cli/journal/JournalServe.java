@@ -9,15 +9,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.alphadelta.access.HomeFiles;
 import org.alphadelta.api.JournalServer;
 import org.alphadelta.api.http.BindFailure;
 import org.alphadelta.api.http.HttpServer;
 import org.alphadelta.api.journal.MergedRoutes;
 import org.alphadelta.api.journal.ServedJournal;
 import org.alphadelta.cli.AdnCommand;
-import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.forensics.FollowedJournal;
+import org.alphadelta.forensics.Journal;
+import org.alphadelta.forensics.JournalSource;
+import org.alphadelta.forensics.OpenedJournal;
 import org.alphadelta.inspect.read.MergedTimeline;
 import org.alphadelta.inspect.read.MergedTimeline.Copy;
 import org.alphadelta.inspect.read.MergedTimeline.Line;
@@ -72,14 +76,14 @@ final class JournalServe extends AdnCommand {
   }
 
   private MergedRoutes routes() {
-    List<JournalSources.Source> given = sources.list(context());
+    List<JournalSource> given = sources.list(context());
     List<String> problems = new ArrayList<>();
     List<FollowedJournal> journals = new ArrayList<>();
     Map<String, ServedJournal> served = new LinkedHashMap<>();
-    for (JournalSources.Source source : given) {
+    for (JournalSource source : given) {
       FollowedJournal journal =
           new FollowedJournal(
-              new JournalSources.Source(source.name(), source.home(), () -> open(source)),
+              new JournalSource(source.name(), source.home(), () -> open(source)),
               context().codecs(),
               given.size() == 1,
               problems::add);
@@ -156,7 +160,7 @@ final class JournalServe extends AdnCommand {
     }
   }
 
-  private Journal open(JournalSources.Source source) throws IOException {
+  private Journal open(JournalSource source) throws IOException {
     Journal journal = source.opener().open();
     if (journal.running() && journal.lacking().isEmpty()) {
       say(source.name() + " is running. Later events appear only in its own console.");

@@ -26,6 +26,9 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.core.condition.Severity;
+import org.alphadelta.forensics.FollowedJournal;
+import org.alphadelta.forensics.Journal;
+import org.alphadelta.forensics.JournalSource;
 import org.alphadelta.inspect.explain.Incident;
 import org.alphadelta.inspect.explain.MissedStory;
 import org.alphadelta.inspect.read.EventFilter;
@@ -124,7 +127,7 @@ final class JournalShow extends AdnCommand {
 
   @Override
   protected int run() {
-    List<JournalSources.Source> given = sources.list(context());
+    List<JournalSource> given = sources.list(context());
     if (follow && sources.hasOnlyFiles()) {
       throw OperatorError.usage("-f cannot follow an export file. Use --home or --node.");
     }

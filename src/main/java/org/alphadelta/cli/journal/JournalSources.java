@@ -1,6 +1,5 @@
 package org.alphadelta.cli.journal;
 
-import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,6 +11,9 @@ import java.util.Optional;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.forensics.HomeJournal;
+import org.alphadelta.forensics.Journal;
+import org.alphadelta.forensics.JournalSource;
 import picocli.CommandLine.Option;
 
 /** A picocli mixin that selects any number of journals. {@link JournalReader} selects one. */
@@ -37,48 +39,42 @@ final class JournalSources {
       description = "File written by 'adn journal export' or 'adn debug dump'. Can be repeated.")
   private List<Path> files = new ArrayList<>();
 
-  interface Opener {
-    Journal open() throws IOException;
-  }
-
-  /** A selected journal. Its name comes from the command line, so no node can take another's. */
-  record Source(String name, Optional<Path> home, Opener opener) {}
-
   boolean hasOnlyFiles() {
     return homes.isEmpty() && nodes.isEmpty();
   }
 
   /** Returns the sources, with short names where those are distinct. Fails if there is none. */
-  List<Source> list(CliContext context) {
-    Map<String, Source> byLocation = new LinkedHashMap<>();
+  List<JournalSource> list(CliContext context) {
+    Map<String, JournalSource> byLocation = new LinkedHashMap<>();
     for (Path home : homes) {
       byLocation.put(
           location(home),
-          new Source(
+          new JournalSource(
               name(home), Optional.of(home), () -> HomeJournal.openReachable(home, context)));
     }
     for (Path file : files) {
       String name = name(file).replaceFirst("(?<=.)[.](jsonl?|zip)$", "");
       byLocation.put(
-          location(file), new Source(name, Optional.empty(), () -> Journal.ofExport(file)));
+          location(file), new JournalSource(name, Optional.empty(), () -> Journal.ofExport(file)));
     }
     for (URI node : nodes) {
       NodeHttpClient client = NodeHttpClient.at(node);
       byLocation.put(
           node.toString(),
-          new Source(
+          new JournalSource(
               String.valueOf(node.getAuthority()), Optional.empty(), () -> Journal.ofNode(client)));
     }
     if (byLocation.isEmpty()) {
       throw OperatorError.usage("Give at least one of --home, --node and --file.");
     }
-    List<String> names = byLocation.values().stream().map(Source::name).toList();
-    List<Source> sources = new ArrayList<>();
+    List<String> names = byLocation.values().stream().map(JournalSource::name).toList();
+    List<JournalSource> sources = new ArrayList<>();
     byLocation.forEach(
         (location, source) -> {
           boolean isClear =
               Collections.frequency(names, source.name()) == 1 && !source.name().equals(ALL);
-          sources.add(isClear ? source : new Source(location, source.home(), source.opener()));
+          sources.add(
+              isClear ? source : new JournalSource(location, source.home(), source.opener()));
         });
     return sources;
   }

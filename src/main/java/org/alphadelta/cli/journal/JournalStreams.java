@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.forensics.Journal;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.read.Timeline;
 import org.alphadelta.journal.EventCodecs;

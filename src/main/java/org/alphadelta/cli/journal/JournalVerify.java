@@ -2,34 +2,20 @@ package org.alphadelta.cli.journal;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.AdnCommand;
-import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.OutputFormat;
-import org.alphadelta.config.ConfigException;
-import org.alphadelta.config.PinFile;
-import org.alphadelta.core.OperatorError;
-import org.alphadelta.crypto.Ed25519;
-import org.alphadelta.genesis.Pins;
+import org.alphadelta.forensics.DumpedJournal;
+import org.alphadelta.forensics.Journal;
+import org.alphadelta.forensics.JournalCheck;
 import org.alphadelta.inspect.read.Finding;
 import org.alphadelta.inspect.read.VerificationReport;
 import org.alphadelta.inspect.verify.CompletenessCheck;
-import org.alphadelta.inspect.verify.FileCheck;
-import org.alphadelta.inspect.verify.JournalVerifier;
-import org.alphadelta.inspect.verify.SemanticCheck;
 import org.alphadelta.journal.EventId;
-import org.alphadelta.journal.HomeCodecs;
-import org.alphadelta.journal.HomeEvent;
-import org.alphadelta.runtime.PendingEvents;
-import org.alphadelta.store.disk.HomeLayout;
-import org.alphadelta.store.disk.HomeLock;
-import org.alphadelta.store.disk.ReadOnlyDisk;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -93,7 +79,13 @@ final class JournalVerify extends AdnCommand {
   @Override
   protected int run() throws IOException {
     Journal journal = reader.read(context());
-    VerificationReport report = verify(journal);
+    VerificationReport report =
+        JournalCheck.verifyAgainst(
+            new JournalCheck.Trusted(checkpoint, nodeKey),
+            journal,
+            reader.home(),
+            context(),
+            progress());
     progress().erase();
     String verdict = report.verdict().label();
     record Report(
@@ -132,97 +124,5 @@ final class JournalVerify extends AdnCommand {
     limits.forEach(limit -> lines.add("not checked: " + limit));
     print(lines, json);
     return report.verdict().exitCode();
-  }
-
-  /**
-   * Checks the local files on one machine of a validator that runs on several machines. Only the
-   * machine's own files are checked. Its local copies of the signing state are skipped, because
-   * they may be out of date.
-   */
-  private static List<Finding> ofMachine(HomeLayout machine) {
-    HomeLayout own = machine.follower();
-    return HomeLock.heldBy(own).isPresent() ? FileCheck.ofRunning(own) : FileCheck.ofStopped(own);
-  }
-
-  private VerificationReport verify(Journal opened) throws IOException {
-    Journal journal = opened.counted(progress());
-    List<Finding> known = new ArrayList<>();
-    if (opened.source() instanceof DumpedJournal dump) {
-      dump.checkSignature(nodeKey.map(any -> CheckpointFile.key(nodeKey, Optional.empty())))
-          .filter(one -> !journal.findings().contains(one))
-          .ifPresent(known::add);
-    } else if (nodeKey.isPresent() && checkpoint.isEmpty()) {
-      throw OperatorError.no(
-          "This journal is not a dump, so it has no signature for --node-key. Give --checkpoint too.");
-    }
-    if (checkpoint.isPresent() && journal.source().hasOnlyMachines()) {
-      known.add(
-          Finding.of(
-              Finding.Kind.UNKNOWN,
-              "the checkpoint cannot be compared without the validator's events"));
-    } else if (checkpoint.isPresent()) {
-      known.addAll(
-          CheckpointFile.compare(
-              checkpoint.get(), CheckpointFile.key(nodeKey, reader.home()), journal));
-    }
-    return verify(journal, known, reader.home(), context());
-  }
-
-  /**
-   * Verifies a journal and its home, and also reports {@code more}.
-   *
-   * @param named the home that the operator has named, even if its journal is in a database
-   */
-  static VerificationReport verify(
-      Journal journal, List<Finding> more, Optional<HomeLayout> named, CliContext context) {
-    List<Supplier<SemanticCheck>> checks = new ArrayList<>(context.checks());
-    if (named.isEmpty() && journal.home().isEmpty()) {
-      checks.add(() -> new CompletenessCheck(journal.source()));
-    }
-    var verifier = new JournalVerifier(context.codecs(), Ed25519.verifier(), checks);
-    List<Finding> known = new ArrayList<>(journal.findings());
-    known.addAll(more);
-    named
-        .map(own -> journal.home().orElse(own.follower()))
-        .ifPresent(own -> known.addAll(unjournaledRestores(own)));
-    if (journal.home().isEmpty()) {
-      named.ifPresent(machine -> known.addAll(ofMachine(machine)));
-      return verifier.verify(journal.source(), known);
-    }
-    journal.lacking().ifPresent(line -> known.add(Finding.of(Finding.Kind.UNKNOWN, line)));
-    HomeLayout home = journal.home().get();
-    List<Finding> findings = new ArrayList<>(known);
-    findings.addAll(journal.running() ? FileCheck.ofRunning(home) : FileCheck.ofStopped(home));
-    Optional<Pins> pins = Optional.empty();
-    if (Files.exists(home.pins())) {
-      try {
-        pins = Optional.of(PinFile.read(home.pins()));
-      } catch (ConfigException e) {
-        findings.add(
-            Finding.of(Finding.Kind.DAMAGED, home.pins(), 0, String.join("; ", e.lines())));
-      }
-    } else {
-      findings.add(
-          Finding.of(
-              Finding.Kind.UNKNOWN,
-              home.pins(),
-              0,
-              "the pin file is missing, so the genesis cannot be verified"));
-    }
-    return verifier.verify(journal.source(), findings, home, pins);
-  }
-
-  private static List<Finding> unjournaledRestores(HomeLayout home) {
-    return new PendingEvents(new ReadOnlyDisk(), home)
-        .all().stream()
-            .filter(HomeEvent.Restored.class::isInstance)
-            .map(
-                event ->
-                    Finding.of(
-                        Finding.Kind.UNCHECKED,
-                        home.pendingEvents(),
-                        0,
-                        HomeCodecs.sentence(event)))
-            .toList();
   }
 }

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.alphadelta.cli.TimeInput;
+import org.alphadelta.access.DurationInput;
 import org.alphadelta.core.OperatorError;
 
 /**
@@ -75,9 +75,9 @@ record TypedTime(Instant now, Optional<ZoneId> localZone, Consumer<String> notes
       return Optional.of(
           Instant.ofEpochMilli(new BigDecimal(text.substring(1)).movePointRight(3).longValue()));
     }
-    return TimeInput.parse(text.replaceFirst("^-| ago$", ""))
+    return DurationInput.parse(text.replaceFirst("^-| ago$", ""))
         .map(now::minus)
-        .or(() -> TimeInput.parse(text.replaceFirst("^[+]| left$", "")).map(now::plus));
+        .or(() -> DurationInput.parse(text.replaceFirst("^[+]| left$", "")).map(now::plus));
   }
 
   private Instant parseTimestamp(String text, String subject) {

@@ -9,7 +9,6 @@ import org.alphadelta.api.json.ChainApi.KeyJson;
 import org.alphadelta.cli.Table;
 import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.consensus.message.Position;
-import org.alphadelta.consensus.message.SigningStep;
 import org.alphadelta.consensus.signing.Bar;
 import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.Bytes;
@@ -68,7 +67,7 @@ final class SigningReport {
     return record
         .bar()
         .map(SigningReport::barred)
-        .orElseGet(() -> record.isAtSigner() ? signed(record) : position(record.watermark()));
+        .orElseGet(() -> record.isAtSigner() ? signed(record) : record.watermark().describe());
   }
 
   private static String signed(SignRecord record) {
@@ -85,11 +84,13 @@ final class SigningReport {
         .last()
         .map(
             last ->
-                position(record.watermark()) + " for " + value(last).map(Hash::brief).orElse("nil"))
+                record.watermark().describe()
+                    + " for "
+                    + value(last).map(Hash::brief).orElse("nil"))
         .orElseGet(
             () ->
                 "refuses to sign up to "
-                    + position(record.watermark())
+                    + record.watermark().describe()
                     + " (watermark raised by an operator)");
   }
 
@@ -97,19 +98,6 @@ final class SigningReport {
     table
         .row("attestation", attestation.pair())
         .row("  key", new Address(attestation.pair().network(), attestation.governor()));
-  }
-
-  /**
-   * Formats a consensus position (height, round and step) as text. The maximum round is printed as
-   * "every round". It occurs when an operator has forbidden signing for a whole height.
-   */
-  static String position(Position position) {
-    if (position.step() == SigningStep.NONE && position.height() > 0) {
-      return "the start of height " + position.height();
-    }
-    return position.round() == Integer.MAX_VALUE
-        ? "height " + position.height() + ", every round"
-        : "height " + position.height() + ", round " + position.round() + ", " + position.step();
   }
 
   Record json() {

@@ -7,18 +7,18 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.alphadelta.access.HomeFiles;
+import org.alphadelta.access.NameLookup;
 import org.alphadelta.api.json.NodeApi.ConditionJson;
 import org.alphadelta.api.json.NodeApi.StatusJson;
 import org.alphadelta.cli.AdnCommand;
-import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.JsonShape;
-import org.alphadelta.cli.KnownNames;
 import org.alphadelta.cli.NodeOption;
 import org.alphadelta.cli.OutputFormat;
 import org.alphadelta.cli.Table;
-import org.alphadelta.cli.Watch;
 import org.alphadelta.client.AdminFile;
 import org.alphadelta.client.NodeHttpClient;
+import org.alphadelta.client.Watch;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.ConfigKeys;
 import org.alphadelta.config.NodeConfig;
@@ -63,7 +63,7 @@ public final class StatusCommand extends AdnCommand {
       return stopped(HomeFiles.existing(home.get()));
     }
     NodeHttpClient node = nodeOption.adminOrPublic(shell());
-    home.ifPresent(own -> findNamesWith(() -> KnownNames.ofRunning(new HomeLayout(own))));
+    home.ifPresent(own -> findNamesWith(() -> NameLookup.ofRunning(new HomeLayout(own))));
     String path = nodeOption.home().isPresent() ? "/v1/admin/status" : "/v1/node/status";
     AtomicBoolean first = new AtomicBoolean(true);
     Watch.until(

@@ -9,6 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.alphadelta.access.AdminAccess;
+import org.alphadelta.access.DurationInput;
 import org.alphadelta.api.http.Problem;
 import org.alphadelta.api.http.ProblemException;
 import org.alphadelta.api.http.Status;
@@ -19,13 +21,11 @@ import org.alphadelta.api.json.AccessApi.Scope;
 import org.alphadelta.api.json.AccessApi.TokenRequestJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.routes.AdminTokens;
-import org.alphadelta.cli.AdminAccess;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CommandGroup;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.cli.Table;
-import org.alphadelta.cli.TimeInput;
 import org.alphadelta.client.Deadline;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Labeled;
@@ -113,7 +113,7 @@ public final class TokenCommand extends CommandGroup {
     private static Instant parseExpiry(String text) {
       Instant now = Instant.now();
       try {
-        Instant end = TimeInput.parse(text).map(now::plus).orElseGet(() -> Instant.parse(text));
+        Instant end = DurationInput.parse(text).map(now::plus).orElseGet(() -> Instant.parse(text));
         if (!end.isAfter(now)) {
           throw OperatorError.usage(
               "--expires: '" + text + "' is not in the future. Give a later time.");

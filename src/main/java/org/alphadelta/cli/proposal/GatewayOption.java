@@ -7,10 +7,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.access.HomeFiles;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.Shell;
-import org.alphadelta.cli.genesis.ParameterFiles;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.config.IpfsKeys;
 import org.alphadelta.config.Settings;
@@ -21,6 +20,8 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.ipfs.Gateways;
 import org.alphadelta.ipfs.IpfsUrl;
+import org.alphadelta.proposal.ParameterFiles;
+import org.alphadelta.proposal.ProposedFiles;
 import picocli.CommandLine.Option;
 
 /** A picocli mixin for commands that fetch missing parameter files from IPFS gateways. */

@@ -23,6 +23,7 @@ import org.alphadelta.core.chain.Role;
 import org.alphadelta.governance.ChangeStatus;
 import org.alphadelta.governance.ProposalStatus;
 import org.alphadelta.governance.Rationale;
+import org.alphadelta.proposal.ProposalLookup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

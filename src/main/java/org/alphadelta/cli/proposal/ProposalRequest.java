@@ -3,12 +3,12 @@ package org.alphadelta.cli.proposal;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.alphadelta.access.HashPrefix;
+import org.alphadelta.access.OperatorErrors;
 import org.alphadelta.api.json.ChainApi.DropJson;
 import org.alphadelta.api.json.ChainApi.TransactionStatus;
 import org.alphadelta.api.json.ChainApi.TransactionStatusJson;
 import org.alphadelta.api.json.ValidatorApi.ChangeDetailJson;
-import org.alphadelta.cli.Failures;
-import org.alphadelta.cli.HashPrefix;
 import org.alphadelta.cli.InclusionOption;
 import org.alphadelta.cli.validator.GovernanceCommand;
 import org.alphadelta.client.Deadline;
@@ -18,6 +18,7 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.ledger.pool.DropReasons;
+import org.alphadelta.proposal.ProposalLookup;
 import picocli.CommandLine.Command;
 
 /** Base class of the subcommands of {@code adn proposal} that send a transaction. */
@@ -55,7 +56,7 @@ abstract class ProposalRequest extends GovernanceCommand {
   final TransactionStatusJson status(Hash transaction)
       throws IOException, ConfigException, InterruptedException {
     progress().busy("Waiting for a block");
-    NodeLink link = new NodeLink(this::publicPort, Failures::told);
+    NodeLink link = new NodeLink(this::publicPort, OperatorErrors::of);
     String path = "/network/alpha/transaction/" + transaction;
     return status(
         transaction,

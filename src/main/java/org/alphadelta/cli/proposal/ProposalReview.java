@@ -8,14 +8,16 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.alphadelta.api.json.GovernanceApi.TermsJson;
 import org.alphadelta.api.json.Json;
-import org.alphadelta.cli.genesis.AccountCounts;
-import org.alphadelta.cli.genesis.PairSummary;
-import org.alphadelta.cli.genesis.SourcePair;
 import org.alphadelta.cli.genesis.UpgradeChanges;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.Rationale;
+import org.alphadelta.proposal.AccountCounts;
+import org.alphadelta.proposal.PairSummary;
+import org.alphadelta.proposal.ProposalLookup;
+import org.alphadelta.proposal.ProposedFiles;
+import org.alphadelta.proposal.SourcePair;
 
 /**
  * Tells a voter what a proposal changes. Whether it drops the balances follows from the terms

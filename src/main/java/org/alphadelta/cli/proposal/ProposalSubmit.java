@@ -8,19 +8,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.alphadelta.access.InputFile;
 import org.alphadelta.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.api.json.ChainApi.TransactionJson;
 import org.alphadelta.api.json.ChainApi.TransactionStatusJson;
 import org.alphadelta.api.json.GovernanceApi.TermsJson;
 import org.alphadelta.api.json.RequestApi.ProposalRequestJson;
 import org.alphadelta.cli.ConfirmOption;
-import org.alphadelta.cli.InputFile;
-import org.alphadelta.cli.ShortPeriods;
-import org.alphadelta.cli.genesis.AccountCounts;
-import org.alphadelta.cli.genesis.AccountsFile;
-import org.alphadelta.cli.genesis.GenesisAccounts;
-import org.alphadelta.cli.genesis.ParameterFiles;
-import org.alphadelta.cli.genesis.SourcePair;
 import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.core.Bytes;
@@ -29,9 +23,17 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.founding.AccountsFile;
+import org.alphadelta.founding.GenesisAccounts;
+import org.alphadelta.founding.ShortPeriods;
 import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.GenesisParameters;
 import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.proposal.AccountCounts;
+import org.alphadelta.proposal.ParameterFiles;
+import org.alphadelta.proposal.ProposalLookup;
+import org.alphadelta.proposal.ProposedFiles;
+import org.alphadelta.proposal.SourcePair;
 import org.alphadelta.store.chain.StateFiles;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
@@ -118,7 +120,7 @@ final class ProposalSubmit extends ProposalRequest {
     Path folder = directory.resolve(AccountsFile.STATE);
     StateFiles own = new StateFiles(new FileDisk(), new HomeLayout(home()).state());
     for (AccountsRoot missing :
-        new GenesisAccounts(chains, new StateFiles(new FileDisk(), folder), shell())
+        new GenesisAccounts(chains, new StateFiles(new FileDisk(), folder), progress())
             .check(Optional.of(own))) {
       if (!own.has(missing)) {
         throw OperatorError.usage(

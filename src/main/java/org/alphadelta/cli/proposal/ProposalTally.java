@@ -5,19 +5,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.alphadelta.access.HashPrefix;
 import org.alphadelta.api.json.GenesisApi.UpgradeCertificateJson;
 import org.alphadelta.api.json.GovernanceApi.TallyJson;
 import org.alphadelta.api.json.GovernanceApi.VotesJson;
 import org.alphadelta.cli.AdnCommand;
-import org.alphadelta.cli.HashPrefix;
 import org.alphadelta.cli.JsonShape;
 import org.alphadelta.cli.NodeOption;
-import org.alphadelta.cli.Watch;
+import org.alphadelta.client.Watch;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.governance.ProposalStatus;
+import org.alphadelta.proposal.ProposalLookup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -82,7 +83,7 @@ final class ProposalTally extends AdnCommand {
       UpgradeCertificateJson done =
           proposals.upgrade(proposal).orElseThrow(() -> proposals.missing(proposal));
       print(
-          ProposalText.activated(done),
+          ProposalLookup.describeActivation(done),
           JsonShape.of(
               TallyJson.class,
               Map.of(

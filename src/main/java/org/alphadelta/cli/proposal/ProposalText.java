@@ -7,7 +7,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.alphadelta.api.json.ChainApi.CommitteeJson;
-import org.alphadelta.api.json.GenesisApi.UpgradeCertificateJson;
 import org.alphadelta.api.json.GovernanceApi.BallotJson;
 import org.alphadelta.api.json.GovernanceApi.ElectorateJson;
 import org.alphadelta.api.json.GovernanceApi.ProposalJson;
@@ -79,12 +78,6 @@ final class ProposalText {
     List<Member> members =
         Json.list(terms.successor().members(), m -> new Member(m.address(), m.role(), m.name()));
     return json.set("successor", Json.tree(members));
-  }
-
-  static String activated(UpgradeCertificateJson upgrade) {
-    return format(
-        "approved, and activated at height %s of %s g%s",
-        upgrade.activationHeight(), upgrade.source().network(), upgrade.source().generation());
   }
 
   static List<String> votes(VotesJson json, ValidatorNames names) {

@@ -6,6 +6,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
+import org.alphadelta.access.AdminAccess;
+import org.alphadelta.access.HashPrefix;
+import org.alphadelta.access.HomeFiles;
+import org.alphadelta.access.OperatorErrors;
 import org.alphadelta.api.json.GovernanceApi.ProposalJson;
 import org.alphadelta.api.json.GovernanceApi.TermsJson;
 import org.alphadelta.api.json.Json;
@@ -14,13 +18,8 @@ import org.alphadelta.api.json.ValidatorApi.ChangeDetailJson;
 import org.alphadelta.api.json.ValidatorApi.ChangeJson;
 import org.alphadelta.api.json.ValidatorApi.ChangeVoteRequestJson;
 import org.alphadelta.api.json.ValidatorApi.SubmittedChangeJson;
-import org.alphadelta.cli.AdminAccess;
 import org.alphadelta.cli.ConfirmOption;
-import org.alphadelta.cli.Failures;
-import org.alphadelta.cli.HashPrefix;
-import org.alphadelta.cli.HomeFiles;
 import org.alphadelta.cli.JsonShape;
-import org.alphadelta.cli.genesis.AccountCounts;
 import org.alphadelta.cli.validator.ValidatorText;
 import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.config.ConfigException;
@@ -31,6 +30,10 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.CastBallot;
 import org.alphadelta.governance.ChangeStatus;
+import org.alphadelta.proposal.AccountCounts;
+import org.alphadelta.proposal.ProposalLookup;
+import org.alphadelta.proposal.ProposedFiles;
+import org.alphadelta.proposal.SentryAdvice;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -155,7 +158,7 @@ final class ProposalVote extends ProposalRequest {
     } catch (OperatorError | ConfigException unread) {
       say(
           "warning: cannot tell whether this proposal drops all balances: "
-              + Failures.told(unread).lines().getFirst());
+              + OperatorErrors.of(unread).lines().getFirst());
       return;
     }
     ProposalReview.warning(terms).ifPresent(this::say);

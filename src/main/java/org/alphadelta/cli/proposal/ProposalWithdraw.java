@@ -2,8 +2,8 @@ package org.alphadelta.cli.proposal;
 
 import java.io.IOException;
 import java.util.Map;
+import org.alphadelta.access.HashPrefix;
 import org.alphadelta.cli.ConfirmOption;
-import org.alphadelta.cli.HashPrefix;
 import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.core.Hash;

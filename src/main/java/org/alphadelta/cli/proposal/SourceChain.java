@@ -5,12 +5,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.alphadelta.access.InputFile;
 import org.alphadelta.api.json.ChainApi.HeadJson;
 import org.alphadelta.api.json.GovernanceApi.TermsJson;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.InputFile;
 import org.alphadelta.cli.NodeOption;
-import org.alphadelta.cli.genesis.SourcePair;
 import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.client.RemoteGenesis;
 import org.alphadelta.config.ConfigException;
@@ -21,6 +20,7 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.governance.ProposalRules;
 import org.alphadelta.governance.ProposalTerms;
+import org.alphadelta.proposal.SourcePair;
 import picocli.CommandLine.Option;
 
 /**

@@ -2,7 +2,7 @@ package org.alphadelta.cli.signer;
 
 import java.nio.file.Path;
 import java.util.Optional;
-import org.alphadelta.cli.keyload.KeyLoader;
+import org.alphadelta.access.KeyLoader;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.crypto.TokenUri;

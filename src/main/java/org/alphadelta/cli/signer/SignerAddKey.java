@@ -2,9 +2,9 @@ package org.alphadelta.cli.signer;
 
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.access.KeyLoader;
 import org.alphadelta.backup.SignStates;
 import org.alphadelta.cli.AdnCommand;
-import org.alphadelta.cli.keyload.KeyLoader;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;

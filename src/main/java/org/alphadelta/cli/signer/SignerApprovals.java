@@ -5,6 +5,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.access.SignerNames;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.ShowsAddresses;
 import org.alphadelta.core.ExitCode;

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.alphadelta.access.SignerNames;
 import org.alphadelta.api.json.Json.Numeric;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.ShowsAddresses;

@@ -4,21 +4,22 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.access.AdminAccess;
+import org.alphadelta.access.HomeFiles;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.api.json.ValidatorApi.ApplicationJson;
-import org.alphadelta.cli.AdminAccess;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.ConfirmOption;
-import org.alphadelta.cli.HomeFiles;
-import org.alphadelta.cli.ShortPeriods;
 import org.alphadelta.cli.ShowsAddresses;
 import org.alphadelta.cli.StandardOutput;
-import org.alphadelta.cli.genesis.FoundingFile;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.crypto.KeyFileException;
+import org.alphadelta.founding.FounderApplication;
+import org.alphadelta.founding.FoundingFile;
+import org.alphadelta.founding.ShortPeriods;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -55,7 +56,7 @@ final class ValidatorApply extends AdnCommand {
   @Option(
       names = "--stopped",
       paramLabel = "FILE",
-      description = "If the founding file is for a restart: your report from 'adn signer stop'.")
+      description = "If the founding file is for a relaunch: your report from 'adn signer stop'.")
   private Optional<Path> stopped = Optional.empty();
 
   @Option(
@@ -107,9 +108,9 @@ final class ValidatorApply extends AdnCommand {
 
   private ApplicationJson asFounder(FoundingFile file)
       throws IOException, ConfigException, KeyFileException {
-    // A restart takes its defaults from the old chains, which only 'adn genesis found' reads.
+    // A relaunch takes its defaults from the old chains, which only 'adn genesis found' reads.
     ShortPeriods.warning(Optional.empty(), file.chain())
-        .filter(any -> file.restart().isEmpty())
+        .filter(any -> file.relaunch().isEmpty())
         .ifPresent(warning -> confirmation.require(shell(), warning));
     return new FounderApplication(file, home, context()).sign(name, stopped);
   }

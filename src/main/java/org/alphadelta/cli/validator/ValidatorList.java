@@ -6,6 +6,7 @@ import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.NodeOption;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.proposal.ChangeLookup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

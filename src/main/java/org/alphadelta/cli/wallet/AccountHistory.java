@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import org.alphadelta.access.OperatorErrors;
 import org.alphadelta.api.feed.FeedCursor;
 import org.alphadelta.api.feed.FeedCursor.Scope;
 import org.alphadelta.api.json.ChainApi.ChainIdJson;
@@ -25,7 +26,6 @@ import org.alphadelta.api.json.FeedApi.TransferEntryJson;
 import org.alphadelta.api.json.FeedApi.UpgradeEntryJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.AdnCommand;
-import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.NodeOption;
 import org.alphadelta.cli.OutputFormat;
 import org.alphadelta.cli.ShowsAddresses;
@@ -40,6 +40,8 @@ import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.inspect.read.Timeline;
+import org.alphadelta.wallet.CountedCursor;
+import org.alphadelta.wallet.FeedCheck;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -114,7 +116,7 @@ final class AccountHistory extends AdnCommand {
   protected int run() throws IOException, ConfigException, InterruptedException {
     checkOptions();
     cursor = start;
-    NodeLink link = new NodeLink(() -> node.publicPort(context()), Failures::told);
+    NodeLink link = new NodeLink(() -> node.publicPort(context()), OperatorErrors::of);
     try {
       while (isOutputOpen) {
         if (!step(link)) {
@@ -325,6 +327,6 @@ final class AccountHistory extends AdnCommand {
     return movement
         + "  id "
         + entry.transaction().id().hex()
-        + transfer.memo().map(memo -> "  memo " + TransactionReport.readable(memo)).orElse("");
+        + transfer.memo().map(memo -> "  memo " + TransactionText.readable(memo)).orElse("");
   }
 }

@@ -8,8 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.alphadelta.api.json.ChainApi.CommitteeAtJson;
-import org.alphadelta.api.json.ChainApi.HeadJson;
 import org.alphadelta.api.json.GenesisApi.PairJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.AdnCommand;
@@ -28,15 +26,13 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quantities;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.core.chain.Header;
-import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.crypto.KeyFileException;
-import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.ledger.BlockAge;
-import org.alphadelta.ledger.CommitteeChange;
+import org.alphadelta.wallet.AccountLookup;
+import org.alphadelta.wallet.Balance;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -139,7 +135,10 @@ final class AccountShow extends AdnCommand {
     address =
         address
             .or(() -> filed.map(key -> new Address(pair.network(), key)))
-            .or(() -> Optional.of(named(client, trusted, pair.network())));
+            .or(
+                () ->
+                    Optional.of(
+                        AccountLookup.resolveName(account, client, trusted, pair.network())));
     requireNetwork(pair);
     Supplier<Report> ask =
         () ->
@@ -155,41 +154,6 @@ final class AccountShow extends AdnCommand {
     return report.alpha().isPresent() && report.delta().isPresent()
         ? ExitCode.DONE
         : ExitCode.CANNOT_TELL;
-  }
-
-  /**
-   * With pins, the name must be proven too. Otherwise a node could prove anybody's balance for it.
-   */
-  private Address named(NodeHttpClient client, Optional<RemoteProofs> trusted, NetworkId network) {
-    Committee committee =
-        trusted
-            .map(AccountShow::provenCommittee)
-            .orElseGet(
-                () ->
-                    RemoteGenesis.decoded(
-                        client
-                            .get("/network/alpha/committee/latest", CommitteeAtJson.class)
-                            .canonical(),
-                        Committee.CODEC));
-    return committee
-        .named(account)
-        .map(member -> new Address(network, member.key()))
-        .orElseThrow(
-            () ->
-                OperatorError.no(
-                    "No validator has the name "
-                        + account
-                        + ". 'adn validator list' shows the names. For your own account, give its key file."));
-  }
-
-  private static Committee provenCommittee(RemoteProofs proofs) {
-    Committee founders = proofs.client().pair().committee();
-    return proofs.awaitsFirstBlock(ChainKind.ALPHA)
-        ? founders
-        : proofs
-            .lastChange(proofs.head(ChainKind.ALPHA))
-            .map(CommitteeChange::next)
-            .orElse(founders);
   }
 
   /** An encrypted file states its public key in plain text. */
@@ -217,21 +181,12 @@ final class AccountShow extends AdnCommand {
 
   private Optional<OnChain> read(
       NodeHttpClient client, Optional<RemoteProofs> trusted, ChainKind kind) {
-    Balance balance;
-    try {
-      if (trusted.isPresent() && lacksProof(client, trusted.get().client().pair(), kind)) {
-        return Optional.empty();
-      }
-      balance =
-          trusted.isPresent()
-              ? Balance.proven(trusted.get(), kind, address.orElseThrow())
-              : Balance.believed(client, kind, address.orElseThrow());
-    } catch (OperatorError failure) {
-      if (NodeHttpClient.isChainNotOpen(failure) || isBehind(failure, trusted, kind)) {
-        return Optional.empty();
-      }
-      throw failure;
+    Optional<Balance> found =
+        AccountLookup.readBalance(client, trusted, kind, address.orElseThrow());
+    if (found.isEmpty()) {
+      return Optional.empty();
     }
+    Balance balance = found.get();
     Optional<Long> time = balance.header().map(Header::timeMillis);
     Optional<Long> age =
         time.flatMap(at -> BlockAge.of(System.currentTimeMillis() - at))
@@ -252,19 +207,6 @@ final class AccountShow extends AdnCommand {
             time,
             age,
             balance.isUpgraded()));
-  }
-
-  /** A stalled Delta must not hide the balance on Alpha. */
-  private static boolean isBehind(
-      OperatorError failure, Optional<RemoteProofs> trusted, ChainKind kind) {
-    return failure.exitCode() == ExitCode.CANNOT_TELL
-        && trusted.flatMap(proofs -> proofs.client().checkCaughtUp(kind)).isPresent();
-  }
-
-  /** Only block 1 certifies the balances that a chain has inherited. */
-  private static boolean lacksProof(NodeHttpClient client, GenesisPair pair, ChainKind kind) {
-    return pair.of(kind).header().inherits()
-        && client.get("/network/" + kind + "/height/latest", HeadJson.class).height() == 0;
   }
 
   private Table text(Report report) {

@@ -7,13 +7,13 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.access.OperatorErrors;
 import org.alphadelta.api.json.ChainApi.BlockJson;
 import org.alphadelta.api.json.ChainApi.TransactionJson;
 import org.alphadelta.api.json.ChainApi.TransferJson;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CommandGroup;
-import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.NodeOption;
 import org.alphadelta.cli.Table;
 import org.alphadelta.client.NodeLink;
@@ -79,7 +79,7 @@ public final class BlockCommand extends CommandGroup {
         throw OperatorError.usage(
             "'" + block + "' names no block. Give a height from 1, a whole hash, or 'latest'.");
       }
-      NodeLink link = new NodeLink(() -> node.publicPort(context()), Failures::told);
+      NodeLink link = new NodeLink(() -> node.publicPort(context()), OperatorErrors::of);
       String query = generation.map(number -> "?generation=" + number).orElse("");
       BlockJson claimed =
           link.client().get("/network/" + chain + "/block/" + block + query, BlockJson.class);

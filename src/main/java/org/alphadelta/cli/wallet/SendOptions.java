@@ -3,8 +3,8 @@ package org.alphadelta.cli.wallet;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.alphadelta.access.OperatorErrors;
 import org.alphadelta.cli.CliContext;
-import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.InclusionOption;
 import org.alphadelta.cli.NodeOption;
 import org.alphadelta.cli.Shell;
@@ -12,6 +12,10 @@ import org.alphadelta.client.NodeLink;
 import org.alphadelta.client.ProvenChains;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.wallet.Delivery;
+import org.alphadelta.wallet.OutcomeProver;
+import org.alphadelta.wallet.Payer;
+import org.alphadelta.wallet.PaymentChecks;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -56,7 +60,8 @@ final class SendOptions {
               "warning: if this chain has been upgraded, the transfer does not count on the new chain.");
     }
     try {
-      return new ProvenChains(new NodeLink(() -> node.publicPort(context), Failures::told), pins);
+      return new ProvenChains(
+          new NodeLink(() -> node.publicPort(context), OperatorErrors::of), pins);
     } catch (OperatorError failure) {
       throw failure.undecided();
     }
@@ -64,14 +69,7 @@ final class SendOptions {
 
   /** Starts the time limit. */
   PaymentChecks start(ProvenChains chains, Payer payer, Shell shell) {
-    // A number of days would switch the search for earlier payments off.
-    if (keySince > chains.pair().id().generation()) {
-      throw OperatorError.usage(
-          "--key-since takes a generation, and the node runs "
-              + chains.pair().id()
-              + ". Give that generation or an earlier one.");
-    }
-    return new PaymentChecks(
+    return PaymentChecks.of(
         new Delivery(
             new OutcomeProver(chains, inclusion.start()), payer, inclusion.isWanted(), shell),
         keySince,

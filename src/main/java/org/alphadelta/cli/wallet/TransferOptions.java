@@ -2,30 +2,19 @@ package org.alphadelta.cli.wallet;
 
 import static com.google.common.base.Strings.lenientFormat;
 
-import com.google.common.math.LongMath;
 import java.security.SecureRandom;
-import java.time.Duration;
 import java.util.Optional;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.Address;
-import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.Receipt;
+import org.alphadelta.wallet.PaymentOrder;
 import picocli.CommandLine.Option;
 
 /** A picocli mixin for what a transfer pays, to whom, and on which chain. */
 final class TransferOptions {
-  /**
-   * The default validity lasts this long at the chain's block interval: twice a mempool's patience.
-   */
-  private static final Duration VALIDITY = Duration.ofHours(1);
-
-  /** Traffic makes blocks come faster than the interval, so the default is at least this many. */
-  private static final long MIN_VALID_BLOCKS = 1_000;
-
   @Option(
       names = "--chain",
       required = true,
@@ -74,25 +63,6 @@ final class TransferOptions {
           "Highest fee to accept, in case a vote raises the fees before a block holds the transfer (default: the present fee, or offline that of the genesis).")
   private Optional<Long> maxFee = Optional.empty();
 
-  Optional<Long> maxFee() {
-    return maxFee;
-  }
-
-  /** Returns the user's last valid height, or the default for a chain at this height. */
-  long lastValidHeight(long height, ChainParameters chain) {
-    return lastValidHeight.orElse(
-        LongMath.saturatedAdd(
-            height, Math.max(MIN_VALID_BLOCKS, VALIDITY.toMillis() / chain.blockIntervalMillis())));
-  }
-
-  ChainKind chain() {
-    return chain;
-  }
-
-  Address recipient() {
-    return to.orElseThrow();
-  }
-
   /**
    * Returns the transfer with its nonce, but without the defaults that depend on a chain. Fails
    * with exit code 2 if no chain could accept it.
@@ -116,7 +86,7 @@ final class TransferOptions {
     random.nextBytes(drawn);
     Bytes nonce = idempotencyKey.map(Receipt::nonceOf).orElse(Bytes.of(drawn));
     return new Payload.TransferPublic(
-        recipient().key(),
+        to.orElseThrow().key(),
         amount,
         bytes,
         nonce,
@@ -125,19 +95,7 @@ final class TransferOptions {
         maxFee.orElse(0L));
   }
 
-  /**
-   * Fails with exit code 2 unless the recipient's address is for this chain's network. A signed
-   * transfer holds only the recipient's key, so no node could notice the mistake.
-   *
-   * @param source the node or genesis file that named the chain
-   */
-  void requireNetwork(ChainId id, Object source) {
-    if (recipient().network() != id.network()) {
-      throw OperatorError.usage(
-          lenientFormat(
-              "--to is a %s address, but %s is on %s. Check the network, or ask the recipient for"
-                  + " a %s address.",
-              recipient().network(), source, id.network(), id.network()));
-    }
+  PaymentOrder order() {
+    return new PaymentOrder(chain, to.orElseThrow(), lastValidHeight, maxFee);
   }
 }

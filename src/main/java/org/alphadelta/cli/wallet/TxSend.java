@@ -10,6 +10,10 @@ import org.alphadelta.config.ConfigException;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.ledger.SignedTransaction;
 import org.alphadelta.ledger.Transaction;
+import org.alphadelta.wallet.Payer;
+import org.alphadelta.wallet.SignedFile;
+import org.alphadelta.wallet.TransactionLookup;
+import org.alphadelta.wallet.TransactionReport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -38,7 +42,8 @@ final class TxSend extends AdnCommand {
     progress().busy("Waiting for the node");
     ProvenChains chains = sending.connect(node, context());
     TransactionReport report = send(chains, signed);
-    print(report.text(chains.isPinned()), report.json(chains.isPinned()));
+    TransactionText shown = new TransactionText(report);
+    print(shown.text(chains.isPinned()), shown.json(chains.isPinned()));
     return report.exitCode();
   }
 

@@ -6,9 +6,9 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.alphadelta.access.HashPrefix;
+import org.alphadelta.access.OperatorErrors;
 import org.alphadelta.cli.AdnCommand;
-import org.alphadelta.cli.Failures;
-import org.alphadelta.cli.HashPrefix;
 import org.alphadelta.cli.InclusionOption;
 import org.alphadelta.cli.NodeOption;
 import org.alphadelta.client.AdminFile;
@@ -21,6 +21,13 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.ledger.Transaction;
 import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.wallet.Delivery;
+import org.alphadelta.wallet.OutcomeProver;
+import org.alphadelta.wallet.SignedFile;
+import org.alphadelta.wallet.TransactionLookup;
+import org.alphadelta.wallet.TransactionReport;
+import org.alphadelta.wallet.TxOutcome;
+import org.alphadelta.wallet.Verdicts;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -80,7 +87,7 @@ final class TxShow extends AdnCommand {
     }
     progress().busy("Waiting for the node");
     ProvenChains chains =
-        new ProvenChains(new NodeLink(() -> node.publicPort(context()), Failures::told), pins);
+        new ProvenChains(new NodeLink(() -> node.publicPort(context()), OperatorErrors::of), pins);
     TransactionLookup lookup = new TransactionLookup(chains);
     given.ifPresent(transaction -> lookup.requireRelated(transaction.chain()));
     TransactionLookup.Found found =
@@ -111,7 +118,8 @@ final class TxShow extends AdnCommand {
   }
 
   private int show(TransactionReport report) {
-    print(report.text(pins.isPresent()), report.json(pins.isPresent()));
+    TransactionText shown = new TransactionText(report);
+    print(shown.text(pins.isPresent()), shown.json(pins.isPresent()));
     if (report.isProven() || !wantsProof()) {
       return report.exitCode();
     }

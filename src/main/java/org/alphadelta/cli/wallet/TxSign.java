@@ -3,16 +3,16 @@ package org.alphadelta.cli.wallet;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.alphadelta.access.InputFile;
 import org.alphadelta.cli.AdnCommand;
-import org.alphadelta.cli.InputFile;
 import org.alphadelta.core.ExitCode;
-import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.crypto.KeyFileException;
-import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.SignedTransaction;
-import org.alphadelta.ledger.Transaction;
+import org.alphadelta.wallet.PaymentOrder;
+import org.alphadelta.wallet.SignedFile;
+import org.alphadelta.wallet.TransactionReport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -57,18 +57,14 @@ final class TxSign extends AdnCommand {
   protected int run() throws IOException, KeyFileException {
     Payload.TransferPublic terms = transfer.payload(shell().random());
     GenesisPair pair = InputFile.genesis(genesis);
-    ChainId chain = pair.id().chain(transfer.chain());
-    transfer.requireNetwork(chain, genesis);
-    Fee fee = Fee.of(pair.of(transfer.chain()).parameters().chain(), terms, true);
-    Payload payload = terms.withMaxFee(transfer.maxFee().orElse(fee.credits()));
-    KeyPair sender = key.read();
-    SignedTransaction signed =
-        SignedTransaction.sign(
-            new Transaction(chain, sender.publicKey(), sequence, payload), sender);
+    PaymentOrder order = transfer.order();
+    order.requireNetwork(pair.id().chain(order.chain()), genesis);
+    SignedTransaction signed = order.signOffline(pair, terms, sequence, key.read());
     SignedFile.write(file, signed);
     TransactionReport report = TransactionReport.of(signed.transaction(), Optional.empty());
-    print(report.text(false), report.json(false));
-    if (transfer.maxFee().isEmpty()) {
+    TransactionText shown = new TransactionText(report);
+    print(shown.text(false), shown.json(false));
+    if (order.maxFee().isEmpty()) {
       say(
           "note: the highest fee follows from the genesis. If a vote has changed the fees since, give --max-fee.");
     }

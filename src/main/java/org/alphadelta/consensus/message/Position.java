@@ -57,4 +57,14 @@ public record Position(
         + "/"
         + (step == SigningStep.NONE ? "-" : step);
   }
+
+  /** Returns this position in words, for an operator. */
+  public String describe() {
+    if (step == SigningStep.NONE && height > 0) {
+      return "the start of height " + height;
+    }
+    return round == Integer.MAX_VALUE
+        ? "height " + height + ", every round"
+        : "height " + height + ", round " + round + ", " + step;
+  }
 }

@@ -14,7 +14,7 @@
  * cli/node/SignerRecover}). It covers one chain pair, and bars all others but those of later
  * upgrades. {@code consensus/signing/Bar} says why a validator never signs on a chain again. A
  * restored node leaves such chains without their last blocks if {@code genesis/FollowPolicy} says
- * so, and the recovery gives its home the files for that ({@code cli/node/WayForward}).
+ * so, and the recovery gives its home the files for that ({@code recovery/WayForward}).
  *
  * <p>The signing files are open only during a {@code runtime/Term} that has keys. Each term reads
  * them anew.

@@ -52,6 +52,7 @@ import org.alphadelta.core.chain.BlockTree;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.forensics.SavedResponses;
 import org.alphadelta.genesis.Dispute;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.Trust;

@@ -41,6 +41,7 @@ import org.alphadelta.ledger.Mappings;
 import org.alphadelta.ledger.TestChains;
 import org.alphadelta.ledger.tree.StateKey;
 import org.alphadelta.runtime.Pairs;
+import org.alphadelta.wallet.Balance;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;

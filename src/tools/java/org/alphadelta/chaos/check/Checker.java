@@ -122,7 +122,7 @@ public final class Checker implements Consumer<Entry> {
         new DeltaGated(),
         new EachPair(SplitRules::new),
         new SuccessorRules(),
-        new RestartRules(),
+        new RelaunchRules(),
         new NoFalseAccusation(),
         new NoCrash(),
         new NoHiddenFailure(),

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.alphadelta.access.DurationInput;
 import org.alphadelta.chaos.history.Diagnosis;
 import org.alphadelta.chaos.history.HistoryFile;
 import org.alphadelta.chaos.history.HistoryJson;
@@ -33,7 +34,6 @@ import org.alphadelta.chaos.run.ShellLine;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.cli.Table;
-import org.alphadelta.cli.TimeInput;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import picocli.CommandLine.Command;
@@ -189,7 +189,7 @@ public final class ReplayCommand extends ChaosCommand {
     Optional<Long> millis =
         seconds.matches()
             ? Optional.of(new BigDecimal(seconds.group(1)).movePointRight(3).longValue())
-            : TimeInput.parse(text).map(Duration::toMillis);
+            : DurationInput.parse(text).map(Duration::toMillis);
     require(
         millis.isPresent(),
         "'"

@@ -19,7 +19,7 @@ public final class BuiltInOperations implements OperationList {
         new Weighted(new RotateOperation(), 2),
         new Weighted(new LeaveOperation(), 1),
         new Weighted(new SetParametersOperation(), 3),
-        new Weighted(new RestartOperation(), 2),
+        new Weighted(new RelaunchOperation(), 2),
         new Weighted(new UpgradeOperation(), 8),
         new Weighted(new ProposeOperation(), 6),
         new Weighted(new ActivateOperation(), 12),

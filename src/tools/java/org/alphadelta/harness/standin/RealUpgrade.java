@@ -5,11 +5,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.alphadelta.cli.HashPrefix;
+import org.alphadelta.access.HashPrefix;
+import org.alphadelta.cli.ProgressLine;
 import org.alphadelta.cli.Shell;
-import org.alphadelta.cli.genesis.AccountsFile;
-import org.alphadelta.cli.genesis.GenesisAccounts;
-import org.alphadelta.cli.genesis.ParameterFiles;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
@@ -18,6 +16,8 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.founding.AccountsFile;
+import org.alphadelta.founding.GenesisAccounts;
 import org.alphadelta.genesis.AccountsRoot;
 import org.alphadelta.genesis.Genesis;
 import org.alphadelta.genesis.GenesisGenerator;
@@ -27,6 +27,7 @@ import org.alphadelta.governance.Approval;
 import org.alphadelta.governance.GovernanceState;
 import org.alphadelta.governance.Proposal;
 import org.alphadelta.governance.ProposalStatus;
+import org.alphadelta.proposal.ParameterFiles;
 import org.alphadelta.store.chain.StateFiles;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
@@ -128,7 +129,9 @@ record RealUpgrade(
   void copyAccountsTo(Path home, Shell shell) {
     List<AccountsRoot> missing =
         new GenesisAccounts(
-                List.of(target.alpha().parameters(), target.delta().parameters()), accounts, shell)
+                List.of(target.alpha().parameters(), target.delta().parameters()),
+                accounts,
+                new ProgressLine(shell))
             .check(Optional.of(new StateFiles(new FileDisk(), new HomeLayout(home).state())));
     if (!missing.isEmpty()) {
       throw new OperatorError(

@@ -2,7 +2,7 @@ package org.alphadelta.swap.cli;
 
 import java.io.IOException;
 import java.util.Map;
-import org.alphadelta.cli.AdminAccess;
+import org.alphadelta.access.AdminAccess;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.core.ExitCode;

@@ -1,0 +1,149 @@
+package org.alphadelta.access;
+
+import com.google.common.primitives.Ints;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.alphadelta.api.http.Call;
+import org.alphadelta.api.json.AccessApi.HomeFactsJson;
+import org.alphadelta.api.json.AccessApi.Scope;
+import org.alphadelta.api.routes.AdminTokens;
+import org.alphadelta.client.AdminFile;
+import org.alphadelta.client.NodeHttpClient;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.crypto.KeyFileException;
+import org.alphadelta.crypto.SecretFile;
+import org.alphadelta.store.disk.HomeLayout;
+
+/**
+ * Chooses the port and the token with which a command reaches the admin port. A token in the
+ * environment replaces the owner's. Together with a port, it also serves a user who cannot read the
+ * home.
+ */
+public final class AdminAccess {
+  private static final String TOKEN = "ADN_TOKEN";
+  private static final String TOKEN_FILE = "ADN_TOKEN_FILE";
+  private static final String PORT = "ADN_ADMIN_PORT";
+  private static final int MAX_FILE_BYTES = 1024;
+
+  private AdminAccess() {}
+
+  /** Returns whether this user has a token, but may not read the home's {@code run/admin.json}. */
+  public static boolean isGuest(Path home, OperatorShell shell) {
+    Path admin = new HomeLayout(home).admin();
+    return (shell.environment().containsKey(TOKEN) || shell.environment().containsKey(TOKEN_FILE))
+        && !Files.isReadable(admin)
+        && !Files.notExists(admin);
+  }
+
+  /**
+   * Returns a client for the admin port. Fails with exit code 5 if the node is known to be stopped.
+   */
+  public static NodeHttpClient node(Path home, OperatorShell shell) throws IOException {
+    Optional<String> token = token(shell);
+    if (isGuest(home, shell)) {
+      return nodeOfEnvironment(shell)
+          .orElseThrow(
+              () ->
+                  OperatorError.usage(
+                      "This user cannot read the admin port's number in "
+                          + home
+                          + ". Set "
+                          + PORT
+                          + " to the node's adn.admin.port."));
+    }
+    HomeLayout existing = HomeFiles.existing(home);
+    AdminFile admin =
+        AdminFile.ofRunning(existing).orElseThrow(() -> AdminFile.notRunning(existing));
+    return NodeHttpClient.admin(admin.port(), token.orElse(admin.token()));
+  }
+
+  /** Returns a client for the admin port if the environment gives both its number and a token. */
+  public static Optional<NodeHttpClient> nodeOfEnvironment(OperatorShell shell) {
+    return Optional.ofNullable(Ints.tryParse(shell.environment().getOrDefault(PORT, "")))
+        .filter(port -> port >= 1 && port <= 65_535)
+        .flatMap(port -> token(shell).map(token -> NodeHttpClient.admin(port, token)));
+  }
+
+  /** Asks the admin port for the public port. */
+  public static NodeHttpClient publicPort(NodeHttpClient admin) {
+    HomeFactsJson port = admin.get("/v1/admin/home", HomeFactsJson.class);
+    return NodeHttpClient.local(URI.create(port.url()), port.certificate());
+  }
+
+  /** Asks the admin port of a home's node for the public port. */
+  public static NodeHttpClient publicPort(Path home, OperatorShell shell) throws IOException {
+    NodeHttpClient admin = node(home, shell);
+    try {
+      return publicPort(admin);
+    } finally {
+      admin.shutdown();
+    }
+  }
+
+  /**
+   * Returns the caller of a change that bypasses the node. Fails with exit code 3 if its token
+   * lacks the scope.
+   */
+  public static String caller(HomeLayout home, OperatorShell shell, Scope needed) {
+    Optional<String> token = token(shell).filter(given -> !isOfOwner(home, given));
+    if (token.isEmpty()) {
+      return AdminTokens.OWNER;
+    }
+    Call.Caller caller =
+        AdminTokens.ofFile(home.adminTokens())
+            .identify(token.get())
+            .orElseThrow(
+                () ->
+                    OperatorError.no(
+                        "The admin token is revoked, has expired, or is not of this machine. See 'adn token list'."));
+    if (!caller.scopes().contains(needed)) {
+      throw OperatorError.no(AdminTokens.outOfScope(caller, needed).detail());
+    }
+    return caller.name();
+  }
+
+  private static boolean isOfOwner(HomeLayout home, String token) {
+    try {
+      return AdminFile.of(home).filter(admin -> admin.token().equals(token)).isPresent();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** An empty variable is an error, or a script's mistake would make it act as the owner. */
+  private static Optional<String> token(OperatorShell shell) {
+    Optional<String> value = Optional.ofNullable(shell.environment().get(TOKEN));
+    Optional<String> file = Optional.ofNullable(shell.environment().get(TOKEN_FILE));
+    if (value.isPresent() && file.isPresent()) {
+      throw OperatorError.usage("Set only one of " + TOKEN + " and " + TOKEN_FILE + ".");
+    }
+    Optional<String> token = value.or(() -> file.map(AdminAccess::read)).map(String::strip);
+    if (token.filter(text -> !text.matches("\\w{32,100}")).isPresent()) {
+      throw OperatorError.usage(
+          (file.isPresent() ? TOKEN_FILE : TOKEN)
+              + " gives no token. Use the output of 'adn token create'.");
+    }
+    return token;
+  }
+
+  private static String read(String name) {
+    try (InputStream file = Files.newInputStream(Path.of(name))) {
+      byte[] content = file.readNBytes(MAX_FILE_BYTES);
+      SecretFile.requirePrivate(Path.of(name));
+      return new String(content, StandardCharsets.US_ASCII);
+    } catch (KeyFileException open) {
+      throw OperatorErrors.of(open);
+    } catch (IOException | InvalidPathException unreadable) {
+      // The name is not repeated, because it may be the token itself.
+      throw OperatorError.usage(
+          TOKEN_FILE + " names no file that this user can read. Check the path.");
+    }
+  }
+}

@@ -1,0 +1,255 @@
+package org.alphadelta.access;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.alphadelta.config.ConfigException;
+import org.alphadelta.config.ConfigLoader;
+import org.alphadelta.config.NodeConfig;
+import org.alphadelta.config.PinFile;
+import org.alphadelta.config.RemoteSignerKeys;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.ValidatorId;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.crypto.KeyFile;
+import org.alphadelta.crypto.KeyFileException;
+import org.alphadelta.crypto.KeyPair;
+import org.alphadelta.crypto.Passphrase;
+import org.alphadelta.crypto.PublicKeyFile;
+import org.alphadelta.crypto.SyncedFiles;
+import org.alphadelta.crypto.ValidatorKeys;
+import org.alphadelta.genesis.Pins;
+import org.alphadelta.store.chain.HomeView;
+import org.alphadelta.store.disk.AtomicFile;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.FileTree;
+import org.alphadelta.store.disk.FormatFile;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.HomeLock;
+import org.alphadelta.store.disk.StoreDamage;
+import org.alphadelta.store.disk.Volumes;
+import org.alphadelta.store.signing.SigningHold;
+import org.alphadelta.store.signing.SigningOrigin;
+
+/** Reads and creates the files in a node's home directory. It never overwrites an existing file. */
+public final class HomeFiles {
+  private HomeFiles() {}
+
+  /**
+   * Returns the node home directory at {@code root}. Fails with exit code 2 if {@code adn init} has
+   * not created a home there, and with 11 if the home has another version's format.
+   */
+  public static HomeLayout existing(Path root) {
+    HomeLayout home = new HomeLayout(root);
+    requireAccess(root);
+    if (!home.exists()) {
+      throw OperatorError.usage(
+          home.root()
+              + " is not a node's home: it has no config/adn.conf. Check the path, or create a "
+              + "home with 'adn init'.");
+    }
+    new FormatFile(home).requireReadable();
+    return home;
+  }
+
+  /**
+   * Fails with exit code 2 unless {@code root} does not exist or is a directory without files. It
+   * may hold empty directories, such as mount points, and links to empty directories.
+   */
+  public static void requireFree(Path root) {
+    requireAccess(root);
+    Volumes.requireLinksResolve(new HomeLayout(root));
+    if (!Files.exists(root)) {
+      return;
+    }
+    if (!Files.isDirectory(root)) {
+      throw OperatorError.usage(root + " is a file. Choose a new or empty directory.");
+    }
+    if (new FileTree(new FileDisk(), root).holdsFile()) {
+      String found =
+          new HomeLayout(root).exists() ? " is already a node's home." : " is not empty.";
+      throw OperatorError.usage(root + found + " Choose a new or empty directory.");
+    }
+  }
+
+  /** Fails with exit code 2 if {@code root} is a directory that this user cannot enter. */
+  public static void requireAccess(Path root) {
+    if (Files.isDirectory(root) && !Files.isExecutable(root)) {
+      throw OperatorError.usage(
+          root
+              + " belongs to another user. Run the command as that user, or with sudo if adn is"
+              + " installed from the Debian package.");
+    }
+  }
+
+  /** Loads the configuration of a home, with the overrides of the environment. */
+  public static NodeConfig config(HomeLayout home, CommandContext context) throws ConfigException {
+    return config(home, Map.of(), context);
+  }
+
+  /**
+   * Loads the effective configuration of a home.
+   *
+   * @param options overrides from the command line, by full configuration key
+   */
+  public static NodeConfig config(
+      HomeLayout home, Map<String, String> options, CommandContext context) throws ConfigException {
+    return ConfigLoader.load(home, options, context.shell().environment(), context.settings());
+  }
+
+  /**
+   * Reads the node's pin file, which lists the network and the governors that the operator trusts.
+   * Fails with exit code 2 if it is missing, or names another network than the configuration.
+   */
+  public static Pins pins(NodeConfig config) throws ConfigException {
+    if (Files.notExists(config.home().pins())) {
+      throw OperatorError.usage(
+          config.home().pins()
+              + " is missing. Copy the network's pin file there. To found a network, run 'adn"
+              + " genesis import' with --pins first.");
+    }
+    Pins pins = PinFile.read(config.home().pins());
+    if (pins.network() != config.network()) {
+      throw OperatorError.usage(
+          lenientFormat(
+              "%s is a pin file for %s, but this home is configured for %s. Replace the pin file,"
+                  + " or correct adn.network.",
+              config.home().pins(), pins.network(), config.network()));
+    }
+    return pins;
+  }
+
+  /**
+   * Returns the network of the chains that the node currently runs, or the configured network if
+   * the node has no chains yet. After an upgrade, the node may run a different network than its
+   * configuration names.
+   */
+  public static NetworkId network(NodeConfig config) {
+    try {
+      return new HomeView(config.home())
+          .current()
+          .map(GenesisPairId::network)
+          .orElse(config.network());
+    } catch (StoreDamage damage) {
+      return config.network(); // the node repairs chains/current at its next start
+    }
+  }
+
+  /**
+   * Locks a node's home directory so that a command can change it. Fails with exit code 10 if
+   * another process holds the lock, or if a restore of the home is unfinished.
+   */
+  public static HomeLock lock(HomeLayout home) {
+    HomeLock lock = HomeLock.require(home);
+    try {
+      SigningHold.of(home).requireWhole();
+      return lock;
+    } catch (OperatorError unfinished) {
+      lock.close();
+      throw unfinished;
+    }
+  }
+
+  /** Reads and decrypts the key that identifies the node to its peers. */
+  public static KeyPair nodeKey(NodeConfig config) throws KeyFileException {
+    return KeyFile.read(config.nodeKeyFile(), Passphrase.read(config.passphraseFile()));
+  }
+
+  /** Returns the origin of the signing state, or empty unless this home is its owner. */
+  public static Optional<SigningOrigin> origin(NodeConfig config) {
+    HomeLayout home = config.home();
+    boolean owns =
+        config.role() == NodeConfig.NodeRole.VALIDATOR
+            && !config.hasRemoteSigner()
+            && !config.clustered();
+    return home.validatorId()
+        .filter(any -> owns)
+        .map(id -> new SigningOrigin(new FileDisk(), home, id));
+  }
+
+  private static void requireNoHold(NodeConfig config) {
+    SigningHold.of(config.home()).requireNone();
+  }
+
+  /**
+   * Reads the validator's keys, oldest first, and writes nothing. Fails with exit code 10 in a
+   * retired home.
+   */
+  public static ValidatorKeys readKeys(NodeConfig config) throws KeyFileException {
+    requireNoHold(config);
+    return new ValidatorKeys(
+        config.home().validatorKeyFiles().read(Passphrase.read(config.passphraseFile())));
+  }
+
+  /** Loads the keys of a node that starts, which can rotate them. Fails like {@link #readKeys}. */
+  public static ValidatorKeys validatorKeys(NodeConfig config) throws KeyFileException {
+    requireNoHold(config);
+    return config
+        .home()
+        .validatorKeyFiles()
+        .load(
+            config.passphraseFile(),
+            config.clustered() ? Optional.empty() : Optional.of(new SecureRandom()),
+            (file, list) -> AtomicFile.ownerOnly(file).replace(list));
+  }
+
+  /**
+   * Returns the public keys that a validator has at its remote signer, oldest first. Fails with
+   * exit code 10 in a retired home, and with 2 if the home also has a private key.
+   */
+  public static List<PublicKey> remoteKeys(NodeConfig config) throws KeyFileException {
+    requireNoHold(config);
+    List<Path> present = config.home().validatorKeyFiles().present();
+    if (!present.isEmpty()) {
+      throw OperatorError.usage(
+          lenientFormat(
+              "%s is set, but %s exists. Move that file to the signer's host, and keep its"
+                  + " first line in %s.",
+              RemoteSignerKeys.LINK_KEY.key(), present.getFirst(), config.validatorFile()));
+    }
+    return PublicKeyFile.read(config.validatorFile());
+  }
+
+  /**
+   * Returns all known public keys of the validator, oldest first, wherever its private keys are. It
+   * needs no passphrase.
+   *
+   * @throws KeyFileException if a home with a remote signer has no readable list of keys
+   */
+  public static List<PublicKey> publicKeys(NodeConfig config) throws KeyFileException {
+    List<PublicKey> known = config.home().validatorKeyFiles().publicKeys();
+    return known.isEmpty() && config.hasRemoteSigner()
+        ? PublicKeyFile.read(config.validatorFile())
+        : known;
+  }
+
+  /** Returns the validator's identity, wherever its private key is. Fails like the above. */
+  public static ValidatorId validatorIdentity(NodeConfig config) throws KeyFileException {
+    return config.hasRemoteSigner()
+        ? new ValidatorId(remoteKeys(config).getFirst())
+        : readKeys(config).identity();
+  }
+
+  /** Creates a file and syncs it to disk. If {@code secret} is set, only its owner can read it. */
+  public static void write(Path file, String text, boolean secret) throws IOException {
+    write(file, text.getBytes(StandardCharsets.UTF_8), secret);
+  }
+
+  public static void write(Path file, byte[] content, boolean secret) throws IOException {
+    SyncedFiles.create(file, content, secret);
+  }
+
+  /** Creates a directory with its parents. */
+  public static void directory(Path directory) throws IOException {
+    SyncedFiles.directories(directory);
+  }
+}

@@ -1,0 +1,32 @@
+package org.alphadelta.access;
+
+import java.util.Optional;
+import org.alphadelta.config.ClusterKeys;
+import org.alphadelta.config.NodeConfig;
+import org.alphadelta.config.RemoteSignerKeys;
+import org.alphadelta.config.Settings;
+import org.alphadelta.crypto.KeyFile;
+import org.alphadelta.wire.ListenAddress;
+
+/** Tells the operator how the remote signer reaches a machine. */
+public final class SignerTarget {
+  private SignerTarget() {}
+
+  /** Returns the machine's value for {@code adn signer serve --node}, if it has a remote signer. */
+  public static Optional<String> of(NodeConfig config) {
+    Settings settings = config.settings();
+    String host = settings.get(RemoteSignerKeys.HOST);
+    ListenAddress address =
+        new ListenAddress(
+            NodeConfig.isWildcard(host) ? settings.get(ClusterKeys.HOST) : host,
+            settings.get(RemoteSignerKeys.PORT));
+    return KeyFile.publicKey(config.nodeKeyFile())
+        .filter(any -> config.hasRemoteSigner())
+        .map(key -> key.hex() + "@" + address);
+  }
+
+  public static String advice(String target) {
+    return "The signer must dial every machine. Start 'adn signer serve' with this one too: --node "
+        + target;
+  }
+}

@@ -1,0 +1,82 @@
+package org.alphadelta.forensics;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.access.InputFile;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.crypto.Ed25519;
+import org.alphadelta.crypto.KeyFile;
+import org.alphadelta.inspect.read.Finding;
+import org.alphadelta.inspect.verify.Checkpoint;
+import org.alphadelta.inspect.verify.SignedNote;
+import org.alphadelta.store.disk.HomeLayout;
+
+/**
+ * Reads a file written by {@code adn journal checkpoint}, which holds a signed hash of each journal
+ * stream. Checks that a journal still matches those hashes.
+ */
+final class CheckpointFile {
+  private static final long MAX_BYTES = 64 * 1024;
+
+  private CheckpointFile() {}
+
+  /**
+   * Returns the key that must have signed a journal checkpoint. This is {@code --node-key} if
+   * given, and otherwise the node key in the home directory.
+   */
+  static PublicKey key(Optional<String> named, Optional<HomeLayout> of) {
+    try {
+      return named
+          .map(text -> text.contains("+") ? SignedNote.publicKey(text) : PublicKey.ofHex(text))
+          .or(() -> of.flatMap(home -> KeyFile.publicKey(home.nodeKey())))
+          .orElseThrow(
+              () ->
+                  OperatorError.usage(
+                      "Give --node-key with the public key of the node that signed the checkpoint."));
+    } catch (IllegalArgumentException e) {
+      throw OperatorError.usage(
+          "--node-key: '"
+              + named.orElse("")
+              + "' is neither a verifier key nor 64 hexadecimal digits.");
+    }
+  }
+
+  /** Returns the file's notes. An operator may append each new checkpoint to one file. */
+  private static List<SignedNote> notes(Path file) throws IOException {
+    // Editors and mail programs add byte order marks and blanks. No line of a checkpoint has them.
+    String text = InputFile.bytes(file, MAX_BYTES).utf8().replace("\uFEFF", "");
+    return SignedNote.parse(
+        text.lines().map(String::strip).filter(line -> !line.startsWith("#")).toList());
+  }
+
+  static List<Finding> compare(Path file, PublicKey key, Journal journal) throws IOException {
+    List<Finding> findings = new ArrayList<>();
+    for (SignedNote note : notes(file)) {
+      if (isSigned(file, note, key)) {
+        checkpoints(file, note)
+            .forEach(one -> one.missingIn(journal.source()).ifPresent(findings::add));
+      } else {
+        String what = "the checkpoint is not signed by " + key;
+        findings.add(Finding.of(Finding.Kind.DAMAGED, file, 0, what));
+      }
+    }
+    return findings;
+  }
+
+  private static boolean isSigned(Path file, SignedNote note, PublicKey key) {
+    return note.isSignedBy(checkpoints(file, note).getFirst().origin(), key, Ed25519.verifier());
+  }
+
+  private static List<Checkpoint> checkpoints(Path file, SignedNote note) {
+    try {
+      return Checkpoint.parse(note.text());
+    } catch (IllegalArgumentException e) {
+      throw OperatorError.no(
+          file + " is not a checkpoint file. Create one with 'adn journal checkpoint'.");
+    }
+  }
+}

@@ -1,0 +1,187 @@
+package org.alphadelta.forensics;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.alphadelta.client.LightClient;
+import org.alphadelta.client.ProvenEntry;
+import org.alphadelta.consensus.message.CommitCertificate;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.chain.AncestorProof;
+import org.alphadelta.core.chain.BlockId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Header;
+import org.alphadelta.genesis.Dispute;
+import org.alphadelta.genesis.Trust;
+import org.alphadelta.ledger.ChainTrust;
+import org.alphadelta.ledger.CommitteeChange;
+import org.alphadelta.ledger.History;
+import org.alphadelta.ledger.SplitProof;
+
+/**
+ * The validator changes and blocks of one chain in {@link SavedResponses}. All of them are shown to
+ * the {@link LightClient} before any is judged, so their order in the file does not matter.
+ */
+final class SavedHistory {
+  private final Path file;
+  private final LightClient client;
+  private final List<Shown> blocks = new ArrayList<>();
+
+  private final Optional<Header> lastChange;
+  private ChainTrust claim;
+
+  /** A header that fits a history. If it is certified, that history's committee has signed it. */
+  private record Shown(Header header, History history, boolean isCertified) {}
+
+  /** Verifies and shows changes. They may repeat or contradict each other. */
+  SavedHistory(Path file, LightClient client, ChainKind kind, Stream<CommitteeChange> changes) {
+    this.file = file;
+    this.client = client;
+    this.claim = client.founded(kind);
+    Optional<Header> last = Optional.empty();
+    for (CommitteeChange change :
+        changes.distinct().sorted(Comparator.comparingInt(one -> one.header().epoch())).toList()) {
+      Header header = change.header();
+      requireChanges(header.epoch());
+      ChainTrust after = ProvenEntry.follow(claim.first(header.epoch()), List.of(change), file);
+      if (header.epoch() == claim.changes().size()) {
+        claim = after;
+        last = Optional.of(header);
+      } else if (!last.equals(Optional.of(header))) {
+        throw rivals(after);
+      }
+    }
+    client.show(claim, Optional.empty());
+    lastChange = last;
+  }
+
+  /** One of the two is false, so the file cannot pass, whatever the pins say. */
+  private OperatorError rivals(ChainTrust other) {
+    return LightClient.failure(
+        new Dispute(claim.history(Optional.empty()), other.history(Optional.empty())), file);
+  }
+
+  ChainTrust claim() {
+    return claim;
+  }
+
+  /** Fails with exit code 4 unless the file has the first {@code count} changes. */
+  void requireChanges(int count) {
+    int known = claim.changes().size();
+    if (known < count) {
+      throw OperatorError.cannotTell(
+          lenientFormat(
+              "%s: the proof needs %s validator changes, and the file has %s. Add the response of"
+                  + " /network/%s/committee-changes?from=%s.",
+              file, count, known, claim.chain().kind().label(), known));
+    }
+  }
+
+  /**
+   * Verifies the signatures of a block, if it has any, and shows it. {@code split} is the one in
+   * the state proof.
+   */
+  void show(Header header, Optional<CommitCertificate> certificate, Optional<SplitProof> split) {
+    Optional<SplitProof> before =
+        split.filter(
+            at ->
+                at.header().chain().equals(claim.chain()) && at.header().epoch() < header.epoch());
+    Header last = before.map(SplitProof::header).orElse(header);
+    ChainTrust signers = claim.first(last.epoch());
+    if (certificate.isPresent()) {
+      LightClient.require(signers.checkHeader(header, certificate.get(), before), file);
+      client.show(signers, Optional.of(last));
+    } else {
+      LightClient.require(signers.checkFits(header, before), file);
+    }
+    blocks.add(new Shown(header, signers.history(before), certificate.isPresent()));
+  }
+
+  /** Fails unless every block and every one of these proofs of its chain is trusted. */
+  void requireProven(List<AncestorProof> proofs) {
+    lastChange.ifPresent(
+        last -> LightClient.require(client.check(claim.history(Optional.empty()), last), file));
+    Map<Long, Hash> hashes = new HashMap<>();
+    for (AncestorProof proof : proofs) {
+      LightClient.require(proof.check(trustedAbove(proof)), file);
+      requireSame(hashes, proof.ancestor());
+    }
+    for (Shown block : blocks) {
+      Header header = block.header();
+      LightClient.require(client.checkAncestor(block.history(), header), file);
+      if (proofs.stream().noneMatch(proof -> proof.ancestor().equals(BlockId.of(header)))) {
+        requireTrusted(block);
+      }
+      LightClient.require(client.checkCaughtUp(claim.chain().kind()), file);
+      requireSame(hashes, BlockId.of(header));
+      requireSame(hashes, new BlockId(header.height() - 1, header.previous()));
+    }
+  }
+
+  /** Returns the block that may vouch for the ancestor of a proof. */
+  private BlockId trustedAbove(AncestorProof proof) {
+    long height = proof.ancestor().height();
+    BlockId under = BlockId.of(proof.descendant());
+    Optional<BlockId> checkpoint = client.checkpoint(claim.chain(), height);
+    if (checkpoint.isPresent()) {
+      if (checkpoint.get().height() > height && checkpoint.get().height() != under.height()) {
+        throw needsProof(height, checkpoint.get());
+      }
+      return checkpoint.get();
+    }
+    if (blocks.stream()
+        .noneMatch(one -> one.isCertified() && BlockId.of(one.header()).equals(under))) {
+      throw lacks("a certificate of block " + under.height(), "block/" + under.height());
+    }
+    return under;
+  }
+
+  /** Fails unless a block needs no proof. */
+  private void requireTrusted(Shown block) {
+    long height = block.header().height();
+    Optional<BlockId> checkpoint = client.checkpoint(claim.chain(), height);
+    if (checkpoint.isEmpty() && !block.isCertified()) {
+      throw lacks("a certificate or a proof of block " + height, "block/" + height + "/proof");
+    }
+    if (checkpoint.filter(known -> !known.equals(BlockId.of(block.header()))).isPresent()) {
+      throw needsProof(height, checkpoint.get());
+    }
+  }
+
+  private void requireSame(Map<Long, Hash> hashes, BlockId block) {
+    if (!hashes.computeIfAbsent(block.height(), first -> block.hash()).equals(block.hash())) {
+      throw OperatorError.no(
+          lenientFormat(
+              "%s: block %s contradicts another block in the file. Try another node.",
+              file, block.height()));
+    }
+  }
+
+  private OperatorError needsProof(long height, BlockId checkpoint) {
+    return OperatorError.no(
+        lenientFormat(
+            "%s: %s: Block %s comes before block %s, which is pinned or changes the committee. Prove it only with /network/%s/block/%s/proof?under=%s.",
+            file,
+            Trust.BEFORE_CHECKPOINT,
+            height,
+            checkpoint.height(),
+            claim.chain().kind().label(),
+            height,
+            checkpoint.height()));
+  }
+
+  private OperatorError lacks(String missing, String route) {
+    return OperatorError.cannotTell(
+        lenientFormat(
+            "%s: the file lacks %s. Add the response of /network/%s/%s.",
+            file, missing, claim.chain().kind().label(), route));
+  }
+}

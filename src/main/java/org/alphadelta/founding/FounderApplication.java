@@ -1,0 +1,105 @@
+package org.alphadelta.founding;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import com.google.common.base.Joiner;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.alphadelta.access.CommandContext;
+import org.alphadelta.access.HomeFiles;
+import org.alphadelta.access.InputFile;
+import org.alphadelta.access.KeyLoader;
+import org.alphadelta.api.json.ValidatorApi.ApplicationJson;
+import org.alphadelta.config.ConfigException;
+import org.alphadelta.config.NodeConfig;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.Signer;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.DisplayName;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.crypto.KeyFileException;
+import org.alphadelta.genesis.StopReport;
+import org.alphadelta.governance.Application;
+import org.alphadelta.signer.serve.SignerHome;
+import org.alphadelta.store.disk.HomeLayout;
+
+/**
+ * Signs a founder's application. No node can run yet, so the command loads the key itself, on the
+ * host that has it. A remote signer therefore never signs a founding at a node's request.
+ *
+ * @param home a node's home or a signer's directory
+ */
+public record FounderApplication(FoundingFile founding, Path home, CommandContext context) {
+  /** Fails with exit code 2 unless the name is a founder's, and the home is new and has its key. */
+  public ApplicationJson sign(Optional<DisplayName> name, Optional<Path> stopped)
+      throws IOException, ConfigException, KeyFileException {
+    if (name.filter(founding.names()::contains).isEmpty()) {
+      throw OperatorError.usage(
+          lenientFormat(
+              "Give --name with your name in %s: one of %s.",
+              founding.path(), Joiner.on(", ").join(founding.names())));
+    }
+    ChainId id = id(stopped);
+    SignerHome signer = SignerHome.of(home);
+    Signer key = signer.exists() ? keyOf(signer) : keyOf(HomeFiles.existing(home));
+
+    return ApplicationJson.of(id, Application.sign(id, key, Optional.empty(), name));
+  }
+
+  /** A stop report exists only once its validator has stopped signing. */
+  private ChainId id(Optional<Path> stopped) throws IOException {
+    if (founding.relaunch().isPresent() != stopped.isPresent()) {
+      throw OperatorError.usage(
+          stopped.isPresent()
+              ? founding.path() + " names no blocks to relaunch from. Leave out --stopped."
+              : "This is a relaunch. Run 'adn signer stop' on your old home first, and name its report with --stopped; see docs/runbooks/lost-quorum.md.");
+    }
+    if (stopped.isEmpty()) {
+      return founding.id();
+    }
+    StopReport report = InputFile.read(stopped.get(), StopReport.CODEC);
+    if (report.awaitsSigner()) {
+      throw OperatorError.no(
+          stopped.get()
+              + " is from a node with a remote signer. Run 'adn signer stop' on the signer's directory too, and give that report.");
+    }
+    return founding.id(report);
+  }
+
+  private Signer keyOf(SignerHome signer) throws KeyFileException {
+    requireNew(signer.settings().network(), !signer.chains().chains().isEmpty());
+    return new KeyLoader(signer, context.shell()).checked(signer.settings().keys().getFirst());
+  }
+
+  private Signer keyOf(HomeLayout node) throws ConfigException, KeyFileException {
+    NodeConfig config = HomeFiles.config(node, context);
+    if (config.role() == NodeConfig.NodeRole.OBSERVER) {
+      throw OperatorError.usage(home + " has no validator key. Create a home without --observer.");
+    }
+    if (config.hasRemoteSigner()) {
+      throw OperatorError.usage(
+          "The key of "
+              + home
+              + " is in a remote signer. Run this on the signer's host, with its directory as --home.");
+    }
+    requireNew(config.network(), Files.exists(node.pins()));
+    return HomeFiles.readKeys(config).all().getFirst();
+  }
+
+  /** Such a home could not import the genesis, and the network would start with a member short. */
+  private void requireNew(NetworkId network, boolean isTaken) {
+    if (isTaken) {
+      throw OperatorError.usage(
+          home
+              + " already belongs to a network. Create a new one for this founding, without a pin file.");
+    }
+    if (network != founding.network()) {
+      throw OperatorError.usage(
+          lenientFormat(
+              "%s is for %s, but %s founds a %s. Create another with that --network.",
+              home, network, founding.path(), founding.network()));
+    }
+  }
+}

@@ -1,0 +1,104 @@
+package org.alphadelta.founding;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.access.ProgressDisplay;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.genesis.AccountsCheck;
+import org.alphadelta.genesis.AccountsRoot;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.GenesisParameters;
+import org.alphadelta.ledger.tree.StateChunk;
+import org.alphadelta.ledger.tree.StateOutline;
+import org.alphadelta.ledger.tree.StatePart;
+import org.alphadelta.store.chain.StateFiles;
+import org.alphadelta.store.disk.FileDisk;
+
+/**
+ * Verifies and copies the files that hold a chain's initial accounts. A genesis may contain just
+ * the Merkle root of its accounts. The accounts are then in separate files, either in a node's home
+ * directory or in a {@code state} directory next to the genesis file.
+ */
+public record GenesisAccounts(
+    List<GenesisParameters> chains, StateFiles files, ProgressDisplay progress) {
+  public static GenesisAccounts of(GenesisPair pair, StateFiles files, ProgressDisplay progress) {
+    return new GenesisAccounts(
+        List.of(pair.alpha().parameters(), pair.delta().parameters()), files, progress);
+  }
+
+  /** Returns the account files in the directory {@code state} next to a genesis file. */
+  public static StateFiles beside(Path genesis) {
+    return new StateFiles(
+        new FileDisk(), genesis.toAbsolutePath().resolveSibling(AccountsFile.STATE));
+  }
+
+  /**
+   * Returns the Merkle roots of the separately stored genesis accounts, without duplicates. Alpha
+   * and Delta may have the same root.
+   */
+  private List<AccountsRoot> named() {
+    return chains.stream().flatMap(parameters -> parameters.stored().stream()).distinct().toList();
+  }
+
+  /**
+   * Verifies the account files against the Merkle roots in the genesis, and copies the files to
+   * {@code copy} if it is given. Fails with exit code 3 if they do not match.
+   *
+   * @return the roots for which no account files were found
+   */
+  public List<AccountsRoot> check(Optional<StateFiles> copy) {
+    List<AccountsRoot> missing =
+        named().stream().filter(one -> files.encodedOutline(one.root()).isEmpty()).toList();
+    named().stream().filter(one -> !missing.contains(one)).forEach(one -> check(one, copy));
+    return missing;
+  }
+
+  private void check(AccountsRoot accounts, Optional<StateFiles> copy) {
+    StateOutline outline =
+        files.outline(accounts.root()).orElseThrow(() -> damaged("the chunk list of " + accounts));
+    AccountsCheck check = new AccountsCheck(accounts);
+    copy.ifPresent(to -> to.keep(accounts.root()));
+    // Write the outline (the list of chunks) first, because a running node deletes chunks that no
+    // outline lists.
+    copy.ifPresent(to -> to.write(outline));
+    try {
+      long done = 0;
+      for (StatePart part : outline.parts()) {
+        StateChunk chunk = chunk(part);
+        require(check.add(chunk));
+        if (part.entries() > 0) {
+          copy.ifPresent(to -> to.write(part, chunk));
+        }
+        done += part.entries();
+        progress.count(done, "of " + outline.entries() + " accounts checked");
+      }
+    } finally {
+      progress.erase();
+    }
+    require(check.end());
+    copy.ifPresent(to -> to.checked(accounts));
+  }
+
+  private StateChunk chunk(StatePart part) {
+    Hash hash = part.hash();
+    return files
+        .chunk(part)
+        .filter(chunk -> part.check(chunk) instanceof StatePart.Content.Right)
+        .orElseThrow(() -> damaged("account chunk " + hash));
+  }
+
+  private void require(Optional<Rejection> rejection) {
+    OperatorError.requireValid(files.directory(), rejection);
+  }
+
+  private OperatorError damaged(String part) {
+    return OperatorError.no(
+        files.directory()
+            + ": "
+            + part
+            + " is missing or damaged. Copy this directory again from its source.");
+  }
+}

@@ -1,0 +1,51 @@
+package org.alphadelta.founding;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.access.HomeFiles;
+import org.alphadelta.config.PinFile;
+import org.alphadelta.core.chain.Role;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.GenesisParameters;
+import org.alphadelta.genesis.Pins;
+
+/** Writes the files of a new genesis. */
+public final class GenesisFolder {
+  public static final String PAIR = "genesis.pair";
+  public static final String PINS = "pins.json";
+
+  private GenesisFolder() {}
+
+  /**
+   * Writes each parameter file by its name and by its content id, the pair if known, and the pins.
+   */
+  public static void write(
+      Path folder, GenesisParameters alpha, GenesisParameters delta, Optional<GenesisPair> pair)
+      throws IOException {
+    for (GenesisParameters parameters : List.of(alpha, delta)) {
+      byte[] content = parameters.canonical().toArray();
+      HomeFiles.write(folder.resolve(parameters.kind().label() + ".params"), content, false);
+      HomeFiles.write(folder.resolve(parameters.cid().toString()), content, false);
+    }
+    if (pair.isPresent()) {
+      HomeFiles.write(folder.resolve(PAIR), pair.get().canonical().toArray(), false);
+    }
+    Pins pins =
+        pair.map(Pins::of)
+            .orElseGet(
+                () ->
+                    new Pins(
+                        alpha.network(),
+                        alpha.generation(),
+                        alpha.committee().keys(Role.GOVERNOR)));
+    HomeFiles.write(folder.resolve(PINS), PinFile.text(pins), false);
+  }
+
+  /** Creates a folder with the parameters, the genesis and the pin file of a new network. */
+  public static void create(Path folder, GenesisPair pair) throws IOException {
+    HomeFiles.directory(folder);
+    write(folder, pair.alpha().parameters(), pair.delta().parameters(), Optional.of(pair));
+  }
+}

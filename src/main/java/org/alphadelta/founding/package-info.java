@@ -1,0 +1,9 @@
+/**
+ * Builds the files of a new genesis. The founders agree on a {@code FoundingFile}, and each signs a
+ * {@code FounderApplication}. {@code Founders} verifies those, and {@code GenesisFolder} writes the
+ * result. {@code AccountsFile} reads lists of accounts that do not fit in memory.
+ */
+@NullMarked
+package org.alphadelta.founding;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,173 @@
+package org.alphadelta.proposal;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.alphadelta.access.HashPrefix;
+import org.alphadelta.api.json.GenesisApi.GenesisCertificateJson;
+import org.alphadelta.api.json.GenesisApi.ParameterFileJson;
+import org.alphadelta.api.json.GenesisApi.UpgradeCertificateJson;
+import org.alphadelta.api.json.GovernanceApi.ProposalJson;
+import org.alphadelta.api.json.GovernanceApi.ProposalsJson;
+import org.alphadelta.api.json.Json;
+import org.alphadelta.api.json.ValidatorApi.ChangeJson;
+import org.alphadelta.client.NodeHttpClient;
+import org.alphadelta.client.RemoteGenesis;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.Succession;
+
+/**
+ * Finds proposals on a node. An upgrade replaces the chain that holds its proposal, so the search
+ * continues on the earlier chains that the node's upgrade certificates name.
+ */
+public record ProposalLookup(NodeHttpClient node) {
+  private static final String PROPOSALS = "/v1/proposals";
+
+  /** Bounds the requests that a hostile node can cause. A page has 100 closed proposals. */
+  private static final int MAX_PAGES = 100;
+
+  /**
+   * Returns the whole id of an upgrade or a validator change. Fails with exit code 3 if no proposal
+   * matches, or 2 if several do.
+   */
+  public Hash id(HashPrefix typed) {
+    return typed.whole().orElseGet(() -> typed.among(ids()).orElseThrow(() -> unknown(typed)));
+  }
+
+  /** Returns a view of a proposal, such as {@code /tally}, from the chain that has the proposal. */
+  public <T> Optional<T> find(Hash id, String view, Class<T> type) {
+    String path = PROPOSALS + "/" + id + view;
+    Optional<T> found = node.find(path, type);
+    if (found.isEmpty()) {
+      for (UpgradeCertificateJson upgrade : upgrades()) {
+        found = found.or(() -> node.find(path + "?" + sourceOf(upgrade), type));
+      }
+    }
+    return found;
+  }
+
+  /** Like {@link #find}, but fails with exit code 3 if no chain of the node has the proposal. */
+  public <T> T get(Hash id, String view, Class<T> type) {
+    return find(id, view, type).orElseThrow(() -> missing(id));
+  }
+
+  /** Returns the upgrade that a proposal has led to, once the node runs the new chains. */
+  public Optional<UpgradeCertificateJson> upgrade(Hash id) {
+    return upgrades().stream().filter(one -> one.proposalId().equals(id)).findFirst();
+  }
+
+  public ChangeLookup changes() {
+    return new ChangeLookup(node);
+  }
+
+  /** Returns the node's running or earlier chains whose Alpha has this genesis hash. */
+  public Optional<GenesisPair> pair(Hash alpha) {
+    return Optional.of(RemoteGenesis.pair(node))
+        .filter(running -> running.alpha().hash().equals(alpha))
+        .or(() -> earlier(alpha));
+  }
+
+  /** Returns the chains from before an upgrade whose Alpha has this genesis hash. */
+  public Optional<GenesisPair> earlier(Hash alpha) {
+    return upgrades().stream()
+        .map(UpgradeCertificateJson::source)
+        .filter(source -> source.genesisHash().equals(alpha))
+        .findFirst()
+        .flatMap(source -> RemoteGenesis.earlier(node, source.network(), source.generation()))
+        .filter(pair -> pair.alpha().hash().equals(alpha));
+  }
+
+  /** Returns the places of a proposal's files: the given directories, or else this node. */
+  public ProposedFiles files(Hash id, Optional<Path> directory, Optional<Path> home) {
+    return new ProposedFiles(
+        directory,
+        home,
+        kind ->
+            find(id, "/parameters/" + kind, ParameterFileJson.class)
+                .map(ParameterFileJson::canonical));
+  }
+
+  /** Returns the interval of Alpha's empty blocks in milliseconds, if the node states it. */
+  public OptionalLong blockInterval() {
+    return node.find("/v1/validators").stream()
+        .mapToLong(all -> all.at("/alpha/parameters/block_interval_millis").asLong())
+        .filter(millis -> millis > 0)
+        .findFirst();
+  }
+
+  /** Returns an error that says why the node has no upgrade proposal with this id. */
+  public OperatorError missing(Hash id) {
+    if (changes().find(id).isPresent()) {
+      return OperatorError.no(
+          lenientFormat(
+              "Proposal %s is a validator change, and this command is for upgrades. Use 'adn proposal show'.",
+              id.brief()));
+    }
+    return upgrade(id)
+        .map(
+            done ->
+                OperatorError.cannotTell(
+                    lenientFormat(
+                        "Proposal %s was %s. This node does not store the old chain with its votes. Ask an archive node.",
+                        id.brief(), describeActivation(done))))
+        .orElseGet(() -> unknown(id));
+  }
+
+  private OperatorError unknown(Object id) {
+    return OperatorError.no(
+        lenientFormat(
+            "unknown-proposal: %s has no proposal %s. 'adn proposal list' shows the ids; a new proposal appears with the next block.",
+            node, id));
+  }
+
+  private List<Hash> ids() {
+    List<Hash> ids = new ArrayList<>(listed(""));
+    ids.addAll(Json.list(changes().newest(Integer.MAX_VALUE), ChangeJson::changeId));
+    for (UpgradeCertificateJson upgrade : upgrades()) {
+      ids.add(upgrade.proposalId());
+      ids.addAll(listed("&" + sourceOf(upgrade)));
+    }
+    return ids;
+  }
+
+  private List<Hash> listed(String chain) {
+    return Json.list(listed(chain, 0, Integer.MAX_VALUE), ProposalJson::proposalId);
+  }
+
+  /** Reads a chain's upgrade proposals from an offset, until it has more than {@code wanted}. */
+  public List<ProposalJson> listed(String chain, long from, int wanted) {
+    List<ProposalJson> all = new ArrayList<>();
+    Optional<Long> skip = Optional.of(from);
+    for (int i = 0; i < MAX_PAGES && skip.isPresent() && all.size() <= wanted; i++) {
+      Optional<ProposalsJson> page =
+          node.find(PROPOSALS + "?skip=" + skip.get() + chain, ProposalsJson.class);
+      page.ifPresent(one -> all.addAll(one.proposals()));
+      skip = page.flatMap(ProposalsJson::nextSkip);
+    }
+    return all;
+  }
+
+  private List<UpgradeCertificateJson> upgrades() {
+    return node.find("/network/genesis/certificate", GenesisCertificateJson.class).stream()
+        .flatMap(json -> json.upgrades().stream())
+        .limit(Succession.MAX_UPGRADES)
+        .toList();
+  }
+
+  private static String sourceOf(UpgradeCertificateJson upgrade) {
+    return "network=" + upgrade.source().network() + "&generation=" + upgrade.source().generation();
+  }
+
+  /** Says on which chains and at which height an upgrade has activated. */
+  public static String describeActivation(UpgradeCertificateJson upgrade) {
+    return lenientFormat(
+        "approved, and activated at height %s of %s g%s",
+        upgrade.activationHeight(), upgrade.source().network(), upgrade.source().generation());
+  }
+}

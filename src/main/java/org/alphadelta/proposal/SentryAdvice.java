@@ -1,0 +1,46 @@
+package org.alphadelta.proposal;
+
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.alphadelta.config.ConfigKeys;
+import org.alphadelta.config.NodeConfig;
+import org.alphadelta.core.chain.NetworkId;
+
+/** Tells a validator behind sentries where they will not go with it in an upgrade. */
+public final class SentryAdvice {
+  private SentryAdvice() {}
+
+  /**
+   * Returns the warning for a validator that would move to {@code target}, if it needs one. Its
+   * sentries follow only if this build {@code runs} that network.
+   */
+  public static Optional<String> forLeaving(
+      NodeConfig config, NetworkId target, Predicate<NetworkId> runs) {
+    return Optional.of(
+            "warning: sentries do not follow a handover. Before a Yes, adn.p2p.sentries must also list a sentry that runs "
+                + target
+                + "; see docs/tasks/sentries.md#upgrades.")
+        .filter(any -> isPrivate(config) && !runs.test(target));
+  }
+
+  /** Returns the warning for a validator that follows an upgrade late, if it needs one. */
+  public static Optional<String> forFollowing(
+      NodeConfig config, NetworkId target, Predicate<NetworkId> runs) {
+    return Optional.of(
+            "warning: this validator's sentries must "
+                + (runs.test(target) ? "follow too" : "be replaced by sentries that run " + target)
+                + "; see docs/runbooks/left-behind.md.")
+        .filter(any -> isPrivate(config));
+  }
+
+  /** Returns the warning for a validator that would stay on its chains, if it needs one. */
+  public static Optional<String> forStaying(NodeConfig config) {
+    return Optional.of(
+            "warning: if the proposal is approved, this validator's sentries leave its chains, unless they set adn.genesis.follow = chain; see docs/tasks/sentries.md#upgrades.")
+        .filter(any -> isPrivate(config));
+  }
+
+  private static boolean isPrivate(NodeConfig config) {
+    return !config.settings().get(ConfigKeys.P2P_SENTRIES).isEmpty();
+  }
+}

@@ -1,0 +1,94 @@
+package org.alphadelta.proposal;
+
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.alphadelta.api.json.ChainApi.CommitteeAtJson;
+import org.alphadelta.client.LightClient;
+import org.alphadelta.client.NodeHttpClient;
+import org.alphadelta.client.ProvenEntry;
+import org.alphadelta.client.RemoteGenesis;
+import org.alphadelta.client.RemoteProofs;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.ChainParameters;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.Header;
+import org.alphadelta.founding.ShortPeriods;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.GenesisParameters;
+import org.alphadelta.governance.Progression;
+import org.alphadelta.ledger.Mappings;
+import org.alphadelta.ledger.tree.StateKey;
+import org.alphadelta.store.chain.StoredBlocks;
+import org.alphadelta.store.disk.HomeLayout;
+
+/**
+ * The chains that an upgrade would replace.
+ *
+ * @param members the committee that votes on the upgrade. After a validator change, it is not the
+ *     committee in the genesis.
+ */
+public record SourcePair(GenesisPair pair, Committee members) {
+  /** Returns the parameters that a chain has under these members. */
+  public ChainParameters parameters(ChainKind kind) {
+    return members.parametersOr(pair.of(kind).parameters().chain());
+  }
+
+  /** Asks a node for the members at an Alpha height, or for the present ones. Verifies nothing. */
+  public static SourcePair at(NodeHttpClient node, GenesisPair pair, OptionalLong height) {
+    GenesisPairId id = pair.id();
+    String path =
+        "/"
+            + id.network()
+            + "/alpha/committee/"
+            + (height.isPresent() ? String.valueOf(height.getAsLong()) : "latest")
+            + "?generation="
+            + id.generation();
+    return new SourcePair(
+        pair,
+        RemoteGenesis.decoded(node.get(path, CommitteeAtJson.class).canonical(), Committee.CODEC));
+  }
+
+  /**
+   * Asks a node for the present members, and verifies them from the genesis.
+   *
+   * @throws OperatorError with exit code 3 if the node does not prove them
+   */
+  public static SourcePair proven(NodeHttpClient node, LightClient client) {
+    GenesisPair pair = client.pair();
+    // Any entry comes with a certified header, which names the next committee.
+    StateKey any = Mappings.proposal(ChainKind.ALPHA, pair.id().alpha());
+    ProvenEntry entry = new RemoteProofs(node, client).prove(any);
+    SourcePair claimed = at(node, pair, OptionalLong.of(entry.height() + 1));
+    Hash named = entry.header().map(Header::nextCommittee).orElse(pair.committee().hash());
+    if (!claimed.members().hash().equals(named)) {
+      throw OperatorError.no(
+          node
+              + ": its list of validators is not the one that block "
+              + entry.height()
+              + " names. Try another node.");
+    }
+    return claimed;
+  }
+
+  /** Reads the present members from the files of a running or stopped node. */
+  public static SourcePair in(HomeLayout home, GenesisPair pair) {
+    GenesisPairId id = pair.id();
+    return new SourcePair(
+        pair,
+        StoredBlocks.governance(home.blocks(id, ChainKind.ALPHA), id.network())
+            .changes()
+            .committees(pair.committee())
+            .current());
+  }
+
+  /** Returns a warning about an upgrade's periods. A mainnet must not even keep short ones. */
+  public Optional<String> shortPeriods(GenesisParameters target) {
+    return ShortPeriods.warning(
+        Optional.of(members.parametersOr(pair.alpha().parameters().chain()))
+            .filter(any -> !Progression.isFinal(target.network())),
+        target.chain());
+  }
+}

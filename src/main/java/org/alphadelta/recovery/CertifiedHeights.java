@@ -1,0 +1,420 @@
+package org.alphadelta.recovery;
+
+import static com.google.common.base.Strings.lenientFormat;
+import static java.util.Objects.requireNonNull;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.alphadelta.access.OperatorShell;
+import org.alphadelta.client.LightClient;
+import org.alphadelta.client.NodeHttpClient;
+import org.alphadelta.client.ProvenEntry;
+import org.alphadelta.client.RemoteGenesis;
+import org.alphadelta.client.RemoteProofs;
+import org.alphadelta.config.ConfigException;
+import org.alphadelta.consensus.message.CommitCertificate;
+import org.alphadelta.consensus.message.Position;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.ValidatorId;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.Header;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.genesis.UpgradeCertificates;
+import org.alphadelta.governance.Progression;
+import org.alphadelta.ledger.BlockAge;
+import org.alphadelta.ledger.BlockExecutor;
+import org.alphadelta.ledger.CommitteeChange;
+import org.alphadelta.ledger.OwnSignatures;
+import org.alphadelta.store.signing.Recovery;
+
+/**
+ * Asks untrusted nodes how far the chains are, and verifies each answer from the pin file. A node
+ * cannot claim too much, because a height needs a commit certificate. It can be behind, so this
+ * class also waits for a block that was made after it began to ask.
+ */
+final class CertifiedHeights {
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+
+  /** A certificate holds only a quorum, so one block does not show that the key is out of use. */
+  private static final int WATCHED_BLOCKS = 12;
+
+  /** A chain that needs the key is watched for this many of its block intervals, at least. */
+  private static final int WATCHED_INTERVALS = 3;
+
+  private final List<NodeHttpClient> nodes = new ArrayList<>();
+  private final Map<ChainKind, ChainTip> tips = new EnumMap<>(ChainKind.class);
+  private final Map<NodeHttpClient, RemoteProofs> proofs = new HashMap<>();
+  private final long beganMillis = System.currentTimeMillis();
+  private final long newFromMillis = newBlocksFromMillis();
+  private final OperatorShell shell;
+
+  /** Shared by all nodes, so that one honest node exposes the keys that have left. */
+  private final LightClient client;
+
+  /** The validator's keys, oldest first. */
+  private final List<PublicKey> keys;
+
+  private boolean isMember;
+
+  /** Whether a node has shown a block at or above the split of its chain. */
+  private boolean hasSplit;
+
+  /**
+   * Whether the last poll has shown a block from the future. No timestamp then proves a block new.
+   */
+  private boolean isUndated;
+
+  private Optional<UnclosedSource> unclosed = Optional.empty();
+
+  private final Set<Hash> newBlocks = new HashSet<>();
+
+  /**
+   * Fetches the genesis from each node, verifies it against the pin file, and chooses the pair to
+   * recover. A node that fails, here or later, is skipped with a note. The error of the last
+   * remaining node ends the command.
+   *
+   * @param stored what the owner of the signing state has kept
+   */
+  CertifiedHeights(
+      List<NodeHttpClient> named,
+      Path pins,
+      List<PublicKey> keys,
+      RemoteGenesis.Own stored,
+      OperatorShell shell)
+      throws ConfigException {
+    this.shell = shell;
+    this.keys = keys;
+    Map<NodeHttpClient, LightClient> clients = new LinkedHashMap<>();
+    List<UpgradeCertificate> upgrades = new ArrayList<>(stored.certificates());
+    nodes.addAll(named);
+    for (NodeHttpClient node : named) {
+      try {
+        upgrades.addAll(RemoteGenesis.upgrades(node));
+        clients.put(node, RemoteGenesis.certified(node, pins, stored));
+      } catch (OperatorError failure) {
+        skip(node, failure);
+      }
+    }
+    clients.forEach(
+        (node, one) -> {
+          one.show(upgrades);
+          if (one.upgradedBy()
+              .filter(upgrade -> !isIn(upgrade.stayers()) && !isPassedBy(upgrade))
+              .isPresent()) {
+            skip(node, upgraded(node, one.pair().id()));
+          }
+        });
+    client = choose(nodes.stream().map(node -> requireNonNull(clients.get(node))).toList());
+    clients.forEach(
+        (node, one) -> {
+          if (nodes.contains(node) && !one.pair().id().equals(pair().id())) {
+            skip(node, OperatorError.no("It runs the earlier chains " + one.pair().id() + "."));
+          }
+        });
+  }
+
+  /**
+   * A validator that is a member of old and new chains has a choice, and the newest nodes make it.
+   */
+  private LightClient choose(List<LightClient> clients) {
+    LightClient newest =
+        Collections.max(
+            clients, Comparator.comparing(one -> one.pair().id(), GenesisPairId.BY_SUCCESSION));
+    if (!isIn(newest.pair().committee())
+        && clients.stream().anyMatch(one -> !one.pair().id().equals(newest.pair().id()))) {
+      throw OperatorError.no(
+          "The nodes run different generations. Name only nodes of this validator's chains.");
+    }
+    return newest;
+  }
+
+  private boolean isIn(Committee committee) {
+    return keys.stream().anyMatch(committee::contains)
+        || committee.key(new ValidatorId(keys.getFirst())).isPresent();
+  }
+
+  /** The node of a former validator stays on the old chains at a handover, like any observer. */
+  private boolean isPassedBy(UpgradeCertificate upgrade) {
+    return Progression.isFinal(upgrade.terms().targetNetwork())
+        && !isIn(upgrade.committee())
+        && !isIn(upgrade.terms().successor());
+  }
+
+  private static OperatorError upgraded(NodeHttpClient node, GenesisPairId pair) {
+    return OperatorError.no(
+        lenientFormat(
+            "%s runs %s, which has been upgraded and continues without this validator. Name a node of the new chains.",
+            node, pair));
+  }
+
+  /**
+   * Returns the earliest time, in milliseconds since the Unix epoch, of a block that was surely
+   * made after now. A dishonest proposer can date its block ahead.
+   */
+  static long newBlocksFromMillis() {
+    return System.currentTimeMillis() + BlockExecutor.MAX_DRIFT_MILLIS;
+  }
+
+  /**
+   * Returns what {@link #watch} has proven, with the chosen watermarks. New blocks above a split
+   * say nothing about the new chains, and neither do Delta's, which closes later than Alpha.
+   */
+  Recovery recovery(Map<ChainId, Position> watermarks) {
+    boolean precedesUpgrade =
+        requireNonNull(tips.get(ChainKind.ALPHA)).advancesWithoutKey()
+            && !hasSplit
+            && client.upgradedBy().isEmpty();
+    return precedesUpgrade
+        ? Recovery.beforeAnyUpgrade(watermarks)
+        : new Recovery(watermarks, isUndated ? Recovery.UNDATED : newFromMillis);
+  }
+
+  /** Returns a node that runs {@link #pair}. */
+  NodeHttpClient source() {
+    return nodes.getFirst();
+  }
+
+  GenesisPair pair() {
+    return client.pair();
+  }
+
+  List<UpgradeCertificate> upgrades() {
+    return client.upgrades();
+  }
+
+  /** Returns the split of the source Alpha, if {@link #watch} has found its Delta still open. */
+  Optional<CommitteeChange> unclosedSplit() {
+    return unclosed.map(UnclosedSource::alphaSplit);
+  }
+
+  /** Returns whether a chain is one of {@link #pair}, or of an earlier generation. */
+  boolean continues(ChainId own) {
+    ChainId asked = pair().id().chain(own.kind());
+    return asked.equals(own)
+        || (asked.isLaterThan(own)
+            && pair().alpha().header().predecessor().isPresent()
+            && upgrades().stream()
+                .map(upgrade -> UpgradeCertificates.source(upgrade).chain(own.kind()))
+                .filter(own::hasPlaceOf)
+                .allMatch(own::equals));
+  }
+
+  /**
+   * Polls the nodes until each chain has made enough blocks without the key, or until {@code
+   * patience} has passed. A chain that needs the key is watched too, because it makes blocks only
+   * if another process has that key.
+   *
+   * @throws OperatorError with exit code 10 if a new block carries the key's signature
+   */
+  List<ChainTip> watch(Duration patience) throws InterruptedException {
+    MonotonicClock clock = MonotonicClock.system();
+    long end = clock.millis() + patience.toMillis();
+    long began = clock.millis();
+    while (true) {
+      pollAll();
+      boolean seenEnough = newBlocks.size() >= WATCHED_BLOCKS;
+      boolean isSettled =
+          tips.values().stream()
+              .allMatch(tip -> (tip.advancesWithoutKey() && seenEnough) || tip.needsKey());
+      long earliest =
+          began + Math.max(BlockExecutor.MAX_DRIFT_MILLIS, WATCHED_INTERVALS * intervalMillis());
+      if (clock.millis() >= (isSettled ? Math.min(earliest, end) : end)) {
+        unclosed = askSource();
+        return Stream.concat(tips.values().stream(), unclosed.stream().map(UnclosedSource::delta))
+            .toList();
+      }
+      Thread.sleep(POLL_INTERVAL);
+    }
+  }
+
+  /** Returns the block interval that Alpha's newest proven committee has. */
+  private long intervalMillis() {
+    return requireNonNull(tips.get(ChainKind.ALPHA))
+        .lastChange()
+        .flatMap(change -> change.next().parameters())
+        .orElse(pair().alpha().parameters().chain())
+        .blockIntervalMillis();
+  }
+
+  /** Returns the pair that an empty home should start from, after {@link #watch}. */
+  Optional<GenesisPair> startingPair() {
+    return unclosed
+        .map(UnclosedSource::pair)
+        .or(
+            () ->
+                Optional.of(pair())
+                    .filter(pair -> pair.alpha().header().predecessor().isPresent()));
+  }
+
+  private Optional<UnclosedSource> askSource() {
+    if (upgrades().isEmpty() || tips.values().stream().allMatch(tip -> tip.height() > 0)) {
+      return Optional.empty();
+    }
+    List<UnclosedSource> answers = new ArrayList<>();
+    for (NodeHttpClient node : nodes) {
+      try {
+        UnclosedSource.ask(new RemoteProofs(node, client), upgrades().getLast(), keys)
+            .ifPresent(answers::add);
+      } catch (OperatorError failure) {
+        shell.say("note: cannot tell whether the old Delta has closed: " + failure.getMessage());
+      }
+    }
+    return answers.stream().max(Comparator.comparingLong(source -> source.delta().height()));
+  }
+
+  /** Returns whether a key is a founder, or was a member during {@link #watch}. */
+  boolean knowsValidator() {
+    return isMember || isIn(pair().committee());
+  }
+
+  /**
+   * A newly shown change discards all earlier answers, because departed keys may have given them.
+   */
+  private void pollAll() {
+    tips.putAll(
+        client.settled(
+            () -> {
+              isUndated = false;
+              ChainTip alpha = poll(ChainKind.ALPHA);
+              ChainTip delta = pollDelta(alpha);
+              tips.clear();
+              return Map.of(ChainKind.ALPHA, alpha, ChainKind.DELTA, delta);
+            }));
+  }
+
+  /** Delta has no block before Alpha reaches its gate, and until then the same committee. */
+  private ChainTip pollDelta(ChainTip alpha) {
+    return alpha.height() < pair().delta().header().deltaMinAlphaBlocks()
+        ? new ChainTip(
+            pair().id().chain(ChainKind.DELTA),
+            0,
+            alpha.needsKey(),
+            alpha.advancesWithoutKey(),
+            Optional.empty())
+        : poll(ChainKind.DELTA);
+  }
+
+  private ChainTip poll(ChainKind kind) {
+    Optional<ChainTip> before = Optional.ofNullable(tips.get(kind));
+    List<ChainTip> answers = new ArrayList<>(before.stream().toList());
+    for (NodeHttpClient node : List.copyOf(nodes)) {
+      try {
+        answers.add(ask(node, kind, before));
+      } catch (OperatorError failure) {
+        if (failure.exitCode() == ExitCode.SAFETY_STOP) {
+          throw failure;
+        }
+        skip(node, failure);
+      }
+    }
+    return answers.stream().reduce((a, b) -> b.height() > a.height() ? b : a).orElseThrow();
+  }
+
+  private ChainTip ask(NodeHttpClient node, ChainKind kind, Optional<ChainTip> before) {
+    RemoteProofs asked = proofs.computeIfAbsent(node, one -> new RemoteProofs(one, client));
+    if (awaitsFirstBlock(asked, kind)) {
+      boolean needed = keys.stream().anyMatch(key -> ChainTip.isNeeded(key, pair().committee()));
+      return new ChainTip(pair().id().chain(kind), 0, needed, false, Optional.empty());
+    }
+    // Delta may need this very validator to make the change that Alpha has made.
+    ProvenEntry latest = asked.proveEvenIfBehind(kind, keys.getFirst());
+    Optional<Header> made =
+        latest
+            .header()
+            .filter(header -> before.filter(tip -> header.height() > tip.height()).isPresent())
+            .filter(header -> header.timeMillis() >= beganMillis);
+    made.ifPresent(header -> requireUnsigned(node, latest, header));
+    isUndated |=
+        latest
+            .header()
+            .filter(
+                header -> BlockAge.of(System.currentTimeMillis() - header.timeMillis()).isEmpty())
+            .isPresent();
+    Committee next = latest.trust().committee(latest.height() + 1, latest.split());
+    PublicKey key = keys.stream().filter(next::contains).findFirst().orElse(keys.getLast());
+    isMember |= next.contains(key);
+    Optional<PublicKey> lacking =
+        next.key(new ValidatorId(keys.getFirst())).filter(named -> !keys.contains(named));
+    if (lacking.isPresent()) {
+      throw OperatorError.no(
+          "This validator now signs with the key "
+              + lacking.get().hex()
+              + ". Restore that key first. If another operator has replaced you, run this node without a validator key.");
+    }
+    boolean splits =
+        latest.split().isPresent() || latest.header().flatMap(Header::upgrade).isPresent();
+    hasSplit |= splits;
+    if (latest.split().isPresent()
+        && !next.contains(key)
+        && client.upgradedBy().filter(this::isPassedBy).isEmpty()) {
+      throw upgraded(node, pair().id());
+    }
+    return new ChainTip(
+        latest.trust().chain(),
+        latest.height(),
+        ChainTip.isNeeded(key, next),
+        made.filter(header -> header.timeMillis() >= newFromMillis && !isUndated).isPresent(),
+        asked.lastChange(latest));
+  }
+
+  /** A node cannot open a Delta that inherits its accounts before the old one has closed. */
+  private boolean awaitsFirstBlock(RemoteProofs asked, ChainKind kind) {
+    try {
+      return asked.awaitsFirstBlock(kind);
+    } catch (OperatorError failure) {
+      if (kind == ChainKind.DELTA
+          && NodeHttpClient.isChainNotOpen(failure)
+          && !upgrades().isEmpty()
+          && UnclosedSource.ask(asked, upgrades().getLast(), keys).isPresent()) {
+        return true;
+      }
+      throw failure;
+    }
+  }
+
+  private void requireUnsigned(NodeHttpClient node, ProvenEntry latest, Header header) {
+    JsonNode block =
+        node.get("/network/" + header.chain().kind().label() + "/block/" + header.height());
+    CommitCertificate certificate =
+        ProvenEntry.canonical(block.path("certificate"), CommitCertificate.CODEC, node);
+    LightClient.require(latest.trust().checkHeader(header, certificate, latest.split()), node);
+    newBlocks.add(header.hash());
+    if (keys.contains(header.proposer())
+        || !new OwnSignatures(keys::contains).in(certificate).isEmpty()) {
+      throw OperatorError.safetyStop(
+          lenientFormat(
+              "This validator's key has just signed block %s of %s. Stop the other process that"
+                  + " uses the key, and run this command again.",
+              header.height(), header.chain()));
+    }
+  }
+
+  private void skip(NodeHttpClient node, OperatorError failure) {
+    nodes.remove(node);
+    if (nodes.isEmpty()) {
+      throw failure;
+    }
+    shell.say("note: skipping " + node + ": " + failure.getMessage());
+  }
+}

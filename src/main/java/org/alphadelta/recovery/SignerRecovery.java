@@ -1,0 +1,338 @@
+package org.alphadelta.recovery;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.alphadelta.access.CommandContext;
+import org.alphadelta.access.HomeFiles;
+import org.alphadelta.access.ProgressDisplay;
+import org.alphadelta.backup.SignStates;
+import org.alphadelta.client.NodeHttpClient;
+import org.alphadelta.client.RemoteGenesis;
+import org.alphadelta.cluster.PausedDatabase;
+import org.alphadelta.config.ConfigException;
+import org.alphadelta.config.ConfigKeys;
+import org.alphadelta.config.NodeConfig;
+import org.alphadelta.config.PinFile;
+import org.alphadelta.consensus.message.Position;
+import org.alphadelta.consensus.signing.Bar;
+import org.alphadelta.consensus.signing.SignRecord;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.crypto.MissingKey;
+import org.alphadelta.crypto.ValidatorKeys;
+import org.alphadelta.genesis.FollowPolicy;
+import org.alphadelta.genesis.FollowRule;
+import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.genesis.UpgradeCertificates;
+import org.alphadelta.signer.serve.SignerHome;
+import org.alphadelta.store.chain.ChainPointer;
+import org.alphadelta.store.chain.HomeView;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.signing.Recovery;
+import org.alphadelta.store.signing.SigningHold;
+
+/**
+ * Lets a validator sign again after its signing state was lost or restored (ADR 131). {@link
+ * CertifiedHeights} asks the chains, {@link ChainTip} chooses the watermarks, and the {@link
+ * StateOwner} stores them once the operator has accepted all of them.
+ */
+public final class SignerRecovery {
+  /**
+   * The operator's choices.
+   *
+   * @param home a stopped signer's directory, a stopped node's home, or any machine of a cluster
+   * @param nodes the public ports of other nodes, which are not trusted
+   * @param pins the pin file from which their answers are verified; empty for that of the home
+   * @param patience how long to watch the chains at most
+   * @param acceptsRisk whether to continue although no position is provably safe
+   * @param isNewKey whether the operator declares that the key has never signed
+   */
+  public record Request(
+      Path home,
+      List<URI> nodes,
+      Optional<Path> pins,
+      Duration patience,
+      boolean acceptsRisk,
+      boolean isNewKey) {}
+
+  /**
+   * The end of a recovery.
+   *
+   * @param states the signing state of each chain; empty if no recovery was needed
+   * @param outcome a summary for the operator
+   */
+  public record Result(List<SignRecord> states, String outcome) {}
+
+  private final Request request;
+  private final CommandContext context;
+  private final ProgressDisplay progress;
+  private final Consumer<String> confirmation;
+
+  /** {@code confirmation} receives a warning before anything is stored, and throws to cancel. */
+  public SignerRecovery(
+      Request request,
+      CommandContext context,
+      ProgressDisplay progress,
+      Consumer<String> confirmation) {
+    this.request = request;
+    this.context = context;
+    this.progress = progress;
+    this.confirmation = confirmation;
+  }
+
+  /**
+   * Finds the owner of the signing state, and stores new watermarks there. Fails with exit code 3
+   * if the validator must not sign again on these terms, and with 2 if the request lacks something.
+   */
+  public Result recoverSigningState() throws IOException, ConfigException, InterruptedException {
+    SignerHome signer = SignerHome.of(request.home());
+    HomeLayout layout = signer.exists() ? signer.layout() : new HomeLayout(request.home());
+    if (SigningHold.of(layout).stopped().isSet()) {
+      throw OperatorError.no(
+          request.home()
+              + " has stopped signing for good, and no recovery changes that. Go on with docs/runbooks/lost-quorum.md.");
+    }
+    if (signer.exists()) {
+      return recoverOwner(StateOwner.of(signer), Optional.empty());
+    }
+    SigningHold.of(layout).requireWhole();
+    NodeConfig config = HomeFiles.config(HomeFiles.existing(request.home()), context);
+    if (config.hasRemoteSigner()) {
+      return new Result(
+          List.of(),
+          "Nothing is needed here, because the remote signer owns the signing state. If the signer has lost it, run this command on the signer's directory.");
+    }
+    if (!config.clustered()) {
+      return recoverOwner(StateOwner.of(config.home()), Optional.of(config));
+    }
+    Optional<PausedDatabase> paused = PausedDatabase.of(config);
+    return paused.isPresent()
+        ? recoverOwner(StateOwner.of(config, paused.get()), Optional.empty())
+        : new Result(
+            List.of(),
+            "Nothing is needed, because the database is not known to have lost a signature. If you have restored it, run 'adn cluster recover --restored' first.");
+  }
+
+  /** {@code node} is present if the owner is the home of a node. */
+  private Result recoverOwner(StateOwner owner, Optional<NodeConfig> node)
+      throws IOException, ConfigException, InterruptedException {
+    try (owner) {
+      if (owner.states().stream().anyMatch(SignRecord::isAtSigner)) {
+        context
+            .shell()
+            .say(
+                "note: a remote signer has had this validator's keys. Make sure that it never runs again.");
+      }
+      if (request.isNewKey()) {
+        declareNew(owner);
+      } else if (!request.nodes().isEmpty()) {
+        askChains(owner, node);
+      } else {
+        continueAlone(owner);
+      }
+      return new Result(owner.states(), "The validator may sign again.");
+    }
+  }
+
+  private void declareNew(StateOwner owner) {
+    if (!request.nodes().isEmpty() || request.acceptsRisk()) {
+      throw OperatorError.usage("--new-key asks no node. Give it alone, or leave it out.");
+    }
+    if (!owner.states().isEmpty() || owner.keys().size() > 1 || owner.origin().hasStarted()) {
+      throw OperatorError.no("This validator has been in use. Give --node in place of --new-key.");
+    }
+    confirmation.accept(
+        "The key will sign from height 1. If it has ever signed, it can sign twice.");
+    owner.origin().declareNew();
+  }
+
+  private void continueAlone(StateOwner owner) {
+    Map<ChainId, Position> ends = owner.recordedEnds();
+    if (!request.acceptsRisk() || ends.isEmpty()) {
+      throw OperatorError.usage(
+          "Add --node with the URL of a current node, which supplies the certified heights.");
+    }
+    ends.forEach(
+        (chain, end) ->
+            context
+                .shell()
+                .say(
+                    lenientFormat(
+                        "The validator will continue on %s after %s.", chain, end.describe())));
+    for (UpgradeCertificate upgrade : owner.certificates()) {
+      GenesisPairId target = UpgradeCertificates.successor(upgrade.terms());
+      if (ends.keySet().stream().allMatch(target.chain(ChainKind.ALPHA)::isLaterThan)) {
+        context
+            .shell()
+            .say(
+                "The network has moved to "
+                    + target
+                    + ". If this validator has followed since its records end, do not go on: add --node with a node of its newest chains.");
+      }
+    }
+    var recovery = new Recovery(ends, CertifiedHeights.newBlocksFromMillis());
+    confirmRecovery(
+        owner,
+        recovery,
+        "That is where its records end. If it has signed since, it will sign those heights twice, which can fork the chain.");
+    owner.store(recovery);
+  }
+
+  private void askChains(StateOwner owner, Optional<NodeConfig> node)
+      throws ConfigException, InterruptedException {
+    Path pinFile = pinFile();
+    progress.busy("Watching the chains");
+    var heights =
+        new CertifiedHeights(
+            request.nodes().stream().map(NodeHttpClient::at).toList(),
+            pinFile,
+            owner.keys(),
+            new RemoteGenesis.Own(
+                owner.certificates(), new HomeView(new HomeLayout(request.home())).changes()),
+            context.shell());
+    requireOwnChains(owner, heights);
+    List<ChainTip> tips = heights.watch(request.patience());
+    progress.erase();
+    if (!heights.knowsValidator() && owner.states().isEmpty()) {
+      requireOwnKeys(owner, heights.pair().id());
+    }
+    Map<ChainId, Position> watermarks = new LinkedHashMap<>();
+    heights
+        .unclosedSplit()
+        .ifPresent(split -> watermarks.put(split.header().chain(), Position.BARRED));
+    List<ChainTip> open = tips.stream().filter(tip -> isOpen(owner, tip.chain(), heights)).toList();
+    for (ChainTip tip : open) {
+      watermarks.put(tip.chain(), tip.watermark(request.acceptsRisk()));
+      requireReachable(owner, tip);
+    }
+    Recovery recovery = heights.recovery(watermarks);
+    open.forEach(this::announceWatermark);
+    confirmRecovery(owner, recovery, "This cannot be undone.");
+    owner.follow(heights, tips);
+    WayForward way = new WayForward(heights, request.nodes());
+    List<String> notes =
+        node.isPresent()
+            ? way.prepare(node.get().home(), followPolicy(node.get(), owner), recovery)
+            : way.byHand();
+    owner.store(recovery);
+    notes.forEach(note -> context.shell().say("note: " + note));
+  }
+
+  /** Returns the follow policy with which the node of a home will start. */
+  private FollowPolicy followPolicy(NodeConfig node, StateOwner owner) throws ConfigException {
+    return new FollowPolicy(
+        new FollowRule(
+            node.settings().get(ConfigKeys.GENESIS_FOLLOW) == NodeConfig.Follow.SUCCESSION,
+            Optional.of(owner.origin().validator()),
+            context::runs,
+            Optional.empty(),
+            false),
+        Optional.of(new ValidatorKeys(owner.keys().stream().map(MissingKey::new).toList())),
+        PinFile.read(pinFile()),
+        new ChainPointer(owner.origin().disk(), node.home()).read());
+  }
+
+  private Path pinFile() {
+    return request
+        .pins()
+        .or(() -> Optional.of(new HomeLayout(request.home()).pins()).filter(Files::exists))
+        .orElseThrow(() -> OperatorError.usage("Add --pins with the network's pin file."));
+  }
+
+  /**
+   * An earlier recovery may have barred the old Delta, which then closes without this validator.
+   */
+  private static boolean isOpen(StateOwner owner, ChainId chain, CertifiedHeights heights) {
+    Optional<Bar> bar =
+        owner.states().stream()
+            .filter(state -> state.chain().equals(chain))
+            .findFirst()
+            .flatMap(SignRecord::bar);
+    if (bar.isPresent() && heights.pair().id().chain(chain.kind()).equals(chain)) {
+      throw OperatorError.no(
+          lenientFormat(
+              "This validator never signs on %s again, because %s. See docs/runbooks/not-signing.md#a-barred-chain.",
+              chain, bar.get().reason()));
+    }
+    return bar.isEmpty();
+  }
+
+  /** Recovery bars every other chain, so the nodes' chains must continue the owner's. */
+  private static void requireOwnChains(StateOwner owner, CertifiedHeights heights) {
+    Optional<ChainId> other = owner.usedChains().filter(own -> !heights.continues(own)).findFirst();
+    if (other.isPresent()) {
+      throw OperatorError.no(
+          lenientFormat(
+              "This validator has run %s, but the nodes run %s. Name nodes of its newest chains.",
+              other.get(), heights.pair().id()));
+    }
+  }
+
+  /**
+   * The keys that 'adn init' has made a moment ago are a mistake. Those of an applicant are not.
+   */
+  private void requireOwnKeys(StateOwner owner, GenesisPairId pair) {
+    String found = owner.origin().validator().brief() + " is not a validator of " + pair + ".";
+    if (owner.origin().isKnown() || !SignStates.of(owner.origin().home()).isEmpty()) {
+      throw OperatorError.no(found + " Restore the keys from your backup first.");
+    }
+    context.shell().say("note: " + found);
+  }
+
+  private static void requireReachable(StateOwner owner, ChainTip tip) {
+    for (SignRecord state : owner.states()) {
+      if (state.chain().equals(tip.chain())
+          && state.isRaised()
+          && !tip.canPass(state.watermark())) {
+        throw OperatorError.no(
+            lenientFormat(
+                "The watermark is already at %s, which %s cannot reach from height %s. Name a more current node, or recover into a new directory.",
+                state.watermark().describe(), tip.chain(), tip.height()));
+      }
+    }
+  }
+
+  private void announceWatermark(ChainTip tip) {
+    Position watermark = tip.watermark(request.acceptsRisk());
+    context
+        .shell()
+        .say(
+            lenientFormat(
+                "The validator will refuse to sign on %s up to %s.%s",
+                tip.chain(),
+                watermark.describe(),
+                tip.hasSafePosition()
+                    ? ""
+                    : " It may sign twice above that. Compare the height with other operators, because nothing proves that these nodes are current."));
+  }
+
+  /** Says what becomes of the chains that the recovery does not cover, and asks the operator. */
+  private void confirmRecovery(StateOwner owner, Recovery recovery, String warning) {
+    Stream.concat(
+            owner.states().stream().map(SignRecord::chain), recovery.watermarks().keySet().stream())
+        .distinct()
+        .filter(recovery::bars)
+        .forEach(
+            chain -> context.shell().say("The validator will never sign on " + chain + " again."));
+    if (!recovery.precedesAnyUpgrade()) {
+      context
+          .shell()
+          .say(
+              "If an upgrade has already activated, its chains are barred until you repeat this command with one of their nodes. So are those of the next upgrade, if this validator is the whole committee.");
+    }
+    confirmation.accept(warning);
+  }
+}

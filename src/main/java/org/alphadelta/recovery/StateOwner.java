@@ -1,0 +1,222 @@
+package org.alphadelta.recovery;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.alphadelta.access.HomeFiles;
+import org.alphadelta.access.ScratchFolder;
+import org.alphadelta.access.SharedRecords;
+import org.alphadelta.backup.SignStates;
+import org.alphadelta.cluster.DatabaseRecords;
+import org.alphadelta.cluster.PausedDatabase;
+import org.alphadelta.config.NodeConfig;
+import org.alphadelta.consensus.message.Position;
+import org.alphadelta.consensus.message.SigningStep;
+import org.alphadelta.consensus.signing.SignRecord;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.ValidatorId;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.genesis.UpgradeCertificates;
+import org.alphadelta.ledger.CommitteeChange;
+import org.alphadelta.signer.serve.SignerHome;
+import org.alphadelta.store.chain.ChainPointer;
+import org.alphadelta.store.chain.StoredBlocks;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.HomeLock;
+import org.alphadelta.store.genesis.CachedGenesis;
+import org.alphadelta.store.genesis.CertificateStore;
+import org.alphadelta.store.genesis.GenesisCache;
+import org.alphadelta.store.genesis.GenesisFiles;
+import org.alphadelta.store.genesis.GenesisSummary;
+import org.alphadelta.store.signing.FollowedCommittee;
+import org.alphadelta.store.signing.Recovery;
+import org.alphadelta.store.signing.SigningHold;
+import org.alphadelta.store.signing.SigningOrigin;
+
+/**
+ * The owner of a validator's signing state during a recovery. It signs nothing until it is closed.
+ */
+sealed interface StateOwner extends Closeable {
+  /** Returns the origin of the owner's files, or of a copy of the database's. */
+  SigningOrigin origin();
+
+  /** Returns the validator's keys, oldest first. */
+  List<PublicKey> keys();
+
+  /** Stores what else the owner needs in order to continue on the verified chains. */
+  default void follow(CertifiedHeights heights, List<ChainTip> tips) {}
+
+  /** Raises the watermarks as {@link SigningOrigin#recover} does, and lets the owner sign again. */
+  default void store(Recovery recovery) {
+    origin().recover(recovery);
+  }
+
+  default List<SignRecord> states() {
+    return SignStates.of(origin().home()).values().stream()
+        .filter(state -> state.validator().equals(origin().validator()))
+        .toList();
+  }
+
+  /** Returns the upgrade certificates that the owner has stored. */
+  default List<UpgradeCertificate> certificates() {
+    return new CertificateStore(origin().disk(), origin().home()).all();
+  }
+
+  /** Returns the chains that the validator has run or signed on. */
+  default Stream<ChainId> usedChains() {
+    return Stream.concat(
+        new ChainPointer(origin().disk(), origin().home())
+            .read().map(pair -> pair.chain(ChainKind.ALPHA)).stream(),
+        states().stream()
+            .filter(state -> !state.watermark().equals(Position.NONE))
+            .map(SignRecord::chain));
+  }
+
+  /**
+   * Returns where each chain's signing state ends or, if that is lost, its stored blocks. The new
+   * chains of an upgrade that the validator has voted for may have neither yet.
+   */
+  default Map<ChainId, Position> recordedEnds() {
+    Map<ChainId, Position> ends = new LinkedHashMap<>();
+    for (UpgradeCertificate upgrade : certificates()) {
+      if (keys().stream().noneMatch(upgrade.stayers()::contains)) {
+        for (ChainKind kind : ChainKind.values()) {
+          ends.put(
+              UpgradeCertificates.successor(upgrade.terms()).chain(kind),
+              new Position(1, 0, SigningStep.NONE));
+        }
+      }
+    }
+    for (GenesisSummary known : GenesisFiles.read(origin().disk(), origin().home()).pairs()) {
+      for (ChainKind kind : ChainKind.values()) {
+        long stored = StoredBlocks.height(origin().home().blocks(known.pair(), kind));
+        ends.put(known.pair().chain(kind), new Position(stored + 1, 0, SigningStep.NONE));
+      }
+    }
+    states().stream()
+        .filter(state -> !state.isAtSigner())
+        .forEach(state -> ends.put(state.chain(), state.watermark()));
+    ends.values().removeIf(Position.BARRED::equals);
+    return ends;
+  }
+
+  static StateOwner of(SignerHome signer) {
+    return new AtSigner(
+        signer.origin(), signer.settings().publicKeys(), HomeLock.require(signer.layout()));
+  }
+
+  static StateOwner of(HomeLayout home) {
+    SharedRecords.requireNone(home);
+    SigningHold.of(home).requireNotRetired();
+    return new InHome(
+        new SigningOrigin(new FileDisk(), home, validator(home)),
+        keysIn(home),
+        HomeFiles.lock(home));
+  }
+
+  static StateOwner of(NodeConfig machine, PausedDatabase database) throws IOException {
+    ValidatorId validator = validator(machine.home());
+    ScratchFolder scratch = new ScratchFolder(Files.createTempDirectory("adn"));
+    HomeLayout copy = new HomeLayout(scratch.path());
+    DatabaseRecords.copySigning(machine, copy);
+    return new InDatabase(
+        database,
+        new SigningOrigin(new FileDisk(), copy, validator),
+        keysIn(machine.home()),
+        scratch);
+  }
+
+  private static ValidatorId validator(HomeLayout home) {
+    return home.validatorId()
+        .orElseThrow(
+            () ->
+                OperatorError.usage(
+                    home.validatorKey()
+                        + " is missing or unreadable. Restore it from your backup first."));
+  }
+
+  private static List<PublicKey> keysIn(HomeLayout home) {
+    return home.validatorKeyFiles().publicKeys();
+  }
+
+  /** A remote signer. */
+  record AtSigner(SigningOrigin origin, List<PublicKey> keys, HomeLock lock) implements StateOwner {
+    @Override
+    public void follow(CertifiedHeights heights, List<ChainTip> tips) {
+      heights
+          .unclosedSplit()
+          .ifPresent(
+              split ->
+                  new FollowedCommittee(origin.disk(), origin.home(), split.header().chain())
+                      .write(split));
+      for (ChainTip tip : tips) {
+        var followed = new FollowedCommittee(origin.disk(), origin.home(), tip.chain());
+        // A node that may be out of date must not lead the signer back to keys that have left.
+        if (tip.hasSafePosition() || epoch(tip.lastChange()) >= epoch(followed.read())) {
+          tip.lastChange().ifPresent(followed::write);
+        }
+      }
+    }
+
+    private static int epoch(Optional<CommitteeChange> last) {
+      return last.map(change -> change.header().nextEpoch()).orElse(0);
+    }
+
+    @Override
+    public void close() {
+      lock.close();
+    }
+  }
+
+  /** The database of a cluster whose machines have the keys. */
+  record InDatabase(
+      PausedDatabase database, SigningOrigin origin, List<PublicKey> keys, ScratchFolder scratch)
+      implements StateOwner {
+    @Override
+    public void store(Recovery recovery) {
+      database.resume(origin, recovery);
+    }
+
+    @Override
+    public void close() throws IOException {
+      scratch.close();
+    }
+  }
+
+  /** The home of a single machine that has the keys. */
+  record InHome(SigningOrigin origin, List<PublicKey> keys, HomeLock lock) implements StateOwner {
+    /** An empty home could not join new chains that still lack this governor's attestation. */
+    @Override
+    public void follow(CertifiedHeights heights, List<ChainTip> tips) {
+      Disk disk = origin.disk();
+      HomeLayout home = origin.home();
+      if (heights.startingPair().isPresent() && !disk.exists(home.genesisCache())) {
+        heights.upgrades().forEach(new CertificateStore(disk, home)::keep);
+        new GenesisCache(disk, home, cached -> Optional.empty())
+            .write(new CachedGenesis(heights.startingPair().orElseThrow(), List.of()));
+      }
+    }
+
+    /** A home that signs on its own account no longer awaits a move. */
+    @Override
+    public void store(Recovery recovery) {
+      origin.recover(recovery);
+      SigningHold.of(origin.home()).ticket().clear();
+    }
+
+    @Override
+    public void close() {
+      lock.close();
+    }
+  }
+}

@@ -1,0 +1,345 @@
+package org.alphadelta.relaunch;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import com.google.common.io.Closer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.alphadelta.client.LightClient;
+import org.alphadelta.client.RemoteGenesis;
+import org.alphadelta.config.ConfigException;
+import org.alphadelta.config.PinFile;
+import org.alphadelta.consensus.message.CommitCertificate;
+import org.alphadelta.consensus.message.SignedVote;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.Rejection;
+import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.CommitteeHistory;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.Header;
+import org.alphadelta.crypto.Ed25519;
+import org.alphadelta.genesis.Genesis;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.genesis.Inheritance;
+import org.alphadelta.genesis.Pins;
+import org.alphadelta.genesis.SourceAccounts;
+import org.alphadelta.genesis.StopReport;
+import org.alphadelta.genesis.Trust;
+import org.alphadelta.genesis.UpgradeCertificate;
+import org.alphadelta.genesis.UpgradeCertificates;
+import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.ChainOrigin;
+import org.alphadelta.ledger.SplitProof;
+import org.alphadelta.store.chain.ChainStart;
+import org.alphadelta.store.chain.HomeConversion;
+import org.alphadelta.store.chain.HomeView;
+import org.alphadelta.store.chain.InheritedStores;
+import org.alphadelta.store.chain.LevelBlockStore;
+import org.alphadelta.store.chain.SnapshotFiles;
+import org.alphadelta.store.chain.StoreFiles;
+import org.alphadelta.store.chain.StoredBlocks;
+import org.alphadelta.store.disk.Disk;
+import org.alphadelta.store.disk.FileDisk;
+import org.alphadelta.store.disk.HomeLayout;
+import org.alphadelta.store.disk.ReadOnlyDisk;
+import org.alphadelta.store.genesis.AttestationFile;
+import org.alphadelta.store.genesis.CertificateStore;
+
+/**
+ * Opens the chains of a home that anybody may have written, for a relaunch (ADR 167). Trust begins
+ * at the founder's pin file, as a wallet's does. The home supplies only proofs, and stays as it is.
+ * Methods fail with exit code 3 if a proof is false, and with 4 if the home lacks something.
+ */
+final class ForeignHome {
+  private static final SignatureVerifier VERIFIER = Ed25519.verifier();
+  private static final Disk READ_ONLY = new ReadOnlyDisk();
+
+  private final HomeView view;
+  private final Path pinFile;
+  private final Pins pins;
+  private final Map<Path, StopReport> reports;
+  private final HomeLayout scratch;
+  private final Closer closer;
+  private final Map<ChainId, DeadChain> opened = new LinkedHashMap<>();
+
+  /**
+   * Reads the pin file, which must not be the home's.
+   *
+   * @param scratch an empty directory that takes the copies of the stores
+   * @param closer closes those copies
+   */
+  ForeignHome(
+      HomeLayout home, Path pinFile, Map<Path, StopReport> reports, Path scratch, Closer closer)
+      throws ConfigException, IOException {
+    this.view = new HomeView(home);
+    this.pinFile = pinFile;
+    this.pins = PinFile.read(pinFile);
+    this.reports = reports;
+    this.scratch = new HomeLayout(scratch);
+    this.closer = closer;
+    if (pinFile.toAbsolutePath().normalize().startsWith(home.root())
+        || pinFile.toRealPath().startsWith(home.root().toRealPath())) {
+      throw OperatorError.usage(
+          pinFile
+              + " is part of the home that it should verify. Give --old-pins a file from a source that you trust.");
+    }
+  }
+
+  /** Returns the refusal of a home whose content is false or damaged. */
+  static OperatorError unproven(String why) {
+    return OperatorError.no(
+        "The old home is forged or damaged: "
+            + why.replaceFirst("\\.$", "")
+            + ". Use another node's copy.");
+  }
+
+  private static void require(Optional<Rejection> rejection) {
+    if (rejection.isPresent()) {
+      throw unproven(rejection.get().sentence());
+    }
+  }
+
+  private static OperatorError incomplete() {
+    return OperatorError.cannotTell(
+        "The home that --old-home names lacks a chain. " + DeadNetwork.FETCH);
+  }
+
+  /** Returns the genesis of every generation in the home. None is verified. */
+  List<GenesisPair> pairs() {
+    return view.pairs();
+  }
+
+  /** Returns every chain that was opened, including the sources of inherited accounts. */
+  Collection<DeadChain> opened() {
+    return opened.values();
+  }
+
+  /** Returns the newest pair that has a block, or for {@code stayers} the newest with a split. */
+  GenesisPair newest(boolean stayers) {
+    return pairs().stream()
+        .filter(pair -> stayers ? hasSplit(pair) : hasBlock(pair))
+        .max(Comparator.comparing(GenesisPair::id, GenesisPairId.BY_SUCCESSION))
+        .orElseThrow(
+            () ->
+                stayers
+                    ? OperatorError.cannotTell(
+                        "The founding file has restart.stayers, but no upgrade has split the chains of the old home. Remove that line, or use a stayer's home.")
+                    : incomplete());
+  }
+
+  private boolean hasSplit(GenesisPair pair) {
+    return view.hasStore(pair.id(), ChainKind.ALPHA)
+        && StoredBlocks.split(view.home().blocks(pair.id(), ChainKind.ALPHA)).isPresent();
+  }
+
+  private boolean hasBlock(GenesisPair pair) {
+    return Stream.of(ChainKind.values())
+        .anyMatch(
+            kind ->
+                (view.hasStore(pair.id(), kind)
+                        && StoredBlocks.height(view.home().blocks(pair.id(), kind)) > 0)
+                    || !certificates(pair.id().chain(kind), pair.committee()).isEmpty());
+  }
+
+  private Stream<StopReport.ChainEnd> ends(ChainId chain) {
+    return reports.values().stream()
+        .flatMap(report -> report.chains().stream())
+        .filter(end -> end.chain().equals(chain));
+  }
+
+  /** Returns the valid votes of a committee that the reports have on a chain. */
+  List<SignedVote> votes(ChainId chain, Committee committee) {
+    return ends(chain)
+        .flatMap(end -> DeadChain.validVotes(end).stream())
+        .filter(signed -> committee.contains(signed.vote().validator()))
+        .toList();
+  }
+
+  /** Returns what a committee certifies on a chain, by the precommits of all reports together. */
+  List<CommitCertificate> certificates(ChainId chain, Committee committee) {
+    return StopReport.precommits(votes(chain, committee).stream())
+        .filter(group -> DeadChain.isQuorum(group, committee))
+        .toList();
+  }
+
+  /**
+   * Opens Alpha and Delta, and executes the next blocks that the reports certify. If Delta is to
+   * inherit its accounts from a chain that has not closed yet, returns that chain in its place.
+   *
+   * @param stayers whether the chains go on after a split
+   */
+  List<DeadChain> open(GenesisPair pair, boolean stayers) throws IOException {
+    LightClient client = client(pair);
+    for (UpgradeCertificate upgrade : client.upgrades()) {
+      Stream.of(ChainKind.values()).forEach(kind -> requireNoRival(upgrade, kind));
+    }
+    DeadChain alpha = open(client, ChainKind.ALPHA, Optional.empty(), stayers);
+    return List.of(alpha, open(client, ChainKind.DELTA, Optional.of(alpha), stayers));
+  }
+
+  /** Compares the reports with what the home still has of a chain that an upgrade has ended. */
+  private void requireNoRival(UpgradeCertificate upgrade, ChainKind kind) {
+    GenesisPairId source = UpgradeCertificates.source(upgrade);
+    Optional<Path> store =
+        Optional.of(view.home().blocks(source, kind)).filter(any -> view.hasStore(source, kind));
+    Map<Long, Hash> proven = new HashMap<>();
+    if (kind == ChainKind.ALPHA) {
+      upgrade.history().blocks().forEach(block -> proven.put(block.height(), block.hash()));
+    }
+    CommitteeHistory committees =
+        store
+            .map(blocks -> StoredBlocks.committees(blocks, upgrade.founders()))
+            .orElse(CommitteeHistory.of(upgrade.committee()));
+    Optional<SplitProof> split = store.flatMap(StoredBlocks::split);
+    for (Committee signers : committees.from(0)) {
+      for (CommitCertificate other : certificates(source.chain(kind), signers)) {
+        long height = other.height();
+        Optional<Hash> own =
+            Optional.ofNullable(proven.get(height))
+                .or(() -> store.map(at -> StoredBlocks.hashes(at, Set.of(height)).get(height)));
+        if (own.filter(hash -> !hash.equals(other.value())).isPresent()
+            && committees.from(height).contains(signers)
+            && split.filter(at -> at.isBefore(height)).isEmpty()) {
+          throw DeadChain.forked("A stop report on " + source, kind, height);
+        }
+      }
+    }
+  }
+
+  private LightClient client(GenesisPair pair) {
+    if (pins.retires(pair.id())) {
+      throw tooNew(pair.id().toString());
+    }
+    List<UpgradeCertificate> upgrades = new CertificateStore(READ_ONLY, view.home()).all();
+    return RemoteGenesis.verified(
+        view.home().root(),
+        pair,
+        Trust.of(pins).withCertificates(upgrades, VERIFIER),
+        pinFile,
+        pinned -> pinned.genesis().isEmpty(),
+        () ->
+            Stream.concat(
+                    new AttestationFile(READ_ONLY, view.home(), pair.id()).read().stream(),
+                    upgrades.stream().flatMap(upgrade -> upgrade.attestations().stream()))
+                .filter(signed -> pins.areOf(signed.attestation().pair()))
+                .toList());
+  }
+
+  private OperatorError tooNew(String needed) {
+    return OperatorError.cannotTell(
+        lenientFormat(
+            "The last accounts are those of %s, but %s is newer and proves nothing about them. Give --old-pins the pin file from before that upgrade.",
+            needed, pinFile));
+  }
+
+  private DeadChain open(
+      LightClient client, ChainKind kind, Optional<DeadChain> alpha, boolean stayers)
+      throws IOException {
+    GenesisPair pair = client.pair();
+    Genesis genesis = pair.of(kind);
+    ChainId id = pair.id().chain(kind);
+    if (opened.containsKey(id)) {
+      return opened.get(id);
+    }
+    Path copy = Files.createDirectories(scratch.blocks(pair.id(), kind));
+    if (view.hasStore(pair.id(), kind)) {
+      new StoreFiles(view.home().blocks(pair.id(), kind)).linkTo(copy);
+      HomeConversion.requireRoomForCopy(copy);
+    } else if (genesis.header().inherits()) {
+      GenesisPair source =
+          view.genesis(UpgradeCertificates.source(creation(client)))
+              .orElseThrow(ForeignHome::incomplete);
+      List<DeadChain> chains = open(source, false);
+      if (kind == ChainKind.DELTA && chains.getLast().head().split().isEmpty()) {
+        return chains.getLast();
+      }
+      var stores =
+          new SourceAccounts.Stores(
+              source.alpha(), chains.getFirst().store(), Optional.of(chains.getLast().store()));
+      new InheritedStores(new FileDisk(), scratch)
+          .fromSource(pair, SourceAccounts.read(kind, stores).orElseThrow(ForeignHome::incomplete));
+    }
+    LevelBlockStore store = LevelBlockStore.open(copy);
+    closer.register(store::close);
+    ChainOrigin origin =
+        new ChainStart(store, new SnapshotFiles(READ_ONLY, view.home())).open(pair.id(), genesis);
+    DeadChain chain = new DeadChain(client, origin, store, alpha, stayers);
+    opened.put(id, chain);
+    reports.forEach(chain::show);
+    Optional<Inheritance> inherited =
+        store.height() == 0 && genesis.header().inherits()
+            ? Optional.of(proof(pair, origin, store))
+            : Optional.empty();
+    chain.catchUp();
+    if (inherited.isPresent() && store.height() == 0) {
+      requireLast(inherited.get(), client);
+    }
+    require(pins.block(id).flatMap(pin -> pin.checkStore(id, store)));
+    return chain;
+  }
+
+  /** Returns the certificate of the upgrade that has created a client's chains. */
+  private UpgradeCertificate creation(LightClient client) {
+    if (client.upgrades().isEmpty()) {
+      throw tooNew("the chains before " + client.pair().id());
+    }
+    return client.upgrades().getLast();
+  }
+
+  /** Before block 1, no header of a chain names the accounts that it has inherited. */
+  private static Inheritance proof(GenesisPair pair, ChainOrigin origin, LevelBlockStore store) {
+    Inheritance proof =
+        store
+            .inheritance()
+            .filter(one -> one.kind() == origin.chain().kind())
+            .filter(one -> one.root().equals(origin.state().accountsRoot()))
+            .orElseThrow(
+                () ->
+                    unproven("Nothing proves the accounts that " + origin.chain() + " inherits."));
+    require(proof.check(pair, VERIFIER));
+    return proof;
+  }
+
+  /** Keys that have left sign the split, so it must fit all else that is known of its chain. */
+  private void requireLast(Inheritance proof, LightClient client) {
+    if (!(proof instanceof Inheritance.FromSource from)) {
+      throw OperatorError.cannotTell(
+          lenientFormat(
+              "The old home has the certificate of %s block 1, but not the block. %s",
+              proof.kind(), DeadNetwork.FETCH));
+    }
+    UpgradeCertificate upgrade = creation(client);
+    Header split = from.closing().orElse(from.activation()).header();
+    ChainId source = UpgradeCertificates.source(upgrade).chain(proof.kind());
+    if (!from.history().equals(upgrade.history()) || !split.chain().equals(source)) {
+      throw unproven("Its inherited accounts are not from the certified upgrade.");
+    }
+    require(pins.block(source).flatMap(pin -> pin.checkBlock(split)));
+    List<Hash> splits =
+        ends(source)
+            .flatMap(end -> end.blocks().stream())
+            .filter(block -> block.header().upgrade().isPresent())
+            .map(Block::hash)
+            .toList();
+    for (CommitCertificate other : certificates(source, upgrade.committee())) {
+      if (!other.value().equals(split.hash())
+          && (other.height() == split.height() || splits.contains(other.value()))) {
+        throw DeadChain.forked("A stop report", source.kind(), other.height());
+      }
+    }
+  }
+}

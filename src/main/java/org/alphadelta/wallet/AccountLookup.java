@@ -1,0 +1,97 @@
+package org.alphadelta.wallet;
+
+import java.util.Optional;
+import org.alphadelta.api.json.ChainApi.CommitteeAtJson;
+import org.alphadelta.api.json.ChainApi.HeadJson;
+import org.alphadelta.client.NodeHttpClient;
+import org.alphadelta.client.RemoteGenesis;
+import org.alphadelta.client.RemoteProofs;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.genesis.GenesisPair;
+import org.alphadelta.ledger.CommitteeChange;
+
+/**
+ * Asks a node about an account. The answers are proven if {@code trusted} is present, and believed
+ * otherwise.
+ */
+public final class AccountLookup {
+  private AccountLookup() {}
+
+  /**
+   * Returns empty if the chain has not started on the node, or lacks a validator change of the
+   * other chain. Fails with exit code 3 if a proof is false.
+   */
+  public static Optional<Balance> readBalance(
+      NodeHttpClient client, Optional<RemoteProofs> trusted, ChainKind kind, Address address) {
+
+    try {
+      if (trusted.isPresent() && lacksProof(client, trusted.get().client().pair(), kind)) {
+        return Optional.empty();
+      }
+      return Optional.of(
+          trusted.isPresent()
+              ? Balance.proven(trusted.get(), kind, address)
+              : Balance.believed(client, kind, address));
+    } catch (OperatorError failure) {
+      if (NodeHttpClient.isChainNotOpen(failure) || isBehind(failure, trusted, kind)) {
+        return Optional.empty();
+      }
+      throw failure;
+    }
+  }
+
+  /**
+   * Returns the address of a validator's present key, or fails with exit code 3. With pins, the
+   * name must be proven too. Otherwise a node could prove anybody's balance for it.
+   */
+  public static Address resolveName(
+      String account, NodeHttpClient client, Optional<RemoteProofs> trusted, NetworkId network) {
+    Committee committee =
+        trusted
+            .map(AccountLookup::provenCommittee)
+            .orElseGet(
+                () ->
+                    RemoteGenesis.decoded(
+                        client
+                            .get("/network/alpha/committee/latest", CommitteeAtJson.class)
+                            .canonical(),
+                        Committee.CODEC));
+    return committee
+        .named(account)
+        .map(member -> new Address(network, member.key()))
+        .orElseThrow(
+            () ->
+                OperatorError.no(
+                    "No validator has the name "
+                        + account
+                        + ". 'adn validator list' shows the names. For your own account, give its key file."));
+  }
+
+  private static Committee provenCommittee(RemoteProofs proofs) {
+    Committee founders = proofs.client().pair().committee();
+    return proofs.awaitsFirstBlock(ChainKind.ALPHA)
+        ? founders
+        : proofs
+            .lastChange(proofs.head(ChainKind.ALPHA))
+            .map(CommitteeChange::next)
+            .orElse(founders);
+  }
+
+  /** A stalled Delta must not hide the balance on Alpha. */
+  private static boolean isBehind(
+      OperatorError failure, Optional<RemoteProofs> trusted, ChainKind kind) {
+    return failure.exitCode() == ExitCode.CANNOT_TELL
+        && trusted.flatMap(proofs -> proofs.client().checkCaughtUp(kind)).isPresent();
+  }
+
+  /** Only block 1 certifies the balances that a chain has inherited. */
+  private static boolean lacksProof(NodeHttpClient client, GenesisPair pair, ChainKind kind) {
+    return pair.of(kind).header().inherits()
+        && client.get("/network/" + kind + "/height/latest", HeadJson.class).height() == 0;
+  }
+}

@@ -1,0 +1,132 @@
+package org.alphadelta.wallet;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import java.util.Optional;
+import org.alphadelta.api.json.StateApi.AccountJson;
+import org.alphadelta.client.ChainReader;
+import org.alphadelta.client.ProvenChain;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Quantities;
+import org.alphadelta.core.chain.ChainParameters;
+import org.alphadelta.core.chain.RulesVersion;
+import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.Transaction;
+
+/**
+ * The fee of a transfer. The chain computes it at execution, and the sender signs only a limit.
+ *
+ * @param credits the most that the transfer can cost
+ * @param forNewAccount the part that is due only if the transfer creates the recipient's account
+ * @param isExact whether the transfer is known to cost all of {@code credits}
+ */
+public record Fee(long credits, long forNewAccount, boolean isExact) {
+  /** Returns the fee. {@code mayCreate} is false if the recipient is known to have an account. */
+  static Fee of(ChainParameters prices, Payload.TransferPublic transfer, boolean mayCreate) {
+    long most = transfer.fee(prices, mayCreate);
+    long forNewAccount = most - transfer.fee(prices, false);
+    return new Fee(most, forNewAccount, forNewAccount == 0);
+  }
+
+  /**
+   * Estimates the fee in the next block. The prices are proven, and the node says whether the
+   * recipient has an account.
+   */
+  static Fee expected(ProvenChain chain, Payload.TransferPublic transfer) {
+    ChainReader reader = chain.reader();
+    return of(
+        chain.prices(),
+        transfer,
+        reader.node().find(reader.path(reader.account(transfer.recipient()))).isEmpty());
+  }
+
+  /** Estimates the fee of a transaction, if it is a transfer on this chain. */
+  static Optional<Fee> expected(ProvenChain chain, Transaction transaction) {
+    return chain.id().equals(transaction.chain())
+            && transaction.payload() instanceof Payload.TransferPublic transfer
+        ? Optional.of(expected(chain, transfer))
+        : Optional.empty();
+  }
+
+  /**
+   * Returns the fee that a transfer has paid, proven from its block. Without the state before that
+   * block, it is not exact. Under rules that this build lacks, it is unknown.
+   */
+  static Optional<Fee> paid(ProvenChain proven, Block block, Transaction transaction) {
+    if (!(transaction.payload() instanceof Payload.TransferPublic transfer)) {
+      return Optional.empty();
+    }
+    ChainReader chain = proven.reader();
+    ChainParameters prices = proven.prices(block.height());
+    if (RulesVersion.check(prices.rulesVersion()).isPresent()) {
+      return Optional.empty();
+    }
+    Fee most = of(prices, transfer, true);
+    PublicKey to = transfer.recipient();
+    try {
+      boolean created =
+          !most.isExact
+              && isFirstToName(to, transaction, block)
+              && chain.value(chain.account(to), chain.parent(block.header())).isEmpty();
+      return Optional.of(
+          created ? new Fee(most.credits, most.forNewAccount, true) : of(prices, transfer, false));
+    } catch (OperatorError unproven) {
+      return Optional.of(most);
+    }
+  }
+
+  /** Returns whether no earlier transaction of the same block has created this account. */
+  private static boolean isFirstToName(PublicKey account, Transaction transaction, Block block) {
+    return block.transactions().stream()
+        .map(SignedTransaction::transaction)
+        .takeWhile(earlier -> !earlier.equals(transaction))
+        .noneMatch(
+            earlier ->
+                earlier.sender().equals(account)
+                    || (earlier.payload() instanceof Payload.TransferPublic paid
+                        && paid.recipient().equals(account)));
+  }
+
+  /**
+   * Returns sentences for the user if a transfer does not accept this fee. That transfer stays
+   * valid in case the fee falls, so its replacement must exclude it.
+   */
+  Optional<String> excess(Transaction transaction) {
+    return transaction.payload() instanceof Payload.TransferPublic transfer
+            && credits > transfer.maxFee()
+        ? Optional.of(
+            lenientFormat(
+                "The fee is %s, but the transfer accepts at most %s. To pay that fee, sign it with --max-fee %s and %s.",
+                Quantities.credits(credits),
+                Quantities.number(transfer.maxFee()),
+                credits,
+                transfer.idempotent()
+                    ? "the same --idempotency-key"
+                    : "--sequence " + transaction.sequence()))
+        : Optional.empty();
+  }
+
+  boolean isCovered(Payload.TransferPublic transfer, AccountJson sender) {
+    return transfer.amount() <= Math.max(0, sender.balance()) - credits;
+  }
+
+  @Override
+  public String toString() {
+    String most = Quantities.credits(credits);
+    if (forNewAccount == 0) {
+      return most;
+    }
+    return isExact
+        ? most
+            + ", including "
+            + Quantities.number(forNewAccount)
+            + " for the recipient's new account"
+        : most
+            + ", or "
+            + Quantities.credits(credits - forNewAccount)
+            + " if the recipient has an account by then";
+  }
+}

@@ -1,0 +1,118 @@
+package org.alphadelta.wallet;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import java.util.Optional;
+import org.alphadelta.api.json.ChainApi.TransactionStatusJson;
+import org.alphadelta.client.Deadline;
+import org.alphadelta.client.ProvenChain;
+import org.alphadelta.client.ProvenChains;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
+import org.alphadelta.crypto.Ed25519;
+import org.alphadelta.ledger.Block;
+import org.alphadelta.ledger.Payload.TransferPublic;
+import org.alphadelta.ledger.Receipt;
+import org.alphadelta.ledger.Transaction;
+
+/**
+ * Proves what has become of a transaction. The node's word only says where to look. Methods return
+ * empty while the outcome is open, and throw an {@link OperatorError} if a proof is false or
+ * missing.
+ */
+public record OutcomeProver(ProvenChains chains, Deadline deadline) {
+  /** Returns the final outcome of a transaction, or empty while none can be proven. */
+  public Optional<TxOutcome> of(Transaction sent) {
+    if (chains.runs(sent.chain()) || !chains.inherits(sent.chain())) {
+      return onOwnChain(sent);
+    }
+    // After a handover, or if it has skipped the last old blocks, a node has only the new chain.
+    return deadline.attempt(() -> onOwnChain(sent)).or(() -> Optional.of(onHeir(sent)));
+  }
+
+  private Optional<TxOutcome> onOwnChain(Transaction sent) {
+    Optional<Long> claimed =
+        chains.reader(sent.chain()).hint(sent.id()).flatMap(TransactionStatusJson::height);
+    ProvenChain chain = chains.prove(sent.chain(), sent.sender());
+    if (claimed.isPresent() && !chain.isAfterSplit(claimed.get()) && key(sent).isEmpty()) {
+      return Optional.of(inBlock(chain, claimed.get(), sent.id()));
+    }
+    Optional<TxOutcome> used = ifUsed(chain, sent);
+    if (used.isPresent()) {
+      return used;
+    }
+    if (chain.split().isPresent()) {
+      return Optional.of(
+          new TxOutcome.Missed(
+              deadline.attempt(() -> claimed.map(height -> inBlock(chain, height, sent.id())))));
+    }
+    return sent.payload() instanceof TransferPublic transfer
+            && transfer.isExpiredAt(chain.height() + 1)
+        ? Optional.of(new TxOutcome.Expired())
+        : Optional.empty();
+  }
+
+  /** A number that the new chain has found unused was also unused at the split. */
+  private TxOutcome onHeir(Transaction sent) {
+    return ifUsed(chains.prove(chains.running(sent.chain().kind()), sent.sender()), sent)
+        .orElse(new TxOutcome.Missed(Optional.empty()));
+  }
+
+  /** Returns empty if the idempotency key and the sequence number are both unused. */
+  private Optional<TxOutcome> ifUsed(ProvenChain chain, Transaction sent) {
+    Optional<Receipt> receipt = key(sent).flatMap(nonce -> chain.receipt(sent.sender(), nonce));
+    if (receipt.isPresent()) {
+      return Optional.of(new TxOutcome.KeyUsed(chain, sent.sender(), receipt.get()));
+    }
+    if (chain.account().nextSequence() <= sent.sequence()) {
+      return Optional.empty();
+    }
+    if (key(sent).isPresent()) {
+      return Optional.of(new TxOutcome.Replaced(Optional.empty()));
+    }
+    SequenceSearch.Place place =
+        new SequenceSearch(chain.reader(), sent.sender(), sent.sequence())
+            .find(chain.height(), deadline);
+    TxOutcome.Included user = inBlock(chain, place.height(), place.transaction());
+    return Optional.of(
+        isSamePayment(user.transaction(), sent) ? user : new TxOutcome.Replaced(Optional.of(user)));
+  }
+
+  /**
+   * Proves that a block holds a transaction. The block may be after the split. The sender's
+   * signature is verified too, so that not even old validator keys can invent a rival.
+   */
+  public static TxOutcome.Included inBlock(ProvenChain chain, long height, Hash id) {
+    Block block = chain.block(height).block();
+    return block.transactions().stream()
+        .filter(one -> one.id().equals(id) && one.transaction().chain().equals(chain.id()))
+        .findFirst()
+        .filter(one -> one.verify(Ed25519.verifier()))
+        .map(one -> new TxOutcome.Included(chain, block, one.transaction()))
+        .orElseThrow(
+            () ->
+                chain
+                    .reader()
+                    .lie(
+                        "not-in-block",
+                        lenientFormat(
+                            "Block %s does not hold a validly signed transaction %s.",
+                            height, id)));
+  }
+
+  private static boolean isSamePayment(Transaction one, Transaction other) {
+    return one.equals(other)
+        || (one.payload() instanceof TransferPublic first
+            && other.payload() instanceof TransferPublic second
+            && !first.nonce().isEmpty()
+            && first.nonce().equals(second.nonce())
+            && Receipt.termsOf(first).equals(Receipt.termsOf(second)));
+  }
+
+  /** Returns the nonce of an idempotent transfer. */
+  static Optional<Bytes> key(Transaction transaction) {
+    return transaction.payload() instanceof TransferPublic transfer && transfer.idempotent()
+        ? Optional.of(transfer.nonce())
+        : Optional.empty();
+  }
+}

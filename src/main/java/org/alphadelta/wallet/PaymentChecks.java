@@ -1,0 +1,190 @@
+package org.alphadelta.wallet;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.alphadelta.api.json.StateApi.AccountJson;
+import org.alphadelta.client.ProvenChain;
+import org.alphadelta.client.ProvenChains;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.Quantities;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
+import org.alphadelta.ledger.Payload;
+import org.alphadelta.ledger.Payload.TransferPublic;
+import org.alphadelta.ledger.Transaction;
+
+/**
+ * The checks before a transaction is sent.
+ *
+ * @param keySince the earliest generation in which an idempotency key may have been used
+ * @param afterSplit whether the user wants to pay on a chain that has been upgraded
+ */
+public record PaymentChecks(Delivery delivery, int keySince, boolean afterSplit) {
+  static final String UNPAID = "This command has paid nothing.";
+
+  /** The running chain, and the receipt of a transfer's idempotency key. */
+  record Look(ProvenChain chain, Optional<TxOutcome> receipt) {}
+
+  private ProvenChains chains() {
+    return delivery.prover().chains();
+  }
+
+  /**
+   * Returns the checks. Fails with exit code 2 if {@code keySince} is beyond the node's generation.
+   */
+  public static PaymentChecks of(Delivery delivery, int keySince, boolean afterSplit) {
+    ProvenChains chains = delivery.prover().chains();
+    // A number of days would switch the search for earlier payments off.
+    if (keySince > chains.pair().id().generation()) {
+      throw OperatorError.usage(
+          "--key-since takes a generation, and the node runs "
+              + chains.pair().id()
+              + ". Give that generation or an earlier one.");
+    }
+    return new PaymentChecks(delivery, keySince, afterSplit);
+  }
+
+  /** Reads from the node, and waits for it to restart, catch up or open a chain. */
+  <T> T read(Supplier<T> request) throws InterruptedException {
+    return read(request, true);
+  }
+
+  private <T> T read(Supplier<T> request, boolean isPatient) throws InterruptedException {
+    while (true) {
+      try {
+        chains().refresh();
+        return request.get();
+      } catch (OperatorError failure) {
+        if (!isPatient || !delivery.prover().deadline().pause()) {
+          throw new OperatorError(
+              failure.undecided().exitCode(), failure.lines().getFirst() + " " + UNPAID);
+        }
+      }
+    }
+  }
+
+  ProvenChain prove(ChainKind kind) {
+    return chains().prove(chains().running(kind), delivery.payer().key());
+  }
+
+  Look look(ChainKind kind, Payload payload) throws InterruptedException {
+    Optional<ReceiptSearch> search =
+        payload instanceof TransferPublic transfer && transfer.idempotent()
+            ? Optional.of(
+                new ReceiptSearch(chains(), delivery.payer().keys(), transfer.nonce(), keySince))
+            : Optional.empty();
+    Look here =
+        read(
+            () -> {
+              ProvenChain chain = prove(kind);
+              return new Look(chain, search.flatMap(key -> key.on(chain)));
+            });
+    return new Look(
+        here.chain(),
+        here.receipt().isPresent() || search.isEmpty()
+            ? here.receipt()
+            : read(() -> search.get().elsewhere(kind), false));
+  }
+
+  /** Sends exactly this transaction, unless its outcome is known already. */
+  public TransactionReport sendOnly(Transaction transaction) throws InterruptedException {
+    Look look = look(transaction.chain().kind(), transaction.payload());
+    ProvenChain chain = look.chain();
+    boolean isHere = chain.id().equals(transaction.chain());
+    Optional<TxOutcome> outcome =
+        look.receipt().isPresent() || (isHere && afterSplit)
+            ? look.receipt()
+            : read(() -> delivery.prover().of(transaction), delivery.waits());
+    if (outcome.isPresent()) {
+      return Verdicts.report(transaction, outcome.get());
+    }
+    requireOpen(chain);
+    Optional<Fee> fee = read(() -> Fee.expected(chain, transaction));
+    Delivery.Offer offer =
+        read(() -> delivery.isPending(transaction))
+            ? Delivery.Offer.ACCEPTED
+            : Delivery.Offer.UNSURE;
+    if (isHere && offer == Delivery.Offer.UNSURE) {
+      requireFit(
+          transaction, read(() -> chains().reader(chain.id()).available(chain.owner())), fee);
+      offer = delivery.offer(transaction);
+    }
+    return delivery
+        .follow(transaction, offer)
+        .map(end -> Verdicts.report(transaction, end))
+        .orElseGet(() -> TransactionReport.of(transaction, fee).pending());
+  }
+
+  /** A command that waits accepts another number than the next, because the node may be behind. */
+  private void requireFit(Transaction transaction, AccountJson sender, Optional<Fee> fee) {
+    if (transaction.sequence() == sender.nextSequence()) {
+      if (transaction.payload() instanceof TransferPublic transfer && fee.isPresent()) {
+        requireCovered(transaction, transfer, sender, fee.get());
+      }
+    } else if (!delivery.waits()) {
+      throw OperatorError.no(
+          lenientFormat(
+              "Nothing was sent: the sequence number is %s, but the next one on this node is %s. %s",
+              transaction.sequence(),
+              sender.nextSequence(),
+              transaction.sequence() < sender.nextSequence()
+                  ? "Another transaction has it, perhaps an earlier attempt of this payment. Add --wait to see which."
+                  : "Send the earlier transactions first. If the node is behind, add --wait."));
+    }
+  }
+
+  /** Returns whether an upgrade has closed a chain for this command. */
+  boolean isClosed(ProvenChain chain) {
+    return chain
+        .split()
+        .filter(last -> !afterSplit || last.nextCommittee().equals(Committee.EMPTY.hash()))
+        .isPresent();
+  }
+
+  void requireOpen(ProvenChain chain) {
+    if (isClosed(chain)) {
+      throw OperatorError.no(
+          lenientFormat(
+              "Nothing was sent: %s was upgraded at block %s, and later transfers do not count. Use a node of the new chain.",
+              chain.id(), chain.height()));
+    }
+  }
+
+  static void requireUnexpired(ProvenChain chain, TransferPublic transfer) {
+    if (transfer.isExpiredAt(chain.height() + 1)) {
+      throw OperatorError.no(
+          lenientFormat(
+              "Nothing was paid: --last-valid-height is %s, but %s is at height %s. Give a later height.",
+              transfer.lastValidHeight(), chain.id(), chain.height()));
+    }
+  }
+
+  /**
+   * Checks the highest fee and the balance. The own node checks the balance itself, after it has
+   * checked that the key is its own.
+   */
+  void requireCovered(
+      Transaction transaction, TransferPublic transfer, AccountJson sender, Fee fee) {
+    Optional<String> excess = fee.excess(transaction);
+    if (excess.isPresent()) {
+      throw OperatorError.no("Nothing was sent. " + excess.get());
+    }
+    if (delivery.payer() instanceof Payer.Local && !fee.isCovered(transfer, sender)) {
+      long most = Math.max(0, sender.balance()) - fee.credits();
+      throw OperatorError.no(
+          lenientFormat(
+              "Nothing was sent: %s has %s available on %s, too little for %s plus a fee of %s. %s",
+              new Address(transaction.chain().network(), transaction.sender()),
+              Quantities.credits(sender.balance()),
+              transaction.chain().kind(),
+              Quantities.credits(transfer.amount()),
+              Quantities.credits(fee.credits()),
+              most > 0
+                  ? "Send at most " + Quantities.credits(most) + "."
+                  : "Check the key and the chain, or fund the account."));
+    }
+  }
+}

@@ -1,0 +1,99 @@
+package org.alphadelta.wallet;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.client.ProvenChain;
+import org.alphadelta.client.ProvenChains;
+import org.alphadelta.client.RemoteGenesis;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.GenesisHeader;
+import org.alphadelta.genesis.GenesisPair;
+
+/**
+ * Looks for the receipt of an idempotency key, also where the chain's own rule does not reach:
+ * under a validator's other keys, before upgrades that did not inherit the accounts, and on the
+ * other chain.
+ *
+ * @param since the earliest generation in which the key may have been used
+ */
+record ReceiptSearch(ProvenChains chains, List<PublicKey> senders, Bytes nonce, int since) {
+  /**
+   * Searches beyond the running chain. Fails with exit code 4 unless every predecessor is accounted
+   * for.
+   */
+  Optional<TxOutcome> elsewhere(ChainKind kind) {
+    return beforeResets(kind).or(() -> onOtherChain(kind));
+  }
+
+  Optional<TxOutcome> on(ProvenChain chain) {
+    return senders.stream()
+        .<TxOutcome>flatMap(
+            sender ->
+                chain
+                    .receipt(sender, nonce)
+                    .map(found -> new TxOutcome.KeyUsed(chain, sender, found))
+                    .stream())
+        .findFirst();
+  }
+
+  private Optional<TxOutcome> beforeResets(ChainKind kind) {
+    List<GenesisHeader> line = chains.lineage();
+    for (int i = 0; i < line.size() && line.get(i).generation() > since; i++) {
+      GenesisHeader genesis = line.get(i);
+      if (i + 1 == line.size()) {
+        if (!genesis.inherits() || genesis.generation() - 1 > since) {
+          throw unknown(genesis, chains.node() + " does not know the earlier chains.");
+        }
+      } else if (line.get(i + 1).network() != genesis.network()) {
+        break;
+      } else if (!genesis.inherits()) {
+        Optional<TxOutcome> found = atSplit(line.get(i + 1), kind, genesis);
+        if (found.isPresent()) {
+          return found;
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Optional<TxOutcome> atSplit(GenesisHeader source, ChainKind kind, GenesisHeader target) {
+    try {
+      GenesisPair pair =
+          RemoteGenesis.earlier(chains.node(), source.network(), source.generation())
+              .filter(one -> one.alpha().header().equals(source))
+              .orElseThrow(() -> chains.reader(source.chain()).lacks("the blocks"));
+      ProvenChain old = chains.prove(pair.id().chain(kind));
+      if (old.split().isEmpty()) {
+        throw old.reader().lacks("the last block");
+      }
+      return on(old);
+    } catch (OperatorError unproven) {
+      throw unknown(target, unproven.lines().getFirst());
+    }
+  }
+
+  private static OperatorError unknown(GenesisHeader genesis, String why) {
+    return OperatorError.cannotTell(
+        lenientFormat(
+            "Cannot tell whether the idempotency key has paid before generation %s. %s If the key was not used before that upgrade, add --key-since %s.",
+            genesis.generation(), why, genesis.generation()));
+  }
+
+  /**
+   * This only catches a mistake, so a chain that is stalled or not open must not stop the payment.
+   */
+  private Optional<TxOutcome> onOtherChain(ChainKind kind) {
+    try {
+      return on(
+          chains.prove(
+              chains.running(kind == ChainKind.ALPHA ? ChainKind.DELTA : ChainKind.ALPHA)));
+    } catch (OperatorError unavailable) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,152 @@
+package org.alphadelta.wallet;
+
+import static com.google.common.base.Strings.lenientFormat;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.alphadelta.access.HashPrefix;
+import org.alphadelta.api.json.ChainApi.TransactionStatusJson;
+import org.alphadelta.api.json.HistoryApi;
+import org.alphadelta.client.ChainReader;
+import org.alphadelta.client.NodeHttpClient;
+import org.alphadelta.client.ProvenChain;
+import org.alphadelta.client.ProvenChains;
+import org.alphadelta.client.RemoteGenesis;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.ledger.SignedTransaction;
+import org.alphadelta.ledger.Transaction;
+
+/** Takes a node's word on a transaction, also on its chains from before an upgrade. */
+public record TransactionLookup(ProvenChains chains) {
+  /** What the node says, and about which chain. */
+  public record Found(ChainId chain, TransactionReport report) {}
+
+  /** A caller that {@code provesOutcome} can do without the node's index. */
+  public Found of(Transaction transaction, boolean provesOutcome) {
+    ChainReader reader = chains.reader(transaction.chain());
+    return of(
+        transaction,
+        provesOutcome ? reader.hint(transaction.id()) : reader.status(transaction.id()));
+  }
+
+  private Found of(Transaction transaction, Optional<TransactionStatusJson> status) {
+    Optional<Fee> fee = fee(transaction, status.flatMap(TransactionStatusJson::height));
+    return new Found(
+        transaction.chain(),
+        new TransactionReport(
+            transaction.id(),
+            Optional.of(transaction),
+            status.map(TransactionReport.Status::claimed),
+            fee));
+  }
+
+  /**
+   * Searches all of the node's chains, also those in its archive. A block counts before any other
+   * answer.
+   *
+   * @throws OperatorError with exit code 4 if the node has no record, or 3 if it sends another
+   *     transaction
+   */
+  public Found of(Hash id) {
+    List<Found> answers = new ArrayList<>();
+    List<OperatorError> unknown = new ArrayList<>();
+    for (ChainKind kind : ChainKind.values()) {
+      try {
+        chains
+            .node()
+            .find("/network/" + kind + "/transaction/" + id, TransactionStatusJson.class)
+            .ifPresent(status -> answers.add(of(id, holder(kind, status), status)));
+      } catch (OperatorError failure) {
+        if (!NodeHttpClient.isIndexUnavailable(failure)) {
+          throw failure;
+        }
+        unknown.add(failure);
+      }
+    }
+    if (answers.isEmpty() && !unknown.isEmpty()) {
+      throw unknown.getFirst();
+    }
+    return answers.stream()
+        .min(
+            Comparator.comparing(found -> found.report().status().orElseThrow().height().isEmpty()))
+        .orElseThrow(
+            () ->
+                OperatorError.cannotTell(
+                    lenientFormat(
+                        "%s has no record of transaction %s. It may not have reached this node, or be older than its records. Ask the node that it was sent to.",
+                        chains.node(), id)));
+  }
+
+  /** Asks the node for the whole id. Fails with exit code 2 if several match, or 4 if none does. */
+  public Hash complete(HashPrefix id) {
+    List<Hash> known =
+        chains.node().get("/v1/search?q=" + id, HistoryApi.MatchesJson.class).matches().stream()
+            .filter(
+                match -> match.kind().equals("transaction") && match.id().matches("[0-9a-f]{64}"))
+            .map(match -> Hash.ofHex(match.id()))
+            .toList();
+    return id.among(known)
+        .orElseThrow(
+            () ->
+                OperatorError.cannotTell(
+                    lenientFormat(
+                        "%s has no transaction %s in its blocks. For a pending or dropped one, give the whole id.",
+                        chains.node(), id)));
+  }
+
+  private ChainId holder(ChainKind kind, TransactionStatusJson status) {
+    return status
+        .chain()
+        .filter(at -> at.generation() >= 0)
+        .map(at -> new ChainId(at.network(), at.generation(), kind, at.genesisHash()))
+        .orElse(chains.running(kind));
+  }
+
+  private Found of(Hash id, ChainId chain, TransactionStatusJson status) {
+    if (status.transaction().isEmpty()) {
+      return new Found(
+          chain,
+          new TransactionReport(
+              id,
+              Optional.empty(),
+              Optional.of(TransactionReport.Status.claimed(status)),
+              Optional.empty()));
+    }
+    SignedTransaction signed =
+        RemoteGenesis.decoded(status.transaction().get().canonical(), SignedTransaction.CODEC);
+    if (!signed.id().equals(id)) {
+      throw OperatorError.no(
+          chains.node() + " sent another transaction than " + id + ". Try another node.");
+    }
+    return of(signed.transaction(), Optional.of(status));
+  }
+
+  private Optional<Fee> fee(Transaction transaction, Optional<Long> height) {
+    if (!chains.runs(transaction.chain())) {
+      return Optional.empty();
+    }
+    try {
+      ProvenChain chain = chains.prove(transaction.chain());
+      return height.isPresent()
+          ? Fee.paid(chain, chain.reader().block(height.get()).block(), transaction)
+          : Fee.expected(chain, transaction);
+    } catch (OperatorError unavailable) {
+      return Optional.empty();
+    }
+  }
+
+  /** Fails with exit code 4 unless the node runs this chain or a successor. */
+  public void requireRelated(ChainId signedFor) {
+    if (!chains.runs(signedFor) && !chains.succeeds(signedFor)) {
+      throw OperatorError.cannotTell(
+          lenientFormat(
+              "The transaction is signed for %s, but the node runs %s. Nothing was sent. Use a node of that chain. If its network has been relaunched, the file is void: check whether it had paid, and sign a new one.",
+              signedFor, chains.running(signedFor.kind())));
+    }
+  }
+}

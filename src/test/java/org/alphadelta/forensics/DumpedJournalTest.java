@@ -1,0 +1,59 @@
+package org.alphadelta.forensics;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.alphadelta.inspect.Histories;
+import org.alphadelta.inspect.read.RecordSource;
+import org.alphadelta.journal.JournalRecord;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("slow")
+class DumpedJournalTest {
+  @Test
+  void aLongAuditLeavesOnlyItsNewestEventsInADump(@TempDir Path directory) throws IOException {
+    List<JournalRecord> records = new ArrayList<>(Histories.decisions(2));
+    records.addAll(Histories.audit(DumpedJournal.MAX_AUDIT_EVENTS + 1));
+    Path file = directory.resolve("events.jsonl");
+
+    DumpedJournal.Writer.export(RecordSource.of(records), List.of("audit", "ratifier"), file);
+
+    assertThat(Files.readAllLines(file)).hasSize(2);
+    assertThat(Files.readAllLines(directory.resolve("newest-audit-events.jsonl")))
+        .hasSize(DumpedJournal.MAX_AUDIT_EVENTS)
+        .last()
+        .asString()
+        .contains(records.getLast().link().hex());
+  }
+
+  @Test
+  void theUnpackedSizeIsCountedWhateverTheHeadersSay(@TempDir Path directory) throws IOException {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
+      zip.putNextEntry(new ZipEntry("journal/events.jsonl"));
+      zip.write("\n".repeat(100_000).getBytes(StandardCharsets.UTF_8));
+    }
+    int statedSize = bytes.toString(StandardCharsets.ISO_8859_1).indexOf("PK\1\2") + 24;
+    byte[] lying = bytes.toByteArray();
+    ByteBuffer.wrap(lying).order(ByteOrder.LITTLE_ENDIAN).putInt(statedSize, 10);
+    Path file = Files.write(directory.resolve("dump.zip"), lying);
+
+    assertThatThrownBy(() -> DumpedJournal.open(file, 99_999))
+        .hasMessageContaining("unpacks to more");
+    assertThat(DumpedJournal.open(file, 100_000).orElseThrow().journal().findings())
+        .anyMatch(finding -> finding.what().contains("reading ended"));
+  }
+}
