@@ -32,7 +32,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "list",
     description = {
-      "List the proposed upgrades and validator changes, open ones first.",
+      "List the proposals of every kind, open ones first.",
       "With --home, it marks those that await this validator's vote."
     },
     footer = {

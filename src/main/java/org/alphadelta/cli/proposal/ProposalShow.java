@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "show",
     description = {
-      "Show a proposed upgrade or validator change, or check a draft.",
+      "Show a proposal of any kind, or check a draft.",
       "An upgrade is compared with the chains that it would replace. A validator change is shown with its votes and the committee that it would leave. A draft that breaks a rule of the chain exits with 3."
     },
     footer = {

@@ -43,7 +43,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "vote",
     description = {
-      "Vote on an upgrade or a validator change. A Yes cannot be changed, so the command first shows what it agrees to.",
+      "Vote on a proposal of any kind. A Yes cannot be changed, so the command first shows what it agrees to.",
       "On a validator change, only governors vote, a No is final too, and the proposer's No withdraws it. --wait then waits until the change is effective on both chains.",
       "On an upgrade, you can switch between No and Abstain "
           + CastBallot.MAX_CHANGES
