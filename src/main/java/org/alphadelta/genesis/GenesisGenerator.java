@@ -225,7 +225,7 @@ public final class GenesisGenerator {
     if (alpha.predecessor().isPresent()
         && Stream.of(pair.alpha(), pair.delta())
             .anyMatch(one -> one.parameters().restart().isPresent())) {
-      return impossible(ChainKind.ALPHA, "accounts of a restart", "none in an upgrade");
+      return impossible(ChainKind.ALPHA, "accounts of a relaunch", "none in an upgrade");
     }
     return firstDifference(alpha, alpha(pair.alpha().parameters(), alpha.predecessor()).header())
         .or(

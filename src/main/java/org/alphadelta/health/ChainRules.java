@@ -314,7 +314,7 @@ final class ChainRules {
     return switch (bar) {
       case RECOVERED_LATER ->
           "if the node does not move to them, run 'adn upgrade follow --node URL' with one of their nodes, and add --skip-closing for mainnet";
-      case STOPPED -> "go on with the restart in docs/runbooks/lost-quorum.md";
+      case STOPPED -> "go on with the relaunch in docs/runbooks/lost-quorum.md";
     };
   }
 

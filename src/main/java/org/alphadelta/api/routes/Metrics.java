@@ -55,7 +55,7 @@ final class Metrics {
       List.of(
           new PerNode(
               "adn_generation",
-              "Generation of the network: the number of times it has restarted from a new genesis",
+              "Generation of the network: the number of times it has started from a new genesis",
               NodeStatus::generation),
           new PerNode(
               "adn_genesis_verified",

@@ -146,7 +146,7 @@ public final class ProofCommand extends AdnCommand {
       throw OperatorError.cannotTell(
           "No fork of "
               + pair.id()
-              + " is proven. Give two nodes or homes that have certified blocks of both chains at the same heights. The chains after an upgrade or a restart have another genesis, and contradict nothing.");
+              + " is proven. Give two nodes or homes that have certified blocks of both chains at the same heights. The chains after an upgrade or a relaunch have another genesis, and contradict nothing.");
     }
     printForks(forks);
     if (!forks.isEmpty() && save.isPresent()) {

@@ -50,7 +50,7 @@ public enum ConditionCode implements Labeled {
       3,
       0,
       "not-signing",
-      "This validator is in the committee, but never signs on the chain again: it was recovered on later chains, or has stopped for a restart.",
+      "This validator is in the committee, but never signs on the chain again: it was recovered on later chains, or has stopped for a relaunch.",
       "No block ends this. 'adn signer status' shows the chains on which the validator may sign."),
   SIGNER_AWAY(
       CRITICAL,

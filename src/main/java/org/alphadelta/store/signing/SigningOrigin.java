@@ -93,7 +93,7 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
             .toList());
   }
 
-  /** A validator that has stopped for a restart must not sign on the chains of a late upgrade. */
+  /** A validator that has stopped for a relaunch must not sign on the chains of a late upgrade. */
   private SignRecord fresh(ChainId chain) {
     SignRecord fresh = SignRecord.fresh(chain, validator);
     return new SigningHold(disk, home).stopped().isSet() ? fresh.stoppedAfter(0) : fresh;

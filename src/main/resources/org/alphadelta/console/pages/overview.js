@@ -24,7 +24,7 @@ const ACTIVITIES = {
 };
 const BARS = {
   'recovered-later': 'Never again: the validator was recovered on later chains',
-  stopped: 'Never again: the validator has stopped for a restart',
+  stopped: 'Never again: the validator has stopped for a relaunch',
 };
 
 await stylesheet(new URL('overview.css', import.meta.url));
