@@ -144,6 +144,7 @@ nav:
   - The project:
       - project/README.md
       - project/CHANGELOG.md
+      - background/review-map.md
       - project/SECURITY.md
       - project/ARCHITECTURE.md
       - project/CONTRIBUTING.md
