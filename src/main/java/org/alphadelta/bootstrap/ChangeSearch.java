@@ -35,6 +35,20 @@ import org.pcollections.TreePVector;
  * Reads the validator changes and the split of one chain from peers, page by page, and shows each
  * peer's verified history to the node's {@link Trust}. A peer can withhold changes, so one honest
  * peer among many is what matters.
+ *
+ * <p>Each peer is read separately, beginning after the changes that this node has executed. A page
+ * is first verified as the continuation of that peer's earlier pages. Valid signatures do not make
+ * a history true, because keys that have left the committee can sign a rival one. So {@link Trust}
+ * decides what becomes of it:
+ *
+ * <ul>
+ *   <li>No history is trusted, for example because none has reached the pin. The peer's proofs are
+ *       kept, within a memory limit that all peers share.
+ *   <li>It agrees with the trusted history. The proofs are kept, and the longest are the search's
+ *       result.
+ *   <li>It contradicts the trusted history. The page is dropped, and so is the peer if the node's
+ *       trust rules that history out.
+ * </ul>
  */
 final class ChangeSearch {
   /**
@@ -53,7 +67,9 @@ final class ChangeSearch {
   /** The changes that this node has executed. Peers are asked only for later ones. */
   private final Proofs own;
 
-  private final Map<PeerConnection, Proofs> readings = new HashMap<>();
+  /** The changes that each peer has proven so far, including {@link #own}. */
+  private final Map<PeerConnection, Proofs> proofsByPeer = new HashMap<>();
+
   private final Poll poll;
   private Proofs longest;
 
@@ -66,21 +82,28 @@ final class ChangeSearch {
     this.trust = environment.trust();
     this.chain = chain;
     this.forkFile = new AtomicFile(environment.disk(), environment.home().forkProof(chain));
-    List<CommitteeChange> stored =
-        new ChangeFiles(environment.disk(), environment.home()).read(chain);
-    List<CommitteeChange> executed =
-        trust.get().isOwn(History.of(chain, stored, Optional.empty())) ? stored : List.of();
-    ChainTrust followed = new ChainTrust(chain, founders, environment.verifier());
-    for (CommitteeChange change : executed) {
-      followed = followed.after(change);
-    }
-    this.own = new Proofs(followed, TreePVector.from(executed), 0);
+    this.own = readExecutedChanges(environment, chain, founders);
     this.longest = own;
     this.poll =
         new Poll(
             peer -> new StateMessage.ChangesRequest(chain, nextPage(peer)),
             PollClock.MIN_TICKS,
             PollClock.PAGE_TICKS);
+  }
+
+  private static Proofs readExecutedChanges(
+      NodeEnvironment environment, ChainId chain, Committee founders) {
+    List<CommitteeChange> stored =
+        new ChangeFiles(environment.disk(), environment.home()).read(chain);
+    List<CommitteeChange> executed =
+        environment.trust().get().isOwn(History.of(chain, stored, Optional.empty()))
+            ? stored
+            : List.of();
+    ChainTrust verified = new ChainTrust(chain, founders, environment.verifier());
+    for (CommitteeChange change : executed) {
+      verified = verified.after(change);
+    }
+    return new Proofs(verified, TreePVector.from(executed), 0);
   }
 
   /** Returns the proofs of as much of the trusted history as any peer has shown. */
@@ -95,8 +118,12 @@ final class ChangeSearch {
     }
   }
 
+  private Proofs provenBy(PeerConnection peer) {
+    return proofsByPeer.getOrDefault(peer, own);
+  }
+
   private int nextPage(PeerConnection peer) {
-    return readings.getOrDefault(peer, own).changes().size() / ChangePage.SIZE;
+    return provenBy(peer).changes().size() / ChangePage.SIZE;
   }
 
   /** Advances time by a tick in which the node still lacks a history, and repeats the requests. */
@@ -110,24 +137,25 @@ final class ChangeSearch {
   }
 
   /** Handles a page that the peer owes. Returns the reason to drop the peer. */
-  Optional<Rejection> take(PeerConnection from, Bytes content) {
+  Optional<Rejection> onPage(PeerConnection from, Bytes content) {
 
     return switch (ChangePage.CODEC.decode(content)) {
       case Decoded.Malformed<ChangePage>(var malformed) -> Optional.of(malformed);
-      case Decoded.Ok<ChangePage>(ChangePage page) -> take(from, page);
+      case Decoded.Ok<ChangePage>(ChangePage page) -> verifyPage(from, page);
     };
   }
 
-  private Optional<Rejection> take(PeerConnection from, ChangePage page) {
-    Proofs before = readings.getOrDefault(from, own);
+  private Optional<Rejection> verifyPage(PeerConnection from, ChangePage page) {
+    Proofs before = provenBy(from);
     if (isOtherPage(page, nextPage(from))) {
       return Optional.empty();
     }
     poll.answered(from);
+    // Pages have fixed boundaries, so this one may begin with changes that are verified already.
     List<CommitteeChange> added =
         page.changes().stream()
             .skip(before.changes().size() % ChangePage.SIZE)
-            .map(this::shared)
+            .map(this::sharedCopyOf)
             .toList();
     long bytes =
         before.bytes() + added.stream().mapToLong(change -> change.canonical().length()).sum();
@@ -141,15 +169,14 @@ final class ChangeSearch {
         .trust()
         .follow(added)
         .check(
-            longer ->
-                page.split()
-                    .flatMap(longer::checkSplit)
-                    .or(
-                        () ->
-                            show(
-                                from,
-                                new Proofs(longer, before.changes().plusAll(added), bytes),
-                                page)));
+            longer -> {
+              Optional<Rejection> wrongSplit = page.split().flatMap(longer::checkSplit);
+              if (wrongSplit.isPresent()) {
+                return wrongSplit;
+              }
+              Proofs proofs = new Proofs(longer, before.changes().plusAll(added), bytes);
+              return submitToTrust(from, proofs, page);
+            });
   }
 
   /** An honest peer may still be answering a request of an earlier search. */
@@ -162,7 +189,7 @@ final class ChangeSearch {
   }
 
   /** Lets all peers that show a change share one copy of it. */
-  private CommitteeChange shared(CommitteeChange change) {
+  private CommitteeChange sharedCopyOf(CommitteeChange change) {
     int index = change.header().epoch();
     return index < longest.changes().size()
             && longest.changes().get(index).header().equals(change.header())
@@ -170,34 +197,44 @@ final class ChangeSearch {
         : change;
   }
 
-  private Optional<Rejection> show(PeerConnection from, Proofs proofs, ChangePage page) {
+  /**
+   * Handles a peer's verified history, which ends with {@code page}. Returns the reason to drop the
+   * peer.
+   */
+  private Optional<Rejection> submitToTrust(PeerConnection from, Proofs proofs, ChangePage page) {
     History shown = proofs.trust().history(page.split());
     Trust now = trust.update(known -> known.shown(shown));
     Optional<History> trusted = now.history(chain);
     if (shown.contradicts(longest.trust().history(split))) {
-      keepFork(proofs, page.split());
+      saveForkProof(proofs, page.split());
     }
     if (trusted.filter(shown::contradicts).isPresent()) {
       return now.rulesOut(shown);
     }
-    if (trusted.isPresent() && proofs.changes().size() > longest.changes().size()) {
-      longest = proofs;
+    proofsByPeer.put(from, proofs);
+    if (trusted.isPresent()) {
+      extendLongest(proofs, page.split());
+    } else {
+      evictLargestIfOverLimit();
     }
-    if (trusted.isPresent() && page.split().isPresent()) {
-      split = page.split();
-    }
-    readings.put(from, proofs);
-    if (trusted.isEmpty()) {
-      forgetLargest();
-    }
-    if (!page.isLast() && now.dispute(chain).isEmpty() && readings.containsKey(from)) {
+    boolean wasEvicted = !proofsByPeer.containsKey(from);
+    if (!page.isLast() && now.dispute(chain).isEmpty() && !wasEvicted) {
       ask(from);
     }
     return Optional.empty();
   }
 
+  private void extendLongest(Proofs proofs, Optional<SplitProof> shownSplit) {
+    if (proofs.changes().size() > longest.changes().size()) {
+      longest = proofs;
+    }
+    if (shownSplit.isPresent()) {
+      split = shownSplit;
+    }
+  }
+
   /** {@link Trust} keeps only hashes, and a liar will not show its signatures a second time. */
-  private void keepFork(Proofs rival, Optional<SplitProof> rivalSplit) {
+  private void saveForkProof(Proofs rival, Optional<SplitProof> rivalSplit) {
     if (rival.bytes() > ForkProof.MAX_BYTES / 4 || forkFile.disk().exists(forkFile.path())) {
       return;
     }
@@ -218,26 +255,24 @@ final class ChangeSearch {
   }
 
   /** Old keys can invent any number of changes below the pin. Configured peers give way last. */
-  private void forgetLargest() {
-    if (readings.values().stream().mapToLong(Proofs::bytes).sum() > MAX_BYTES) {
-      readings.entrySet().stream()
-          .filter(one -> one.getValue().bytes() > 0)
-          .max(
-              Comparator.comparing(
-                      (Map.Entry<PeerConnection, Proofs> one) ->
-                          !one.getKey().standing().isConfigured())
-                  .thenComparingLong(one -> one.getValue().bytes()))
-          .map(Map.Entry::getKey)
-          .ifPresent(
-              largest -> {
-                readings.remove(largest);
-                poll.answered(largest);
-              });
+  private void evictLargestIfOverLimit() {
+    if (proofsByPeer.values().stream().mapToLong(Proofs::bytes).sum() <= MAX_BYTES) {
+      return;
     }
+    Comparator<PeerConnection> unconfiguredThenLargest =
+        Comparator.comparing((PeerConnection peer) -> !peer.standing().isConfigured())
+            .thenComparingLong(peer -> provenBy(peer).bytes());
+    PeerConnection evicted =
+        proofsByPeer.keySet().stream()
+            .filter(peer -> provenBy(peer).bytes() > 0)
+            .max(unconfiguredThenLargest)
+            .orElseThrow();
+    proofsByPeer.remove(evicted);
+    poll.answered(evicted);
   }
 
   void closed(PeerConnection connection) {
-    readings.remove(connection);
+    proofsByPeer.remove(connection);
     poll.closed(connection);
   }
 }

@@ -146,7 +146,7 @@ final class HistorySearch {
       return Optional.empty();
     }
     int before = search.longest().changes().size();
-    Optional<Rejection> wrong = search.take(from, page.content());
+    Optional<Rejection> wrong = search.onPage(from, page.content());
     clocks().forEach(clock -> clock.answered(from, search.longest().changes().size() > before));
     poll.map(PollClock::pair)
         .filter(

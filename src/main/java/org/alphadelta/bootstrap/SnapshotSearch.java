@@ -40,14 +40,14 @@ import org.alphadelta.wire.StateMessage;
  * after a stall, because it may be the same peer with a new key.
  *
  * <pre>
- * new                  -> ended        no snapshot is wanted or needed
- * new                  -> asking       otherwise
- * asking               -> ended        no usable offer has come in time
- * asking               -> linking      the best offer is chosen
- * linking              -> downloading  its blocks are proven
- * downloading          -> linking      a new checkpoint is known
- * linking, downloading -> asking       the offer is refuted, or stalls
- * downloading          -> ended        all trees are stored and verified
+ * New                          -> Ended        no snapshot is wanted or needed
+ * New                          -> Asking       otherwise
+ * Asking                       -> Ended        no usable offer has come in time
+ * Asking                       -> Chosen       the best offer is chosen
+ * Chosen, Downloading          -> Linking      a block lacks its proof, as after a new checkpoint
+ * Chosen, Linking              -> Downloading  its blocks are proven
+ * Chosen, Linking, Downloading -> Asking       the offer is refuted, or stalls
+ * Downloading                  -> Ended        all trees are stored and verified
  * </pre>
  */
 final class SnapshotSearch {
@@ -113,10 +113,14 @@ final class SnapshotSearch {
    */
   private final Set<PeerConnection> ahead = new HashSet<>();
 
-  private boolean begun;
+  private State state = new New();
+
+  /**
+   * The ticks for which the search has waited: for offers, or for the next progress of an attempt.
+   */
+  private int waitedTicks;
+
   private int abandoned;
-  private Optional<Offer> best = Optional.empty();
-  private List<StateDownload> downloads = List.of();
 
   /**
    * The downloads of the last abandoned snapshot. If the next snapshot contains the same state
@@ -124,21 +128,60 @@ final class SnapshotSearch {
    */
   private List<StateDownload> earlier = List.of();
 
+  private sealed interface State {}
+
+  private record New() implements State {}
+
   /**
-   * Whether the search has chosen a snapshot to download. An empty {@link #downloads} list does not
-   * imply the opposite, because a snapshot of an empty state needs no download.
+   * Collects offers.
+   *
+   * @param isBehindChunks whether the previous attempt was receiving data, so that offers may queue
+   *     behind its chunks
    */
-  private boolean chosen;
+  private record Asking(Optional<Offer> best, boolean isBehindChunks) implements State {}
 
-  /** Whether the present download, or else the last one, has made progress. */
-  private boolean fruitful;
+  /**
+   * A state with a chosen offer. Each tick checks that offer again, because the node's trust can
+   * change.
+   */
+  private sealed interface Attempting extends State {
+    Attempt attempt();
+  }
 
-  /** The chosen snapshot's block that is not yet linked to a checkpoint. */
-  private Optional<Header> unlinked = Optional.empty();
+  /** The offer has not been compared with the checkpoints yet. */
+  private record Chosen(Attempt attempt) implements Attempting {}
 
-  private int ticks;
-  private long arrived;
-  private int replacedBefore;
+  /** Waits for the proof that the snapshot's block {@code unlinked} precedes a checkpoint. */
+  private record Linking(Attempt attempt, Header unlinked) implements Attempting {}
+
+  private record Downloading(Attempt attempt) implements Attempting {}
+
+  private record Ended() implements State {}
+
+  /** The downloads of one chosen offer. A snapshot of an empty state has none. */
+  private static final class Attempt {
+    private final Offer offer;
+    private final List<StateDownload> downloads;
+    private final int replacedOutlinesAtStart;
+    private long bytesAtLastProgress;
+    private boolean hasProgressed;
+
+    Attempt(Offer offer, List<StateDownload> downloads) {
+      this.offer = offer;
+      this.downloads = downloads;
+      // A reused download does not count from zero.
+      this.bytesAtLastProgress = arrivedBytes();
+      this.replacedOutlinesAtStart = replacedOutlines();
+    }
+
+    long arrivedBytes() {
+      return downloads.stream().mapToLong(StateDownload::arrived).sum();
+    }
+
+    int replacedOutlines() {
+      return downloads.stream().mapToInt(StateDownload::replacedOutlines).sum();
+    }
+  }
 
   private record Offer(PairSnapshot snapshot, PeerConnection from, int distrust) {
     long height() {
@@ -172,7 +215,7 @@ final class SnapshotSearch {
   }
 
   void ask(PeerConnection peer) {
-    if (begun && isHeard(peer)) {
+    if (!(state instanceof New) && isHeard(peer)) {
       openedAfter.putIfAbsent(peer, abandoned);
       poll.ask(peer);
     }
@@ -190,17 +233,18 @@ final class SnapshotSearch {
    * Handles a peer's offer of a snapshot. Returns the reason if it is false and the peer should be
    * dropped. Only one offer is read per request.
    */
-  Optional<Rejection> offered(PeerConnection from, StateMessage.SnapshotResponse response) {
-    if (!poll.answered(from) || response.content().isEmpty() || chosen) {
+  Optional<Rejection> onOffer(PeerConnection from, StateMessage.SnapshotResponse response) {
+    if (!poll.answered(from) || response.content().isEmpty() || !(state instanceof Asking asking)) {
       return Optional.empty();
     }
     return switch (PairSnapshot.CODEC.decode(response.content())) {
       case Decoded.Malformed<PairSnapshot>(var malformed) -> Optional.of(malformed);
-      case Decoded.Ok<PairSnapshot>(PairSnapshot snapshot) -> offered(from, snapshot);
+      case Decoded.Ok<PairSnapshot>(PairSnapshot snapshot) -> considerOffer(asking, from, snapshot);
     };
   }
 
-  private Optional<Rejection> offered(PeerConnection from, PairSnapshot snapshot) {
+  private Optional<Rejection> considerOffer(
+      Asking asking, PeerConnection from, PairSnapshot snapshot) {
     if ((snapshot.blocks() < minBlocks && !isNeeded())
         || history.isDeadEnd(snapshot.alpha().header())
         || history.isDeadEnd(snapshot.delta().header())) {
@@ -212,7 +256,10 @@ final class SnapshotSearch {
       return Optional.empty();
     }
     Optional<Rejection> wrong = check.verify(snapshot);
-    if (wrong.isEmpty() && hasLeft(snapshot.delta()) && !isNeeded()) {
+    if (wrong.isPresent()) {
+      return wrong;
+    }
+    if (hasLeft(snapshot.delta()) && !isNeeded()) {
       return Optional.empty();
     }
     Offer offer =
@@ -220,11 +267,11 @@ final class SnapshotSearch {
             snapshot,
             from,
             openedAfter.getOrDefault(from, 0) + givenUp.getOrDefault(from.nodeKey(), 0));
-    if (wrong.isEmpty() && best.filter(other -> !isBetter(offer, other)).isEmpty()) {
-      best = Optional.of(offer);
-      ticks = Math.min(ticks, OFFER_TIMEOUT_TICKS);
+    if (asking.best().isEmpty() || isBetter(offer, asking.best().get())) {
+      state = new Asking(Optional.of(offer), asking.isBehindChunks());
+      waitedTicks = Math.min(waitedTicks, OFFER_TIMEOUT_TICKS);
     }
-    return wrong;
+    return Optional.empty();
   }
 
   private boolean isNeeded() {
@@ -245,24 +292,33 @@ final class SnapshotSearch {
   }
 
   /** Names what the search still lacks, for the operator. */
-  String missing() {
-    return unlinked
-        .map(
-            header ->
-                lenientFormat(
-                    "a proof that the snapshot's block %s of %s precedes the next checkpoint",
-                    header.height(), header.chain()))
-        .or(
-            () ->
-                best.map(
-                    offer ->
-                        lenientFormat(
-                            "the state of the snapshot at Alpha height %s, which %s offers",
-                            offer.height(), "node " + offer.from().nodeKey().brief())))
-        .orElse(
-            history.anySupply(BlockSupply::isGone)
-                ? "a snapshot, because its peers have pruned the first blocks; add a peer that keeps all blocks, or that sets adn.state.snapshot-heights above 0"
-                : "a peer's offer of a snapshot");
+  String describeMissing() {
+    return switch (state) {
+      case Asking asking ->
+          asking
+              .best()
+              .map(SnapshotSearch::describeMissingState)
+              .orElseGet(this::describeMissingOffer);
+      case Linking linking ->
+          lenientFormat(
+              "a proof that the snapshot's block %s of %s precedes the next checkpoint",
+              linking.unlinked().height(), linking.unlinked().chain());
+      case Attempting attempting -> describeMissingState(attempting.attempt().offer);
+      case New unstarted -> describeMissingOffer();
+      case Ended ended -> describeMissingOffer();
+    };
+  }
+
+  private static String describeMissingState(Offer offer) {
+    return lenientFormat(
+        "the state of the snapshot at Alpha height %s, which %s offers",
+        offer.height(), "node " + offer.from().nodeKey().brief());
+  }
+
+  private String describeMissingOffer() {
+    return history.anySupply(BlockSupply::isGone)
+        ? "a snapshot, because its peers have pruned the first blocks; add a peer that keeps all blocks, or that sets adn.state.snapshot-heights above 0"
+        : "a peer's offer of a snapshot";
   }
 
   private static boolean isBetter(Offer one, Offer other) {
@@ -279,117 +335,61 @@ final class SnapshotSearch {
    * Advances time by one tick. Returns whether the search has ended, with or without a snapshot.
    */
   boolean tick() {
-    if (!begun) {
-      if (minBlocks == NEVER && !isNeeded()) {
-        return true;
-      }
-      begun = true;
-      peers.all().forEach(this::ask);
+    waitedTicks++;
+    switch (state) {
+      case New unstarted -> beginSearch();
+      case Asking asking -> collectOffers(asking);
+      case Attempting attempting -> advanceAttempt(attempting.attempt());
+      case Ended ended -> {}
     }
-    ticks++;
-    if (!chosen) {
-      return choose();
-    }
-    Offer offer = best.orElseThrow();
-    switch (check.judge(offer.snapshot())) {
-      case OfferCheck.Refuted(Rejection why) -> {
-        peers.ban(offer.from(), why);
-        closed(offer.from());
-        fruitful = false;
-        abandon();
-        return false;
-      }
-      case OfferCheck.Unlinked(Header header) -> {
-        unlinked = Optional.of(header);
-        check.tick(peers.all());
-      }
-      case OfferCheck.Proven proven -> {
-        ticks = unlinked.isPresent() ? 0 : ticks;
-        unlinked = Optional.empty();
-        downloads.forEach(StateDownload::tick);
-      }
-    }
-    abandonIfStalled();
-    return isComplete();
+    return state instanceof Ended;
   }
 
-  /** Returns whether the time for offers has ended without one. */
-  private boolean choose() {
-    if (ticks % ASK_AGAIN_TICKS == 0) {
+  private void beginSearch() {
+    if (minBlocks == NEVER && !isNeeded()) {
+      state = new Ended();
+      return;
+    }
+    Asking asking = new Asking(Optional.empty(), false);
+    state = asking;
+    peers.all().forEach(this::ask);
+    collectOffers(asking);
+  }
+
+  private void collectOffers(Asking asking) {
+    if (waitedTicks % ASK_AGAIN_TICKS == 0) {
       List<PeerConnection> ready = ahead.stream().filter(peer -> !history.awaits(peer)).toList();
       ready.forEach(ahead::remove);
       ready.forEach(this::ask);
     }
-    if (ticks == OFFER_TIMEOUT_TICKS - ASK_AGAIN_TICKS) {
+    if (waitedTicks == OFFER_TIMEOUT_TICKS - ASK_AGAIN_TICKS) {
       // While a silent peer was awaited, the offered snapshot may have been replaced.
-      best.map(Offer::from).filter(peers.all()::contains).ifPresent(this::ask);
+      asking.best().map(Offer::from).filter(peers.all()::contains).ifPresent(this::ask);
     }
-    // The quickest offer may be a liar's old one, so every peer gets its time to answer.
-    boolean answered = !poll.awaitsAny() && ahead.isEmpty();
-    boolean hopes = best.isEmpty() && (minBlocks == 0 || isNeeded() || abandoned > 0);
-    boolean late = best.isEmpty() && fruitful && poll.awaitsAny();
-    return ((answered && !hopes) || ticks >= (late ? BEHIND_CHUNKS_TICKS : OFFER_TIMEOUT_TICKS))
-        && !isFound();
-  }
-
-  private void abandonIfStalled() {
-    long now = arrived();
-    if (replaced() - replacedBefore > MAX_REPLACED_OUTLINES) {
-      abandon();
-    } else if (now - arrived >= StateDownload.LITTLE_BYTES) {
-      arrived = now;
-      ticks = 0;
-      fruitful = true;
-    } else if (ticks >= stallTimeout(now > arrived) && !hasAll()) {
-      // A trickle may be the fault of this node's own link, until the timeout has stopped growing.
-      fruitful |= now > arrived && abandoned <= MAX_DOUBLINGS;
-      abandon();
+    if (isTimeToChoose(asking)) {
+      state =
+          asking.best().isPresent() ? new Chosen(startAttempt(asking.best().get())) : new Ended();
+      waitedTicks = 0;
     }
   }
 
-  private void abandon() {
-    earlier = downloads;
-    abandoned++;
-    PeerConnection from = best.orElseThrow().from();
-    givenUp.merge(from.nodeKey(), 1, Integer::sum);
-    failures.add(from.address(), fruitful ? 1 : PARTIAL_PER_EMPTY);
-    best = Optional.empty();
-    downloads = List.of();
-    chosen = false;
-    unlinked = Optional.empty();
-    ticks = 0;
-    peers.all().forEach(this::ask);
+  /** The quickest offer may be a liar's old one, so every peer gets its time to answer. */
+  private boolean isTimeToChoose(Asking asking) {
+    boolean haveAllAnswered = !poll.awaitsAny() && ahead.isEmpty();
+    if (asking.best().isPresent()) {
+      return haveAllAnswered || waitedTicks >= OFFER_TIMEOUT_TICKS;
+    }
+    boolean waitsForMorePeers = minBlocks == 0 || isNeeded() || abandoned > 0;
+    int timeoutTicks =
+        asking.isBehindChunks() && poll.awaitsAny() ? BEHIND_CHUNKS_TICKS : OFFER_TIMEOUT_TICKS;
+    return (haveAllAnswered && !waitsForMorePeers) || waitedTicks >= timeoutTicks;
   }
 
-  /**
-   * Returns the number of ticks after which a slow snapshot download is abandoned. If some data is
-   * still arriving ({@code moves}), the timeout doubles for each earlier abandoned snapshot from
-   * the same peer, because this node's own connection may be the bottleneck.
-   */
-  private int stallTimeout(boolean moves) {
-    int before = best.map(offer -> givenUp.getOrDefault(offer.from().nodeKey(), 0)).orElse(0);
-    return moves ? STALLED_TICKS << Math.min(before, MAX_DOUBLINGS) : STALLED_TICKS;
+  private Attempt startAttempt(Offer offer) {
+    return new Attempt(offer, offer.snapshot().trees().map(this::reuseOrStartDownload).toList());
   }
 
-  private boolean isFound() {
-    best.ifPresent(offer -> downloads = offer.snapshot().trees().map(this::download).toList());
-    ticks = 0;
-    arrived = arrived();
-    replacedBefore = replaced();
-    fruitful = false;
-    chosen = best.isPresent();
-    return chosen;
-  }
-
-  private int replaced() {
-    return downloads.stream().mapToInt(StateDownload::replacedOutlines).sum();
-  }
-
-  private long arrived() {
-    return downloads.stream().mapToLong(StateDownload::arrived).sum();
-  }
-
-  private StateDownload download(Hash tree) {
+  private StateDownload reuseOrStartDownload(Hash tree) {
     return earlier.stream()
         .filter(one -> one.isOf(tree))
         .findFirst()
@@ -397,47 +397,111 @@ final class SnapshotSearch {
             () -> new StateDownload(files.trees(), tree, peers.all(), StateDownload.Admission.ALL));
   }
 
-  Stream<StateDownload> downloads() {
-    return Stream.concat(downloads.stream(), earlier.stream()).distinct();
+  private void advanceAttempt(Attempt attempt) {
+    Offer offer = attempt.offer;
+    switch (check.judge(offer.snapshot())) {
+      case OfferCheck.Refuted(Rejection why) -> {
+        peers.ban(offer.from(), why);
+        closed(offer.from());
+        abandonAttempt(attempt, /* broughtData= */ false);
+        return;
+      }
+      case OfferCheck.Unlinked(Header header) -> {
+        state = new Linking(attempt, header);
+        check.tick(peers.all());
+      }
+      case OfferCheck.Proven proven -> {
+        if (state instanceof Linking) {
+          waitedTicks = 0;
+        }
+        state = new Downloading(attempt);
+        attempt.downloads.forEach(StateDownload::tick);
+      }
+    }
+    abandonIfStalled(attempt);
+    if (hasAllChunks()) {
+      verifyStoredChunks(attempt);
+    }
+    // That may have abandoned the attempt, or found a chunk that must be downloaded again.
+    if (hasAllChunks()) {
+      installSnapshot(offer.snapshot());
+      state = new Ended();
+    }
   }
 
-  private boolean isComplete() {
-    if (!hasAll()) {
-      return false;
+  private boolean hasAllChunks() {
+    return state instanceof Downloading(Attempt attempt)
+        && attempt.downloads.stream().allMatch(one -> one.complete().isPresent());
+  }
+
+  private void abandonIfStalled(Attempt attempt) {
+    long newBytes = attempt.arrivedBytes() - attempt.bytesAtLastProgress;
+    boolean isTrickling = newBytes > 0;
+    if (attempt.replacedOutlines() - attempt.replacedOutlinesAtStart > MAX_REPLACED_OUTLINES) {
+      abandonAttempt(attempt, attempt.hasProgressed);
+    } else if (newBytes >= StateDownload.LITTLE_BYTES) {
+      attempt.bytesAtLastProgress += newBytes;
+      attempt.hasProgressed = true;
+      waitedTicks = 0;
+    } else if (waitedTicks >= stallTimeoutTicks(attempt.offer, isTrickling) && !hasAllChunks()) {
+      // A trickle may be the fault of this node's own link, until the timeout has stopped growing.
+      abandonAttempt(attempt, attempt.hasProgressed || (isTrickling && abandoned <= MAX_DOUBLINGS));
     }
-    // Chunks from an earlier download were only checked by file name, so read them now.
-    for (StateDownload download : downloads) {
+  }
+
+  /**
+   * Returns the number of ticks after which a slow snapshot download is abandoned. If some data is
+   * still arriving, the timeout doubles for each earlier abandoned snapshot from the same peer,
+   * because this node's own connection may be the bottleneck.
+   */
+  private int stallTimeoutTicks(Offer offer, boolean isTrickling) {
+    int before = givenUp.getOrDefault(offer.from().nodeKey(), 0);
+    return isTrickling ? STALLED_TICKS << Math.min(before, MAX_DOUBLINGS) : STALLED_TICKS;
+  }
+
+  private void abandonAttempt(Attempt attempt, boolean broughtData) {
+    earlier = attempt.downloads;
+    abandoned++;
+    PeerConnection from = attempt.offer.from();
+    givenUp.merge(from.nodeKey(), 1, Integer::sum);
+    failures.add(from.address(), broughtData ? 1 : PARTIAL_PER_EMPTY);
+    state = new Asking(Optional.empty(), broughtData);
+    waitedTicks = 0;
+    peers.all().forEach(this::ask);
+  }
+
+  /** Chunks from an earlier download were only checked by file name, so this reads them all. */
+  private void verifyStoredChunks(Attempt attempt) {
+    for (StateDownload download : attempt.downloads) {
       for (StatePart part : download.complete().orElseThrow()) {
         if (download.stored(part).flatMap(chunk -> download.mismatch(part, chunk)).isPresent()) {
-          abandon();
-          return false;
+          abandonAttempt(attempt, attempt.hasProgressed);
+          return;
         }
       }
     }
-    boolean complete = hasAll();
-    if (complete) {
-      PairSnapshot snapshot = best.orElseThrow().snapshot();
-      for (StateSnapshot one : List.of(snapshot.alpha(), snapshot.delta())) {
-        files.changes().write(one.header().chain(), check.changesUpTo(one), one.split());
-      }
-      files.beginWith(pair.id(), snapshot);
-      LogCode.GENESIS_SNAPSHOT_FETCHED.log(
-          "starting {} from a snapshot of alpha {} and delta {}, without the earlier blocks and transfers. To get them, join with adn.ledger.all-history = true.",
-          pair.id(),
-          snapshot.alpha().header().height(),
-          snapshot.delta().header().height());
-    }
-    return complete;
   }
 
-  private boolean hasAll() {
-    return chosen
-        && unlinked.isEmpty()
-        && downloads.stream().allMatch(one -> one.complete().isPresent());
+  private void installSnapshot(PairSnapshot snapshot) {
+    for (StateSnapshot one : List.of(snapshot.alpha(), snapshot.delta())) {
+      files.changes().write(one.header().chain(), check.changesUpTo(one), one.split());
+    }
+    files.beginWith(pair.id(), snapshot);
+    LogCode.GENESIS_SNAPSHOT_FETCHED.log(
+        "starting {} from a snapshot of alpha {} and delta {}, without the earlier blocks and transfers. To get them, join with adn.ledger.all-history = true.",
+        pair.id(),
+        snapshot.alpha().header().height(),
+        snapshot.delta().header().height());
+  }
+
+  Stream<StateDownload> downloads() {
+    List<StateDownload> current =
+        state instanceof Attempting attempting ? attempting.attempt().downloads : List.of();
+    return Stream.concat(current.stream(), earlier.stream()).distinct();
   }
 
   /** Handles an ancestor proof. Returns the reason if the peer should be dropped. */
-  Optional<Rejection> take(PeerConnection from, StateMessage.AncestorResponse response) {
+  Optional<Rejection> onAncestorProof(PeerConnection from, StateMessage.AncestorResponse response) {
     return check.take(from, response);
   }
 

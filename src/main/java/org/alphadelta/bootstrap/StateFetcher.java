@@ -183,7 +183,7 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
     Optional<String> now =
         joining
             .flatMap(any -> history.missing())
-            .or(() -> snapshot.map(SnapshotSearch::missing))
+            .or(() -> snapshot.map(SnapshotSearch::describeMissing))
             .or(() -> accounts.missing().map(named -> "a peer that serves " + named))
             .or(() -> inheritances.searches().findFirst().map(InheritanceSearch::missing));
     if (!now.equals(missing)) {
@@ -325,14 +325,14 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
               chunk.tree(),
               new StateAnswer.Chunk(chunk.part(), chunk.content(), Optional.empty()));
       case StateMessage.SnapshotResponse offer ->
-          handle(message, () -> snapshot.flatMap(search -> search.offered(from, offer)));
+          handle(message, () -> snapshot.flatMap(search -> search.onOffer(from, offer)));
       case StateMessage.ChangesResponse page -> handle(message, () -> history.take(from, page));
       case StateMessage.AncestorResponse proof ->
           handle(
               message,
               () ->
                   snapshot
-                      .flatMap(search -> search.take(from, proof))
+                      .flatMap(search -> search.onAncestorProof(from, proof))
                       .or(
                           () ->
                               inheritances
