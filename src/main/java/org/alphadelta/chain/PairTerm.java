@@ -6,11 +6,11 @@ import java.util.EnumSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.alphadelta.consensus.signing.Bar;
 import org.alphadelta.consensus.signing.SafetyViolation;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.PublicText;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.genesis.FollowPolicy;
 import org.alphadelta.genesis.Trust;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
@@ -222,42 +222,35 @@ final class PairTerm {
     Trust trust = chains.opener().environment().node().trust().get();
     for (UpgradeCertificate upgrade : trust.line().certificates()) {
       if (UpgradeCertificates.source(upgrade).equals(rules.pair())) {
-        next = leaveIfBarred(upgrade, rules) ? next.closedElsewhere() : next;
-        leaveIfChosen(upgrade, rules);
+        next = applyFollowPolicy(upgrade, rules, next);
       }
     }
     return next;
   }
 
   /**
-   * A validator that was recovered on later chains goes there. It reads these chains while peers
-   * supply them, but waits for no closing block, on which it could not vote anyway. Returns whether
-   * it has stopped waiting.
+   * Carries out the policy's decisions about an upgrade of this pair, and returns the next state.
    */
-  private boolean leaveIfBarred(UpgradeCertificate upgrade, PairRules rules) {
-    Optional<Bar> bar = watermarks.bar(rules.pair().chain(ChainKind.DELTA));
-    if (!bar.equals(Optional.of(Bar.RECOVERED_LATER))
-        || !rules.followPolicy().leavesWhenBarred(upgrade)) {
-      return false;
-    }
-    boolean isStuck = quietPolls >= BARRED_PATIENCE_POLLS;
-    // At the split, a Yes voter is already on its way.
-    if (isStuck || (rules.hasSplit(ChainKind.ALPHA) && !rules.endsAtSplit())) {
+  private PairState applyFollowPolicy(
+      UpgradeCertificate upgrade, PairRules rules, PairState state) {
+    FollowPolicy policy = rules.followPolicy();
+    var source =
+        new FollowPolicy.OpenSource(
+            watermarks.bar(rules.pair().chain(ChainKind.DELTA)),
+            watermarks.lastHeight(rules.pair().chain(ChainKind.ALPHA)),
+            rules.state().alphaLimit().isPresent(),
+            rules.hasSplit(ChainKind.ALPHA) && !rules.endsAtSplit(),
+            quietPolls >= BARRED_PATIENCE_POLLS);
+    boolean skipsClosingBlock = policy.skipsClosingBlock(upgrade, source);
+    if (policy.followsAfterRecovery(upgrade, source)) {
       reports.follow(upgrade);
     }
-    if (isStuck && views.get(ChainKind.DELTA).isEmpty()) { // it may never get its accounts
-      reports.skipDelta();
+    if (skipsClosingBlock && views.get(ChainKind.DELTA).isEmpty()) {
+      reports.skipDelta(); // it may never get its accounts
     }
-    return isStuck;
-  }
-
-  private void leaveIfChosen(UpgradeCertificate upgrade, PairRules rules) {
-    watermarks
-        .lastHeight(rules.pair().chain(ChainKind.ALPHA))
-        .filter(
-            mark ->
-                rules.state().alphaLimit().isEmpty()
-                    && rules.followPolicy().hasChosen(upgrade, mark))
-        .ifPresent(mark -> reports.follow(upgrade));
+    if (policy.followsByEarlierChoice(upgrade, source)) {
+      reports.follow(upgrade);
+    }
+    return skipsClosingBlock ? state.closedElsewhere() : state;
   }
 }

@@ -3,6 +3,7 @@ package org.alphadelta.genesis;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.alphadelta.consensus.signing.Bar;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.crypto.ValidatorKeys;
@@ -23,6 +24,46 @@ import org.alphadelta.ledger.ChainHead;
  */
 public record FollowPolicy(
     FollowRule rule, Optional<ValidatorKeys> keys, Pins pins, Optional<GenesisPairId> current) {
+
+  /**
+   * The state of an upgrade's source chains, while they are open in a term.
+   *
+   * @param deltaBar why the validator never signs on the source Delta again, if that is so
+   * @param terminalMark the last height that its signing state allows on the source Alpha, if there
+   *     is a limit
+   * @param isRetired whether an upgrade has already told these chains to stop
+   * @param continuesPastSplit whether Alpha has reached its split, and does not end there
+   * @param isStuck whether the peers have supplied no block for a long time
+   */
+  public record OpenSource(
+      Optional<Bar> deltaBar,
+      Optional<Long> terminalMark,
+      boolean isRetired,
+      boolean continuesPastSplit,
+      boolean isStuck) {}
+
+  /**
+   * The traces that an upgrade may have left on a machine. The predicates may read the disk.
+   *
+   * @param journaled the newest pair whose Alpha the validator's journal has reached
+   * @param isRetired tests whether a journaled step has taken the machine off a pair
+   * @param isOpen tests whether the machine has a pair's chains open
+   * @param hasGenesis tests whether the machine stores a pair's genesis
+   * @param hasSignStates tests whether the validator has signing states for a pair
+   */
+  public record Traces(
+      Optional<GenesisPairId> journaled,
+      Predicate<GenesisPairId> isRetired,
+      Predicate<GenesisPairId> isOpen,
+      Predicate<GenesisPairId> hasGenesis,
+      Predicate<GenesisPairId> hasSignStates) {}
+
+  /** Whether a validator repeats an upgrade that its journal has lost, and in which role. */
+  public enum Recall {
+    NONE,
+    AS_YES_VOTER,
+    AS_STAYER
+  }
 
   public PairStatus of(GenesisPairId pair) {
     return PairStatus.of(pair, current);
@@ -56,13 +97,64 @@ public record FollowPolicy(
   }
 
   /**
+   * Returns whether a validator that was recovered on later chains follows an upgrade now. It reads
+   * the source chains up to their split, as long as peers supply them. If they end there, as for a
+   * Yes voter, the upgrade is already under way.
+   */
+  public boolean followsAfterRecovery(UpgradeCertificate upgrade, OpenSource source) {
+    return mustLeaveAfterRecovery(upgrade, source)
+        && (source.isStuck() || source.continuesPastSplit());
+  }
+
+  /**
+   * Returns whether such a validator stops waiting for the closing block, on which it could not
+   * vote anyway.
+   */
+  public boolean skipsClosingBlock(UpgradeCertificate upgrade, OpenSource source) {
+    return mustLeaveAfterRecovery(upgrade, source) && source.isStuck();
+  }
+
+  private boolean mustLeaveAfterRecovery(UpgradeCertificate upgrade, OpenSource source) {
+    return source.deltaBar().equals(Optional.of(Bar.RECOVERED_LATER)) && leavesWhenBarred(upgrade);
+  }
+
+  /**
    * Returns whether this stayer's terminal mark on the source Alpha shows that its operator has
    * chosen to follow an upgrade. A cluster's restored journal may have lost that choice.
    */
-  public boolean hasChosen(UpgradeCertificate upgrade, long terminalMark) {
-    return of(UpgradeCertificates.source(upgrade)) != PairStatus.LEFT
+  public boolean followsByEarlierChoice(UpgradeCertificate upgrade, OpenSource source) {
+    return !source.isRetired()
+        && of(UpgradeCertificates.source(upgrade)) != PairStatus.LEFT
         && holdsKeyIn(upgrade.stayers())
-        && terminalMark == upgrade.activation().height();
+        && source.terminalMark().equals(Optional.of(upgrade.activation().height()));
+  }
+
+  /**
+   * Decides whether to repeat an upgrade that a restored database has lost, where no open chain
+   * would lead to it.
+   */
+  public Recall decideRecall(UpgradeCertificate upgrade, Traces traces) {
+    GenesisPairId source = UpgradeCertificates.source(upgrade);
+    boolean hasStayed = holdsKeyIn(upgrade.stayers());
+    boolean isRetired = traces.isRetired().test(source);
+    boolean isJournalBehind =
+        traces.journaled().equals(Optional.of(source))
+            && (isRetired || of(source) == PairStatus.LEFT);
+    if (!isJournalBehind || !holdsKeyIn(upgrade.committee())) {
+      return Recall.NONE;
+    }
+    boolean isOpen = traces.isOpen().test(source);
+    if (!hasStayed) {
+      // Open source chains lead a Yes voter to the upgrade, but its machine may have dropped them.
+      return !isOpen && traces.hasGenesis().test(source) ? Recall.AS_YES_VOTER : Recall.NONE;
+    }
+    // A machine that lacked the stayer's key may have followed by itself. So a journaled step or a
+    // new signing state must show the operator's choice.
+    boolean wasChosen =
+        isRetired || traces.hasSignStates().test(UpgradeCertificates.successor(upgrade.terms()));
+    return wasChosen && (isOpen || traces.hasGenesis().test(source))
+        ? Recall.AS_STAYER
+        : Recall.NONE;
   }
 
   /**

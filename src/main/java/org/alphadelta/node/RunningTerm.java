@@ -17,6 +17,7 @@ import org.alphadelta.chain.RoutineBlocks;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.genesis.FollowPolicy;
 import org.alphadelta.genesis.GenesisPair;
 import org.alphadelta.genesis.UpgradeCertificate;
 import org.alphadelta.genesis.UpgradeCertificates;
@@ -206,24 +207,22 @@ final class RunningTerm {
     return actors;
   }
 
-  /**
-   * Repeats an upgrade that a restored database has lost, where no open chain would lead to it. A
-   * Yes voter's machine may have dropped the source chains. For a stayer, a journaled step or a new
-   * signing state must show the operator's choice, because a machine that lacked its key may have
-   * followed by itself.
-   */
+  /** Repeats an upgrade that a restored database has lost, if the {@link FollowPolicy} says so. */
   void recallUpgrade() {
     NodeEnvironment own = term.environment();
+    FollowPolicy policy = own.followPolicy(machine.setup().follow(), pairs.current());
+    var traces =
+        new FollowPolicy.Traces(
+            Optional.ofNullable(reached.get(ChainKind.ALPHA)),
+            pairs::isRetired,
+            pairs::holds,
+            pair -> own.disk().exists(own.home().genesis(pair)),
+            this::hasSignStates);
     for (UpgradeCertificate upgrade : own.trust().get().line().certificates()) {
-      GenesisPairId source = UpgradeCertificates.source(upgrade);
-      boolean hasStayed = own.validatorIn(upgrade.stayers()).isPresent();
-      if (source.equals(reached.get(ChainKind.ALPHA))
-          && pairs.hasLeft(source)
-          && own.validatorIn(upgrade.committee()).isPresent()
-          && (!hasStayed
-              || pairs.isRetired(source)
-              || hasSignStates(UpgradeCertificates.successor(upgrade.terms())))
-          && (pairs.holds(source) ? hasStayed : own.disk().exists(own.home().genesis(source)))) {
+      FollowPolicy.Recall recall = policy.decideRecall(upgrade, traces);
+      if (recall != FollowPolicy.Recall.NONE) {
+        GenesisPairId source = UpgradeCertificates.source(upgrade);
+        boolean hasStayed = recall == FollowPolicy.Recall.AS_STAYER;
         actors
             .upgrade()
             .ifPresent(to -> to.tell(new UpgradeProtocol.Activate(source, upgrade, hasStayed)));

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.Records;
+import org.alphadelta.consensus.signing.Bar;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -193,5 +194,63 @@ class FollowPolicyTest {
         .as("its own step")
         .isEqualTo(line.first(0));
     assertThat(rule.joined(line, pair -> pair.generation() < 2)).isEqualTo(line);
+  }
+
+  @ParameterizedTest(name = "validator {0} with {1}")
+  @CsvSource({
+    "1, behind left genesis, AS_YES_VOTER",
+    "1, behind left genesis open, NONE",
+    "1, behind left, NONE",
+    "1, behind genesis, NONE",
+    "1, left genesis, NONE",
+    "9, behind left genesis, NONE",
+    "4, behind left genesis open, NONE",
+    "4, behind left open states, AS_STAYER",
+    "4, behind retired genesis, AS_STAYER",
+    "4, behind retired, NONE"
+  })
+  void aLostUpgradeIsRepeatedOnlyIfItsTracesShowIt(
+      int key, String facts, FollowPolicy.Recall expected) {
+    GenesisPairId target = FIRST.target().id();
+    var traces =
+        new FollowPolicy.Traces(
+            Optional.of(facts.contains("behind") ? SOURCE.id() : target),
+            pair -> facts.contains("retired"),
+            pair -> facts.contains("open"),
+            pair -> facts.contains("genesis"),
+            pair -> pair.equals(target) && facts.contains("states"));
+    FollowPolicy policy =
+        followPolicy(
+            following(key), key, Optional.of(facts.contains("left") ? target : SOURCE.id()));
+
+    assertThat(policy.decideRecall(FIRST.certificate(), traces)).isEqualTo(expected);
+  }
+
+  @ParameterizedTest(name = "validator {0} with {1}")
+  @CsvSource({
+    "4, barred, false, false, false",
+    "4, barred split, true, false, false",
+    "4, barred stuck, true, true, false",
+    "9, barred stuck, false, false, false",
+    "4, split stuck, false, false, false",
+    "4, marked, false, false, true",
+    "4, marked retired, false, false, false",
+    "1, marked, false, false, false"
+  })
+  void openChainsAreLeftAfterARecoveryOrAChoice(
+      int key, String facts, boolean afterRecovery, boolean skipsClosing, boolean byChoice) {
+    UpgradeCertificate upgrade = FIRST.certificate();
+    var source =
+        new FollowPolicy.OpenSource(
+            facts.contains("barred") ? Optional.of(Bar.RECOVERED_LATER) : Optional.empty(),
+            Optional.of(upgrade.activation().height() + (facts.contains("marked") ? 0 : 1)),
+            facts.contains("retired"),
+            facts.contains("split"),
+            facts.contains("stuck"));
+    FollowPolicy policy = followPolicy(following(key), key, Optional.of(SOURCE.id()));
+
+    assertThat(policy.followsAfterRecovery(upgrade, source)).isEqualTo(afterRecovery);
+    assertThat(policy.skipsClosingBlock(upgrade, source)).isEqualTo(skipsClosing);
+    assertThat(policy.followsByEarlierChoice(upgrade, source)).isEqualTo(byChoice);
   }
 }
