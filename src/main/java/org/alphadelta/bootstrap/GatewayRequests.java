@@ -1,6 +1,7 @@
 package org.alphadelta.bootstrap;
 
 import akka.actor.typed.ActorRef;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -16,6 +17,7 @@ import org.alphadelta.ipfs.Fault;
 import org.alphadelta.ipfs.Gateways;
 import org.alphadelta.ipfs.IpfsUrl;
 import org.alphadelta.log.LogCode;
+import org.alphadelta.runtime.RateLimiter;
 
 /**
  * Decides when to ask the IPFS gateways for parameter files that peers have not supplied. A
@@ -68,7 +70,9 @@ final class GatewayRequests {
   /** The faults that have been logged since the last time that no file was missing. */
   private final Set<Complaint> logged = new HashSet<>();
 
-  private int creditTicks = BURST * TICKS_PER_SEARCH;
+  private final RateLimiter<Searcher> limiter =
+      new RateLimiter<>(
+          Duration.ofMillis((long) TICKS_PER_SEARCH * ParameterRequests.TICK_MILLIS), BURST);
   private long ticks;
 
   /**
@@ -119,7 +123,6 @@ final class GatewayRequests {
    */
   void tick(List<Cid> missing, Predicate<Cid> isUrgent) {
     ticks++;
-    creditTicks = Math.min(creditTicks + 1, BURST * TICKS_PER_SEARCH);
     schedules.keySet().retainAll(Set.copyOf(missing));
     running.forEach(
         (cid, search) -> {
@@ -140,9 +143,10 @@ final class GatewayRequests {
 
   private void startIfAllowed(Cid cid, boolean isUrgent) {
     long busy = running.values().stream().filter(other -> other.isUrgent() == isUrgent).count();
-    int cost = isUrgent ? 0 : TICKS_PER_SEARCH;
-    if (searcher.isPresent() && busy < SLOTS && cost <= creditTicks) {
-      creditTicks -= cost;
+    if (searcher.isEmpty() || busy >= SLOTS) {
+      return;
+    }
+    if (isUrgent || limiter.tryAcquire(searcher.get(), ticks * ParameterRequests.TICK_MILLIS)) {
       running.put(cid, new Search(isUrgent, searcher.get().start(cid)));
     }
   }

@@ -179,10 +179,6 @@ public final class ConditionTracker {
 
   private boolean takeAllowance(Condition condition, long lastedMillis, long nowMillis) {
     Allowance allowance = new Allowance(condition.code(), lastedMillis >= LONG_MILLIS);
-    boolean isAllowed = limiter.allows(allowance, nowMillis);
-    if (isAllowed) {
-      limiter.count(allowance, nowMillis);
-    }
-    return isAllowed;
+    return limiter.tryAcquire(allowance, nowMillis);
   }
 }

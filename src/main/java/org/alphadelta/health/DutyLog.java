@@ -2,7 +2,6 @@ package org.alphadelta.health;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +13,7 @@ import org.alphadelta.health.DutyTracker.Stretch;
 import org.alphadelta.journal.DutyEvent;
 import org.alphadelta.journal.DutyEvent.HeightsMissed;
 import org.alphadelta.journal.DutyEvent.ValidatorAbsent;
+import org.alphadelta.runtime.RateLimiter;
 
 /**
  * Turns one term's stretches into events, without the heights that the journal already has.
@@ -40,8 +40,8 @@ public final class DutyLog {
   private final ToLongBiFunction<ChainId, Long> blockMillis;
   private final Map<Key, Stretch> sums = new LinkedHashMap<>();
 
-  /** For each key, the monotonic time at which its whole burst is available again. */
-  private final Map<Key, Long> restedMillis = new HashMap<>();
+  private final RateLimiter<Key> misses = new RateLimiter<>(MISS_INTERVAL, MISS_BURST);
+  private final RateLimiter<Key> absences = new RateLimiter<>(ABSENCE_INTERVAL, ABSENCE_BURST);
 
   /**
    * Creates the log.
@@ -56,7 +56,8 @@ public final class DutyLog {
 
   /** Returns the events to write now, which may include earlier sums. */
   public List<DutyEvent> add(List<Stretch> stretches, long nowMillis) {
-    restedMillis.values().removeIf(rested -> rested <= nowMillis);
+    misses.forgetIdle(nowMillis);
+    absences.forgetIdle(nowMillis);
     List<DutyEvent> events = new ArrayList<>();
     List.copyOf(sums.keySet()).forEach(key -> release(key, nowMillis).ifPresent(events::add));
     for (Stretch found : stretches) {
@@ -90,15 +91,14 @@ public final class DutyLog {
   }
 
   private Optional<DutyEvent> release(Key key, long nowMillis) {
-    long interval =
+    int slowdown = 1 + (misses.keyCount() + absences.keyCount()) / MAX_AT_FULL_RATE;
+    boolean isAllowed =
         key.isOwn()
-            ? MISS_INTERVAL.toMillis()
-            : ABSENCE_INTERVAL.toMillis() * (1 + restedMillis.size() / MAX_AT_FULL_RATE);
-    long rested = restedMillis.getOrDefault(key, nowMillis) + interval;
-    if (rested - nowMillis > interval * (key.isOwn() ? MISS_BURST : ABSENCE_BURST)) {
+            ? misses.tryAcquire(key, nowMillis)
+            : absences.tryAcquire(key, nowMillis, slowdown);
+    if (!isAllowed) {
       return Optional.empty();
     }
-    restedMillis.put(key, rested);
     return Optional.ofNullable(sums.remove(key)).map(this::toEvent);
   }
 

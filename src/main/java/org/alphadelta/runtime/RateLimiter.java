@@ -16,12 +16,44 @@ public final class RateLimiter<K> {
   }
 
   public boolean allows(K key, long nowMillis) {
-    return paidUntilMillis.getOrDefault(key, nowMillis) - nowMillis <= (burst - 1) * intervalMillis;
+    return allows(key, nowMillis, intervalMillis);
+  }
+
+  private boolean allows(K key, long nowMillis, long costMillis) {
+    return paidUntilMillis.getOrDefault(key, nowMillis) - nowMillis <= (burst - 1) * costMillis;
   }
 
   public void count(K key, long nowMillis) {
+    count(key, nowMillis, intervalMillis);
+  }
+
+  private void count(K key, long nowMillis, long costMillis) {
     paidUntilMillis.put(
-        key, Math.max(nowMillis, paidUntilMillis.getOrDefault(key, nowMillis)) + intervalMillis);
+        key, Math.max(nowMillis, paidUntilMillis.getOrDefault(key, nowMillis)) + costMillis);
+  }
+
+  /** Counts an event if it is allowed, and returns whether it was. */
+  public boolean tryAcquire(K key, long nowMillis) {
+    return tryAcquire(key, nowMillis, 1);
+  }
+
+  /**
+   * Like {@link #tryAcquire(Object, long)}, as if the interval were {@code slowdown} times as long.
+   */
+  public boolean tryAcquire(K key, long nowMillis, int slowdown) {
+    long costMillis = slowdown * intervalMillis;
+    boolean isAllowed = allows(key, nowMillis, costMillis);
+    if (isAllowed) {
+      count(key, nowMillis, costMillis);
+    }
+    return isAllowed;
+  }
+
+  /**
+   * Returns how many keys have had an event, without those that {@link #forgetIdle} has dropped.
+   */
+  public int keyCount() {
+    return paidUntilMillis.size();
   }
 
   /** Drops the keys that have their whole burst again. */
