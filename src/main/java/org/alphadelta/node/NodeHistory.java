@@ -65,14 +65,16 @@ record NodeHistory(
     } else if (since.stream().anyMatch(HomeEvent::mayHaveLostEvents)) {
       return "unknown, because the journal may have lost events";
     }
-    return switch (last.orElse(null)) {
-      case null -> "nothing is recorded";
-      case NodeEvent.NodeStopped stopped ->
-          "exit code " + stopped.exitCode() + ", " + stopped.reason();
-      case NodeEvent.SeatLost lost when !isClustered ->
-          "machine " + lost.machine() + " left the seat (" + lost.reason() + ")";
-      default -> NodeEvent.NodeStarted.NO_END;
-    };
+    if (last.isEmpty()) {
+      return "nothing is recorded";
+    }
+    if (last.get() instanceof NodeEvent.NodeStopped stopped) {
+      return "exit code " + stopped.exitCode() + ", " + stopped.reason();
+    }
+    if (!isClustered && last.get() instanceof NodeEvent.SeatLost lost) {
+      return "machine " + lost.machine() + " left the seat (" + lost.reason() + ")";
+    }
+    return NodeEvent.NodeStarted.NO_END;
   }
 
   NodeHistory after(NodeEvent event) {

@@ -79,14 +79,15 @@ public final class SignerChannels {
         .orElseThrow(() -> new SignerUnavailable("The remote signer is not connected."))
         .ask(new SignerMessage.Recall(genesis, founders, List.of(), Optional.empty()))
         .thenApply(
-            answer ->
-                switch (answer) {
-                  case SignerMessage.State state -> lock(state.record());
-                  case SignerMessage.Refused refused
-                      when refused.code().equals(SignerMessage.Refused.BUSY) ->
-                      throw new SignerUnavailable(refused.text());
-                  default -> Optional.empty();
-                });
+            answer -> {
+              if (answer instanceof SignerMessage.Refused refused
+                  && refused.code().equals(SignerMessage.Refused.BUSY)) {
+                throw new SignerUnavailable(refused.text());
+              }
+              return answer instanceof SignerMessage.State state
+                  ? lock(state.record())
+                  : Optional.empty();
+            });
   }
 
   private static Optional<PolkaCertificate> lock(SignRecord state) {

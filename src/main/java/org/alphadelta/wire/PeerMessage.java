@@ -98,7 +98,10 @@ public sealed interface PeerMessage extends WireMessage
                 all.votes().size()
                     + all.proposals().stream().mapToInt(ConsensusFrame::signatures).sum()
                     + all.polkas().stream().mapToInt(polka -> polka.signatures().size()).sum();
-            default -> 0;
+            case ConsensusMessage.VoteMessage vote -> 0;
+            case ConsensusMessage.ValueRequest request -> 0;
+            case ConsensusMessage.ValueResponse response -> 0;
+            case ConsensusMessage.HeightQuery query -> 0;
           };
       return frameKind().costNanos(1) + further * Cost.CHECK.toNanos();
     }

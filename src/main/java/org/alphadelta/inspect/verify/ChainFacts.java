@@ -94,7 +94,10 @@ final class ChainFacts {
             case GovernorEvent.ReadinessRecorded e ->
                 Fact.of(new VoteKey(e.proposal(), e.voter()), e.readiness());
             case GovernorEvent.StatusRecorded e -> Fact.of(e.proposal(), e.height(), e.status());
-            default -> throw new IllegalArgumentException("not a fact of the chain: " + journaled);
+            case GovernorEvent.TallyRecorded e ->
+                throw new IllegalArgumentException("not a fact of the chain: " + journaled);
+            case GovernorEvent.Own e ->
+                throw new IllegalArgumentException("not a fact of the chain: " + journaled);
           };
       recordedFacts.put(fact.name(), new RecordedEvent<>(journaled.at(), fact));
       observed = Math.max(observed, fact.height());

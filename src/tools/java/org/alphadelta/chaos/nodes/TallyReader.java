@@ -44,7 +44,12 @@ final class TallyReader {
     return switch (payload) {
       case Payload.CastVote vote -> Optional.of(vote.proposal());
       case Payload.AttestReadiness report -> Optional.of(report.proposal());
-      default -> Optional.empty();
+      case Payload.TransferPublic other -> Optional.empty();
+      case Payload.SubmitProposal other -> Optional.empty();
+      case Payload.WithdrawProposal other -> Optional.empty();
+      case Payload.ProposeChange other -> Optional.empty();
+      case Payload.VoteOnChange other -> Optional.empty();
+      case Payload.ConfirmSync other -> Optional.empty();
     };
   }
 
