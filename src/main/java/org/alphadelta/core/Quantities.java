@@ -5,10 +5,6 @@ import java.util.OptionalLong;
 
 /** Formats numbers with their units, for text output. JSON has the plain numbers. */
 public final class Quantities {
-  private static final double MINUTE = 60;
-  private static final double HOUR = 60 * MINUTE;
-  private static final double DAY = 24 * HOUR;
-
   private static final long KIB = 1 << 10;
   private static final long MIB = 1 << 20;
 
@@ -28,7 +24,9 @@ public final class Quantities {
 
   /** Returns, for example, {@code 43,200 blocks, about 24 h}. Traffic can shorten the time. */
   public static String blocks(long count, long intervalMillis) {
-    return counted(count, "block") + ", about " + time(count / 1000.0 * intervalMillis);
+    return counted(count, "block")
+        + ", about "
+        + Durations.formatRounded(count / 1000.0 * intervalMillis);
   }
 
   /**
@@ -36,7 +34,7 @@ public final class Quantities {
    * that would round to zero are left out.
    */
   public static String period(long count, long intervalMillis) {
-    double hours = count / 1000.0 * intervalMillis / HOUR;
+    double hours = count / 1000.0 * intervalMillis / Durations.HOUR_SECONDS;
     String text = blocks(count, intervalMillis);
     return text.endsWith(" h") || hours < 0.005
         ? text
@@ -64,18 +62,5 @@ public final class Quantities {
   /** Returns, for example, {@code 1 block} or {@code 1,000 blocks}. */
   public static String counted(long count, String noun) {
     return String.format(Locale.ROOT, "%,d %s%s", count, noun, count == 1 ? "" : "s");
-  }
-
-  /** Returns a rounded duration, such as {@code 3 min}. */
-  public static String time(double seconds) {
-    if (seconds < 2 * MINUTE) {
-      return Math.round(seconds) + " s";
-    }
-    if (seconds < 2 * HOUR) {
-      return Math.round(seconds / MINUTE) + " min";
-    }
-    return seconds < 4 * DAY
-        ? Math.round(seconds / HOUR) + " h"
-        : Math.round(seconds / DAY) + " days";
   }
 }

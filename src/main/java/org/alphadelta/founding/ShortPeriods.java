@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
+import org.alphadelta.core.Durations;
 import org.alphadelta.core.Quantities;
 import org.alphadelta.core.chain.ChainParameters;
 
@@ -38,7 +39,7 @@ public final class ShortPeriods {
         && before.filter(old -> old.blockIntervalMillis() >= interval).isEmpty()) {
       return Optional.of(
           "The block interval is "
-              + Quantities.time(interval / 1000.0)
+              + Durations.formatRounded(interval / 1000.0)
               + ". Every transfer and every vote may wait that long, also the vote on a repair.");
     }
     double notice = seconds(after.notice(), after);
@@ -92,6 +93,6 @@ public final class ShortPeriods {
             ? text
             : lenientFormat(
                 "%s, but traffic can shorten it to %s",
-                text, Quantities.time(busy.applyAsDouble(after))));
+                text, Durations.formatRounded(busy.applyAsDouble(after))));
   }
 }

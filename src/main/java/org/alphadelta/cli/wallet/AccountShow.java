@@ -19,6 +19,7 @@ import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.client.RemoteGenesis;
 import org.alphadelta.client.RemoteProofs;
 import org.alphadelta.config.ConfigException;
+import org.alphadelta.core.Durations;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
@@ -238,7 +239,7 @@ final class AccountShow extends AdnCommand {
   private static String origin(long height, Optional<Long> ageSeconds) {
     String age =
         ageSeconds
-            .map(seconds -> Quantities.time(seconds.doubleValue()) + " ago")
+            .map(seconds -> Durations.formatRounded(seconds.doubleValue()) + " ago")
             .orElse("age unknown: dated in the future");
     return height == 0 ? "the genesis" : "block " + height + " (" + age + ")";
   }

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import javax.tools.ToolProvider;
 import org.alphadelta.NotInMainnetBuild;
-import org.alphadelta.chaos.history.Diagnosis;
+import org.alphadelta.core.Durations;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.harness.Simulated;
 import org.junit.jupiter.api.Test;
@@ -81,7 +81,7 @@ class ExplainedFailureIT {
       terminal.type("replay", run, "--with", classes, "--until=" + wrong).exitsWith(ExitCode.USAGE);
     }
     Path stopped = directory.resolve("stopped");
-    String moment = Diagnosis.moment(diagnosis.path("millis").asLong() - 1_000);
+    String moment = Durations.formatExact(diagnosis.path("millis").asLong() - 1_000);
     JsonNode replay =
         terminal.json(
             ExitCode.DONE, "replay", run, "--with", classes, "--until", moment, "--out", stopped);

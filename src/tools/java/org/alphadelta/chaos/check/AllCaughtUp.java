@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.Stage;
+import org.alphadelta.core.Durations;
 
 /**
  * The expectation {@code after-calm.all-caught-up}. A node has caught up when it has the blocks
@@ -25,7 +26,7 @@ final class AllCaughtUp extends NamedProperty {
         Kind.EXPECTATION,
         "all-caught-up",
         "All honest nodes catch up within "
-            + FindingPhrases.seconds(limit.toMillis())
+            + Durations.formatSeconds(limit.toMillis())
             + " after the calm period begins.");
     this.limitMillis = limit.toMillis();
   }
@@ -42,7 +43,7 @@ final class AllCaughtUp extends NamedProperty {
     }
 
     if (run.workingMillisSince(run.calmSinceMillis().orElseThrow()) > limitMillis) {
-      String when = " " + FindingPhrases.seconds(limitMillis) + " after the calm period began.";
+      String when = " " + Durations.formatSeconds(limitMillis) + " after the calm period began.";
       for (Backlog backlog : backlogs) {
         long next = backlog.chain().stored(backlog.node()) + 1;
         findings.violation(backlog.chain().name(), next, behind(backlog) + when, backlog.node());

@@ -14,6 +14,7 @@ import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.scenario.CatalogEntry;
 import org.alphadelta.chaos.scenario.CatalogEntry.Category;
 import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.core.Durations;
 import org.alphadelta.core.SignatureVerifier;
 
 /**
@@ -312,7 +313,7 @@ public final class Checker implements Consumer<Entry> {
                   run.stopCause().orElseThrow() == Event.EndCause.INTERRUPTED
                       ? "interrupted"
                       : "stopped early",
-                  FindingPhrases.seconds(stopMillis)));
+                  Durations.formatSeconds(stopMillis)));
       properties.set(0, findings.result(intact));
     }
     Verdict verdict =

@@ -10,6 +10,7 @@ import java.util.function.ToLongFunction;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.core.Durations;
 import org.alphadelta.core.Quantities;
 
 /** Measures the pause of each upgrade, and the traffic of each machine. It judges nothing. */
@@ -44,7 +45,7 @@ final class CostMeter {
           pauses.stream()
               .map(
                   one ->
-                      FindingPhrases.seconds(one.millis())
+                      Durations.formatSeconds(one.millis())
                           + " before "
                           + FindingPhrases.of(one.chain()))
               .toList();
@@ -55,7 +56,7 @@ final class CostMeter {
       sentences.add(
           "In %s, a node sent its peers %s, and received %s."
               .formatted(
-                  FindingPhrases.seconds(run.millis()),
+                  Durations.formatSeconds(run.millis()),
                   describeSpread(machines, Result.Traffic::sentBytes),
                   describeSpread(machines, Result.Traffic::receivedBytes)));
     }

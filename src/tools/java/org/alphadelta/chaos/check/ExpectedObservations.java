@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import org.alphadelta.chaos.history.Claim;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.Observation;
+import org.alphadelta.core.Durations;
 
 /**
  * The properties of a scripted test, one for each {@link Observation} of the scenario. They know
@@ -274,7 +275,7 @@ final class ExpectedObservations {
           expected.node(),
           "",
           "has another holder within "
-              + FindingPhrases.seconds(expected.within().toMillis())
+              + Durations.formatSeconds(expected.within().toMillis())
               + " of the first fault"
               + (expected.reason().isEmpty()
                   ? ""
@@ -316,7 +317,7 @@ final class ExpectedObservations {
       }
       if (tookMillis > expected.within().toMillis()) {
         return Optional.of(
-            successor.get() + " took the seat after " + FindingPhrases.seconds(tookMillis));
+            successor.get() + " took the seat after " + Durations.formatSeconds(tookMillis));
       }
       List<String> reasons =
           takeovers.stream()

@@ -13,7 +13,6 @@ import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.alphadelta.chaos.history.Diagnosis;
 import org.alphadelta.chaos.history.Entry;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.PaymentOrder;
@@ -21,6 +20,7 @@ import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.consensus.message.Position;
+import org.alphadelta.core.Durations;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.ledger.Block;
@@ -44,7 +44,7 @@ final class FindingEvidence {
 
   private record Timed<T>(long millis, T value) {
     String moment() {
-      return Diagnosis.moment(millis);
+      return Durations.formatExact(millis);
     }
   }
 
@@ -471,7 +471,7 @@ final class FindingEvidence {
     lines.add(
         "At %s, the holder is %s, and the database has been restored %s"
             .formatted(
-                Diagnosis.moment(run.millis()),
+                Durations.formatExact(run.millis()),
                 read.holder().orElse("nobody"),
                 FindingPhrases.count(read.restores(), "time")));
     for (Event.SeatRead.Watermark stored : read.stored()) {

@@ -38,10 +38,6 @@ final class FindingPhrases {
     return Signatures.value(message).map(Hash::brief).orElse("nil");
   }
 
-  static String seconds(long millis) {
-    return millis / 1_000 + (millis % 1_000 < 100 ? "" : "." + millis % 1_000 / 100) + " s";
-  }
-
   static String count(long number, String noun) {
     return number + " " + noun + (number == 1 ? "" : "s");
   }

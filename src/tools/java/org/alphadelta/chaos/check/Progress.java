@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.core.Durations;
 import org.alphadelta.core.chain.Committee;
 
 /** Tells a network that has stalled from a run that merely had too little time. */
@@ -76,13 +77,13 @@ final class Progress extends NamedProperty {
           (outOfTime
                   ? "The life reached its time limit after %s; raise end.at-most."
                   : "The operators gave up after %s, so the life is incomplete.")
-              .formatted(FindingPhrases.seconds(run.millis())));
+              .formatted(Durations.formatSeconds(run.millis())));
       return;
     }
     List<Duty> open = listOpenDuties(run);
     findings.unknown(
         "The run reached its time limit after "
-            + FindingPhrases.seconds(run.millis())
+            + Durations.formatSeconds(run.millis())
             + (open.isEmpty() ? "" : " with " + standings(open))
             + "; "
             + hint(open, run)

@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.core.Durations;
 
 /**
  * Collects what one property has found in one run. A finding with the same sentence as an earlier
@@ -120,7 +121,7 @@ public final class PropertyFindings {
     String sentence =
         "%s %s, although the faults had been over for %s."
             .formatted(
-                debt.node(), debt.clause(), FindingPhrases.seconds(run.liveness().ageMillis(0)));
+                debt.node(), debt.clause(), Durations.formatSeconds(run.liveness().ageMillis(0)));
     debt.place()
         .ifPresentOrElse(
             at -> violation(at.chain(), at.height(), sentence, debt.node()),

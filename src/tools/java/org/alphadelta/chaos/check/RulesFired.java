@@ -6,6 +6,7 @@ import java.util.List;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Rule;
+import org.alphadelta.core.Durations;
 
 /** A rule that never acted, or that missed its operations, has tested nothing. */
 final class RulesFired extends NamedProperty {
@@ -78,7 +79,7 @@ final class RulesFired extends NamedProperty {
           "%s never fired, because the calm period began after %s, when the chain had only reached %s; raise calm.at-latest, or give a 'for' to a rule that stalls the chain."
               .formatted(
                   FindingPhrases.list(idle.stream().map(Rule::id).toList()),
-                  FindingPhrases.seconds(run.calmSinceMillis().orElseThrow()),
+                  Durations.formatSeconds(run.calmSinceMillis().orElseThrow()),
                   FindingPhrases.at(ChainName.ALPHA, heightAtCalm)));
     } else if (!idle.isEmpty() && !run.ranItsCourse()) {
       findings.unknown(

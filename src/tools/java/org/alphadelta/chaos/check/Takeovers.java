@@ -14,7 +14,6 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.alphadelta.chaos.history.Claim;
-import org.alphadelta.chaos.history.Diagnosis;
 import org.alphadelta.chaos.history.Entry;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Result;
@@ -22,6 +21,7 @@ import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.consensus.message.OwnMessage;
 import org.alphadelta.consensus.message.Position;
 import org.alphadelta.consensus.message.SigningStep;
+import org.alphadelta.core.Durations;
 
 /**
  * Tells who took over in a cluster, and what it cost. The shared journal says when and why a
@@ -127,7 +127,7 @@ final class Takeovers {
       cost =
           "The validator sent no signature for %s, and missed %s."
               .formatted(
-                  FindingPhrases.seconds(silentMillis.getAsLong()),
+                  Durations.formatSeconds(silentMillis.getAsLong()),
                   counts.isEmpty() ? "no height" : FindingPhrases.list(counts));
     }
     String sentence =
@@ -135,7 +135,7 @@ final class Takeovers {
             .formatted(
                 next.machine(),
                 old.machine(),
-                Diagnosis.moment(next.millis()),
+                Durations.formatExact(next.millis()),
                 FindingPhrases.clause(next.reason()),
                 describeStop(old, next),
                 cost);
@@ -164,7 +164,7 @@ final class Takeovers {
                         stop.event().cause() == Event.StopCause.PLANNED
                             ? "stopped"
                             : stop.event().cause().label().replace('-', ' '),
-                        Diagnosis.moment(stop.millis())))
+                        Durations.formatExact(stop.millis())))
         .orElse("");
   }
 

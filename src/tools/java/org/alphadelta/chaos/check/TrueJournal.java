@@ -20,12 +20,12 @@ import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.alphadelta.chaos.history.Claim;
-import org.alphadelta.chaos.history.Diagnosis;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.HostFault;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.consensus.message.OwnMessage;
+import org.alphadelta.core.Durations;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.condition.ConditionCode;
@@ -400,7 +400,7 @@ final class TrueJournal extends NamedProperty {
     return unless(
         hasTrueReason && (!run.isSimulated() || said.exitCode() == code || code > SIGNALLED),
         "explains the stop at %s (%s, exit code %s) with exit code %s and '%s'",
-        Diagnosis.moment(process.endMillis()),
+        Durations.formatExact(process.endMillis()),
         cause.label(),
         code,
         said.exitCode(),
@@ -426,7 +426,7 @@ final class TrueJournal extends NamedProperty {
     return unless(
         !isDue || process.stop().isPresent(),
         "lacks the stop at %s",
-        Diagnosis.moment(process.endMillis()));
+        Durations.formatExact(process.endMillis()));
   }
 
   /**
@@ -464,7 +464,7 @@ final class TrueJournal extends NamedProperty {
     boolean isComplete =
         said < UNLIMITED_CONDITIONS
             && process.stop().filter(stop -> stop.reason().startsWith(TOLD_TO_STOP)).isPresent();
-    String end = Diagnosis.moment(process.endMillis());
+    String end = Durations.formatExact(process.endMillis());
     return unless(
             said <= happened,
             "has %s more often (%s) than it struck the process that ended at %s (%s)",
@@ -478,9 +478,9 @@ final class TrueJournal extends NamedProperty {
                     !isComplete || saidMillis >= dueMillis,
                     "has %s for %s before the stop at %s, but that process stood still for %s",
                     code.label(),
-                    FindingPhrases.seconds(saidMillis),
+                    Durations.formatSeconds(saidMillis),
                     end,
-                    FindingPhrases.seconds(dueMillis)));
+                    Durations.formatSeconds(dueMillis)));
   }
 
   /** {@code before} is the last process that got far enough to journal its start. */
@@ -518,7 +518,7 @@ final class TrueJournal extends NamedProperty {
     return unless(
         isTrue,
         "says of the run before %s: '%s', but %s",
-        Diagnosis.moment(process.startMillis()),
+        Durations.formatExact(process.startMillis()),
         said,
         known.map(end -> "it ended with " + end).orElse("no such end was journaled"));
   }
@@ -540,7 +540,7 @@ final class TrueJournal extends NamedProperty {
                         one instanceof Claim.Maintained done
                             && COMMANDS.getOrDefault(done.what(), List.of()).contains(RESTORE)),
         "lacks the restore before the start at %s",
-        Diagnosis.moment(process.startMillis()));
+        Durations.formatExact(process.startMillis()));
   }
 
   /**

@@ -7,8 +7,8 @@ import org.alphadelta.chaos.nodes.OwnValidator;
 import org.alphadelta.chaos.run.JoinPlan;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
-import org.alphadelta.chaos.scenario.ScenarioWriter;
 import org.alphadelta.config.PeerAddress;
+import org.alphadelta.core.Durations;
 import org.alphadelta.core.chain.Committee;
 
 /** Tells the user what {@code adn chaos join} will do, and what will remain of it. */
@@ -56,7 +56,7 @@ record JoinNotice(JoinPlan plan) {
     }
     lines.add(
         "The file's heights count from the height at which the node joins. The run ends after %s heights, after %s, or at Ctrl-C."
-            .formatted(scenario.end().height(), ScenarioWriter.text(scenario.end().atMost())));
+            .formatted(scenario.end().height(), Durations.formatHocon(scenario.end().atMost())));
     lines.add("The file's 'network' only supplies names, and its 'load' is not sent.");
     if (!scenario.expect().equals(Scenario.Expectations.NONE)) {
       lines.add("The file's 'expect' is not checked, because that needs the other nodes' records.");

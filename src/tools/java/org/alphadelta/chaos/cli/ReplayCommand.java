@@ -15,7 +15,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.alphadelta.access.DurationInput;
-import org.alphadelta.chaos.history.Diagnosis;
 import org.alphadelta.chaos.history.HistoryFile;
 import org.alphadelta.chaos.history.HistoryJson;
 import org.alphadelta.chaos.history.MergedLog;
@@ -34,6 +33,7 @@ import org.alphadelta.chaos.run.ShellLine;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.cli.Table;
+import org.alphadelta.core.Durations;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import picocli.CommandLine.Command;
@@ -199,7 +199,9 @@ public final class ReplayCommand extends ChaosCommand {
     HistoryFile.read(stored.history(), entry -> end.set(entry.millis()));
     require(
         millis.orElseThrow() <= end.get(),
-        "The run ended at " + Diagnosis.moment(end.get()) + ". Give --until a moment up to then.");
+        "The run ended at "
+            + Durations.formatExact(end.get())
+            + ". Give --until a moment up to then.");
     return millis.orElseThrow();
   }
 
@@ -218,7 +220,7 @@ public final class ReplayCommand extends ChaosCommand {
       throw new OperatorError(
           ExitCode.CANNOT_TELL,
           "The replay ended before "
-              + Diagnosis.moment(millis)
+              + Durations.formatExact(millis)
               + ". It was interrupted, or the files, your jars or adn have changed. Replay without --until, and inspect that new run.");
     }
     long mismatch = Files.mismatch(stored.history(), directory.history());

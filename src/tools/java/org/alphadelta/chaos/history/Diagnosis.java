@@ -1,6 +1,5 @@
 package org.alphadelta.chaos.history;
 
-import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -33,10 +32,5 @@ public record Diagnosis(long millis, int operation, Optional<Command> command, L
                 lines.subList(lines.size() - most / 2, lines.size()))
             .flatMap(List::stream)
             .toList();
-  }
-
-  /** Writes a time of the run as {@code adn chaos replay --until} reads it, such as "12.345s". */
-  public static String moment(long millis) {
-    return BigDecimal.valueOf(millis, 3) + "s";
   }
 }

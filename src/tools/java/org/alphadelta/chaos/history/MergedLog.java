@@ -20,6 +20,7 @@ import java.util.Queue;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.alphadelta.core.Durations;
 
 /** The logs of all processes of a run, in the order of time and on the history's clock. */
 public record MergedLog(List<Line> lines) {
@@ -47,7 +48,7 @@ public record MergedLog(List<Line> lines) {
 
     @Override
     public String toString() {
-      return "%9s %-10s %-5s %s".formatted(Diagnosis.moment(millis), source, level, text);
+      return "%9s %-10s %-5s %s".formatted(Durations.formatExact(millis), source, level, text);
     }
   }
 

@@ -30,6 +30,7 @@ import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.history.Scheduler;
 import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.core.Durations;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.harness.Terminal;
@@ -101,7 +102,8 @@ final class Logbook implements Terminal.Echo {
       answers.remove(e.node());
     } else if (event instanceof Event.NodeStopped e) {
       String why = " (" + e.cause().label() + (e.detail().isEmpty() ? "" : ": " + e.detail()) + ")";
-      outages.put(e.node(), Optional.of("down since " + Diagnosis.moment(clock.nowMillis()) + why));
+      outages.put(
+          e.node(), Optional.of("down since " + Durations.formatExact(clock.nowMillis()) + why));
       log("process.ended " + e.node() + why);
     }
   }
@@ -240,7 +242,7 @@ final class Logbook implements Terminal.Echo {
     }
     StatusJson status = answer.status();
     Optional<String> silence =
-        Optional.of("silent since " + Diagnosis.moment(answer.millis()))
+        Optional.of("silent since " + Durations.formatExact(answer.millis()))
             .filter(any -> millis - answer.millis() > SILENT_MILLIS);
     String chains =
         status.chains().stream()
@@ -261,7 +263,7 @@ final class Logbook implements Terminal.Echo {
                 .map(why -> why + "; before that ")
                 .orElse(
                     millis > answer.millis()
-                        ? "as of " + Diagnosis.moment(answer.millis()) + ": "
+                        ? "as of " + Durations.formatExact(answer.millis()) + ": "
                         : "")
             + (chains.isEmpty() ? status.phase() : chains),
         status.conditions().stream()

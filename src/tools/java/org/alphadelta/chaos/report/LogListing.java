@@ -2,8 +2,8 @@ package org.alphadelta.chaos.report;
 
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.chaos.history.Diagnosis;
 import org.alphadelta.chaos.history.MergedLog;
+import org.alphadelta.core.Durations;
 import org.alphadelta.core.Quantities;
 
 /** The part of the merged log that fits on a page, with a section for each operation. */
@@ -71,7 +71,7 @@ final class LogListing {
         .text(
             " from %s, %s, %s"
                 .formatted(
-                    Diagnosis.moment(head.millis()),
+                    Durations.formatExact(head.millis()),
                     Quantities.counted(end - first, "line"),
                     Quantities.counted(warnings, "warning")));
     Element text = section.add("pre");

@@ -22,6 +22,7 @@ import org.alphadelta.chaos.scenario.ScenarioWriter;
 import org.alphadelta.chaos.scenario.Span;
 import org.alphadelta.chaos.scenario.Trigger;
 import org.alphadelta.chaos.scenario.Window;
+import org.alphadelta.core.Durations;
 import org.alphadelta.core.Quantities;
 
 /** The HTML page of a report. It reads from the verdict down to the details. */
@@ -108,7 +109,7 @@ final class Page {
   }
 
   private void diagnosis(Diagnosis found) {
-    String moment = Diagnosis.moment(found.millis());
+    String moment = Durations.formatExact(found.millis());
     Element heading = main.add("h2").text("At " + moment);
     result.operations().stream()
         .filter(one -> one.number() == found.operation())
@@ -123,7 +124,7 @@ final class Page {
               main.add("p", "faint")
                   .text(
                       "Last command ("
-                          + Diagnosis.moment(command.millis())
+                          + Durations.formatExact(command.millis())
                           + ", "
                           + command.ending()
                           + ")");
@@ -159,7 +160,7 @@ final class Page {
     List<String> byzantine = scenario.byzantine();
     fact(facts, "Network", Quantities.counted(scenario.network().members().size(), "validator"));
     fact(facts, "Byzantine", byzantine.isEmpty() ? "nobody" : String.join(", ", byzantine));
-    fact(facts, simulated ? "Virtual time" : "Time", Words.seconds(timeline.endMillis));
+    fact(facts, simulated ? "Virtual time" : "Time", Durations.formatTenths(timeline.endMillis));
     for (ChainName chain : timeline.chains()) {
       fact(facts, Words.chain(chain), Quantities.counted(timeline.height(chain), "block"));
     }
@@ -273,7 +274,7 @@ final class Page {
         what.add("p").add("strong").text(one.reason());
       }
       row.add("td", one.outcome().equals("failed") ? "when invalid" : "when").text(one.outcome());
-      row.add("td", "count").text(Words.seconds(one.millis()));
+      row.add("td", "count").text(Durations.formatTenths(one.millis()));
     }
   }
 
@@ -298,7 +299,7 @@ final class Page {
     rule.during().flatMap(numbers -> span("operation", numbers)).ifPresent(parts::add);
     span("height", window.heights()).ifPresent(parts::add);
     span("round", window.rounds()).ifPresent(parts::add);
-    rule.duration().ifPresent(time -> parts.add("for " + ScenarioWriter.text(time)));
+    rule.duration().ifPresent(time -> parts.add("for " + Durations.formatHocon(time)));
     if (rule.chance() < 1) {
       parts.add("with chance " + rule.chance());
     }
@@ -376,7 +377,8 @@ final class Page {
           .text("Stops, starts, evidence and disconnects (" + timeline.notes.size() + ")");
       Element list = events.add("ul");
       for (RunTimeline.Note note : Iterables.limit(timeline.notes, MAX_NOTES)) {
-        list.add("li").text(Words.seconds(note.millis()) + ": " + note.node() + " " + note.text());
+        list.add("li")
+            .text(Durations.formatTenths(note.millis()) + ": " + note.node() + " " + note.text());
       }
     }
     Element file = main.add("details");

@@ -15,6 +15,7 @@ import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
+import org.alphadelta.core.Durations;
 import org.alphadelta.core.Quantities;
 
 /** The main picture: rules, heights, rounds and transfer latency over one time axis. */
@@ -113,7 +114,7 @@ final class TimelineChart {
     for (RunTimeline.Period on : timeline.rules) {
       if (on.of().equals(rule.id())) {
         svg.box(style + " on", axis.x(on.fromMillis()), axis.x(on.untilMillis()), y + 2, LANE - 4)
-            .tip(rule.id() + " from " + Words.seconds(on.fromMillis()));
+            .tip(rule.id() + " from " + Durations.formatTenths(on.fromMillis()));
       }
     }
     Set<Long> firings = timeline.firings.getOrDefault(rule.id(), Set.of());
@@ -200,7 +201,7 @@ final class TimelineChart {
     for (RunTimeline.Period down : timeline.outages) {
       if (down.of().equals(node)) {
         svg.box("down", axis.x(down.fromMillis()), axis.x(down.untilMillis()), y + 2, LANE - 4)
-            .tip(node + " " + down.label() + " at " + Words.seconds(down.fromMillis()));
+            .tip(node + " " + down.label() + " at " + Durations.formatTenths(down.fromMillis()));
       }
     }
     Set<List<Object>> drawn = new HashSet<>();

@@ -1,6 +1,7 @@
 package org.alphadelta.chaos.report;
 
 import java.util.List;
+import org.alphadelta.core.Durations;
 import org.alphadelta.runtime.UpgradeStep;
 
 /** The steps of the swap on each node, as bars over time. */
@@ -52,7 +53,7 @@ final class UpgradeChart {
               .orElseThrow();
       double x = axis.x(step.millis());
       svg.box(stage.style(), x, TimeAxis.RIGHT, y + 4, LANE - 8)
-          .tip(step.step().label() + " at " + Words.seconds(step.millis()));
+          .tip(step.step().label() + " at " + Durations.formatTenths(step.millis()));
       svg.line("step", x, y + 2, x, y + LANE - 2);
     }
   }

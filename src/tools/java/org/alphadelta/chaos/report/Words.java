@@ -1,17 +1,12 @@
 package org.alphadelta.chaos.report;
 
-import java.util.Locale;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.core.Quantities;
 
-/** How the report writes times, counts and names. */
+/** How the report writes counts and names. */
 final class Words {
   private Words() {}
-
-  static String seconds(long millis) {
-    return String.format(Locale.ROOT, "%.1f s", millis / 1_000.0);
-  }
 
   static String times(long count) {
     return count == 0 ? "never" : count == 1 ? "once" : Quantities.counted(count, "time");

@@ -18,6 +18,7 @@ import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.OperationOutcome;
 import org.alphadelta.cli.Table;
+import org.alphadelta.core.Durations;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.Quantities;
 
@@ -260,7 +261,7 @@ public final class ResultText {
   }
 
   private static String moment(JsonNode timed) {
-    return Diagnosis.moment(timed.path("millis").asLong());
+    return Durations.formatExact(timed.path("millis").asLong());
   }
 
   private static void operation(JsonNode one, Table table) {

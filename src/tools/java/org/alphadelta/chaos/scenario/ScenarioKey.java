@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.alphadelta.core.Durations;
 import org.alphadelta.core.Labeled;
 import org.jspecify.annotations.Nullable;
 
@@ -150,7 +151,7 @@ record ScenarioKey(String key, @Nullable ConfigValue value, int line, Problems p
 
   /** Reads a duration in whole milliseconds. It needs a unit, because a bare 5 would mean 5ms. */
   Optional<Duration> duration(Duration least, Duration most) {
-    String range = ScenarioWriter.text(least) + " to " + ScenarioWriter.text(most);
+    String range = Durations.formatHocon(least) + " to " + Durations.formatHocon(most);
     return converted(given -> given.atKey("v").getDuration("v"))
         .filter(time -> time.isZero() || !isNumber())
         .map(time -> time.truncatedTo(ChronoUnit.MILLIS))

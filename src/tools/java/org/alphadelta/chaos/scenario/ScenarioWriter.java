@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.alphadelta.core.Durations;
 import org.alphadelta.core.Labeled;
 
 /**
@@ -40,7 +41,7 @@ public final class ScenarioWriter {
     }
 
     Keys unless(Duration standard, String key, Duration time) {
-      return time.equals(standard) ? this : add(key, text(time));
+      return time.equals(standard) ? this : add(key, Durations.formatHocon(time));
     }
 
     <T> Keys unlessEmpty(String key, List<T> values, Function<List<T>, Object> text) {
@@ -104,18 +105,6 @@ public final class ScenarioWriter {
     return String.join("\n", file.written) + "\n";
   }
 
-  /** Returns a duration as a scenario file has it, such as "200ms", "5s" or "1h". */
-  public static String text(Duration time) {
-    long millis = time.toMillis();
-    if (millis % 1_000 != 0) {
-      return millis + "ms";
-    }
-    if (millis == 0 || millis % 3_600_000 != 0) {
-      return millis / 1_000 + "s";
-    }
-    return millis % 86_400_000 == 0 ? time.toDays() + "d" : time.toHours() + "h";
-  }
-
   /** Returns a parameter's value as a scenario file has it. */
   public static String text(Arguments.Value value) {
     return switch (value) {
@@ -123,7 +112,7 @@ public final class ScenarioWriter {
       case Arguments.Words(List<String> words) -> words(words);
       case Arguments.Sides(List<List<String>> sides) -> list(sides, ScenarioWriter::words);
       case Arguments.Amount(long number) -> String.valueOf(number);
-      case Arguments.Time(Duration time) -> text(time);
+      case Arguments.Time(Duration time) -> Durations.formatHocon(time);
       case Arguments.Range(Span span) ->
           span.first() == span.last() ? span.toString() : "\"" + span + "\"";
       case Arguments.Flag(boolean set) -> String.valueOf(set);
@@ -237,7 +226,7 @@ public final class ScenarioWriter {
         .unless(Span.ALL, "heights", window.heights(), span -> "\"" + span + "\"")
         .unless(Span.ALL, "rounds", window.rounds(), span -> "\"" + span + "\"")
         .block("at", rule.at().map(ScenarioWriter::trigger).orElseGet(Keys::new))
-        .optional("for", rule.duration(), ScenarioWriter::text)
+        .optional("for", rule.duration(), Durations::formatHocon)
         .unless(1.0, "chance", rule.chance(), chance -> BigDecimal.valueOf(chance).toPlainString())
         .unless(defaultId, "name", rule.id(), ScenarioWriter::word)
         .toString();
@@ -266,7 +255,7 @@ public final class ScenarioWriter {
     Keys ending = new Keys().add("height", end.height());
     if (!end.atMost().equals(limit)
         || calm.filter(given -> given.atLatest().compareTo(limit) >= 0).isPresent()) {
-      ending.add("at-most", text(end.atMost()));
+      ending.add("at-most", Durations.formatHocon(end.atMost()));
     }
     if (calm.isEmpty()) {
       file.add("calm", "never");
@@ -275,7 +264,7 @@ public final class ScenarioWriter {
           "calm",
           new Keys()
               .add("height", calm.get().height())
-              .add("at-latest", text(calm.get().atLatest())));
+              .add("at-latest", Durations.formatHocon(calm.get().atLatest())));
     }
     file.block("end", ending);
   }
@@ -288,7 +277,7 @@ public final class ScenarioWriter {
             "after-calm",
             new Keys()
                 .unless(-1, "decides-within-rounds", expect.decidesWithinRounds().orElse(-1))
-                .optional("all-caught-up", expect.allCaughtUp(), ScenarioWriter::text));
+                .optional("all-caught-up", expect.allCaughtUp(), Durations::formatHocon));
   }
 
   /** Returns the key under {@code expect}, and the element of its list. */
@@ -311,7 +300,7 @@ public final class ScenarioWriter {
       case Observation.FailsOver e ->
           Map.entry(
               "fails-over",
-              keys.add("within", text(e.within()))
+              keys.add("within", Durations.formatHocon(e.within()))
                   .unless("", "reason", e.reason(), ScenarioWriter::word)
                   .toString());
       case Observation.StaysLive e -> Map.entry("stays-live", word(e.node()));

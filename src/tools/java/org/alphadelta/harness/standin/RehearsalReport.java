@@ -2,10 +2,10 @@ package org.alphadelta.harness.standin;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.alphadelta.api.json.GenesisApi.PairJson;
+import org.alphadelta.core.Durations;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Quantities;
 import org.alphadelta.core.chain.ChainKind;
@@ -84,7 +84,7 @@ public record RehearsalReport(
       if (plan.skippedMillis(kind) > 0) {
         lines.add(
             "%s of the pause of %s, which were calculated from the proposed parameters."
-                .formatted(time(plan.skippedMillis(kind)), kind));
+                .formatted(Durations.formatMeasured(plan.skippedMillis(kind)), kind));
       }
     }
     return lines;
@@ -130,7 +130,11 @@ public record RehearsalReport(
       lines.add(
           "pause     "
               + chains.stream()
-                  .map(one -> one.chain() + " " + time(one.pauseMillis().orElseThrow()))
+                  .map(
+                      one ->
+                          one.chain()
+                              + " "
+                              + Durations.formatMeasured(one.pauseMillis().orElseThrow()))
                   .collect(Collectors.joining(", ")));
     }
     lines.add(
@@ -146,10 +150,5 @@ public record RehearsalReport(
     lines.add("not rehearsed:");
     notRehearsed.forEach(line -> lines.add("  - " + line));
     return lines;
-  }
-
-  private static String time(long millis) {
-    double seconds = millis / 1000.0;
-    return seconds < 100 ? String.format(Locale.ROOT, "%.1f s", seconds) : Quantities.time(seconds);
   }
 }
