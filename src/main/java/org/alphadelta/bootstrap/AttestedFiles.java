@@ -99,7 +99,7 @@ final class AttestedFiles {
                 : GenesisGenerator.check(whole.get(), pins).map(Rejection::sentence))
             .map(why -> "cannot use the files attested as " + id + ": " + why);
     obstacle.ifPresent(why -> LogCode.GENESIS_UNUSABLE.log("{}", why));
-    pair = whole.filter(any -> obstacle.isEmpty());
+    pair = obstacle.isEmpty() ? whole : Optional.empty();
   }
 
   private Optional<Genesis> genesis(ChainKind kind) {

@@ -388,7 +388,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   }
 
   private Optional<PairTerm> attached() {
-    return term.filter(any -> state.isAttached());
+    return state.isAttached() ? term : Optional.empty();
   }
 
   private Optional<PairTerm> granted(ChainKind kind) {

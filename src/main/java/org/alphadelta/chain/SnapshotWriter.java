@@ -245,7 +245,7 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
     boolean passed = possible && !isWriting && head.height() >= nextHeight(head.kind());
     switch (now.kind()) {
       case ALPHA -> {
-        newestAlpha = Optional.of(now.view()).filter(view -> possible);
+        newestAlpha = possible ? Optional.of(now.view()) : Optional.empty();
         if (passed && !isAwaited(head)) {
           replaceDue(Held.of(now.view()));
         }

@@ -448,7 +448,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
         doHousekeeping(session, seen.look());
       }
       if (!isUrgent) {
-        found(next.filter(any -> own), Optional.empty());
+        found(own ? next : Optional.empty(), Optional.empty());
       }
       awaitNextPoll(session, seen.look());
     }

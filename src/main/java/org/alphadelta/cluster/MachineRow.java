@@ -87,7 +87,7 @@ public record MachineRow(
   /** Returns empty if the machine does not listen, or if its row holds no valid address. */
   Optional<ListenAddress> address() {
     try {
-      return Optional.of(new ListenAddress(host, port)).filter(any -> port != 0);
+      return port != 0 ? Optional.of(new ListenAddress(host, port)) : Optional.empty();
     } catch (IllegalArgumentException invalid) {
       return Optional.empty();
     }

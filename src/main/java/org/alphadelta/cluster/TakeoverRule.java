@@ -102,7 +102,9 @@ final class TakeoverRule {
     if (seen.call().isPresent() && seen.call().get() instanceof SeatWatch.Free free) {
       // On an unchecked server, this machine may be the only witness.
       boolean first = !poll.isChecked() || poll.offered().equals(name) || hasTurn(own);
-      return Optional.of(new SeatWatch.Free(poll, free.reason(), strikes)).filter(any -> first);
+      return first
+          ? Optional.of(new SeatWatch.Free(poll, free.reason(), strikes))
+          : Optional.empty();
     }
     return poll.holder()
         .filter(

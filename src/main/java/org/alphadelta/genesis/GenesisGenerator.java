@@ -107,7 +107,9 @@ public final class GenesisGenerator {
         parameters
             .stored()
             .map(AccountsRoot::root)
-            .or(() -> Optional.of(GenesisHeader.INHERITED).filter(marker -> parameters.inherits()))
+            .or(
+                () ->
+                    parameters.inherits() ? Optional.of(GenesisHeader.INHERITED) : Optional.empty())
             .<StateNode>map(root -> new StateNode.Stored(0, root))
             .orElseGet(() -> state(parameters).trees().getFirst().root()));
     return roots;

@@ -235,7 +235,7 @@ public final class ChangeRules {
       return checkSettled(context, changes);
     }
     Optional<PublicKey> earlier =
-        Optional.of(sender).filter(key -> change instanceof ValidatorChange.Rotate);
+        change instanceof ValidatorChange.Rotate ? Optional.of(sender) : Optional.empty();
     for (int i = 1; i < MAX_ROTATIONS; i++) {
       earlier =
           earlier.filter(key -> rotationTo(key, changes).isPresent()).flatMap(changes::predecessor);

@@ -72,7 +72,9 @@ final class UpgradeRules {
   /** Each step is a subject of its own, so the condition's delay starts again after progress. */
   private static Optional<Condition> stalled(HealthSnapshot facts, HealthSnapshot.Pending step) {
     Optional<HealthSnapshot.Unattested> few =
-        facts.upgrades().unattested().filter(any -> step == HealthSnapshot.Pending.CERTIFICATE);
+        step == HealthSnapshot.Pending.CERTIFICATE
+            ? facts.upgrades().unattested()
+            : Optional.empty();
     Optional<String> missing =
         switch (step) {
           case CERTIFICATE ->

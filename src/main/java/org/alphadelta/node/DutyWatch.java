@@ -54,7 +54,9 @@ final class DutyWatch {
   /** Reports the open stretches. After a fenced term, the next holder finds its misses again. */
   void end(boolean isFenced) {
     tracker.close(chain -> true);
-    journal = journal.filter(any -> !isFenced);
+    if (isFenced) {
+      journal = Optional.empty();
+    }
     send(false);
     journal = Optional.empty();
   }

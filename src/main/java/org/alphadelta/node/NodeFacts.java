@@ -96,7 +96,7 @@ final class NodeFacts {
                 new HealthSnapshot.Seat(
                     seat.holder().isPresent(),
                     seat.trouble().map(PublicText::toString),
-                    Optional.of(SeatStatus.ASYNCHRONOUS).filter(any -> seat.asynchronous()),
+                    seat.asynchronous() ? Optional.of(SeatStatus.ASYNCHRONOUS) : Optional.empty(),
                     seat.held(),
                     seat.obstacle(),
                     seat.forgery(),

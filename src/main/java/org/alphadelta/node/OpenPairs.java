@@ -65,11 +65,6 @@ final class OpenPairs {
     pairs.forEach((id, open) -> action.accept(id, open.ref()));
   }
 
-  /** Returns whether this node has begun to leave a pair. */
-  boolean hasLeft(GenesisPairId id) {
-    return isRetired(id) || PairStatus.of(id, current) == PairStatus.LEFT;
-  }
-
   boolean isRetired(GenesisPairId id) {
     return retired.containsKey(id);
   }

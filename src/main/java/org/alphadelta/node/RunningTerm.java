@@ -187,7 +187,7 @@ final class RunningTerm {
             pairs.of(chain.pair()).filter(pair -> isCurrent));
     boolean isRoutine = routine.advanced(observed.head());
     if (isCurrent && chain.kind() == ChainKind.ALPHA) {
-      unreported = Optional.of(observed).filter(any -> isRoutine);
+      unreported = isRoutine ? Optional.of(observed) : Optional.empty();
     }
     if (isRoutine) {
       return;

@@ -306,7 +306,7 @@ final class StatusBoard {
             : current.map(
                 pair -> "attestations of the genesis after the upgrade: " + genesis.sentence());
     return new HealthSnapshot.Joining(
-        missing.or(() -> ofGenesis.filter(any -> searching)),
+        missing.or(() -> searching ? ofGenesis : Optional.empty()),
         setup.environment().trust().get().dispute(),
         contested,
         searching && missing.isEmpty() ? unattested : List.of());

@@ -83,7 +83,7 @@ final class TermSwitch {
       }
     }
     Optional<ActorRef<NodeJournal.Command>> shared =
-        last.actors().journal().filter(any -> !end.isFenced());
+        end.isFenced() ? Optional.empty() : last.actors().journal();
     last.term()
         .tenure()
         .map(Term.Tenure::taken)
@@ -98,7 +98,7 @@ final class TermSwitch {
               shared.ifPresent(to -> to.tell(new NodeJournal.Leaving(lost)));
             });
     Optional<ActorRef<AuditWriter.Command>> audit =
-        last.actors().audit().filter(any -> !end.isFenced());
+        end.isFenced() ? Optional.empty() : last.actors().audit();
     audit.ifPresent(to -> to.tell(new AuditWriter.Close()));
     last.actors().all().stream()
         .filter(

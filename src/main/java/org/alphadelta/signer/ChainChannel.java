@@ -108,7 +108,7 @@ public final class ChainChannel implements SignerChannel {
     boolean isLastPage = next.size() < PAGE;
     Reply<SignerMessage.State> reply =
         ask(
-            new SignerMessage.Recall(genesis, founders, next, seen.filter(any -> isLastPage)),
+            new SignerMessage.Recall(genesis, founders, next, isLastPage ? seen : Optional.empty()),
             Position.NONE,
             SignerMessage.State.class);
     return () ->

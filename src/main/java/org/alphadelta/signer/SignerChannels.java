@@ -125,13 +125,18 @@ public final class SignerChannels {
                       .handle(
                           (answer, lost) ->
                               answer instanceof SignerMessage.Refused(String code, String text)
-                                  ? Optional.of(Printable.line(text))
-                                      .filter(any -> !code.equals(SignerMessage.Refused.DISMISSED))
+                                  ? reasonUnlessDismissed(code, text)
                                   : away))
           .orElseGet(() -> CompletableFuture.completedFuture(away));
     } catch (SignerUnavailable overloaded) {
       return CompletableFuture.completedFuture(away);
     }
+  }
+
+  private static Optional<String> reasonUnlessDismissed(String code, String text) {
+    return code.equals(SignerMessage.Refused.DISMISSED)
+        ? Optional.empty()
+        : Optional.of(Printable.line(text));
   }
 
   /** Shows the signer the blocks with which the validator has left chains, unless it has them. */

@@ -508,7 +508,7 @@ class MempoolTest extends ActorSystemTest {
     Duration interval =
         Duration.ofMillis(chains.alpha.next(Optional.empty()).parameters().blockIntervalMillis());
     mempool = life.kit.spawn(Mempool.create(environment, interval, life.kit.system().ignoreRef()));
-    var shared = Optional.of(SharedBlocks.NONE).filter(any -> clustered);
+    Optional<SharedBlocks> shared = clustered ? Optional.of(SharedBlocks.NONE) : Optional.empty();
     advance();
     mempool.tell(new Mempool.SignFor(Terms.of(environment.node(), shared, why -> {})));
     block();

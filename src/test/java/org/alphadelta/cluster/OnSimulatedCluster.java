@@ -151,7 +151,8 @@ abstract class OnSimulatedCluster {
   Runnable disturb(Mishap mishap, long millis, Predicate<Request> which) {
     return database.disturb(
         request ->
-            Optional.of(new Fate(mishap, Duration.ofMillis(millis)))
-                .filter(any -> which.test(request)));
+            which.test(request)
+                ? Optional.of(new Fate(mishap, Duration.ofMillis(millis)))
+                : Optional.empty());
   }
 }

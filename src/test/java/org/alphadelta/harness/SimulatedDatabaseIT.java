@@ -78,7 +78,7 @@ class SimulatedDatabaseIT {
       throws Exception {
     Fate fate = new Fate(mishap, Duration.ofSeconds(8));
     server.disturb(
-        one -> Optional.of(fate).filter(any -> one.machine().equals("m1") && one.commits()));
+        one -> one.machine().equals("m1") && one.commits() ? Optional.of(fate) : Optional.empty());
     assertFails(holder, WRITE, "08006");
     assertThat(blocks()).isEqualTo(first);
     run(standby, meanwhile);

@@ -62,8 +62,9 @@ public final class InheritingUpgrade {
         SOURCE.alpha().header(),
         SOURCE.committee(),
         split(source.alphaBlocks.getLast(), source.alpha),
-        Optional.of(split(source.deltaBlocks.getLast(), source.delta))
-            .filter(closing -> kind == ChainKind.DELTA),
+        kind == ChainKind.DELTA
+            ? Optional.of(split(source.deltaBlocks.getLast(), source.delta))
+            : Optional.empty(),
         List.of());
   }
 

@@ -179,7 +179,10 @@ final class VerifierTrial {
 
   private void judge(String verifier, Cli.Outcome outcome, boolean acceptable) {
     assertThat(outcome.exitCode()).as("%s", outcome).isNotEqualTo(ExitCode.FAILURE);
-    judge(verifier, Optional.of(outcome.err()).filter(any -> outcome.exitCode() != 0), acceptable);
+    judge(
+        verifier,
+        outcome.exitCode() != 0 ? Optional.of(outcome.err()) : Optional.empty(),
+        acceptable);
   }
 
   private void judge(String verifier, Optional<String> refusal, boolean acceptable) {

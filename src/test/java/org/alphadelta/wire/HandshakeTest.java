@@ -127,7 +127,7 @@ class HandshakeTest {
 
           @Override
           public Optional<Long> activation(Wanted chain) {
-            return Optional.of(130L).filter(height -> chain.equals(WANTED));
+            return chain.equals(WANTED) ? Optional.of(130L) : Optional.empty();
           }
         };
     Ending ending = connect(ann, bob.admitting(knowing));

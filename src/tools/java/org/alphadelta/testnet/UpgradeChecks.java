@@ -165,7 +165,10 @@ record UpgradeChecks(
       Path home = scene.machines(FIRST).getFirst().home();
       scene.await(
           "exit code 0 of 'adn cluster status'",
-          () -> Optional.of(home).filter(any -> check.succeeds("cluster status --home %s", home)));
+          () ->
+              check.succeeds("cluster status --home %s", home)
+                  ? Optional.of(home)
+                  : Optional.empty());
       scene.inspected(
           "cluster.complete", true, "all machines of " + FIRST + " are back in their cluster");
     }

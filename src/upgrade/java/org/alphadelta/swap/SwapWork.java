@@ -373,7 +373,7 @@ final class SwapWork {
         Optional.of(upgrade.target()),
         upgrade
             .obstacle()
-            .or(() -> notHandedOver.filter(any -> upgrade.step() == UpgradeStep.HANDED_OVER))
+            .or(() -> upgrade.step() == UpgradeStep.HANDED_OVER ? notHandedOver : Optional.empty())
             .map(Obstacle::sentence),
         UpgradeStatusText.of(upgrade),
         all.stream().filter(other -> !other.proposal().equals(upgrade.proposal())).toList());

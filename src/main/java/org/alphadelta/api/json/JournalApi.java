@@ -29,7 +29,9 @@ public interface JournalApi {
           names.stream().filter(name -> !Streams.isOfMachine(name)).toList(),
           Optional.of(names.stream().filter(Streams::isOfMachine).toList())
               .filter(some -> !some.isEmpty()),
-          Optional.of(JournalUnavailable.LACKING).filter(any -> Streams.areOnlyOfMachines(names)));
+          Streams.areOnlyOfMachines(names)
+              ? Optional.of(JournalUnavailable.LACKING)
+              : Optional.empty());
     }
   }
 

@@ -192,7 +192,7 @@ public interface ValidatorApi {
               : Optional.empty(),
           change.rationale(),
           p.createdAtHeight(),
-          Optional.of(p.votingEndsHeight()).filter(height -> !change.isRequest()),
+          change.isRequest() ? Optional.empty() : Optional.of(p.votingEndsHeight()),
           Json.list(
               p.votes(), v -> new ChangeVoteJson(address.apply(v.voter()), v.ballot(), v.height())),
           Optional.of(p.noticeEndsHeight()).filter(height -> height > 0),

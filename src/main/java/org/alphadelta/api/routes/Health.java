@@ -46,8 +46,10 @@ final class Health {
     ReadyJson json =
         new ReadyJson(
             ready,
-            Optional.of(checks).filter(all -> verbose),
-            Optional.of(NodeResponses.conditions(status).conditions()).filter(all -> verbose));
+            verbose ? Optional.of(checks) : Optional.empty(),
+            verbose
+                ? Optional.of(NodeResponses.conditions(status).conditions())
+                : Optional.empty());
     return Answer.of(ready ? Status.OK : Status.UNAVAILABLE, Answer.JSON, Json.write(json));
   }
 

@@ -144,7 +144,7 @@ public record ValidatorRoutes(NodeClient client) {
         new ChangeListJson(
             alpha.height(),
             found.subList(0, Math.min(PAGE, found.size())),
-            Optional.of(skip + PAGE).filter(next -> found.size() > PAGE)));
+            found.size() > PAGE ? Optional.of(skip + PAGE) : Optional.empty()));
   }
 
   private static ChangeStatus status(String text) {

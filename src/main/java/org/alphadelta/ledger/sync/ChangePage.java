@@ -40,7 +40,7 @@ public record ChangePage(
   public static ChangePage of(List<CommitteeChange> all, Optional<SplitProof> split, int page) {
     return new ChangePage(
         all.stream().skip((long) page * SIZE).limit(SIZE).toList(),
-        split.filter(any -> page == all.size() / SIZE));
+        page == all.size() / SIZE ? split : Optional.empty());
   }
 
   public boolean isLast() {

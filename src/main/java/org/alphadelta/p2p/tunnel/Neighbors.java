@@ -129,7 +129,7 @@ public record Neighbors(List<? extends Neighbor> all, Set<PublicKey> own) {
         return new Routes(guarded, List.of(), List.of(), List.of());
       }
       List<PublicKey> asked = peer.routes().wanted();
-      Stream<PublicKey> itself = Stream.of(peer.nodeKey()).filter(any -> peer.isUnclaimed());
+      Stream<PublicKey> itself = peer.isUnclaimed() ? Stream.of(peer.nodeKey()) : Stream.empty();
       return new Routes(
           guarded,
           sought,

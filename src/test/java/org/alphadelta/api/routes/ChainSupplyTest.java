@@ -68,8 +68,9 @@ class ChainSupplyTest {
       for (int i = 0; i < ACCOUNTS; i++) {
         accounts.put(new PublicKey(Sha256.plain(Bytes.utf8("a" + i)).bytes()), new Account(at, 0));
       }
-      return Optional.of(ChainState.of(NetworkId.TESTNET, ChainKind.DELTA, accounts))
-          .filter(state -> at >= oldest);
+      return at >= oldest
+          ? Optional.of(ChainState.of(NetworkId.TESTNET, ChainKind.DELTA, accounts))
+          : Optional.empty();
     }
 
     @Override

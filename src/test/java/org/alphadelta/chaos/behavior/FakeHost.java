@@ -192,7 +192,7 @@ public class FakeHost implements Host, Scheduler, RuleSchedule.Listener {
 
   @Override
   public Optional<GenesisPair> genesis(PairName pair) {
-    return Optional.of(GENESIS).filter(any -> pair == PairName.SOURCE);
+    return pair == PairName.SOURCE ? Optional.of(GENESIS) : Optional.empty();
   }
 
   @Override

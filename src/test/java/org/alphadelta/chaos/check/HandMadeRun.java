@@ -323,7 +323,7 @@ public final class HandMadeRun {
   Block sketch(ChainName chain, long height, long anchor, SignedTransaction... transactions) {
     Hash committee = genesis(chain).header().committee();
     Optional<BlockId> to =
-        Optional.of(new BlockId(anchor, A)).filter(any -> chain.kind() == ChainKind.DELTA);
+        chain.kind() == ChainKind.DELTA ? Optional.of(new BlockId(anchor, A)) : Optional.empty();
     Hash root = Block.transactionRoot(List.of(transactions));
     return new Block(
         new Header(

@@ -246,7 +246,8 @@ class UpgradePropertiesTest {
   }
 
   private void delta(long anchor, String... signers) {
-    Optional<Hash> closes = Optional.of(A).filter(any -> anchor == ACTIVATION && anchored < anchor);
+    Optional<Hash> closes =
+        anchor == ACTIVATION && anchored < anchor ? Optional.of(A) : Optional.empty();
     anchored = anchor;
     Block block = with(run.sketch(DELTA, ++deltaHeight, anchor), "upgrade", closes);
     run.store(DELTA, run.certify(DELTA, block, 0, signers), "v4");

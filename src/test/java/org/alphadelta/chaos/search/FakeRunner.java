@@ -23,7 +23,7 @@ import org.alphadelta.chaos.scenario.ScenarioReader;
 record FakeRunner(Function<Scenario, Optional<String>> violation) implements Runner {
   static FakeRunner failingIf(Predicate<Scenario> fails) {
     return new FakeRunner(
-        scenario -> Optional.of("agreement").filter(name -> fails.test(scenario)));
+        scenario -> fails.test(scenario) ? Optional.of("agreement") : Optional.empty());
   }
 
   static Scenario read(String text) {

@@ -99,7 +99,7 @@ class RemoteSigningTest {
         if (mood == Mood.LOSING) {
           throw new SignerUnavailable("gone");
         }
-        return Optional.of(signature).filter(answer -> mood != Mood.SLOW);
+        return mood != Mood.SLOW ? Optional.of(signature) : Optional.empty();
       };
     }
 

@@ -399,8 +399,8 @@ class ChainGuardTest {
             by.hash(),
             next.hash(),
             Actors.v(2),
-            Optional.of(A).filter(id -> upgrades),
-            Optional.of(new BlockId(1, A)).filter(anchor -> genesis.kind() == ChainKind.DELTA),
+            upgrades ? Optional.of(A) : Optional.empty(),
+            genesis.kind() == ChainKind.DELTA ? Optional.of(new BlockId(1, A)) : Optional.empty(),
             Optional.empty(),
             epoch,
             A);

@@ -90,8 +90,9 @@ class BlockIndexesTest {
     Optional<byte[]> record(byte[] key) {
       return Arrays.equals(key, BlockKeys.INDEXABLE)
           ? Optional.of(BlockKeys.number(0))
-          : Optional.of(GENESIS.bytes().toArray())
-              .filter(any -> Arrays.equals(key, BlockKeys.ORIGIN));
+          : Arrays.equals(key, BlockKeys.ORIGIN)
+              ? Optional.of(GENESIS.bytes().toArray())
+              : Optional.empty();
     }
 
     BlockStore asStore() {
@@ -186,7 +187,7 @@ class BlockIndexesTest {
         unavailable +=
             countUnavailable(
                 () -> indexes.heightOf(block.hash()),
-                Optional.of(block.height()).filter(any -> isStored));
+                isStored ? Optional.of(block.height()) : Optional.empty());
         unavailable += countUnavailable(() -> indexes.transaction(block.hash()), Optional.empty());
       }
       for (int i = 0; i < block.transactions().size(); i++) {
@@ -194,7 +195,9 @@ class BlockIndexesTest {
         unavailable +=
             countUnavailable(
                 () -> indexes.transaction(id),
-                Optional.of(new TransactionLocation(block.height(), i)).filter(any -> isStored));
+                isStored
+                    ? Optional.of(new TransactionLocation(block.height(), i))
+                    : Optional.empty());
         unavailable +=
             countUnavailable(
                 () -> indexes.completions(id.bytes().slice(0, 4), 2),

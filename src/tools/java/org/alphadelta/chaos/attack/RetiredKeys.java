@@ -131,8 +131,9 @@ final class RetiredKeys extends Attack {
             .filter(all.departed()::containsKey)
             .flatMap(key -> steal(context, key).stream())
             .toList();
-    return Optional.of(keys)
-        .filter(any -> keys.size() >= Quorum.agreementNeeded(all.at(height).size()));
+    return keys.size() >= Quorum.agreementNeeded(all.at(height).size())
+        ? Optional.of(keys)
+        : Optional.empty();
   }
 
   private static CommitteeHistory committees(Context context, ChainName chain) {

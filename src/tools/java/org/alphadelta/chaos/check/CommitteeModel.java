@@ -326,8 +326,8 @@ final class CommitteeModel extends NamedProperty {
     }
     List<Member> members = new ArrayList<>();
     roles.forEach((key, role) -> members.add(memberAfter(key, role, member, change)));
-    return Optional.of(new Committee(Committee.of(members).members(), voted))
-        .filter(any -> roles.containsValue(Role.GOVERNOR));
+    Committee changed = new Committee(Committee.of(members).members(), voted);
+    return roles.containsValue(Role.GOVERNOR) ? Optional.of(changed) : Optional.empty();
   }
 
   /** A key that comes in for another continues its identity and its name. */

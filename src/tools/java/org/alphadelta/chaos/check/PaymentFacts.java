@@ -102,7 +102,7 @@ final class PaymentFacts {
                 signed.transaction().sender(),
                 paid.recipient(),
                 paid.amount(),
-                Optional.of(paid.nonce()).filter(any -> paid.idempotent()));
+                paid.idempotent() ? Optional.of(paid.nonce()) : Optional.empty());
         Transfer transfer = new Transfer(signed.id(), block.chain(), block.height(), counts, terms);
         transfers.put(transfer.id(), transfer);
         if (counts) {

@@ -112,11 +112,10 @@ final class RelaunchRules extends NamedProperty {
         .equals(old.replay().stateAfter(last.height()).map(ChainState::accountsRoot))) {
       return Optional.of("has other accounts or receipts than that block");
     }
-    return Optional.of("has other parameters than those in force")
-        .filter(
-            any ->
-                old.name().kind() == ChainKind.ALPHA
-                    && !genesis.chain().equals(old.parameters(last.height() + 1)));
+    return old.name().kind() == ChainKind.ALPHA
+            && !genesis.chain().equals(old.parameters(last.height() + 1))
+        ? Optional.of("has other parameters than those in force")
+        : Optional.empty();
   }
 
   /** Such a block was on a lost node only, or was certified when the lost nodes came back. */

@@ -46,7 +46,7 @@ record SimHost(World world, SimNode node) implements Host {
 
   @Override
   public Optional<GenesisPair> genesis(PairName pair) {
-    return Optional.of(world.genesis.pair()).filter(any -> pair == PairName.SOURCE);
+    return pair == PairName.SOURCE ? Optional.of(world.genesis.pair()) : Optional.empty();
   }
 
   @Override

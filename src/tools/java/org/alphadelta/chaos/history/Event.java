@@ -205,9 +205,9 @@ public sealed interface Event {
 
     /** Returns the reason if the life cannot go on. */
     public Optional<String> failure() {
-      return Optional.of(reason)
-          .filter(
-              any -> outcome == OperationOutcome.FAILED || outcome == OperationOutcome.MISTAKEN);
+      return outcome == OperationOutcome.FAILED || outcome == OperationOutcome.MISTAKEN
+          ? Optional.of(reason)
+          : Optional.empty();
     }
   }
 

@@ -185,7 +185,7 @@ public record Result(
         transfers,
         takeovers,
         costs,
-        found.filter(any -> verdict != Verdict.VALID));
+        verdict != Verdict.VALID ? found : Optional.empty());
   }
 
   /** Returns the violated properties, the most serious first. */

@@ -247,7 +247,7 @@ final class Cluster implements AutoCloseable {
     return Optional.of(
         new Event.SeatRead(
             name(),
-            Optional.of(row.get(0)).filter(any -> row.get(1).equals("1")),
+            row.get(1).equals("1") ? Optional.of(row.get(0)) : Optional.empty(),
             row.get(2).equals("1"),
             Long.parseLong(row.get(3)),
             restores,

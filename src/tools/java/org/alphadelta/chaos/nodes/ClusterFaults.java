@@ -134,10 +134,9 @@ final class ClusterFaults implements Machines {
 
   /** A real database would block the loop, so there the newest status decides. */
   private String holder(String node) {
-    return Optional.of(services.cluster(node))
-        .filter(any -> Simulation.isActive())
-        .flatMap(Cluster::read)
-        .flatMap(Event.SeatRead::holder)
+    Cluster cluster = services.cluster(node);
+    Optional<Event.SeatRead> seat = Simulation.isActive() ? cluster.read() : Optional.empty();
+    return seat.flatMap(Event.SeatRead::holder)
         .or(
             () ->
                 machines(node).stream()

@@ -72,7 +72,7 @@ record HostileRequests(
           begun);
     }
     VoteType type = step == SigningStep.PREVOTE ? VoteType.PREVOTE : VoteType.PRECOMMIT;
-    Optional<Hash> value = Optional.of(block).filter(any -> draws.of("nil").chance(0.7));
+    Optional<Hash> value = draws.of("nil").chance(0.7) ? Optional.of(block) : Optional.empty();
     return SignRequest.of(
         new Vote(type, height, round, value, key), polka(height, round, block, forges), begun);
   }

@@ -253,8 +253,9 @@ public final class JoinRun {
       HandshakeResult found = client.handshake();
       String known =
           roster.nameOf(found.validatorKeys().stream().findFirst().orElse(found.nodeKey()));
-      return Optional.of(new Contact(known, found.nodeKey(), peer.address(), Optional.empty()))
-          .filter(contact -> peer.nodeKey().orElse(found.nodeKey()).equals(found.nodeKey()));
+      return peer.nodeKey().orElse(found.nodeKey()).equals(found.nodeKey())
+          ? Optional.of(new Contact(known, found.nodeKey(), peer.address(), Optional.empty()))
+          : Optional.empty();
     } catch (IOException unreachable) {
       return Optional.empty();
     }

@@ -242,8 +242,9 @@ final class Logbook implements Terminal.Echo {
     }
     StatusJson status = answer.status();
     Optional<String> silence =
-        Optional.of("silent since " + Durations.formatExact(answer.millis()))
-            .filter(any -> millis - answer.millis() > SILENT_MILLIS);
+        millis - answer.millis() > SILENT_MILLIS
+            ? Optional.of("silent since " + Durations.formatExact(answer.millis()))
+            : Optional.empty();
     String chains =
         status.chains().stream()
             .map(

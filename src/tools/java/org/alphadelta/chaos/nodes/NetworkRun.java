@@ -100,8 +100,9 @@ public final class NetworkRun {
     if (fault.needsSigner() && !first.hasSigner(node)) {
       return Optional.of("needs a signer. Add " + node + " to 'network.remote-signers'.");
     }
-    return Optional.of("needs a cluster. Add " + node + " to 'network.clustered'.")
-        .filter(any -> rule.arguments().text("machine").isPresent() && !scenario.isInCluster(node));
+    return rule.arguments().text("machine").isPresent() && !scenario.isInCluster(node)
+        ? Optional.of("needs a cluster. Add " + node + " to 'network.clustered'.")
+        : Optional.empty();
   }
 
   private static List<String> ofDeployment(Scenario scenario) {

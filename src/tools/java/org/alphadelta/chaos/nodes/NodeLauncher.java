@@ -103,7 +103,7 @@ final class NodeLauncher implements AutoCloseable {
     if (node.build() == NetworkId.MAINNET
         || run.installations().launcher(node.name()).isPresent()) {
       // The real mainnet jar takes no tools, so only a simulated node can lie there.
-      Optional<NodeAgent> inside = agent(node.name()).filter(any -> Simulation.isActive());
+      Optional<NodeAgent> inside = Simulation.isActive() ? agent(node.name()) : Optional.empty();
       if (inside.isPresent()) {
         run.terminal().on(NetworkId.MAINNET).started(words, log(node));
         return run.processes()

@@ -78,11 +78,12 @@ record ScenarioGenesisFiles(
               + leastNotice
               + ", the freeze plus one block for each validator.");
     }
-    return Optional.of(
+    return given.getOrDefault("horizon", NEVER) < leastHorizon
+        ? Optional.of(
             "Raise 'network.parameters.horizon' to at least "
                 + leastHorizon
                 + ", so that the voting period and the notice fit.")
-        .filter(any -> given.getOrDefault("horizon", NEVER) < leastHorizon);
+        : Optional.empty();
   }
 
   /** Returns the keys of the clients' accounts. */

@@ -74,14 +74,16 @@ record Cast(
       case MEMBER -> outside(node, "validator", network.members());
       case GOVERNOR -> outside(node, "governor", network.governors());
       case UPGRADE ->
-          Optional.of("needs an upgrade. " + UPGRADE_ADVICE).filter(text -> upgrades() == 0);
+          upgrades() == 0 ? Optional.of("needs an upgrade. " + UPGRADE_ADVICE) : Optional.empty();
       case YES_VOTE ->
           node.filter(this::alwaysVotesNo)
               .map(name -> "needs a Yes voter. Remove " + name + " from 'no'.");
       case JOINER ->
-          Optional.of("needs a joiner. Add { does = join, node = j1 } to 'life'.")
-              .filter(text -> !joins);
-      case LIFE -> Optional.of("needs operations. Add a 'life'.").filter(text -> life.isEmpty());
+          joins
+              ? Optional.empty()
+              : Optional.of("needs a joiner. Add { does = join, node = j1 } to 'life'.");
+      case LIFE ->
+          life.isEmpty() ? Optional.of("needs operations. Add a 'life'.") : Optional.empty();
       case CLUSTER ->
           life.isEmpty()
               ? outside(node, "validator", network.members())
@@ -91,8 +93,9 @@ record Cast(
                               .noneMatch(one -> deployment.machinesOf(one, network).contains(name)))
                   .map(name -> "needs a cluster. Add " + name + " to 'network.clustered'.");
       case SENTRIES ->
-          Optional.of("needs tunnels. Add 'network.sentries.v1 = [s1, s2]'.")
-              .filter(text -> deployment.sentries().isEmpty());
+          deployment.sentries().isEmpty()
+              ? Optional.of("needs tunnels. Add 'network.sentries.v1 = [s1, s2]'.")
+              : Optional.empty();
 
       case OLD_KEY, ROTATION ->
           node.filter(name -> !Change.meet(need, changes(), name))

@@ -230,7 +230,7 @@ public record Scenario(
                 HostFault.of(fault)
                     .flatMap(HostFault::role)
                     .or(() -> fault.arguments().text("machine"))
-                    .or(() -> Optional.of("holder").filter(role -> !isLife())));
+                    .or(() -> isLife() ? Optional.empty() : Optional.of("holder")));
   }
 
   /** Returns the host faults of all rules and operations. */

@@ -190,12 +190,13 @@ public final class Explorer implements AutoCloseable {
     }
     Failure.Watch watch = new Failure.Watch();
     Result result = runner.run(trial.scenario(), watch.andThen(trial.reader()), cancelled);
-    return Optional.of(
+    return cancelled.getAsBoolean()
+        ? Optional.empty()
+        : Optional.of(
             new Run(
                 trial,
                 result,
                 watch.verdict(trial.scenario(), result),
-                watch.failure(trial.scenario(), result, any -> true)))
-        .filter(any -> !cancelled.getAsBoolean());
+                watch.failure(trial.scenario(), result, any -> true)));
   }
 }

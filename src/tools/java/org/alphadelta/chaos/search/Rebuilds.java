@@ -98,7 +98,8 @@ final class Rebuilds {
 
   /** Draws the start of a height or a signature there. */
   private Trigger moment(long height, String node) {
-    Optional<SigningStep> signs = Optional.of(dice.among(STEPS)).filter(any -> !dice.oneIn(4));
+    SigningStep step = dice.among(STEPS);
+    Optional<SigningStep> signs = dice.oneIn(4) ? Optional.empty() : Optional.of(step);
     return Trigger.atHeight(height).signing(signs).by(signs.map(any -> node));
   }
 }
