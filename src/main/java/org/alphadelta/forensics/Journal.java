@@ -62,7 +62,7 @@ public record Journal(
         home,
         running,
         () -> ValidatorNames.NONE,
-        Optional.of(JournalUnavailable.LACKING).filter(any -> source.hasOnlyMachines()));
+        source.hasOnlyMachines() ? Optional.of(JournalUnavailable.LACKING) : Optional.empty());
   }
 
   /** Returns a copy with these names, which are looked up when they are first needed. */

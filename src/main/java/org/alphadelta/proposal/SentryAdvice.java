@@ -16,28 +16,31 @@ public final class SentryAdvice {
    */
   public static Optional<String> forLeaving(
       NodeConfig config, NetworkId target, Predicate<NetworkId> runs) {
-    return Optional.of(
+    return isPrivate(config) && !runs.test(target)
+        ? Optional.of(
             "warning: sentries do not follow a handover. Before a Yes, adn.p2p.sentries must also list a sentry that runs "
                 + target
                 + "; see docs/tasks/sentries.md#upgrades.")
-        .filter(any -> isPrivate(config) && !runs.test(target));
+        : Optional.empty();
   }
 
   /** Returns the warning for a validator that follows an upgrade late, if it needs one. */
   public static Optional<String> forFollowing(
       NodeConfig config, NetworkId target, Predicate<NetworkId> runs) {
-    return Optional.of(
+    return isPrivate(config)
+        ? Optional.of(
             "warning: this validator's sentries must "
                 + (runs.test(target) ? "follow too" : "be replaced by sentries that run " + target)
                 + "; see docs/runbooks/left-behind.md.")
-        .filter(any -> isPrivate(config));
+        : Optional.empty();
   }
 
   /** Returns the warning for a validator that would stay on its chains, if it needs one. */
   public static Optional<String> forStaying(NodeConfig config) {
-    return Optional.of(
+    return isPrivate(config)
+        ? Optional.of(
             "warning: if the proposal is approved, this validator's sentries leave its chains, unless they set adn.genesis.follow = chain; see docs/tasks/sentries.md#upgrades.")
-        .filter(any -> isPrivate(config));
+        : Optional.empty();
   }
 
   private static boolean isPrivate(NodeConfig config) {

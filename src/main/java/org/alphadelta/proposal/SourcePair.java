@@ -87,8 +87,9 @@ public record SourcePair(GenesisPair pair, Committee members) {
   /** Returns a warning about an upgrade's periods. A mainnet must not even keep short ones. */
   public Optional<String> shortPeriods(GenesisParameters target) {
     return ShortPeriods.warning(
-        Optional.of(members.parametersOr(pair.alpha().parameters().chain()))
-            .filter(any -> !Progression.isFinal(target.network())),
+        Progression.isFinal(target.network())
+            ? Optional.empty()
+            : Optional.of(members.parametersOr(pair.alpha().parameters().chain())),
         target.chain());
   }
 }

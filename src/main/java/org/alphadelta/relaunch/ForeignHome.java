@@ -195,7 +195,9 @@ final class ForeignHome {
   private void requireNoRival(UpgradeCertificate upgrade, ChainKind kind) {
     GenesisPairId source = UpgradeCertificates.source(upgrade);
     Optional<Path> store =
-        Optional.of(view.home().blocks(source, kind)).filter(any -> view.hasStore(source, kind));
+        view.hasStore(source, kind)
+            ? Optional.of(view.home().blocks(source, kind))
+            : Optional.empty();
     Map<Long, Hash> proven = new HashMap<>();
     if (kind == ChainKind.ALPHA) {
       upgrade.history().blocks().forEach(block -> proven.put(block.height(), block.hash()));

@@ -349,8 +349,9 @@ public final class FeedCheck {
       reconcile(head, newest);
       reader = reader.with(head.id().kind(), Position.after(head.height()), newest);
     }
-    return Optional.of(heads.getFirst().client().pair().id().chain(ChainKind.ALPHA))
-        .filter(alpha -> heads.stream().allMatch(head -> head.split().isPresent()));
+    return heads.stream().allMatch(head -> head.split().isPresent())
+        ? Optional.of(heads.getFirst().client().pair().id().chain(ChainKind.ALPHA))
+        : Optional.empty();
   }
 
   /** Reconciles a feed that runs backwards. Returns the Alpha before it, if there is one. */

@@ -131,8 +131,9 @@ final class SigningReport {
     return new State(
         ChainIdJson.of(record.chain()),
         KeyJson.of(record.chain().network(), record.validator().firstKey()),
-        Optional.of(new Watermark(at.height(), at.round(), at.step().label()))
-            .filter(any -> !at.equals(Position.BARRED) && !record.isAtSigner()),
+        !at.equals(Position.BARRED) && !record.isAtSigner()
+            ? Optional.of(new Watermark(at.height(), at.round(), at.step().label()))
+            : Optional.empty(),
         record.bar(),
         record.last().flatMap(SigningReport::value),
         record.last().map(last -> last.signature().bytes()),
