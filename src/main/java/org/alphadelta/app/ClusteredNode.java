@@ -48,7 +48,7 @@ import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.store.genesis.CertificateStore;
-import org.alphadelta.store.signing.AnchorFile;
+import org.alphadelta.store.signing.JournalAnchorFile;
 
 /**
  * Runs one machine of a validator that runs on several machines. Only the machine that holds the
@@ -150,7 +150,7 @@ final class ClusteredNode implements ClusterLine {
         others;
         machines) {
       var links =
-          new ClusterLinks(
+          new ClusterWiring(
               machines::status,
               this,
               machines.heights(),
@@ -174,7 +174,7 @@ final class ClusteredNode implements ClusterLine {
   private List<PublicText> checkHome() {
     HomeLayout own = home.follower();
     if (disk.list(own.journal()).isEmpty() && !disk.exists(own.journalAnchor())) {
-      AnchorFile.create(disk, own, JournalAnchor.EMPTY.canonical()).close();
+      JournalAnchorFile.create(disk, own, JournalAnchor.EMPTY.canonical()).close();
     }
     List<PublicText> recovered = StartCheck.run(disk, own, definition.context().codecs());
     try {

@@ -3,7 +3,7 @@ package org.alphadelta.app;
 import akka.Done;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import org.alphadelta.app.ClusterLinks.OpenNode;
+import org.alphadelta.app.ClusterWiring.OpenNode;
 import org.alphadelta.cluster.HeldSeat;
 import org.alphadelta.cluster.JournalTail;
 import org.alphadelta.cluster.SeatJournal;
@@ -13,7 +13,7 @@ import org.alphadelta.core.PublicText;
 import org.alphadelta.home.StartCheck;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.log.LogCode;
-import org.alphadelta.runtime.AnchorWriter;
+import org.alphadelta.runtime.JournalAnchorWriter;
 import org.alphadelta.runtime.Journaling;
 import org.alphadelta.runtime.NodeEnvironment;
 import org.alphadelta.runtime.Stop;
@@ -30,7 +30,7 @@ final class HolderTerm {
   private final OpenNode node;
   private final HeldSeat seat;
   private final CompletableFuture<Optional<Stop>> failure = new CompletableFuture<>();
-  private final AnchorWriter anchor;
+  private final JournalAnchorWriter anchor;
   private final SeatJournal.Binding rows;
   private final Term term;
 
@@ -47,7 +47,7 @@ final class HolderTerm {
     }
     Disk disk =
         new TimedDisk(taken.shared().disk(), machine.metrics().disk(), MonotonicClock.system());
-    this.anchor = AnchorWriter.open(disk, home, e -> fail(Stop.of("anchor", e)));
+    this.anchor = JournalAnchorWriter.open(disk, home, e -> fail(Stop.of("anchor", e)));
     this.rows = SeatJournal.bind(node.system(), seat);
     Journaling own = node.setup().firstTerm().journaling();
     Journaling shared =

@@ -62,7 +62,7 @@ import org.alphadelta.node.NodeStart;
 import org.alphadelta.p2p.PeerPort;
 import org.alphadelta.p2p.PeerSettings;
 import org.alphadelta.p2p.mesh.Peers;
-import org.alphadelta.runtime.AnchorWriter;
+import org.alphadelta.runtime.JournalAnchorWriter;
 import org.alphadelta.runtime.JournalLog;
 import org.alphadelta.runtime.Journaling;
 import org.alphadelta.runtime.NodeEnvironment;
@@ -101,7 +101,7 @@ final class NodeProcess {
   private final StartSettings settings;
   private final Optional<ValidatorKeys> validator;
   private final Optional<ValidatorId> self;
-  private final Optional<ClusterLinks> cluster;
+  private final Optional<ClusterWiring> cluster;
   private final HomeLayout home;
   private final FreeSpaceCheck freeSpace;
   private final Disk disk;
@@ -111,7 +111,7 @@ final class NodeProcess {
   private final NodeWiring wiring;
   private final InstantSource clock;
   private final NodeShutdown shutdown = new NodeShutdown(this::fullOr);
-  private final AnchorWriter anchor;
+  private final JournalAnchorWriter anchor;
   private final Function<Journaling, UpgradeProtocol.Upgrades> upgrades;
   private final StreamStates states;
 
@@ -154,7 +154,7 @@ final class NodeProcess {
   NodeProcess(
       Definition definition,
       Keys keys,
-      Optional<ClusterLinks> cluster,
+      Optional<ClusterWiring> cluster,
       NodeWiring wiring,
       Function<Journaling, UpgradeProtocol.Upgrades> upgrades) {
     this.context = definition.context();
@@ -179,7 +179,7 @@ final class NodeProcess {
     this.freeSpace = FreeSpaceCheck.of(home, config.settings().get(ConfigKeys.DISK_WARN));
     metrics.disk().watch(home.root(), freeSpace.folders());
     this.anchor =
-        AnchorWriter.open(
+        JournalAnchorWriter.open(
             disk,
             home,
             e ->
@@ -413,17 +413,17 @@ final class NodeProcess {
                 Stream.of(home, home.archive())
                     .flatMap(place -> ChainDirectory.dropped(disk, place).stream())
                     .toList(),
-                cluster.map(ClusterLinks::journal).orElse(UnaryOperator.identity())));
+                cluster.map(ClusterWiring::journal).orElse(UnaryOperator.identity())));
     HttpPorts.Opened ports =
         new HttpPorts(context, config, home, shutdown, wiring.http())
-            .open(system, node, cluster.map(ClusterLinks::holder), restSettings);
+            .open(system, node, cluster.map(ClusterWiring::holder), restSettings);
     ProcessLog.listening(
         network, peers.listen(), config.rest().scheme() + ports.rest(), restSettings.hasConsole());
     cluster.ifPresent(
         links ->
             links
                 .opened()
-                .accept(new ClusterLinks.OpenNode(system, setup, ports.admin(), shutdown)));
+                .accept(new ClusterWiring.OpenNode(system, setup, ports.admin(), shutdown)));
   }
 
   /**
@@ -492,7 +492,7 @@ final class NodeProcess {
             config.settings().get(ConfigKeys.GENESIS_FOLLOW) == NodeConfig.Follow.SUCCESSION,
             self,
             context::runs,
-            cluster.map(ClusterLinks::line),
+            cluster.map(ClusterWiring::line),
             isArchive),
         peers,
         new ChainSettings(
@@ -507,7 +507,7 @@ final class NodeProcess {
             clock,
             MonotonicClock.system(),
             cluster
-                .map(ClusterLinks::heights)
+                .map(ClusterWiring::heights)
                 .orElseGet(() -> new MemberHeights(MonotonicClock.system()))),
         new Term(
             cluster.isPresent() ? environment.withKeys(Optional.empty()) : environment,

@@ -11,7 +11,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeoutException;
 import org.alphadelta.access.OperatorErrors;
-import org.alphadelta.app.ClusterLinks.OpenNode;
+import org.alphadelta.app.ClusterWiring.OpenNode;
 import org.alphadelta.chain.MemberHeights;
 import org.alphadelta.cluster.HeldSeat;
 import org.alphadelta.cluster.JournalTail;

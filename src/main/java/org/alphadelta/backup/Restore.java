@@ -18,8 +18,8 @@ import org.alphadelta.consensus.signing.SignRecord;
 import org.alphadelta.core.Hash;
 import org.alphadelta.home.JournalRepair;
 import org.alphadelta.journal.Dated;
+import org.alphadelta.journal.HashChain;
 import org.alphadelta.journal.HomeEvent;
-import org.alphadelta.journal.LinkChain;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.runtime.PendingEvents;
 import org.alphadelta.store.disk.AtomicFile;
@@ -234,7 +234,7 @@ public final class Restore {
     return backup.manifest().origin().clustered() ? home.follower() : home;
   }
 
-  private List<LinkChain> journalEnds() {
+  private List<HashChain> journalEnds() {
     try {
       return new JournalRepair(disk, journalOwner())
           .ends().stream().filter(end -> Streams.isKnown(end.stream())).toList();

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Digits;
-import org.alphadelta.journal.LinkChain;
+import org.alphadelta.journal.HashChain;
 
 /**
  * What a restore must remember for its journal event before it replaces anything. The note is kept
@@ -15,16 +15,16 @@ import org.alphadelta.journal.LinkChain;
  *
  * @param replaced the ends of the streams of the journal that the restore replaces
  */
-record RestoreNote(long beganMillis, List<LinkChain> replaced) {
+record RestoreNote(long beganMillis, List<HashChain> replaced) {
   private static final String BEGAN = "began ";
   private static final String END = "end ";
 
   /** Returns the note of an interrupted restore, unless its marker has none that is readable. */
   static Optional<RestoreNote> parse(List<String> lines) {
     try {
-      List<LinkChain> ends =
+      List<HashChain> ends =
           values(lines, END)
-              .map(hex -> LinkChain.CODEC.decode(Bytes.ofHex(hex)).orThrow())
+              .map(hex -> HashChain.CODEC.decode(Bytes.ofHex(hex)).orThrow())
               .toList();
       return values(lines, BEGAN)
           .findFirst()

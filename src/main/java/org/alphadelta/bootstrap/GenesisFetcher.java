@@ -20,7 +20,7 @@ import org.alphadelta.genesis.GenesisState;
 import org.alphadelta.genesis.Inheritance;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.genesis.SignedAttestation;
-import org.alphadelta.journal.Linked;
+import org.alphadelta.journal.HashLinked;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.p2p.PeerConnection;
 import org.alphadelta.p2p.mesh.Peers;
@@ -213,7 +213,7 @@ public final class GenesisFetcher
   }
 
   @Override
-  protected Effect<Linked<GenesisEvent>, Journaled<GenesisEvent, GenesisState>> onCommand(
+  protected Effect<HashLinked<GenesisEvent>, Journaled<GenesisEvent, GenesisState>> onCommand(
       Journaled<GenesisEvent, GenesisState> journal, Command command) {
     Step step = bootstrap.handle(journal.state(), command);
     // The lambda keeps this actor's name in stack traces, by which fault injection finds it.

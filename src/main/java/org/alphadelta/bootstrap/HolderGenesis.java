@@ -14,7 +14,7 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.genesis.FollowRule;
 import org.alphadelta.genesis.GenesisEvent;
 import org.alphadelta.genesis.GenesisState;
-import org.alphadelta.journal.Linked;
+import org.alphadelta.journal.HashLinked;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.runtime.Journaled;
 import org.alphadelta.runtime.JournaledBehavior;
@@ -75,7 +75,7 @@ public final class HolderGenesis
   protected void recovered(GenesisState state) {}
 
   @Override
-  protected Effect<Linked<GenesisEvent>, Journaled<GenesisEvent, GenesisState>> onCommand(
+  protected Effect<HashLinked<GenesisEvent>, Journaled<GenesisEvent, GenesisState>> onCommand(
       Journaled<GenesisEvent, GenesisState> journal, Offer offer) {
     timers.cancelAll();
     timers.startSingleTimer(CERTIFICATES, offer, RETRY);
@@ -106,7 +106,7 @@ public final class HolderGenesis
         .orElseGet(Effect()::none);
   }
 
-  private Effect<Linked<GenesisEvent>, Journaled<GenesisEvent, GenesisState>> accept(
+  private Effect<HashLinked<GenesisEvent>, Journaled<GenesisEvent, GenesisState>> accept(
       Journaled<GenesisEvent, GenesisState> journal, Verified genesis, Offer offer) {
     GenesisPairId id = genesis.pair().id();
     switch (new GenesisAcceptance(environment).accept(genesis, journal.state())) {

@@ -66,7 +66,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   /**
    * Lets a term work on Alpha, and perhaps on Delta. A repeat changes nothing, but may add Delta.
    */
-  public record Attach(Term term, TermLinks links, boolean withDelta) implements Command {}
+  public record Attach(Term term, TermWiring links, boolean withDelta) implements Command {}
 
   /**
    * Ends the work of the term, if any. After the reply, nothing signs, shares or has its files
@@ -220,7 +220,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   private final GenesisPairId id;
 
   private final ChainEnvironment environment;
-  private final PairLinks links;
+  private final PairWiring links;
   private final PairChains chains;
 
   private final ChainViews views = new ChainViews();
@@ -250,7 +250,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   private long advancedMillis;
 
   public static Behavior<Command> create(
-      GenesisPair pair, FollowPolicy followPolicy, ChainEnvironment environment, PairLinks links) {
+      GenesisPair pair, FollowPolicy followPolicy, ChainEnvironment environment, PairWiring links) {
     return Watchdog.watched(
         Command.class,
         "chain-pair",
@@ -259,7 +259,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
                 new ChainPair(context, timers, new Setup(pair, environment, links), followPolicy)));
   }
 
-  private record Setup(GenesisPair pair, ChainEnvironment environment, PairLinks links) {}
+  private record Setup(GenesisPair pair, ChainEnvironment environment, PairWiring links) {}
 
   private ChainPair(
       ActorContext<Command> context,

@@ -19,7 +19,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.journal.Linked;
+import org.alphadelta.journal.HashLinked;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.runtime.Journaled;
 import org.alphadelta.runtime.JournaledBehavior;
@@ -117,7 +117,7 @@ public final class EvidenceKeeper
   }
 
   @Override
-  protected Effect<Linked<Offence>, Journaled<Offence, State>> onCommand(
+  protected Effect<HashLinked<Offence>, Journaled<Offence, State>> onCommand(
       Journaled<Offence, State> journal, Command command) {
     return switch (command) {
       case Keep(ChainId chain, Evidence found, boolean retired, long foundMillis) ->

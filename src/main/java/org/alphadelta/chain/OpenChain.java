@@ -348,7 +348,7 @@ record OpenChain(
   }
 
   /**
-   * Stops all actors but the block server, and the mempool, which {@link PairLinks#rest} retires.
+   * Stops all actors but the block server, and the mempool, which {@link PairWiring#rest} retires.
    * {@code head} is the chain's last block.
    */
   void rest(ActorContext<?> parent, ChainHead head) {

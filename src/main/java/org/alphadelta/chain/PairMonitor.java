@@ -31,7 +31,7 @@ final class PairMonitor {
   private static final int DUE_INTERVALS = 3;
 
   private final ChainEnvironment environment;
-  private final PairLinks links;
+  private final PairWiring links;
   private final Map<ChainKind, ChainMonitor> monitors = new EnumMap<>(ChainKind.class);
   private final Map<ChainKind, FreshnessCheck> checks = new EnumMap<>(ChainKind.class);
   private final Map<ChainKind, ChainTrouble> troubles = new EnumMap<>(ChainKind.class);
@@ -45,7 +45,7 @@ final class PairMonitor {
   private long clockAheadMillis;
   private long comparedMillis;
 
-  PairMonitor(ChainEnvironment environment, PairLinks links) {
+  PairMonitor(ChainEnvironment environment, PairWiring links) {
     this.links = links;
     this.environment = environment;
   }

@@ -23,7 +23,7 @@ final class PairReports {
   static final int REPEAT_POLLS = 5;
 
   private final GenesisPairId pair;
-  private final TermLinks links;
+  private final TermWiring links;
   private final ActorRef<Submission> submissions;
   private final GovernanceSnapshots snapshots;
   private int polls;
@@ -32,7 +32,7 @@ final class PairReports {
    * Creates the reporter. {@code submissions} is passed to the governance actors, which send it the
    * transactions that this validator must sign, such as votes.
    */
-  PairReports(GenesisPairId pair, TermLinks links, ActorRef<Submission> submissions) {
+  PairReports(GenesisPairId pair, TermWiring links, ActorRef<Submission> submissions) {
     this.pair = pair;
     this.links = links;
     this.submissions = submissions;

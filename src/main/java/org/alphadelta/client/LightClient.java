@@ -56,9 +56,9 @@ public final class LightClient {
   private Trust trust;
 
   /** How each epoch of a chain ended, in the longest history that the pins admit. */
-  private final Map<ChainId, List<EpochEnd>> ends = new HashMap<>();
+  private final Map<ChainId, List<CommitteeEpochEnd>> ends = new HashMap<>();
 
-  private record EpochEnd(Hash nextCommittee, boolean isUpgrade) {}
+  private record CommitteeEpochEnd(Hash nextCommittee, boolean isUpgrade) {}
 
   /** Starts from a genesis that the caller has verified or trusts. */
   LightClient(GenesisPair pair, Trust trust, SignatureVerifier verifier) {
@@ -156,23 +156,25 @@ public final class LightClient {
 
   private void remember(History history, Stream<Committee> successors, Optional<Header> last) {
     if (history.epoch() > ends(history.chain()).size() && trust.rulesOut(history).isEmpty()) {
-      Stream<EpochEnd> all =
+      Stream<CommitteeEpochEnd> all =
           Stream.concat(
-              successors.map(next -> new EpochEnd(next.hash(), false)),
+              successors.map(next -> new CommitteeEpochEnd(next.hash(), false)),
               last.stream()
-                  .map(end -> new EpochEnd(end.nextCommittee(), end.upgrade().isPresent())));
+                  .map(
+                      end ->
+                          new CommitteeEpochEnd(end.nextCommittee(), end.upgrade().isPresent())));
       ends.put(history.chain(), all.limit(history.epoch()).toList());
     }
   }
 
-  private List<EpochEnd> ends(ChainId chain) {
+  private List<CommitteeEpochEnd> ends(ChainId chain) {
     return ends.getOrDefault(chain, List.of());
   }
 
   /** Checks that nothing that was shown contradicts anything else. Returns empty on success. */
   public Optional<Rejection> checkUndisputed() {
-    List<EpochEnd> alpha = ends(pair.id().chain(ChainKind.ALPHA));
-    List<EpochEnd> delta = ends(pair.id().chain(ChainKind.DELTA));
+    List<CommitteeEpochEnd> alpha = ends(pair.id().chain(ChainKind.ALPHA));
+    List<CommitteeEpochEnd> delta = ends(pair.id().chain(ChainKind.DELTA));
     return trust
         .dispute(pair.id())
         .map(Rejection.class::cast)
@@ -184,7 +186,7 @@ public final class LightClient {
                     .findFirst());
   }
 
-  private Rejection rivals(int epoch, EpochEnd alpha, EpochEnd delta) {
+  private Rejection rivals(int epoch, CommitteeEpochEnd alpha, CommitteeEpochEnd delta) {
     return Rejection.of(
         Dispute.CODE,
         lenientFormat(

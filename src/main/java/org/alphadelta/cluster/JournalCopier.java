@@ -19,8 +19,8 @@ import org.alphadelta.inspect.read.JournalFiles;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.read.Timeline;
 import org.alphadelta.journal.EventId;
+import org.alphadelta.journal.HashChain;
 import org.alphadelta.journal.JournalRecord;
-import org.alphadelta.journal.LinkChain;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.node.JournalView;
@@ -54,7 +54,7 @@ public final class JournalCopier implements AutoCloseable {
 
   /** The ends of the local streams, and a reader of the page that begins at a sequence number. */
   private record Original(
-      Collection<LinkChain> ends, BiFunction<String, Long, List<JournalRecord>> pages) {}
+      Collection<HashChain> ends, BiFunction<String, Long, List<JournalRecord>> pages) {}
 
   public JournalCopier(JournalTail shared, String machine) {
     this.shared = shared;
@@ -85,13 +85,13 @@ public final class JournalCopier implements AutoCloseable {
   }
 
   private static Original read(RecordSource files) {
-    List<LinkChain> ends = new ArrayList<>();
+    List<HashChain> ends = new ArrayList<>();
     for (String stream : files.streams()) {
       long last = files.last(stream);
       if (last > 0) {
         files
             .link(new EventId(stream, last))
-            .ifPresent(link -> ends.add(new LinkChain(stream, last, link)));
+            .ifPresent(link -> ends.add(new HashChain(stream, last, link)));
       }
     }
     return new Original(
@@ -128,7 +128,7 @@ public final class JournalCopier implements AutoCloseable {
     }
     Original own = original.get();
     // The audit comes last, so that trouble with it cannot keep an incident from being copied.
-    List<LinkChain> ends =
+    List<HashChain> ends =
         own.ends().stream()
             .filter(end -> Streams.isKeptByMachines(end.stream()))
             .sorted(Comparator.comparing(end -> Streams.isAudit(end.stream())))
@@ -139,13 +139,13 @@ public final class JournalCopier implements AutoCloseable {
             && ends.stream().allMatch(end -> endOfCopy(end.stream()).sequence() >= end.sequence());
   }
 
-  private LinkChain endOfCopy(String stream) {
+  private HashChain endOfCopy(String stream) {
     String name = Streams.ofMachine(stream, machine);
-    return shared.ends().getOrDefault(name, LinkChain.start(name));
+    return shared.ends().getOrDefault(name, HashChain.start(name));
   }
 
-  private void copy(Original own, LinkChain end) {
-    LinkChain copied = endOfCopy(end.stream());
+  private void copy(Original own, HashChain end) {
+    HashChain copied = endOfCopy(end.stream());
     String name = copied.stream();
     if (copied.link().equals(end.link())) {
       mismatches.remove(name);
@@ -166,7 +166,7 @@ public final class JournalCopier implements AutoCloseable {
 
   private static List<JournalRecord> page(Original own, String stream, long from) {
     List<JournalRecord> page = own.pages().apply(stream, from);
-    LinkChain.requireLinked(stream, from, page);
+    HashChain.requireLinked(stream, from, page);
     return page;
   }
 

@@ -24,10 +24,10 @@ import org.alphadelta.core.PublicText;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventId;
+import org.alphadelta.journal.HashChain;
 import org.alphadelta.journal.JournalDamage;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.JournalUnavailable;
-import org.alphadelta.journal.LinkChain;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.node.JournalView;
 import org.alphadelta.runtime.Journaled;
@@ -60,7 +60,7 @@ public final class JournalTail implements JournalView, AutoCloseable {
 
   private final ReentrantLock inUse = new ReentrantLock(true);
   private volatile Optional<Connection> session = Optional.empty();
-  private volatile Map<SharedJournal.End, LinkChain> newest = Map.of();
+  private volatile Map<SharedJournal.End, HashChain> newest = Map.of();
   private volatile boolean isAvailable;
   private volatile boolean isRefused;
   private volatile SharedStore.Survey files = SharedStore.Survey.NONE;
@@ -221,16 +221,16 @@ public final class JournalTail implements JournalView, AutoCloseable {
     }
   }
 
-  private LinkChain read(SharedJournal.End end) {
+  private HashChain read(SharedJournal.End end) {
     Optional<Hash> link = tables.link(new EventId(end.stream(), end.sequence()));
-    return new LinkChain(end.stream(), end.sequence(), link.orElse(JournalRecord.NOTHING_BEFORE));
+    return new HashChain(end.stream(), end.sequence(), link.orElse(JournalRecord.NOTHING_BEFORE));
   }
 
   /**
    * Adds records to the copy of a machine's stream, unless that copy no longer ends at {@code
    * seen}. Record 1 begins a new history.
    */
-  void append(LinkChain seen, List<JournalRecord> records) {
+  void append(HashChain seen, List<JournalRecord> records) {
     String stream = seen.stream();
     inUse.lock();
     try {
@@ -240,7 +240,7 @@ public final class JournalTail implements JournalView, AutoCloseable {
               .mapToInt(SharedJournal.End::history)
               .findAny()
               .orElse(0);
-      if (ends().getOrDefault(stream, LinkChain.start(stream)).equals(seen)) {
+      if (ends().getOrDefault(stream, HashChain.start(stream)).equals(seen)) {
         tables.append(stream, records.getFirst().sequence() == 1 ? history + 1 : history, records);
         refresh();
       }
@@ -273,15 +273,15 @@ public final class JournalTail implements JournalView, AutoCloseable {
                               .readable()
                               .orElseThrow(() -> JournalDamage.missing(stream, entry.sequence())))
                   .toList();
-          LinkChain.requireLinked(stream, from, records);
+          HashChain.requireLinked(stream, from, records);
           return records;
         },
         readers);
   }
 
   @Override
-  public SortedMap<String, LinkChain> ends() {
-    return new TreeMap<>(Maps.uniqueIndex(newest.values(), LinkChain::stream));
+  public SortedMap<String, HashChain> ends() {
+    return new TreeMap<>(Maps.uniqueIndex(newest.values(), HashChain::stream));
   }
 
   @Override

@@ -25,7 +25,7 @@ import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.HomeLock;
 import org.alphadelta.store.disk.Quarantine;
-import org.alphadelta.store.signing.AnchorFile;
+import org.alphadelta.store.signing.JournalAnchorFile;
 import org.alphadelta.store.signing.SigningOrigin;
 
 /**
@@ -143,8 +143,8 @@ public final class Migration {
     RecordSource journal = journal();
     try (HomeLock lock = HomeLock.require(home)) {
       StartCheck.run(disk, home);
-      AnchorFile.open(disk, home)
-          .orElseGet(() -> AnchorFile.create(disk, home, JournalAnchor.EMPTY.canonical()))
+      JournalAnchorFile.open(disk, home)
+          .orElseGet(() -> JournalAnchorFile.create(disk, home, JournalAnchor.EMPTY.canonical()))
           .close();
       database.requireEmpty();
       mark();

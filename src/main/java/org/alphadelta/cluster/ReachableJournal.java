@@ -8,9 +8,9 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
+import org.alphadelta.journal.HashChain;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.JournalUnavailable;
-import org.alphadelta.journal.LinkChain;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.node.JournalView;
 import org.alphadelta.runtime.Journaled;
@@ -55,11 +55,11 @@ record ReachableJournal(
   }
 
   @Override
-  public SortedMap<String, LinkChain> ends() {
+  public SortedMap<String, HashChain> ends() {
     if (!isAvailable()) {
       return ownEnds();
     }
-    SortedMap<String, LinkChain> ends = new TreeMap<>(whole.ends());
+    SortedMap<String, HashChain> ends = new TreeMap<>(whole.ends());
     if (readsDisk()) {
       ends.putAll(ownEnds());
     }
@@ -70,12 +70,12 @@ record ReachableJournal(
     return !isAvailable() || !isCopied.getAsBoolean();
   }
 
-  private SortedMap<String, LinkChain> ownEnds() {
-    SortedMap<String, LinkChain> ends = new TreeMap<>();
-    for (LinkChain end : own.ends().values()) {
+  private SortedMap<String, HashChain> ownEnds() {
+    SortedMap<String, HashChain> ends = new TreeMap<>();
+    for (HashChain end : own.ends().values()) {
       if (Streams.isKeptByMachines(end.stream()) && end.sequence() > 0) {
         String name = Streams.ofMachine(end.stream(), machine);
-        ends.put(name, new LinkChain(name, end.sequence(), end.link()));
+        ends.put(name, new HashChain(name, end.sequence(), end.link()));
       }
     }
     return ends;

@@ -22,9 +22,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.alphadelta.core.PublicText;
 import org.alphadelta.inspect.read.StoredEntry;
+import org.alphadelta.journal.HashLinked;
 import org.alphadelta.journal.JournalDamage;
 import org.alphadelta.journal.JournalFormat;
-import org.alphadelta.journal.Linked;
 import org.alphadelta.runtime.Journaling;
 import scala.concurrent.Future;
 import scala.jdk.javaapi.CollectionConverters;
@@ -121,7 +121,7 @@ public final class SeatJournal extends AsyncWriteJournal {
       SharedJournal.insert(
           binding.seat,
           CollectionConverters.asJava(write.payload()).stream()
-              .map(event -> ((Linked<?>) event.payload()).record())
+              .map(event -> ((HashLinked<?>) event.payload()).record())
               .toList());
       binding.ends().put(stream(write.persistenceId()), write.highestSequenceNr());
     }

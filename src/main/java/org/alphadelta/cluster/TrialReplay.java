@@ -16,8 +16,8 @@ import org.alphadelta.inspect.read.Timeline;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.EventReading;
+import org.alphadelta.journal.HashChain;
 import org.alphadelta.journal.JournalRecord;
-import org.alphadelta.journal.LinkChain;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.runtime.Journaled;
 
@@ -73,7 +73,7 @@ final class TrialReplay {
    *
    * @param ends the ends that the caller knows, which spare the reading of unchanged streams
    */
-  Optional<String> advance(RecordSource source, List<String> names, Collection<LinkChain> ends) {
+  Optional<String> advance(RecordSource source, List<String> names, Collection<HashChain> ends) {
     streams.keySet().retainAll(names);
     Optional<String> obstacle = Optional.empty();
     for (String name : names) {
@@ -105,12 +105,12 @@ final class TrialReplay {
             .map(JournalRecord::previous)
             .orElse(JournalRecord.NOTHING_BEFORE);
     Journaled<?, ?> before =
-        new Journaled<>(new LinkChain(name, last - 1, previous), "", (same, event) -> same);
+        new Journaled<>(new HashChain(name, last - 1, previous), "", (same, event) -> same);
     return entry.map(found -> after(before, found)).orElseGet(() -> start(name));
   }
 
   private Progress replay(RecordSource source, Journaled<?, ?> known) {
-    LinkChain at = known.chain();
+    HashChain at = known.chain();
     boolean isSameHistory =
         source.link(new EventId(at.stream(), at.sequence())).equals(Optional.of(at.link()));
     Progress progress = isSameHistory ? new Progress(known, Optional.empty()) : start(at.stream());

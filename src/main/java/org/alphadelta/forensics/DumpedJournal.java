@@ -44,7 +44,7 @@ import org.alphadelta.inspect.read.RecordJson;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.read.StoppedJournal;
 import org.alphadelta.inspect.read.Timeline;
-import org.alphadelta.inspect.verify.Checkpoint;
+import org.alphadelta.inspect.verify.JournalStreamCheckpoint;
 import org.alphadelta.inspect.verify.SignedNote;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.store.disk.HomeLayout;
@@ -207,8 +207,8 @@ public final class DumpedJournal implements RecordSource {
       return finding(
           Finding.Kind.WRONG, "this dump is not signed by node key " + signer.get().hex());
     }
-    List<Checkpoint> found = Checkpoint.of(this, allStreams());
-    if (found.isEmpty() || !note.text().equals(Checkpoint.text(found))) {
+    List<JournalStreamCheckpoint> found = JournalStreamCheckpoint.of(this, allStreams());
+    if (found.isEmpty() || !note.text().equals(JournalStreamCheckpoint.text(found))) {
       return finding(
           Finding.Kind.REWRITTEN, "the records of this dump differ from those that were signed");
     }
@@ -338,13 +338,14 @@ public final class DumpedJournal implements RecordSource {
     public void sign(Path folder, HomeLayout home, CommandContext context)
         throws IOException, ConfigException, KeyFileException {
       DumpedJournal written = new DumpedJournal(Files.createDirectories(folder));
-      List<Checkpoint> all = Checkpoint.of(written, written.allStreams());
+      List<JournalStreamCheckpoint> all = JournalStreamCheckpoint.of(written, written.allStreams());
       if (!isSound || all.isEmpty()) {
         throw OperatorError.no("the journal is empty, damaged or not wholly exported");
       }
       KeyPair key = HomeFiles.nodeKey(HomeFiles.config(home, context));
       Files.writeString(folder.resolve(NODE_KEY), key.publicKey().hex() + "\n");
-      Files.writeString(folder.resolve(CHECKPOINT), Checkpoint.sign(all, key).toString());
+      Files.writeString(
+          folder.resolve(CHECKPOINT), JournalStreamCheckpoint.sign(all, key).toString());
     }
 
     public void writeNames(Path folder) throws IOException {

@@ -16,8 +16,8 @@ import org.alphadelta.config.ClusterKeys;
 import org.alphadelta.config.NodeConfig;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.inspect.read.AnchorFindings;
 import org.alphadelta.inspect.read.Finding;
+import org.alphadelta.inspect.read.JournalAnchorFindings;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.read.StoppedJournal;
 import org.alphadelta.journal.JournalDamage;
@@ -102,8 +102,8 @@ public final class HomeJournal {
 
   private static Journal openDatabase(HomeLayout home, NodeConfig config, CommandContext context)
       throws IOException {
-    AnchorFindings.Comparison anchor =
-        SharedRecords.readSigning(home, context, AnchorFindings::begin);
+    JournalAnchorFindings.Comparison anchor =
+        SharedRecords.readSigning(home, context, JournalAnchorFindings::begin);
     RecordSource source = DatabaseRecords.journal(config);
     return new Journal(source, anchor.with(source), Optional.empty(), true);
   }
@@ -141,7 +141,7 @@ public final class HomeJournal {
   /** The anchor is read first, so that it cannot name records that are newer than those read. */
   private static Journal askNode(HomeLayout home, CommandContext context, Duration patience)
       throws IOException {
-    AnchorFindings.Comparison anchor = AnchorFindings.begin(home);
+    JournalAnchorFindings.Comparison anchor = JournalAnchorFindings.begin(home);
     RecordSource source =
         RemoteRecords.of(
             AdminAccess.node(home.root(), context.shell()), /* isAdminPort= */ true, patience);
@@ -173,7 +173,7 @@ public final class HomeJournal {
 
   /** Reads the files of a node that may be writing them. Its unfinished write is no finding. */
   private static Journal readFiles(HomeLayout home) {
-    AnchorFindings.Comparison anchor = AnchorFindings.begin(home);
+    JournalAnchorFindings.Comparison anchor = JournalAnchorFindings.begin(home);
     StoppedJournal files = StoppedJournal.of(StoppedJournal.directory(home));
     if (!files.damages().isEmpty()) {
       // A compaction may have deleted a file during the first reading.
@@ -193,7 +193,8 @@ public final class HomeJournal {
   private static Journal ofNothing(HomeLayout home, StoppedJournal.Missing missing) {
     RecordSource nothing = RecordSource.of(List.of());
     Journal journal =
-        new Journal(nothing, AnchorFindings.begin(home).with(nothing), Optional.of(home), false);
+        new Journal(
+            nothing, JournalAnchorFindings.begin(home).with(nothing), Optional.of(home), false);
     if (!journal.isDamaged()) {
       throw OperatorError.of(ExitCode.CANNOT_TELL, missing);
     }

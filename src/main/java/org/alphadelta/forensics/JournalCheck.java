@@ -55,7 +55,7 @@ public final class JournalCheck {
     Journal journal = opened.counted(progress);
     List<Finding> known = new ArrayList<>();
     if (opened.source() instanceof DumpedJournal dump) {
-      dump.checkSignature(nodeKey.map(any -> CheckpointFile.key(nodeKey, Optional.empty())))
+      dump.checkSignature(nodeKey.map(any -> JournalCheckpointFile.key(nodeKey, Optional.empty())))
           .filter(one -> !journal.findings().contains(one))
           .ifPresent(known::add);
     } else if (nodeKey.isPresent() && checkpoint.isEmpty()) {
@@ -69,7 +69,8 @@ public final class JournalCheck {
               "the checkpoint cannot be compared without the validator's events"));
     } else if (checkpoint.isPresent()) {
       known.addAll(
-          CheckpointFile.compare(checkpoint.get(), CheckpointFile.key(nodeKey, home), journal));
+          JournalCheckpointFile.compare(
+              checkpoint.get(), JournalCheckpointFile.key(nodeKey, home), journal));
     }
     return verify(journal, known, home, context);
   }

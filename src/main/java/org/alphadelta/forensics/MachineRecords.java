@@ -9,8 +9,8 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.journal.EventId;
+import org.alphadelta.journal.HashChain;
 import org.alphadelta.journal.JournalRecord;
-import org.alphadelta.journal.LinkChain;
 import org.alphadelta.journal.Streams;
 
 /**
@@ -22,7 +22,7 @@ final class MachineRecords implements RecordSource {
   private final RecordSource own;
 
   /** The end of each own stream on the disk, by a name such as {@code node@m1}. */
-  private final Map<String, LinkChain> ends = new TreeMap<>();
+  private final Map<String, HashChain> ends = new TreeMap<>();
 
   /** Joins the two. {@code shared} has no streams if the database is away. */
   MachineRecords(RecordSource shared, RecordSource own, String machine) {
@@ -32,7 +32,7 @@ final class MachineRecords implements RecordSource {
       long last = Streams.isKeptByMachines(stream) ? own.last(stream) : 0;
       if (last > 0) {
         Hash link = own.link(new EventId(stream, last)).orElse(JournalRecord.NOTHING_BEFORE);
-        ends.put(Streams.ofMachine(stream, machine), new LinkChain(stream, last, link));
+        ends.put(Streams.ofMachine(stream, machine), new HashChain(stream, last, link));
       }
     }
   }
@@ -53,7 +53,7 @@ final class MachineRecords implements RecordSource {
   /** A copy that has caught up is read in place of the disk, because it also has later events. */
   @Override
   public void read(String stream, long from, Visitor visitor) {
-    LinkChain end = ends.get(stream);
+    HashChain end = ends.get(stream);
     if (end == null || isCopied(stream, end)) {
       shared.read(stream, from, visitor);
     } else {
@@ -61,7 +61,7 @@ final class MachineRecords implements RecordSource {
     }
   }
 
-  private boolean isCopied(String stream, LinkChain end) {
+  private boolean isCopied(String stream, HashChain end) {
     try {
       return shared.link(new EventId(stream, end.sequence())).equals(Optional.of(end.link()));
     } catch (OperatorError databaseAway) {

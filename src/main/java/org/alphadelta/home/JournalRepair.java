@@ -5,13 +5,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.inspect.read.JournalScan;
-import org.alphadelta.inspect.read.StoredAnchor;
 import org.alphadelta.inspect.read.StoredEntry;
+import org.alphadelta.inspect.read.StoredJournalAnchor;
 import org.alphadelta.journal.EventId;
+import org.alphadelta.journal.HashChain;
 import org.alphadelta.journal.HomeEvent;
 import org.alphadelta.journal.JournalAnchor;
 import org.alphadelta.journal.JournalRecord;
-import org.alphadelta.journal.LinkChain;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.runtime.PendingEvents;
 import org.alphadelta.store.disk.Disk;
@@ -19,7 +19,7 @@ import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.Quarantine;
 import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.store.leveldb.LevelFiles;
-import org.alphadelta.store.signing.AnchorFile;
+import org.alphadelta.store.signing.JournalAnchorFile;
 
 /**
  * The two ways to recover when a node refuses to start because its journal fails verification:
@@ -60,7 +60,7 @@ public record JournalRepair(Disk disk, HomeLayout home) {
   }
 
   /** Returns the last record of each stream that the journal or its anchor still shows. */
-  public List<LinkChain> ends() {
+  public List<HashChain> ends() {
     JournalScan scan = new JournalScan(JournalAnchor.EMPTY);
     LevelFiles.look(home.journal(), scan);
     return scan.newest(anchored());
@@ -83,7 +83,7 @@ public record JournalRepair(Disk disk, HomeLayout home) {
    * record hash of each stream. The journal that replaces it stores these hashes in its first
    * record.
    */
-  public record Retired(Optional<Path> kept, List<LinkChain> links) {
+  public record Retired(Optional<Path> kept, List<HashChain> links) {
     public Retired {
       links = List.copyOf(links);
     }
@@ -96,7 +96,7 @@ public record JournalRepair(Disk disk, HomeLayout home) {
    */
   public Retired retire() {
     JournalCopy.finish(disk, home);
-    List<LinkChain> links = ends();
+    List<HashChain> links = ends();
     Optional<Path> kept = Optional.empty();
     if (!disk.list(home.journal()).isEmpty()) {
       kept = Optional.of(new Quarantine(disk, home).take(home.journal()));
@@ -105,9 +105,9 @@ public record JournalRepair(Disk disk, HomeLayout home) {
     return new Retired(kept, links);
   }
 
-  private List<LinkChain> anchored() {
+  private List<HashChain> anchored() {
     try {
-      return StoredAnchor.read(home)
+      return StoredJournalAnchor.read(home)
           .map(anchor -> anchor.newest().isEmpty() ? anchor.before() : anchor.newest())
           .orElse(List.of());
     } catch (StoreDamage damagedToo) {
@@ -119,11 +119,11 @@ public record JournalRepair(Disk disk, HomeLayout home) {
     if (disk.exists(home.journalAnchor())) {
       new Quarantine(disk, home).take(home.journalAnchor());
     }
-    AnchorFile.create(disk, home, next.canonical()).close();
+    JournalAnchorFile.create(disk, home, next.canonical()).close();
   }
 
   /** Returns the last sequence number and record hash of every stream in a journal. */
-  static List<LinkChain> last(Path journal) {
+  static List<HashChain> last(Path journal) {
     JournalScan scan = new JournalScan(JournalAnchor.EMPTY);
     LevelFiles.look(journal, scan);
     return scan.newest();

@@ -27,8 +27,8 @@ import org.alphadelta.genesis.KnownHistories;
 import org.alphadelta.genesis.Pins;
 import org.alphadelta.genesis.Succession;
 import org.alphadelta.genesis.Trust;
+import org.alphadelta.journal.HashChain;
 import org.alphadelta.journal.JournalAnchor;
-import org.alphadelta.journal.LinkChain;
 import org.alphadelta.store.chain.ChainDirectory;
 import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.chain.Retention;
@@ -49,8 +49,8 @@ import org.alphadelta.store.genesis.GenesisFiles;
 import org.alphadelta.store.genesis.GenesisSummary;
 import org.alphadelta.store.genesis.ParameterStore;
 import org.alphadelta.store.genesis.TrustStore;
-import org.alphadelta.store.signing.AnchorFile;
 import org.alphadelta.store.signing.AttestationSlot;
+import org.alphadelta.store.signing.JournalAnchorFile;
 
 /**
  * Prepares a home for the mainnet build of adn, after another build has carried out an upgrade to
@@ -85,7 +85,7 @@ public record MainnetHandover(Disk disk, HomeLayout home, SignatureVerifier veri
    * mainnet chains {@code pair}. Then moves the data of earlier networks to the archive, unless
    * that is already done. Returns the mainnet governors.
    *
-   * @param nowMillis the time, in milliseconds since 1970; see {@link HandoverAccounts}
+   * @param nowMillis the time, in milliseconds since 1970; see {@link MainnetHandoverAccounts}
    * @throws StoreDamage if the home's certificates do not lead to {@code pair}, or if the validator
    *     has attested a different mainnet genesis
    * @throws OperatorError if the archive's directory is in use or a volume has too little space
@@ -108,7 +108,7 @@ public record MainnetHandover(Disk disk, HomeLayout home, SignatureVerifier veri
       keys.flatMap(held -> held.in(genesis.committee())).ifPresent(key -> attest(genesis, key));
       // The cache gets the mainnet genesis after this step, and before any source chain is moved.
       if (genesis.alpha().header().inherits() && cached().filter(pair::equals).isEmpty()) {
-        new HandoverAccounts(disk, home, verifier)
+        new MainnetHandoverAccounts(disk, home, verifier)
             .take(genesis, earlier.getLast(), retention, nowMillis);
       }
       archiveEarlier(genesis, earlier);
@@ -354,8 +354,8 @@ public record MainnetHandover(Disk disk, HomeLayout home, SignatureVerifier veri
    */
   private void journal(HomeLayout archive) {
     if (!disk.list(home.journal()).isEmpty()) {
-      List<LinkChain> links = JournalRepair.last(home.journal());
-      try (AnchorFile anchor = AnchorFile.open(disk, home).orElseThrow()) {
+      List<HashChain> links = JournalRepair.last(home.journal());
+      try (JournalAnchorFile anchor = JournalAnchorFile.open(disk, home).orElseThrow()) {
         anchor.replace(JournalAnchor.after(links).canonical());
       }
       new FileTree(disk, home.journal()).moveTo(archive.journal());

@@ -72,13 +72,13 @@ public final class HomeCodecs {
     };
   }
 
-  private static String lost(String what, List<LinkChain> kept, List<LinkChain> replaced) {
+  private static String lost(String what, List<HashChain> kept, List<HashChain> replaced) {
     if (replaced.isEmpty()) {
       return "No earlier " + what + " could be read, so the number of lost events is unknown.";
     }
     List<String> spans = new ArrayList<>();
-    for (LinkChain end : replaced) {
-      LinkChain now = LinkChain.among(kept, end.stream());
+    for (HashChain end : replaced) {
+      HashChain now = HashChain.among(kept, end.stream());
       if (now.sequence() + 1 < end.sequence()) {
         spans.add(end.stream() + " " + (now.sequence() + 1) + " to " + end.sequence());
       } else if (now.sequence() <= end.sequence() && !now.equals(end)) {

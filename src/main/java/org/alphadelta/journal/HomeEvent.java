@@ -31,8 +31,8 @@ public sealed interface HomeEvent extends NodeEvent.Informational {
       @Field(1) long occurredMillis,
       @Field(2) String backup,
       @Field(3) long backupMillis,
-      @Field(value = 4, max = JournalAnchor.MAX_STREAMS) List<LinkChain> kept,
-      @Field(value = 5, max = JournalAnchor.MAX_STREAMS) List<LinkChain> replaced)
+      @Field(value = 4, max = JournalAnchor.MAX_STREAMS) List<HashChain> kept,
+      @Field(value = 5, max = JournalAnchor.MAX_STREAMS) List<HashChain> replaced)
       implements HomeEvent, Dated {
     public Restored {
       backup = NodeEvent.cut(backup);
@@ -44,8 +44,8 @@ public sealed interface HomeEvent extends NodeEvent.Informational {
   /** The operator has reset the anchor from the ends {@code replaced} to the ends {@code kept}. */
   record AnchorAccepted(
       @Field(1) long occurredMillis,
-      @Field(value = 2, max = JournalAnchor.MAX_STREAMS) List<LinkChain> kept,
-      @Field(value = 3, max = JournalAnchor.MAX_STREAMS) List<LinkChain> replaced)
+      @Field(value = 2, max = JournalAnchor.MAX_STREAMS) List<HashChain> kept,
+      @Field(value = 3, max = JournalAnchor.MAX_STREAMS) List<HashChain> replaced)
       implements HomeEvent, Dated {
     public AnchorAccepted {
       kept = List.copyOf(kept);

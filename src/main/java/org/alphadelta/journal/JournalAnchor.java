@@ -24,8 +24,8 @@ import org.alphadelta.core.codec.Field;
 @Encoded(maxBytes = JournalAnchor.MAX_BYTES)
 public record JournalAnchor(
     @Field(1) Optional<Hash> journal,
-    @Field(value = 2, max = MAX_STREAMS) List<LinkChain> newest,
-    @Field(value = 3, max = MAX_STREAMS) List<LinkChain> before)
+    @Field(value = 2, max = MAX_STREAMS) List<HashChain> newest,
+    @Field(value = 3, max = MAX_STREAMS) List<HashChain> before)
     implements Canonical {
   /** An upper bound on the number of streams in a journal. */
   public static final int MAX_STREAMS = 32;
@@ -39,8 +39,8 @@ public record JournalAnchor(
   public static final Codec<JournalAnchor> CODEC = Codec.of(JournalAnchor.class);
 
   public JournalAnchor {
-    Ascending.require("an anchor must list each stream once", newest, LinkChain::stream);
-    Ascending.require("an anchor must list each earlier stream once", before, LinkChain::stream);
+    Ascending.require("an anchor must list each stream once", newest, HashChain::stream);
+    Ascending.require("an anchor must list each earlier stream once", before, HashChain::stream);
     newest = List.copyOf(newest);
     before = List.copyOf(before);
   }
@@ -50,7 +50,7 @@ public record JournalAnchor(
    * replaces an older one, {@code before} holds the last sequence number and record hash of each
    * old stream.
    */
-  public static JournalAnchor after(List<LinkChain> before) {
+  public static JournalAnchor after(List<HashChain> before) {
     return new JournalAnchor(Optional.empty(), List.of(), sorted(before));
   }
 
@@ -58,11 +58,11 @@ public record JournalAnchor(
    * Returns the anchor of an existing journal, given the newest sequence number and record hash of
    * each stream.
    */
-  public static JournalAnchor of(Optional<Hash> journal, List<LinkChain> newest) {
+  public static JournalAnchor of(Optional<Hash> journal, List<HashChain> newest) {
     return new JournalAnchor(journal, sorted(newest), List.of());
   }
 
-  public Optional<LinkChain> of(String stream) {
+  public Optional<HashChain> of(String stream) {
     return newest.stream().filter(position -> position.stream().equals(stream)).findFirst();
   }
 
@@ -76,16 +76,18 @@ public record JournalAnchor(
    * @param anchored the hash that the journal now has at the sequence number of {@code known}, if
    *     that record exists
    */
-  public static Optional<AnchorMismatch> judge(
-      LinkChain known, long last, Optional<Hash> anchored) {
+  public static Optional<JournalAnchorMismatch> judge(
+      HashChain known, long last, Optional<Hash> anchored) {
     if (last < known.sequence() || anchored.isEmpty()) {
-      return Optional.of(new AnchorMismatch.RolledBack(known.stream(), last, known.sequence()));
+      return Optional.of(
+          new JournalAnchorMismatch.RolledBack(known.stream(), last, known.sequence()));
     }
     return anchored
         .filter(link -> !link.equals(known.link()))
         .map(
             link ->
-                new AnchorMismatch.Rewritten(known.stream(), known.sequence(), link, known.link()));
+                new JournalAnchorMismatch.Rewritten(
+                    known.stream(), known.sequence(), link, known.link()));
   }
 
   /**
@@ -93,13 +95,13 @@ public record JournalAnchor(
    * journal stream. Returns this object unchanged if it already has the same or a higher sequence
    * number for that stream.
    */
-  public JournalAnchor with(LinkChain position) {
+  public JournalAnchor with(HashChain position) {
     if (of(position.stream())
         .filter(known -> known.sequence() >= position.sequence())
         .isPresent()) {
       return this;
     }
-    List<LinkChain> next = new ArrayList<>(newest);
+    List<HashChain> next = new ArrayList<>(newest);
     next.removeIf(known -> known.stream().equals(position.stream()));
     next.add(position);
     boolean begins = position.stream().equals(Streams.NODE) && position.sequence() == 1;
@@ -108,7 +110,7 @@ public record JournalAnchor(
         : new JournalAnchor(journal, sorted(next), before);
   }
 
-  private static List<LinkChain> sorted(List<LinkChain> positions) {
-    return Ascending.sorted(positions, LinkChain::stream);
+  private static List<HashChain> sorted(List<HashChain> positions) {
+    return Ascending.sorted(positions, HashChain::stream);
   }
 }

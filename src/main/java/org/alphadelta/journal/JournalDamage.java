@@ -39,7 +39,7 @@ public final class JournalDamage extends UnsafeState {
     return new JournalDamage("stream %s holds a foreign event", PublicText.vouchFor(stream));
   }
 
-  public static JournalDamage of(AnchorMismatch mismatch) {
+  public static JournalDamage of(JournalAnchorMismatch mismatch) {
     return new JournalDamage("%s", PublicText.vouchFor(mismatch.sentence()));
   }
 

@@ -163,7 +163,7 @@ final class NodeCodecs {
         event.block().brief());
   }
 
-  private static String describe(LinkChain position) {
+  private static String describe(HashChain position) {
     return position.stream() + " " + position.sequence() + " " + position.link().brief();
   }
 }

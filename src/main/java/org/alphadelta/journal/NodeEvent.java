@@ -62,7 +62,7 @@ public sealed interface NodeEvent extends Canonical {
    * The journal was created. If it replaces an older journal, {@code before} holds the sequence
    * number and hash of the last readable record of each old stream.
    */
-  record JournalBegan(@Field(value = 1, max = JournalAnchor.MAX_STREAMS) List<LinkChain> before)
+  record JournalBegan(@Field(value = 1, max = JournalAnchor.MAX_STREAMS) List<HashChain> before)
       implements NodeEvent {
 
     public JournalBegan {

@@ -3,7 +3,7 @@
  * records linked by hashes, and codecs convert between events and bytes.
  *
  * <p>This package does not store records or check whether an event was justified. Read first:
- * {@link org.alphadelta.journal.JournalRecord}, {@link org.alphadelta.journal.LinkChain}, {@link
+ * {@link org.alphadelta.journal.JournalRecord}, {@link org.alphadelta.journal.HashChain}, {@link
  * org.alphadelta.journal.EventCodecs} and {@code docs/reference/journal-format.md}.
  *
  * <h2>The journal</h2>

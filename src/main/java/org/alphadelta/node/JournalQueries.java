@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.alphadelta.journal.HashChain;
+import org.alphadelta.journal.HashLinked;
 import org.alphadelta.journal.JournalDamage;
 import org.alphadelta.journal.JournalRecord;
-import org.alphadelta.journal.LinkChain;
-import org.alphadelta.journal.Linked;
 import org.alphadelta.runtime.JournalReplay;
 import org.alphadelta.runtime.Journaled;
 import org.alphadelta.runtime.StreamStates;
@@ -37,7 +37,7 @@ final class JournalQueries implements JournalView {
   }
 
   @Override
-  public SortedMap<String, LinkChain> ends() {
+  public SortedMap<String, HashChain> ends() {
     return states.ends();
   }
 
@@ -68,12 +68,12 @@ final class JournalQueries implements JournalView {
   }
 
   private CompletionStage<List<JournalRecord>> checked(String stream, long from, int limit) {
-    LinkChain end = states.end(stream);
+    HashChain end = states.end(stream);
     return (from > end.sequence() ? CompletableFuture.completedStage(end) : confirmed(end))
         .thenCompose(present -> read(stream, from, Long.MAX_VALUE, limit))
         .thenApply(
             records -> {
-              long next = LinkChain.requireLinked(stream, from, records);
+              long next = HashChain.requireLinked(stream, from, records);
               if (records.size() < limit && next <= end.sequence()) {
                 throw JournalDamage.missing(stream, next);
               }
@@ -82,7 +82,7 @@ final class JournalQueries implements JournalView {
   }
 
   /** Confirms that the journal has this record. */
-  private CompletionStage<LinkChain> confirmed(LinkChain end) {
+  private CompletionStage<HashChain> confirmed(HashChain end) {
     return read(end.stream(), end.sequence(), end.sequence(), 1)
         .thenApply(
             found -> {
@@ -96,7 +96,7 @@ final class JournalQueries implements JournalView {
   private CompletionStage<List<JournalRecord>> read(String stream, long from, long to, int limit) {
     return replay
         .read(stream, from, to, limit)
-        .thenApply(events -> events.stream().map(Linked::record).toList())
+        .thenApply(events -> events.stream().map(HashLinked::record).toList())
         .exceptionallyCompose(
             failure ->
                 CompletableFuture.failedStage(

@@ -3,8 +3,8 @@ package org.alphadelta.node;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.concurrent.CompletionStage;
+import org.alphadelta.journal.HashChain;
 import org.alphadelta.journal.JournalRecord;
-import org.alphadelta.journal.LinkChain;
 import org.alphadelta.runtime.Journaled;
 
 /**
@@ -22,7 +22,7 @@ public interface JournalView {
   CompletionStage<List<JournalRecord>> records(String stream, long from, int limit);
 
   /** Returns the newest durable record of each stream, from memory. */
-  SortedMap<String, LinkChain> ends();
+  SortedMap<String, HashChain> ends();
 
   /** Returns the state of every event-sourced actor as of its newest durable event. */
   List<Journaled<?, ?>> states();

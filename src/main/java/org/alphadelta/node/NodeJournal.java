@@ -15,8 +15,8 @@ import org.alphadelta.core.PublicText;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.health.DutyLog;
 import org.alphadelta.health.DutyTracker;
+import org.alphadelta.journal.HashLinked;
 import org.alphadelta.journal.HomeEvent;
-import org.alphadelta.journal.Linked;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.runtime.Journaled;
@@ -101,7 +101,7 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
   }
 
   @Override
-  protected Effect<Linked<NodeEvent>, Journaled<NodeEvent, NodeHistory>> onCommand(
+  protected Effect<HashLinked<NodeEvent>, Journaled<NodeEvent, NodeHistory>> onCommand(
       Journaled<NodeEvent, NodeHistory> journal, Command command) {
     // Other actors may still change files during shutdown. The next process journals those
     // changes.

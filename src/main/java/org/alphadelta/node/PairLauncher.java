@@ -10,7 +10,7 @@ import org.alphadelta.bootstrap.GenesisFetcher;
 import org.alphadelta.bootstrap.GenesisStore;
 import org.alphadelta.chain.ChainEnvironment;
 import org.alphadelta.chain.ChainPair;
-import org.alphadelta.chain.PairLinks;
+import org.alphadelta.chain.PairWiring;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -249,7 +249,7 @@ final class PairLauncher {
                 pair,
                 followPolicy(),
                 new ChainEnvironment(environment, setup.chains()),
-                new PairLinks(
+                new PairWiring(
                     node.messageAdapter(ChainPair.Notification.class, Node.FromPair::new),
                     children.peers(),
                     children.relays())),

@@ -272,7 +272,7 @@ final class RunningTerm {
       case UpgradeProtocol.Foreseen foreseen -> machine.board().foreseen(foreseen);
       case UpgradeProtocol.NoUpgrade none -> machine.board().noUpgrade();
       case UpgradeProtocol.HandOver over ->
-          HandoverExit.schedule(
+          MainnetHandoverExit.schedule(
               machine.node(), machine.setup(), machine.children().peers(), over.proposal());
     }
   }

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.alphadelta.bootstrap.GenesisStore;
 import org.alphadelta.bootstrap.HolderGenesis;
 import org.alphadelta.chain.EvidenceKeeper;
-import org.alphadelta.chain.TermLinks;
+import org.alphadelta.chain.TermWiring;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.governance.ScheduledActivation;
 import org.alphadelta.p2p.mesh.Peers;
@@ -121,8 +121,8 @@ record TermActors(
   }
 
   /** Returns the actors that a chain pair reports to. */
-  TermLinks links(ActorRef<Peers.Command> peers) {
-    return new TermLinks(
+  TermWiring links(ActorRef<Peers.Command> peers) {
+    return new TermWiring(
         evidence,
         (snapshot, submissions) -> {
           governor.tell(new Governor.Observe(snapshot, submissions));

@@ -17,11 +17,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.journal.AdminEvent;
+import org.alphadelta.journal.HashChain;
+import org.alphadelta.journal.HashLinked;
 import org.alphadelta.journal.JournalAnchor;
 import org.alphadelta.journal.JournalDamage;
 import org.alphadelta.journal.JournalRecord;
-import org.alphadelta.journal.LinkChain;
-import org.alphadelta.journal.Linked;
 import org.alphadelta.journal.Streams;
 import scala.jdk.javaapi.CollectionConverters;
 
@@ -71,10 +71,10 @@ public final class AuditWriter extends AbstractOnMessageBehavior<AuditWriter.Com
   private final String persistenceId;
   private final akka.actor.ActorRef plugin;
   private final akka.actor.ActorRef responses;
-  private final LinkChain anchored;
+  private final HashChain anchored;
 
   /** The last record that the plugin has replayed or confirmed. */
-  private LinkChain end = LinkChain.start(Streams.AUDIT);
+  private HashChain end = HashChain.start(Streams.AUDIT);
 
   private Batch waiting = new Batch();
   private Optional<Batch> writing = Optional.empty();
@@ -146,14 +146,14 @@ public final class AuditWriter extends AbstractOnMessageBehavior<AuditWriter.Com
     }
   }
 
-  private static Linked<?> linked(PersistentRepr stored) {
-    if (stored.payload() instanceof Linked<?> linked) {
+  private static HashLinked<?> linked(PersistentRepr stored) {
+    if (stored.payload() instanceof HashLinked<?> linked) {
       return linked;
     }
     throw JournalDamage.missing(Streams.AUDIT, stored.sequenceNr());
   }
 
-  private void replay(Linked<?> linked) {
+  private void replay(HashLinked<?> linked) {
     JournalRecord record = linked.record();
     if (end.sequence() == 0 && record.sequence() == anchored.sequence()) {
       JournalAnchor.judge(anchored, record.sequence(), Optional.of(record.link()))
@@ -161,7 +161,7 @@ public final class AuditWriter extends AbstractOnMessageBehavior<AuditWriter.Com
               mismatch -> {
                 throw JournalDamage.of(mismatch);
               });
-      end = LinkChain.before(record);
+      end = HashChain.before(record);
     }
     end = end.after(linked);
   }
@@ -182,9 +182,9 @@ public final class AuditWriter extends AbstractOnMessageBehavior<AuditWriter.Com
   private void startWrite() {
 
     List<PersistentRepr> records = new ArrayList<>();
-    LinkChain at = end;
+    HashChain at = end;
     for (Arrival arrival : waiting.events()) {
-      Linked<AdminEvent> next = at.next(arrival.event(), journaling.codecs(), arrival.millis());
+      HashLinked<AdminEvent> next = at.next(arrival.event(), journaling.codecs(), arrival.millis());
       at = at.after(next);
       records.add(
           PersistentRepr.apply(next, at.sequence(), persistenceId, "", false, responses, ""));
@@ -199,7 +199,7 @@ public final class AuditWriter extends AbstractOnMessageBehavior<AuditWriter.Com
     waiting = new Batch();
   }
 
-  private void confirm(Linked<?> linked) {
+  private void confirm(HashLinked<?> linked) {
     Batch batch = writing.orElseThrow();
     end = end.after(linked);
     confirmed.add(linked.record());

@@ -16,8 +16,8 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
+import org.alphadelta.journal.HashLinked;
 import org.alphadelta.journal.JournalDamage;
-import org.alphadelta.journal.Linked;
 
 /**
  * Reads a running journal with the request that a recovering actor sends to the journal plugin. The
@@ -34,8 +34,8 @@ public record JournalReplay(ActorSystem<?> system, Duration timeout) {
    * checking their links. LevelDB stores the name of every stream that it is asked for. Fails with
    * the plugin's error, or with {@link TimeoutException}.
    */
-  public CompletionStage<List<Linked<?>>> read(String stream, long from, long to, int limit) {
-    CompletableFuture<List<Linked<?>>> result = new CompletableFuture<>();
+  public CompletionStage<List<HashLinked<?>>> read(String stream, long from, long to, int limit) {
+    CompletableFuture<List<HashLinked<?>>> result = new CompletableFuture<>();
     Behavior<Object> reader =
         Behaviors.setup(
             context -> {
@@ -55,13 +55,13 @@ public record JournalReplay(ActorSystem<?> system, Duration timeout) {
   }
 
   private static Behavior<Object> collect(
-      String stream, CompletableFuture<List<Linked<?>>> result) {
-    List<Linked<?>> events = new ArrayList<>();
+      String stream, CompletableFuture<List<HashLinked<?>>> result) {
+    List<HashLinked<?>> events = new ArrayList<>();
     return Behaviors.receive(Object.class)
         .onMessage(
             JournalProtocol.ReplayedMessage.class,
             replayed -> {
-              if (!(replayed.persistent().payload() instanceof Linked<?> linked)) {
+              if (!(replayed.persistent().payload() instanceof HashLinked<?> linked)) {
                 return fail(result, JournalDamage.foreignEvent(stream));
               }
               events.add(linked);

@@ -12,9 +12,9 @@ import org.alphadelta.core.chain.FromBlock;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventId;
+import org.alphadelta.journal.HashChain;
+import org.alphadelta.journal.HashLinked;
 import org.alphadelta.journal.JournalRecord;
-import org.alphadelta.journal.LinkChain;
-import org.alphadelta.journal.Linked;
 import org.alphadelta.journal.SkippedEvent;
 
 /**
@@ -23,11 +23,11 @@ import org.alphadelta.journal.SkippedEvent;
  * ({@code state}).
  */
 public record Journaled<E extends Canonical, B>(
-    LinkChain chain, B state, BiFunction<B, E, B> transition) {
+    HashChain chain, B state, BiFunction<B, E, B> transition) {
   /** Returns the state before the first event of a stream. */
   public static <E extends Canonical, B> Journaled<E, B> start(
       String stream, B empty, BiFunction<B, E, B> transition) {
-    return new Journaled<>(LinkChain.start(stream), empty, transition);
+    return new Journaled<>(HashChain.start(stream), empty, transition);
   }
 
   /**
@@ -37,14 +37,14 @@ public record Journaled<E extends Canonical, B>(
    * @param causes looks up the earlier record that a new record cites as its cause
    * @param blocks has the times of the blocks that the events come from
    */
-  public List<Linked<E>> link(
+  public List<HashLinked<E>> link(
       List<Observed<E>> events, EventCodecs codecs, Causes causes, OpenStores blocks) {
-    List<Linked<E>> linked = new ArrayList<>();
-    LinkChain at = chain;
+    List<HashLinked<E>> linked = new ArrayList<>();
+    HashChain at = chain;
     Map<Hash, EventId> before = new TreeMap<>();
     for (Observed<E> observed : events) {
       E event = observed.event();
-      Linked<E> plain =
+      HashLinked<E> plain =
           at.next(
               event,
               codecs,
@@ -52,7 +52,7 @@ public record Journaled<E extends Canonical, B>(
               subject -> Optional.ofNullable(before.get(subject)).or(() -> causes.of(subject)));
       long blockMillis =
           event instanceof FromBlock from ? blocks.blockMillis(from.place()).orElse(0L) : 0;
-      Linked<E> next = blockMillis > 0 ? plain.dated(blockMillis, codecs) : plain;
+      HashLinked<E> next = blockMillis > 0 ? plain.dated(blockMillis, codecs) : plain;
       linked.add(next);
       at = at.after(next);
       next.record()
@@ -69,10 +69,10 @@ public record Journaled<E extends Canonical, B>(
    */
   @SuppressWarnings("unchecked") // a stream holds only its own actor's events
   public Journaled<E, B> replay(JournalRecord record, Canonical event) {
-    return after(new Linked<>(record, (E) event));
+    return after(new HashLinked<>(record, (E) event));
   }
 
-  public Journaled<E, B> after(Linked<E> linked) {
+  public Journaled<E, B> after(HashLinked<E> linked) {
     return new Journaled<>(
         chain.after(linked),
         linked.event() instanceof SkippedEvent ? state : transition.apply(state, linked.event()),

@@ -12,11 +12,11 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.journal.HashChain;
+import org.alphadelta.journal.HashLinked;
 import org.alphadelta.journal.JournalAnchor;
 import org.alphadelta.journal.JournalDamage;
 import org.alphadelta.journal.JournalRecord;
-import org.alphadelta.journal.LinkChain;
-import org.alphadelta.journal.Linked;
 
 /**
  * The base class of event-sourced actors. Each actor writes one journal stream, in which every
@@ -27,10 +27,10 @@ import org.alphadelta.journal.Linked;
  * @param <S> the domain state that the events produce
  */
 public abstract class JournaledBehavior<C, E extends Canonical, S>
-    extends EventSourcedBehavior<C, Linked<E>, Journaled<E, S>> {
+    extends EventSourcedBehavior<C, HashLinked<E>, Journaled<E, S>> {
   private final Journaled<E, S> empty;
   private final Journaling journaling;
-  private final LinkChain anchored;
+  private final HashChain anchored;
   private boolean isRecovered;
 
   /** Creates the behavior. {@code empty} is the state before the first event of the stream. */
@@ -42,22 +42,22 @@ public abstract class JournaledBehavior<C, E extends Canonical, S>
   }
 
   /** Handles a command. Side effects must run only after the resulting events are persisted. */
-  protected abstract Effect<Linked<E>, Journaled<E, S>> onCommand(
+  protected abstract Effect<HashLinked<E>, Journaled<E, S>> onCommand(
       Journaled<E, S> journal, C command);
 
   /** Called after the journal has been replayed, before the first command. */
   protected abstract void recovered(S state);
 
   /** Persists the events, if there are any, and then passes the resulting state to {@code then}. */
-  protected final Effect<Linked<E>, Journaled<E, S>> persist(
+  protected final Effect<HashLinked<E>, Journaled<E, S>> persist(
       Journaled<E, S> journal, List<? extends E> events, Consumer<S> then) {
     return persistObserved(journal, Observed.allAt(events, journaling.clock().millis()), then);
   }
 
   /** Like {@link #persist}, for events that bring their own times. */
-  protected final Effect<Linked<E>, Journaled<E, S>> persistObserved(
+  protected final Effect<HashLinked<E>, Journaled<E, S>> persistObserved(
       Journaled<E, S> journal, List<Observed<E>> events, Consumer<S> then) {
-    List<Linked<E>> linked =
+    List<HashLinked<E>> linked =
         journal.link(events, journaling.codecs(), journaling.causes(), journaling.blocks());
     return linked.isEmpty()
         ? Effect().none().thenRun(after -> then.accept(after.state()))
@@ -70,7 +70,7 @@ public abstract class JournaledBehavior<C, E extends Canonical, S>
                   if (first.sequence() == 1) {
                     // The hash of a stream's first record identifies the journal in the anchor
                     // file, so report that hash even if the record was written in a batch.
-                    journaling.anchor().accept(new LinkChain(first.stream(), 1, first.link()));
+                    journaling.anchor().accept(new HashChain(first.stream(), 1, first.link()));
                   }
                   durable(after);
                   linked.forEach(next -> journaling.listener().accept(next.record()));
@@ -94,16 +94,16 @@ public abstract class JournaledBehavior<C, E extends Canonical, S>
   }
 
   @Override
-  public final CommandHandler<C, Linked<E>, Journaled<E, S>> commandHandler() {
+  public final CommandHandler<C, HashLinked<E>, Journaled<E, S>> commandHandler() {
     return this::onCommand;
   }
 
   @Override
-  public final EventHandler<Journaled<E, S>, Linked<E>> eventHandler() {
+  public final EventHandler<Journaled<E, S>, HashLinked<E>> eventHandler() {
     return this::after;
   }
 
-  private Journaled<E, S> after(Journaled<E, S> journal, Linked<E> linked) {
+  private Journaled<E, S> after(Journaled<E, S> journal, HashLinked<E> linked) {
     // A new record becomes a cause only once it is durable.
     if (!isRecovered) {
       journaling.causes().add(linked.record());

@@ -3,8 +3,8 @@ package org.alphadelta.runtime;
 import java.time.InstantSource;
 import java.util.function.Consumer;
 import org.alphadelta.journal.EventCodecs;
+import org.alphadelta.journal.HashChain;
 import org.alphadelta.journal.JournalRecord;
-import org.alphadelta.journal.LinkChain;
 
 /**
  * The dependencies that all event-sourced actors of a node share.
@@ -20,7 +20,7 @@ import org.alphadelta.journal.LinkChain;
 public record Journaling(
     EventCodecs codecs,
     InstantSource clock,
-    Consumer<LinkChain> anchor,
+    Consumer<HashChain> anchor,
     Causes causes,
     StreamStates states,
     Consumer<JournalRecord> listener,
@@ -33,7 +33,7 @@ public record Journaling(
   }
 
   public Journaling(
-      EventCodecs codecs, InstantSource clock, Consumer<LinkChain> anchor, StreamStates states) {
+      EventCodecs codecs, InstantSource clock, Consumer<HashChain> anchor, StreamStates states) {
     this(codecs, clock, anchor, new Causes(), states, record -> {}, Place.LOCAL, new OpenStores());
   }
 

@@ -8,10 +8,10 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventReading;
+import org.alphadelta.journal.HashChain;
 import org.alphadelta.journal.HomeCodecs;
 import org.alphadelta.journal.HomeEvent;
 import org.alphadelta.journal.JournalRecord;
-import org.alphadelta.journal.LinkChain;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.store.disk.AtomicFile;
 import org.alphadelta.store.disk.Disk;
@@ -63,7 +63,7 @@ public record PendingEvents(Disk disk, HomeLayout home) {
             .skip(Math.max(0, events.size() - MAX_EVENTS))
             .map(
                 one ->
-                    LinkChain.start(Streams.NODE).next(one, CODECS, 0).record().canonical().hex()
+                    HashChain.start(Streams.NODE).next(one, CODECS, 0).record().canonical().hex()
                         + "\n")
             .collect(Collectors.joining()));
   }

@@ -8,13 +8,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
+import org.alphadelta.journal.HashChain;
 import org.alphadelta.journal.JournalAnchor;
-import org.alphadelta.journal.LinkChain;
 
 /** Holds the state of every event-sourced actor as of its newest durable event. Thread-safe. */
 public final class StreamStates {
   private final Map<String, Journaled<?, ?>> newest = new ConcurrentHashMap<>();
-  private final Map<String, LinkChain> ends = new ConcurrentHashMap<>();
+  private final Map<String, HashChain> ends = new ConcurrentHashMap<>();
   private final Set<String> streams = new ConcurrentSkipListSet<>();
   private final JournalAnchor atStart;
 
@@ -25,13 +25,13 @@ public final class StreamStates {
   }
 
   /** Notes that an actor writes a stream, and returns the position that its replay must reach. */
-  LinkChain open(String stream) {
+  HashChain open(String stream) {
     streams.add(stream);
     return end(stream);
   }
 
   /** Returns the ends of the previous journal, if this one replaces it and has not begun. */
-  public List<LinkChain> before() {
+  public List<HashChain> before() {
     return atStart.before();
   }
 
@@ -41,12 +41,12 @@ public final class StreamStates {
   }
 
   /** Returns the newest record of a stream that is known to be durable, without reading it. */
-  public LinkChain end(String stream) {
-    return ends.getOrDefault(stream, LinkChain.start(stream));
+  public HashChain end(String stream) {
+    return ends.getOrDefault(stream, HashChain.start(stream));
   }
 
   /** Returns each stream's {@link #end}, also if no actor has replayed it. */
-  public SortedMap<String, LinkChain> ends() {
+  public SortedMap<String, HashChain> ends() {
     return new TreeMap<>(ends);
   }
 
@@ -56,7 +56,7 @@ public final class StreamStates {
   }
 
   /** Notes the newest durable record of a stream, which need not have a state. */
-  void putEnd(LinkChain end) {
+  void putEnd(HashChain end) {
     streams.add(end.stream());
     ends.put(end.stream(), end);
   }

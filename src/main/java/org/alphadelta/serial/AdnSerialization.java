@@ -5,7 +5,7 @@ import akka.serialization.SerializerDetails;
 import java.util.List;
 import org.alphadelta.cluster.machine.MachineMessage;
 import org.alphadelta.journal.EventCodecs;
-import org.alphadelta.journal.Linked;
+import org.alphadelta.journal.HashLinked;
 
 /**
  * Registers adn's serializers with an actor system. {@code adn-serialization.conf} turns Java
@@ -23,7 +23,7 @@ public final class AdnSerialization {
         system ->
             List.of(
                 SerializerDetails.create(
-                    "adn-journal", new JournalSerializer(events), List.of(Linked.class))));
+                    "adn-journal", new JournalSerializer(events), List.of(HashLinked.class))));
   }
 
   /**

@@ -6,9 +6,9 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.UnsafeState;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventReading;
+import org.alphadelta.journal.HashLinked;
 import org.alphadelta.journal.JournalFormat;
 import org.alphadelta.journal.JournalRecord;
-import org.alphadelta.journal.Linked;
 
 /**
  * Serializes every journal event as the canonical bytes of its journal record, under a single Akka
@@ -33,7 +33,7 @@ public final class JournalSerializer extends SerializerWithStringManifest {
 
   @Override
   public byte[] toBinary(Object linked) {
-    if (linked instanceof Linked<?> event) {
+    if (linked instanceof HashLinked<?> event) {
       return event.record().canonical().toArray();
     }
     throw new UnsafeState("not a linked event: " + linked.getClass().getName());
@@ -50,9 +50,9 @@ public final class JournalSerializer extends SerializerWithStringManifest {
             .decode(Bytes.of(bytes))
             .orThrow(why -> new NotSerializableException(why.sentence()));
     return switch (codecs.read(record)) {
-      case EventReading.Known known -> new Linked<>(record, known.event());
+      case EventReading.Known known -> new HashLinked<>(record, known.event());
       case EventReading.Unknown unknown ->
-          new Linked<>(
+          new HashLinked<>(
               record,
               codecs
                   .forReplay(record)

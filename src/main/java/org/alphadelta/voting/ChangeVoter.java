@@ -35,7 +35,7 @@ import org.alphadelta.governance.GovernanceRejections;
 import org.alphadelta.governance.GovernanceState;
 import org.alphadelta.governance.ValidatorChange;
 import org.alphadelta.governance.ValidatorChanges;
-import org.alphadelta.journal.Linked;
+import org.alphadelta.journal.HashLinked;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.ledger.ChainHead;
 import org.alphadelta.ledger.Payload;
@@ -154,7 +154,7 @@ public final class ChangeVoter
   }
 
   @Override
-  protected Effect<Linked<ChangeEvent>, Journaled<ChangeEvent, ChangeVoterState>> onCommand(
+  protected Effect<HashLinked<ChangeEvent>, Journaled<ChangeEvent, ChangeVoterState>> onCommand(
       Journaled<ChangeEvent, ChangeVoterState> journal, Command command) {
     return switch (command) {
       case Observe observe when observe.head().kind() == ChainKind.DELTA ->
@@ -181,7 +181,7 @@ public final class ChangeVoter
     };
   }
 
-  private Effect<Linked<ChangeEvent>, Journaled<ChangeEvent, ChangeVoterState>> observeAlpha(
+  private Effect<HashLinked<ChangeEvent>, Journaled<ChangeEvent, ChangeVoterState>> observeAlpha(
       Journaled<ChangeEvent, ChangeVoterState> journal, Observe observed) {
     ChainHead head = observed.head();
     Hash chain = head.chain().genesis();
@@ -208,7 +208,7 @@ public final class ChangeVoter
         });
   }
 
-  private Effect<Linked<ChangeEvent>, Journaled<ChangeEvent, ChangeVoterState>> observeDelta(
+  private Effect<HashLinked<ChangeEvent>, Journaled<ChangeEvent, ChangeVoterState>> observeDelta(
       Journaled<ChangeEvent, ChangeVoterState> journal, Observe delta) {
     Hash chain = delta.alphaGenesis();
     return persist(
@@ -217,7 +217,7 @@ public final class ChangeVoter
         after -> {});
   }
 
-  private Effect<Linked<ChangeEvent>, Journaled<ChangeEvent, ChangeVoterState>> propose(
+  private Effect<HashLinked<ChangeEvent>, Journaled<ChangeEvent, ChangeVoterState>> propose(
       Journaled<ChangeEvent, ChangeVoterState> journal, Propose propose) {
     if (running.isEmpty() || self().isEmpty()) {
       return reply(propose.replyTo(), notReady());
@@ -245,7 +245,7 @@ public final class ChangeVoter
                     propose.replyTo()));
   }
 
-  private Effect<Linked<ChangeEvent>, Journaled<ChangeEvent, ChangeVoterState>> vote(
+  private Effect<HashLinked<ChangeEvent>, Journaled<ChangeEvent, ChangeVoterState>> vote(
       Journaled<ChangeEvent, ChangeVoterState> journal, Vote vote) {
     if (running.isEmpty() || self().isEmpty()) {
       return reply(vote.replyTo(), notReady());
@@ -282,7 +282,7 @@ public final class ChangeVoter
                     vote.replyTo()));
   }
 
-  private Effect<Linked<ChangeEvent>, Journaled<ChangeEvent, ChangeVoterState>> signerAnswered(
+  private Effect<HashLinked<ChangeEvent>, Journaled<ChangeEvent, ChangeVoterState>> signerAnswered(
       Journaled<ChangeEvent, ChangeVoterState> journal, SignerAnswered answered) {
     Vote vote = answered.vote();
     if (answered.whyYesStands().isPresent()) {
@@ -356,7 +356,7 @@ public final class ChangeVoter
     alpha.pair().tell(new ChainPair.Submit(ChainKind.ALPHA, payload, replyTo));
   }
 
-  private Effect<Linked<ChangeEvent>, Journaled<ChangeEvent, ChangeVoterState>> reply(
+  private Effect<HashLinked<ChangeEvent>, Journaled<ChangeEvent, ChangeVoterState>> reply(
       ActorRef<CommandResult> to, CommandResult result) {
     to.tell(result);
     return Effect().none();

@@ -36,7 +36,7 @@ import org.alphadelta.governance.GovernorEvent;
 import org.alphadelta.governance.GovernorState;
 import org.alphadelta.governance.Proposal;
 import org.alphadelta.governance.ProposalStatus;
-import org.alphadelta.journal.Linked;
+import org.alphadelta.journal.HashLinked;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.runtime.BoundedMap;
 import org.alphadelta.runtime.CommandResult;
@@ -206,7 +206,7 @@ public final class Governor
   }
 
   @Override
-  protected Effect<Linked<GovernorEvent>, Journaled<GovernorEvent, GovernorState>> onCommand(
+  protected Effect<HashLinked<GovernorEvent>, Journaled<GovernorEvent, GovernorState>> onCommand(
       Journaled<GovernorEvent, GovernorState> journal, Command command) {
     return switch (command) {
       case Observe observe -> observe(journal, observe);
@@ -235,7 +235,7 @@ public final class Governor
     };
   }
 
-  private Effect<Linked<GovernorEvent>, Journaled<GovernorEvent, GovernorState>> observe(
+  private Effect<HashLinked<GovernorEvent>, Journaled<GovernorEvent, GovernorState>> observe(
       Journaled<GovernorEvent, GovernorState> journal, Observe observed) {
     GovernanceSnapshot snapshot = observed.snapshot();
     if (chains
@@ -257,7 +257,7 @@ public final class Governor
         refused -> {});
   }
 
-  private Effect<Linked<GovernorEvent>, Journaled<GovernorEvent, GovernorState>> cast(
+  private Effect<HashLinked<GovernorEvent>, Journaled<GovernorEvent, GovernorState>> cast(
       Journaled<GovernorEvent, GovernorState> journal,
       Cast cast,
       Consumer<Rejection> whenPostponed) {
@@ -361,7 +361,7 @@ public final class Governor
     return true;
   }
 
-  private Effect<Linked<GovernorEvent>, Journaled<GovernorEvent, GovernorState>> signerAnswered(
+  private Effect<HashLinked<GovernorEvent>, Journaled<GovernorEvent, GovernorState>> signerAnswered(
       Journaled<GovernorEvent, GovernorState> journal, SignerAnswered answered) {
     Cast cast = answered.cast();
     if (answered.whyYesStands().isPresent()) {
@@ -433,7 +433,7 @@ public final class Governor
         .flatMap(p -> followUps.rebuild(snapshot, p));
   }
 
-  private Effect<Linked<GovernorEvent>, Journaled<GovernorEvent, GovernorState>> stored(
+  private Effect<HashLinked<GovernorEvent>, Journaled<GovernorEvent, GovernorState>> stored(
       Journaled<GovernorEvent, GovernorState> journal, ParametersStored stored) {
     Optional<GovernanceSnapshot> asking =
         snapshots().stream()
@@ -454,7 +454,7 @@ public final class Governor
   }
 
   /** Decides a command that cannot wait. */
-  private Effect<Linked<GovernorEvent>, Journaled<GovernorEvent, GovernorState>> decided(
+  private Effect<HashLinked<GovernorEvent>, Journaled<GovernorEvent, GovernorState>> decided(
       Journaled<GovernorEvent, GovernorState> journal,
       GovernorCommand command,
       Consumer<GovernorState> then,
@@ -470,7 +470,7 @@ public final class Governor
   }
 
   /** Persists the events of a decision together with their {@link FollowUpEvents}. */
-  private Effect<Linked<GovernorEvent>, Journaled<GovernorEvent, GovernorState>> persistAll(
+  private Effect<HashLinked<GovernorEvent>, Journaled<GovernorEvent, GovernorState>> persistAll(
       Journaled<GovernorEvent, GovernorState> journal,
       GovernorDecision.Decided decided,
       Consumer<GovernorState> then) {

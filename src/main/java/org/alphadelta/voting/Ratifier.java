@@ -14,7 +14,7 @@ import org.alphadelta.governance.GovernanceSnapshot;
 import org.alphadelta.governance.GovernanceState;
 import org.alphadelta.governance.RatifierEvent;
 import org.alphadelta.governance.RatifierState;
-import org.alphadelta.journal.Linked;
+import org.alphadelta.journal.HashLinked;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.runtime.Journaled;
 import org.alphadelta.runtime.JournaledBehavior;
@@ -84,14 +84,14 @@ public final class Ratifier
   }
 
   @Override
-  protected Effect<Linked<RatifierEvent>, Journaled<RatifierEvent, RatifierState>> onCommand(
+  protected Effect<HashLinked<RatifierEvent>, Journaled<RatifierEvent, RatifierState>> onCommand(
       Journaled<RatifierEvent, RatifierState> journal, Command command) {
     return switch (command) {
       case Observe observe -> observe(journal, observe.snapshot());
     };
   }
 
-  private Effect<Linked<RatifierEvent>, Journaled<RatifierEvent, RatifierState>> observe(
+  private Effect<HashLinked<RatifierEvent>, Journaled<RatifierEvent, RatifierState>> observe(
       Journaled<RatifierEvent, RatifierState> journal, GovernanceSnapshot snapshot) {
     List<RatifierEvent> events =
         journal

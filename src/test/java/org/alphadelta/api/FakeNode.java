@@ -54,9 +54,9 @@ import org.alphadelta.governance.GovernorState;
 import org.alphadelta.inspect.Histories;
 import org.alphadelta.journal.AdminEvent;
 import org.alphadelta.journal.EventReading;
+import org.alphadelta.journal.HashChain;
+import org.alphadelta.journal.HashLinked;
 import org.alphadelta.journal.JournalRecord;
-import org.alphadelta.journal.LinkChain;
-import org.alphadelta.journal.Linked;
 import org.alphadelta.journal.NodeEvents;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.ledger.Account;
@@ -398,15 +398,15 @@ public final class FakeNode implements NodePort {
     }
 
     @Override
-    public SortedMap<String, LinkChain> ends() {
-      SortedMap<String, LinkChain> ends = new TreeMap<>();
+    public SortedMap<String, HashChain> ends() {
+      SortedMap<String, HashChain> ends = new TreeMap<>();
       journal
           .map(List::stream)
           .orElseGet(
               () ->
                   Stream.of(Streams.GENESIS, Streams.GOVERNOR)
                       .flatMap(name -> FakeNode.this.records(name).stream()))
-          .forEach(r -> ends.put(r.stream(), new LinkChain(r.stream(), r.sequence(), r.link())));
+          .forEach(r -> ends.put(r.stream(), new HashChain(r.stream(), r.sequence(), r.link())));
       return ends;
     }
   }
@@ -443,7 +443,7 @@ public final class FakeNode implements NodePort {
             stream.equals(Streams.GOVERNOR) ? votes : 1,
             new GovernorEvent.VoteCast(chain, world.proposal.id(), Ballot.YES)));
     return Histories.linked(stream, events, 1_790_000_000_000L).stream()
-        .map(Linked::record)
+        .map(HashLinked::record)
         .toList();
   }
 

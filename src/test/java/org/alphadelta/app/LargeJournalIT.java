@@ -11,9 +11,9 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.inspect.read.Forgery;
+import org.alphadelta.journal.HashChain;
+import org.alphadelta.journal.HashLinked;
 import org.alphadelta.journal.JournalRecord;
-import org.alphadelta.journal.LinkChain;
-import org.alphadelta.journal.Linked;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.journal.NodeEvents;
 import org.alphadelta.journal.Streams;
@@ -31,7 +31,7 @@ class LargeJournalIT {
 
   @TempDir private Path directory;
 
-  private LinkChain position = LinkChain.start(Streams.NODE);
+  private HashChain position = HashChain.start(Streams.NODE);
 
   @Test
   void isReadAndVerifiedOneEventAtATime() {
@@ -74,7 +74,7 @@ class LargeJournalIT {
   }
 
   private JournalRecord next(Canonical event) {
-    Linked<Canonical> linked = position.next(event, NodeEvents.codecs(), position.sequence());
+    HashLinked<Canonical> linked = position.next(event, NodeEvents.codecs(), position.sequence());
     position = position.after(linked);
     return linked.record();
   }

@@ -73,7 +73,7 @@ class LateSignerIT {
       ProposedUpgrade.await("the handover", () -> !network.isAlive(node));
       assertThat(network.exitCode(node)).as(network.logTail(node)).contains(ExitCode.OTHER_BUILD);
 
-      network.start(node, HandoverIT.compileMainnet(directory));
+      network.start(node, MainnetHandoverIT.compileMainnet(directory));
       ProposedUpgrade.await(
           "the refused attestation",
           () -> signer.run("log").findValuesAsText("code").contains("signer-other-network"));

@@ -37,9 +37,9 @@ import org.alphadelta.inspect.Histories;
 import org.alphadelta.inspect.read.KeyFault;
 import org.alphadelta.journal.EventCodec;
 import org.alphadelta.journal.EventCodecs;
+import org.alphadelta.journal.HashChain;
+import org.alphadelta.journal.HashLinked;
 import org.alphadelta.journal.JournalRecord;
-import org.alphadelta.journal.LinkChain;
-import org.alphadelta.journal.Linked;
 import org.alphadelta.journal.NodeEvents;
 import org.alphadelta.runtime.Pairs;
 import org.alphadelta.store.disk.HomeLayout;
@@ -230,7 +230,7 @@ class SecondVerifierIT {
     for (Class<?> type : types) {
       for (int seed = 0; seed < SAMPLES; seed++) {
         Canonical event = (Canonical) new Samples(seed).of(type);
-        Linked<Canonical> plain = LinkChain.start("sample").next(event, codecs, seed);
+        HashLinked<Canonical> plain = HashChain.start("sample").next(event, codecs, seed);
         JournalRecord record =
             (event instanceof FromBlock && seed % 2 == 1 ? plain.dated(seed, codecs) : plain)
                 .record();

@@ -20,9 +20,9 @@ import org.alphadelta.cli.Shell;
 import org.alphadelta.governance.GovernorEvent;
 import org.alphadelta.inspect.Histories;
 import org.alphadelta.inspect.read.Forgery;
+import org.alphadelta.journal.HashChain;
+import org.alphadelta.journal.HashLinked;
 import org.alphadelta.journal.JournalRecord;
-import org.alphadelta.journal.LinkChain;
-import org.alphadelta.journal.Linked;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.store.disk.AtomicFile;
@@ -52,14 +52,14 @@ class SmallHeapJournalIT {
     HomeLayout home = new HomeLayout(directory.resolve("home"));
     new FormatFile(home).write(new FileDisk());
     new AtomicFile(new FileDisk(), home.config()).replace();
-    LinkChain[] end = {LinkChain.start(Streams.GOVERNOR)};
+    HashChain[] end = {HashChain.start(Streams.GOVERNOR)};
     Stream<JournalRecord> governor =
         IntStream.range(0, EVENTS / RecordedProposal.EVENTS)
             .boxed()
             .flatMap(number -> new RecordedProposal(number).events().stream())
             .map(
                 event -> {
-                  Linked<GovernorEvent> next = end[0].next(event, Histories.CODECS, 1);
+                  HashLinked<GovernorEvent> next = end[0].next(event, Histories.CODECS, 1);
                   end[0] = end[0].after(next);
                   return next.record();
                 });

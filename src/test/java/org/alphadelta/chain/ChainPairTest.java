@@ -73,9 +73,9 @@ class ChainPairTest extends ActorSystemTest {
                 genesis,
                 Pairs.staying(genesis),
                 new ChainEnvironment(machine, Pairs.settings(Actors.v(1))),
-                new PairLinks(node.getRef(), peers.getRef(), relays)));
+                new PairWiring(node.getRef(), peers.getRef(), relays)));
     var links =
-        new TermLinks(
+        new TermWiring(
             Map.of(),
             (snapshot, submissions) -> governance.getRef().tell(submissions),
             Optional.empty());

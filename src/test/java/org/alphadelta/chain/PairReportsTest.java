@@ -36,7 +36,7 @@ class PairReportsTest extends ActorSystemTest {
     reports =
         new PairReports(
             PAIR.id(),
-            new TermLinks(
+            new TermWiring(
                 Map.of(),
                 (snapshot, submissions) -> governance.add(snapshot),
                 Optional.of(upgrade.getRef())),

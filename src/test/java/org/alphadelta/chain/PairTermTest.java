@@ -126,7 +126,7 @@ class PairTermTest extends ActorSystemTest {
                 genesis,
                 Pairs.staying(genesis),
                 new ChainEnvironment(machine, settings),
-                new PairLinks(listener.narrow(), listener.narrow(), new OpenRelays())));
+                new PairWiring(listener.narrow(), listener.narrow(), new OpenRelays())));
     pair.tell(new ChainPair.StartDelta());
     until(() -> status.size() == 2);
   }
@@ -175,7 +175,7 @@ class PairTermTest extends ActorSystemTest {
 
   private Term attach(Term term, boolean withDelta) {
     var links =
-        new TermLinks(
+        new TermWiring(
             Map.of(), (snapshot, to) -> listener.tell(snapshot), Optional.of(listener.narrow()));
     pair.tell(new ChainPair.Attach(term, links, withDelta));
     return term;

@@ -80,8 +80,8 @@ class PinnedLedgerTest {
   }
 
   private void start(ChainEnvironment environment, FollowPolicy followPolicy) {
-    PairLinks links =
-        new PairLinks(
+    PairWiring links =
+        new PairWiring(
             node.getRef(), kit.<Peers.Command>createTestProbe().getRef(), new OpenRelays());
     kit.spawn(ChainPair.create(PAIR, followPolicy, environment, links))
         .tell(Terms.attach(environment.node()));

@@ -12,7 +12,8 @@ import org.alphadelta.runtime.Term;
 
 /** Terms for the tests of chains. */
 final class Terms {
-  static final TermLinks NO_LINKS = new TermLinks(Map.of(), (snapshot, to) -> {}, Optional.empty());
+  static final TermWiring NO_LINKS =
+      new TermWiring(Map.of(), (snapshot, to) -> {}, Optional.empty());
 
   private Terms() {}
 

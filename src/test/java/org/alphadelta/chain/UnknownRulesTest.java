@@ -209,8 +209,8 @@ class UnknownRulesTest extends ActorSystemTest {
   private TestProbe<ChainPair.Notification> start(GenesisPair pair, FollowPolicy followPolicy) {
 
     TestProbe<ChainPair.Notification> node = life.probe();
-    PairLinks links =
-        new PairLinks(node.getRef(), life.<Peers.Command>probe().getRef(), new OpenRelays());
+    PairWiring links =
+        new PairWiring(node.getRef(), life.<Peers.Command>probe().getRef(), new OpenRelays());
     life.kit
         .spawn(ChainPair.create(pair, followPolicy, environment, links))
         .tell(Terms.attach(environment.node()));

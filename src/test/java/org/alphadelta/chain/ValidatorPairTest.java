@@ -92,7 +92,7 @@ class ValidatorPairTest {
                 PAIR,
                 Pairs.staying(PAIR),
                 new ChainEnvironment(environment, Pairs.settings(self.publicKey())),
-                new PairLinks(node.getRef(), peers.getRef(), new OpenRelays())));
+                new PairWiring(node.getRef(), peers.getRef(), new OpenRelays())));
     pair.tell(Terms.attach(environment));
   }
 

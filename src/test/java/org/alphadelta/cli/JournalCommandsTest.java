@@ -19,9 +19,9 @@ import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.governance.Actors;
 import org.alphadelta.inspect.Histories;
+import org.alphadelta.journal.HashChain;
+import org.alphadelta.journal.HashLinked;
 import org.alphadelta.journal.JournalRecord;
-import org.alphadelta.journal.LinkChain;
-import org.alphadelta.journal.Linked;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -276,9 +276,10 @@ class JournalCommandsTest {
   @Test
   void replayToATimeEndsThereThoughTheClockWasSetBack() throws IOException {
     List<JournalRecord> records = new ArrayList<>();
-    LinkChain at = LinkChain.start("governor");
+    HashChain at = HashChain.start("governor");
     for (long time : List.of(1_000L, 3_000L, 1_500L)) {
-      Linked<?> next = at.next(Histories.governor().get(records.size()), Histories.CODECS, time);
+      HashLinked<?> next =
+          at.next(Histories.governor().get(records.size()), Histories.CODECS, time);
       records.add(next.record());
       at = at.after(next);
     }

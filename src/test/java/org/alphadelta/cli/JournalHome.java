@@ -11,7 +11,7 @@ import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.FormatFile;
 import org.alphadelta.store.disk.HomeLayout;
-import org.alphadelta.store.signing.AnchorFile;
+import org.alphadelta.store.signing.JournalAnchorFile;
 
 /** Homes of stopped nodes that have a journal and nothing else. */
 public final class JournalHome {
@@ -24,7 +24,7 @@ public final class JournalHome {
     Files.createDirectories(home.resolve("journal"));
     HomeLayout layout = new HomeLayout(home);
     new FormatFile(layout).write(new FileDisk());
-    AnchorFile.create(new FileDisk(), layout, JournalAnchor.EMPTY.canonical()).close();
+    JournalAnchorFile.create(new FileDisk(), layout, JournalAnchor.EMPTY.canonical()).close();
     Forgery.write(layout.journal(), records);
     return home;
   }

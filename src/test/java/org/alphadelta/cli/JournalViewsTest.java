@@ -10,8 +10,8 @@ import java.util.Optional;
 import org.alphadelta.api.json.Json;
 import org.alphadelta.inspect.Histories;
 import org.alphadelta.inspect.read.Timeline;
+import org.alphadelta.journal.HashChain;
 import org.alphadelta.journal.JournalRecord;
-import org.alphadelta.journal.LinkChain;
 import org.alphadelta.journal.NodeEvent;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -50,12 +50,12 @@ class JournalViewsTest {
   }
 
   private static void append(List<JournalRecord> records, long second, NodeEvent event) {
-    LinkChain end =
+    HashChain end =
         records.reversed().stream()
             .filter(record -> record.stream().equals("node"))
             .findFirst()
-            .map(last -> new LinkChain("node", last.sequence(), last.link()))
-            .orElse(LinkChain.start("node"));
+            .map(last -> new HashChain("node", last.sequence(), last.link()))
+            .orElse(HashChain.start("node"));
     records.add(end.next(event, Histories.CODECS, 1_000 * second).record());
   }
 

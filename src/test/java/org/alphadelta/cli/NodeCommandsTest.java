@@ -78,7 +78,7 @@ import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.HomeLock;
 import org.alphadelta.store.genesis.ParameterStore;
-import org.alphadelta.store.signing.AnchorFile;
+import org.alphadelta.store.signing.JournalAnchorFile;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -597,7 +597,7 @@ class NodeCommandsTest {
     serveRecords(3, List.of());
     Files.createDirectories(home.resolve("journal"));
     Files.copy(directory.resolve("genesis/pins.json"), home.resolve("config/pins.json"));
-    AnchorFile.create(new FileDisk(), new HomeLayout(home), JournalAnchor.EMPTY.canonical())
+    JournalAnchorFile.create(new FileDisk(), new HomeLayout(home), JournalAnchor.EMPTY.canonical())
         .close();
   }
 

@@ -20,9 +20,9 @@ import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.OperatorCommands;
 import org.alphadelta.harness.Terminal;
 import org.alphadelta.inspect.Histories;
+import org.alphadelta.journal.HashChain;
 import org.alphadelta.journal.JournalFormat;
 import org.alphadelta.journal.JournalRecord;
-import org.alphadelta.journal.LinkChain;
 
 /**
  * Attacks a cluster of two machines with the password of the nodes' role, and repairs it as the
@@ -100,7 +100,7 @@ record Intrusion(ClusterDatabase database, LiveNetwork network, LiveMember m1, L
     JournalRecord last = JournalRecord.CODEC.decode(Bytes.ofHex(hex)).orThrow();
     var vote = new GovernorEvent.VoteCast(network.pair().alpha(), proposal, Ballot.YES);
     JournalRecord forged =
-        new LinkChain(last.stream(), last.sequence(), last.link())
+        new HashChain(last.stream(), last.sequence(), last.link())
             .next(vote, Histories.CODECS, last.timeMillis())
             .record();
     write(

@@ -13,8 +13,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 import org.alphadelta.inspect.Histories;
+import org.alphadelta.journal.HashLinked;
 import org.alphadelta.journal.JournalAnchor;
-import org.alphadelta.journal.Linked;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.runtime.ActorSystemRun;
@@ -49,7 +49,7 @@ class SeatJournalIT extends OnPostgres {
     }
 
     @Override
-    protected Effect<Linked<NodeEvent>, Journaled<NodeEvent, Integer>> onCommand(
+    protected Effect<HashLinked<NodeEvent>, Journaled<NodeEvent, Integer>> onCommand(
         Journaled<NodeEvent, Integer> journal, Integer events) {
       return persist(
           journal,

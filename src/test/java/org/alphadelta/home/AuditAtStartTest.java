@@ -20,13 +20,13 @@ import org.alphadelta.inspect.Histories;
 import org.alphadelta.inspect.read.AkkaKey;
 import org.alphadelta.inspect.read.JournalFiles;
 import org.alphadelta.journal.AkkaEnvelope;
+import org.alphadelta.journal.HashChain;
 import org.alphadelta.journal.JournalAnchor;
 import org.alphadelta.journal.JournalRecord;
-import org.alphadelta.journal.LinkChain;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.leveldb.LevelEngine;
-import org.alphadelta.store.signing.AnchorFile;
+import org.alphadelta.store.signing.JournalAnchorFile;
 import org.iq80.leveldb.DB;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -70,8 +70,8 @@ class AuditAtStartTest {
   private void anchor(long sequence, Hash link) throws IOException {
     Files.delete(home.journalAnchor());
     var anchor =
-        JournalAnchor.of(Optional.empty(), List.of(new LinkChain("audit", sequence, link)));
-    AnchorFile.create(new FileDisk(), home, anchor.canonical()).close();
+        JournalAnchor.of(Optional.empty(), List.of(new HashChain("audit", sequence, link)));
+    JournalAnchorFile.create(new FileDisk(), home, anchor.canonical()).close();
   }
 
   private List<String> start() {

@@ -35,9 +35,9 @@ import org.alphadelta.governance.RatifierEvent;
 import org.alphadelta.governance.Readiness;
 import org.alphadelta.journal.AdminEvent;
 import org.alphadelta.journal.EventCodecs;
+import org.alphadelta.journal.HashChain;
+import org.alphadelta.journal.HashLinked;
 import org.alphadelta.journal.JournalRecord;
-import org.alphadelta.journal.LinkChain;
-import org.alphadelta.journal.Linked;
 import org.alphadelta.journal.NodeEvents;
 import org.alphadelta.wire.Samples;
 
@@ -214,19 +214,19 @@ public final class Histories {
   }
 
   /** Returns these events as a correctly linked stream. */
-  public static <E extends Canonical> List<Linked<E>> linked(
+  public static <E extends Canonical> List<HashLinked<E>> linked(
       String stream, List<? extends E> events) {
     return linked(stream, events, 1_000);
   }
 
   /** Returns these events as a linked stream, one millisecond apart from the given time. */
-  public static <E extends Canonical> List<Linked<E>> linked(
+  public static <E extends Canonical> List<HashLinked<E>> linked(
       String stream, List<? extends E> events, long firstMillis) {
-    LinkChain chain = LinkChain.start(stream);
-    List<Linked<E>> linked = new ArrayList<>();
+    HashChain chain = HashChain.start(stream);
+    List<HashLinked<E>> linked = new ArrayList<>();
     long time = firstMillis;
     for (E event : events) {
-      Linked<E> next = chain.next(event, CODECS, time++);
+      HashLinked<E> next = chain.next(event, CODECS, time++);
       chain = chain.after(next);
       linked.add(next);
     }
@@ -236,7 +236,7 @@ public final class Histories {
   /** Returns an audit of equal requests, all later than the events of the other streams. */
   public static List<JournalRecord> audit(int count) {
     return linked("audit", Collections.nCopies(count, PAYMENT), 100_000).stream()
-        .map(Linked::record)
+        .map(HashLinked::record)
         .toList();
   }
 
@@ -246,7 +246,7 @@ public final class Histories {
 
   /** Returns these events as the records of a correctly linked stream. */
   public static List<JournalRecord> stream(String name, List<? extends Canonical> events) {
-    return linked(name, events).stream().map(Linked::record).toList();
+    return linked(name, events).stream().map(HashLinked::record).toList();
   }
 
   private static GovernorEvent proposed(Hash id, int proposer, long height, long votingEnds) {

@@ -10,7 +10,7 @@ import org.alphadelta.core.Sha256;
 import org.junit.jupiter.api.Test;
 
 class JournalAnchorTest {
-  private static final LinkChain SEVENTH = new LinkChain("governor", 7, link("seven"));
+  private static final HashChain SEVENTH = new HashChain("governor", 7, link("seven"));
 
   @Test
   void distinguishesRollbackRewriteAndCrash() {
@@ -19,17 +19,17 @@ class JournalAnchorTest {
         .as("a crash came before the anchor of the last two events")
         .isEmpty();
     assertThat(JournalAnchor.judge(SEVENTH, 6, Optional.empty()))
-        .contains(new AnchorMismatch.RolledBack("governor", 6, 7));
+        .contains(new JournalAnchorMismatch.RolledBack("governor", 6, 7));
     assertThat(JournalAnchor.judge(SEVENTH, 9, Optional.of(link("other"))))
-        .contains(new AnchorMismatch.Rewritten("governor", 7, link("other"), link("seven")));
+        .contains(new JournalAnchorMismatch.Rewritten("governor", 7, link("other"), link("seven")));
   }
 
   @Test
   void neverMovesBackAndListsEachStreamOnce() {
     JournalAnchor anchor = JournalAnchor.EMPTY.with(SEVENTH);
-    assertThat(anchor.with(new LinkChain("governor", 6, link("six")))).isEqualTo(anchor);
-    LinkChain eighth = new LinkChain("governor", 8, link("eight"));
-    LinkChain first = new LinkChain("genesis", 1, link("one"));
+    assertThat(anchor.with(new HashChain("governor", 6, link("six")))).isEqualTo(anchor);
+    HashChain eighth = new HashChain("governor", 8, link("eight"));
+    HashChain first = new HashChain("genesis", 1, link("one"));
     assertThat(anchor.with(eighth).with(first).newest()).containsExactly(first, eighth);
     assertThat(JournalAnchor.CODEC.decode(anchor.canonical()).orThrow()).isEqualTo(anchor);
   }
@@ -38,9 +38,9 @@ class JournalAnchorTest {
   void keepsThePreviousJournalsLinksUntilTheNewOneStarts() {
     JournalAnchor retired = JournalAnchor.after(List.of(SEVENTH));
     assertThat(retired.newest()).isEmpty();
-    assertThat(retired.with(new LinkChain("genesis", 1, link("one"))).before())
+    assertThat(retired.with(new HashChain("genesis", 1, link("one"))).before())
         .containsExactly(SEVENTH);
-    JournalAnchor begun = retired.with(new LinkChain(Streams.NODE, 1, link("begun")));
+    JournalAnchor begun = retired.with(new HashChain(Streams.NODE, 1, link("begun")));
     assertThat(begun.before()).isEmpty();
     assertThat(begun.journal()).contains(link("begun"));
   }

@@ -25,11 +25,11 @@ import org.alphadelta.inspect.Histories;
 import org.alphadelta.inspect.read.AkkaKey;
 import org.alphadelta.inspect.read.Forgery;
 import org.alphadelta.journal.AkkaEnvelope;
+import org.alphadelta.journal.HashChain;
+import org.alphadelta.journal.HashLinked;
 import org.alphadelta.journal.JournalAnchor;
 import org.alphadelta.journal.JournalDamage;
 import org.alphadelta.journal.JournalRecord;
-import org.alphadelta.journal.LinkChain;
-import org.alphadelta.journal.Linked;
 import org.alphadelta.runtime.ActorSystemRun;
 import org.alphadelta.runtime.Journaled;
 import org.alphadelta.runtime.JournaledBehavior;
@@ -126,7 +126,7 @@ class JournalReadsTest {
     List<JournalRecord> all =
         Histories.stream("long", Collections.nCopies(600, Histories.governor().getFirst()));
     Forgery.write(home.resolve("journal"), all);
-    var end = new LinkChain("long", all.size(), all.getLast().link());
+    var end = new HashChain("long", all.size(), all.getLast().link());
     JournalQueries queries;
     try (ActorSystemRun run = new ActorSystemRun(home)) {
       queries =
@@ -151,10 +151,10 @@ class JournalReadsTest {
 
   private JournalAnchor writeJournal() throws IOException {
     List<JournalRecord> all = new ArrayList<>();
-    List<LinkChain> ends = new ArrayList<>();
+    List<HashChain> ends = new ArrayList<>();
     for (Fault fault : Fault.values()) {
       all.addAll(fault.records());
-      ends.add(new LinkChain(fault.stream(), RECORDS, all.getLast().link()));
+      ends.add(new HashChain(fault.stream(), RECORDS, all.getLast().link()));
     }
     Forgery.write(home.resolve("journal"), all);
     try (DB db = LevelEngine.NATIVE.open(home.resolve("journal"))) {
@@ -202,7 +202,7 @@ class JournalReadsTest {
     }
 
     @Override
-    protected Effect<Linked<Canonical>, Journaled<Canonical, Integer>> onCommand(
+    protected Effect<HashLinked<Canonical>, Journaled<Canonical, Integer>> onCommand(
         Journaled<Canonical, Integer> journal, Object command) {
       return Effect().none();
     }

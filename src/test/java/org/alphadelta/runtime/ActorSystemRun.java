@@ -19,8 +19,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.alphadelta.journal.EventCodecs;
+import org.alphadelta.journal.HashLinked;
 import org.alphadelta.journal.JournalAnchor;
-import org.alphadelta.journal.Linked;
 import org.alphadelta.journal.NodeEvents;
 import org.alphadelta.serial.AdnSerialization;
 import org.alphadelta.store.disk.FileDisk;
@@ -97,7 +97,7 @@ public final class ActorSystemRun implements AutoCloseable {
     try {
       return new JournalReplay(kit.system(), PATIENCE)
           .read(stream, 1, Long.MAX_VALUE, Integer.MAX_VALUE)
-          .thenApply(events -> events.stream().<Object>map(Linked::event).toList())
+          .thenApply(events -> events.stream().<Object>map(HashLinked::event).toList())
           .toCompletableFuture()
           .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
     } catch (InterruptedException | ExecutionException | TimeoutException e) {

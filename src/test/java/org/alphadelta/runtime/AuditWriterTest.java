@@ -14,9 +14,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import org.alphadelta.inspect.Histories;
 import org.alphadelta.inspect.read.Forgery;
+import org.alphadelta.journal.HashChain;
 import org.alphadelta.journal.JournalAnchor;
 import org.alphadelta.journal.JournalRecord;
-import org.alphadelta.journal.LinkChain;
 import org.alphadelta.journal.Streams;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,10 +25,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class AuditWriterTest {
   @TempDir private Path home;
-  private final List<LinkChain> anchored = new CopyOnWriteArrayList<>();
+  private final List<HashChain> anchored = new CopyOnWriteArrayList<>();
   private final AtomicLong nowMillis = new AtomicLong();
 
-  private ActorRef<AuditWriter.Command> spawn(ActorSystemRun run, LinkChain... anchor) {
+  private ActorRef<AuditWriter.Command> spawn(ActorSystemRun run, HashChain... anchor) {
     StreamStates states = new StreamStates(JournalAnchor.of(Optional.empty(), List.of(anchor)));
     return run.kit.spawn(
         AuditWriter.create(
@@ -51,12 +51,12 @@ class AuditWriterTest {
     Forgery.write(home.resolve("journal"), records);
     try (ActorSystemRun run = new ActorSystemRun(home)) {
       TestProbe<Boolean> replies = run.probe();
-      spawn(run, LinkChain.before(records.get(3))).tell(append(1, replies));
+      spawn(run, HashChain.before(records.get(3))).tell(append(1, replies));
       replies.expectMessage(true);
     }
     JournalRecord written = Forgery.read(home.resolve("journal")).getLast();
     assertThat(written.previous()).isEqualTo(records.getLast().link());
-    assertThat(anchored.getLast()).isEqualTo(new LinkChain(Streams.AUDIT, 6, written.link()));
+    assertThat(anchored.getLast()).isEqualTo(new HashChain(Streams.AUDIT, 6, written.link()));
   }
 
   @ParameterizedTest
@@ -65,7 +65,7 @@ class AuditWriterTest {
     Forgery.write(home.resolve("journal"), Histories.audit(3));
     try (ActorSystemRun run = new ActorSystemRun(home)) {
       TestProbe<Boolean> replies = run.probe();
-      var writer = spawn(run, new LinkChain(Streams.AUDIT, anchor, Histories.hash("another")));
+      var writer = spawn(run, new HashChain(Streams.AUDIT, anchor, Histories.hash("another")));
       writer.tell(append(1, replies));
       replies.expectTerminated(writer);
       assertThat(run.journal(Streams.AUDIT)).hasSize(3);

@@ -17,8 +17,8 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.GovernorEvent;
-import org.alphadelta.journal.LinkChain;
-import org.alphadelta.journal.Linked;
+import org.alphadelta.journal.HashChain;
+import org.alphadelta.journal.HashLinked;
 import org.alphadelta.journal.NodeEvents;
 import org.alphadelta.wire.ListenAddress;
 import org.alphadelta.wire.Samples;
@@ -63,8 +63,8 @@ class MessageSerializerTest {
 
   @Test
   void aLinkedEventComesBackWithItsRecord() throws NotSerializableException {
-    Linked<?> linked =
-        LinkChain.start("governor")
+    HashLinked<?> linked =
+        HashChain.start("governor")
             .next(
                 new GovernorEvent.VoteCast(
                     Sha256.plain(Bytes.utf8("c")), Sha256.plain(Bytes.utf8("p")), Ballot.YES),

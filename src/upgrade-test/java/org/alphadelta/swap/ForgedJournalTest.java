@@ -29,9 +29,9 @@ import org.alphadelta.inspect.read.VerificationReport;
 import org.alphadelta.inspect.verify.JournalVerifier;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventReading;
+import org.alphadelta.journal.HashChain;
+import org.alphadelta.journal.HashLinked;
 import org.alphadelta.journal.JournalRecord;
-import org.alphadelta.journal.LinkChain;
-import org.alphadelta.journal.Linked;
 import org.alphadelta.journal.NodeEvents;
 import org.alphadelta.swap.ChainSwapEvent.Activated;
 import org.alphadelta.swap.ChainSwapEvent.AlphaStable;
@@ -186,12 +186,12 @@ class ForgedJournalTest {
   /** Returns the whole journal with changed events and recomputed links. */
   private static List<JournalRecord> forged(Change change) {
     List<JournalRecord> forged = new ArrayList<>();
-    LinkChain chain = LinkChain.start("none");
+    HashChain chain = HashChain.start("none");
     for (JournalRecord record : WRITTEN) {
-      chain = chain.stream().equals(record.stream()) ? chain : LinkChain.start(record.stream());
+      chain = chain.stream().equals(record.stream()) ? chain : HashChain.start(record.stream());
       Canonical event = ((EventReading.Known) CODECS.read(record)).event();
       for (Canonical each : change.apply(event)) {
-        Linked<Canonical> next = chain.next(each, CODECS, record.timeMillis());
+        HashLinked<Canonical> next = chain.next(each, CODECS, record.timeMillis());
         chain = chain.after(next);
         forged.add(next.record());
       }

@@ -27,8 +27,8 @@ import org.alphadelta.inspect.verify.DecidedFacts;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.EventReading;
+import org.alphadelta.journal.HashChain;
 import org.alphadelta.journal.JournalRecord;
-import org.alphadelta.journal.LinkChain;
 import org.alphadelta.journal.NodeEvents;
 import org.alphadelta.journal.PairStarted;
 import org.junit.jupiter.api.Test;
@@ -159,6 +159,6 @@ class GoldenStoriesTest {
   }
 
   private static JournalRecord first(String stream, Canonical event) {
-    return LinkChain.start(stream).next(event, CODECS, 0).record();
+    return HashChain.start(stream).next(event, CODECS, 0).record();
   }
 }

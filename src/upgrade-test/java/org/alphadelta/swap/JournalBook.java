@@ -27,9 +27,9 @@ import org.alphadelta.governance.ProposalTerms;
 import org.alphadelta.governance.RatifierEvent;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventId;
+import org.alphadelta.journal.HashChain;
+import org.alphadelta.journal.HashLinked;
 import org.alphadelta.journal.JournalRecord;
-import org.alphadelta.journal.LinkChain;
-import org.alphadelta.journal.Linked;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.journal.NodeEvents;
 import org.alphadelta.journal.Streams;
@@ -57,7 +57,7 @@ final class JournalBook {
   static final Proposal REJECTED = rejected();
 
   private final List<JournalRecord> records = new ArrayList<>();
-  private final Map<String, LinkChain> ends = new TreeMap<>();
+  private final Map<String, HashChain> ends = new TreeMap<>();
   private final Map<Hash, EventId> causes = new TreeMap<>();
 
   private final SwapWorld world;
@@ -325,10 +325,10 @@ final class JournalBook {
             case RatifierEvent e -> Streams.RATIFIER;
             default -> ChainSwap.STREAM;
           };
-      LinkChain end = ends.getOrDefault(stream, LinkChain.start(stream));
-      Linked<Canonical> plain =
+      HashChain end = ends.getOrDefault(stream, HashChain.start(stream));
+      HashLinked<Canonical> plain =
           end.next(event, CODECS, millis, subject -> Optional.ofNullable(causes.get(subject)));
-      Linked<Canonical> next = blockMillis > 0 ? plain.dated(blockMillis, CODECS) : plain;
+      HashLinked<Canonical> next = blockMillis > 0 ? plain.dated(blockMillis, CODECS) : plain;
       ends.put(stream, end.after(next));
       records.add(next.record());
       next.record()

@@ -18,8 +18,8 @@ import org.alphadelta.governance.RatifierEvent;
 import org.alphadelta.journal.EventCodec;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventReading;
+import org.alphadelta.journal.HashChain;
 import org.alphadelta.journal.JournalRecord;
-import org.alphadelta.journal.LinkChain;
 import org.alphadelta.journal.NodeEvents;
 import org.alphadelta.runtime.UpgradeProtocol.Occasion;
 import org.alphadelta.swap.ChainSwapEvent.Activated;
@@ -51,7 +51,7 @@ class SwapCodecsTest {
 
   @Test
   void everyEventComesBackFromItsBytes() {
-    LinkChain chain = LinkChain.start(ChainSwap.STREAM);
+    HashChain chain = HashChain.start(ChainSwap.STREAM);
     for (ChainSwapEvent event : everyEvent()) {
       JournalRecord record = chain.next(event, CODECS, 1).record();
 
@@ -119,7 +119,7 @@ class SwapCodecsTest {
     boolean isLeaving = false;
     for (ChainSwapEvent event : ChainSwapStateTest.events(WORLD, SwapWorld.MIN_ALPHA_BLOCKS)) {
       check.see(
-          LinkChain.start(ChainSwap.STREAM).next(event, CODECS, 1).record(), event, any -> {});
+          HashChain.start(ChainSwap.STREAM).next(event, CODECS, 1).record(), event, any -> {});
       isLeaving =
           event instanceof ChainSwapEvent.Activated
               || (isLeaving && !(event instanceof ChainSwapEvent.SourceClosed));
@@ -131,9 +131,9 @@ class SwapCodecsTest {
   private static List<String> verdicts(List<ChainSwapEvent> story) {
     List<String> wrong = new ArrayList<>();
     SuccessionCheck check = new SuccessionCheck(Ed25519.verifier());
-    LinkChain chain = LinkChain.start(ChainSwap.STREAM);
+    HashChain chain = HashChain.start(ChainSwap.STREAM);
     for (Canonical before : before()) {
-      check.see(LinkChain.start("before").next(before, ALL, 1).record(), before, wrong::add);
+      check.see(HashChain.start("before").next(before, ALL, 1).record(), before, wrong::add);
     }
     for (ChainSwapEvent event : story) {
       check.see(chain.next(event, CODECS, 1).record(), event, wrong::add);

@@ -11,7 +11,7 @@ import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.UnsafeState;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.journal.Linked;
+import org.alphadelta.journal.HashLinked;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.log.LogCode;
 import org.alphadelta.runtime.Journaled;
@@ -90,7 +90,7 @@ public final class ChainSwap extends JournaledBehavior<Command, ChainSwapEvent, 
   }
 
   @Override
-  protected Effect<Linked<ChainSwapEvent>, Journaled<ChainSwapEvent, ChainSwapState>> onCommand(
+  protected Effect<HashLinked<ChainSwapEvent>, Journaled<ChainSwapEvent, ChainSwapState>> onCommand(
       Journaled<ChainSwapEvent, ChainSwapState> journal, Command command) {
     ChainSwapState state = journal.state();
     SwapDecision decision =

@@ -17,9 +17,9 @@ import org.alphadelta.inspect.read.VerificationReport;
 import org.alphadelta.inspect.verify.JournalVerifier;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventId;
+import org.alphadelta.journal.HashChain;
 import org.alphadelta.journal.JournalDamage;
 import org.alphadelta.journal.JournalUnavailable;
-import org.alphadelta.journal.LinkChain;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.node.JournalView;
 import org.alphadelta.node.NodeFeed;
@@ -48,10 +48,10 @@ public record LiveJournal(NodePort node, EventCodecs unnamed, JournalVerifier ve
     if (isShared()) {
       answer(node.journal().streams()); // the client may have seen newer events on another machine
     }
-    return new TreeMap<>(Maps.transformValues(newest(), LinkChain::sequence));
+    return new TreeMap<>(Maps.transformValues(newest(), HashChain::sequence));
   }
 
-  private SortedMap<String, LinkChain> newest() {
+  private SortedMap<String, HashChain> newest() {
     return Maps.filterValues(node.journal().ends(), end -> end.sequence() > 0);
   }
 
@@ -65,7 +65,7 @@ public record LiveJournal(NodePort node, EventCodecs unnamed, JournalVerifier ve
     return new Snapshot(node.journal(), newest());
   }
 
-  private record Snapshot(JournalView journal, SortedMap<String, LinkChain> ends)
+  private record Snapshot(JournalView journal, SortedMap<String, HashChain> ends)
       implements RecordSource {
     @Override
     public List<String> streams() {
@@ -79,7 +79,7 @@ public record LiveJournal(NodePort node, EventCodecs unnamed, JournalVerifier ve
 
     @Override
     public Optional<Hash> link(EventId id) {
-      LinkChain end = ends.get(id.stream());
+      HashChain end = ends.get(id.stream());
       return end != null && end.sequence() == id.sequence()
           ? Optional.of(end.link())
           : RecordSource.super.link(id);
@@ -89,7 +89,7 @@ public record LiveJournal(NodePort node, EventCodecs unnamed, JournalVerifier ve
     public List<StoredEntry> page(String stream, long from, int most) {
       int limit =
           Math.clamp(
-              ends.getOrDefault(stream, LinkChain.start(stream)).sequence() - from + 1, 0, most);
+              ends.getOrDefault(stream, HashChain.start(stream)).sequence() - from + 1, 0, most);
       // LevelDB would store the name of an unknown stream that it is asked for.
       if (from < 1 || limit == 0) {
         return List.of();

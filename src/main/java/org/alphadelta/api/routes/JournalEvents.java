@@ -32,8 +32,8 @@ import org.alphadelta.journal.Bookmark;
 import org.alphadelta.journal.Correlation;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventReading;
+import org.alphadelta.journal.HashChain;
 import org.alphadelta.journal.JournalRecord;
-import org.alphadelta.journal.LinkChain;
 import org.alphadelta.journal.PairStarted;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.node.JournalView;
@@ -72,7 +72,7 @@ record JournalEvents(NodePort node, EventCodecs codecs) implements EventSource {
     return node.journal().whole();
   }
 
-  private static void moveToEnds(EventCursor cursor, Map<String, LinkChain> ends) {
+  private static void moveToEnds(EventCursor cursor, Map<String, HashChain> ends) {
     ends.forEach((stream, end) -> cursor.moveTo(stream, Bookmark.of(end.sequence(), end.link())));
   }
 
@@ -83,12 +83,12 @@ record JournalEvents(NodePort node, EventCodecs codecs) implements EventSource {
 
   /** Returns the streams in which the client is anywhere but at the end. */
   private List<String> unfinished(EventCursor cursor) {
-    Map<String, LinkChain> ends = journal().ends();
+    Map<String, HashChain> ends = journal().ends();
     return Stream.concat(ends.keySet().stream(), cursor.streams())
         .distinct()
         .filter(
             stream -> {
-              LinkChain end = ends.getOrDefault(stream, LinkChain.start(stream));
+              HashChain end = ends.getOrDefault(stream, HashChain.start(stream));
               return cursor.part(stream) > 0
                   || !isAt(cursor.newest(stream), end.sequence(), end.link());
             })

@@ -18,8 +18,8 @@ import org.alphadelta.api.json.Json;
 import org.alphadelta.core.Hash;
 import org.alphadelta.inspect.read.StateJson;
 import org.alphadelta.journal.EventCodecs;
+import org.alphadelta.journal.HashChain;
 import org.alphadelta.journal.JournalRecord;
-import org.alphadelta.journal.LinkChain;
 import org.alphadelta.node.NodePort;
 import org.alphadelta.runtime.Journaled;
 
@@ -34,7 +34,7 @@ public final class JournalRoutes {
    */
   private final Map<String, Digest> digests = new ConcurrentHashMap<>();
 
-  private record Digest(LinkChain position, Hash state) {}
+  private record Digest(HashChain position, Hash state) {}
 
   public JournalRoutes(NodePort node, EventCodecs codecs) {
     this.node = node;
@@ -90,7 +90,7 @@ public final class JournalRoutes {
   }
 
   private StreamStateJson state(Journaled<?, ?> journaled) {
-    LinkChain position = journaled.chain();
+    HashChain position = journaled.chain();
     Digest digest =
         digests.compute(
             position.stream(),

@@ -12,7 +12,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.crypto.KeyFileException;
 import org.alphadelta.crypto.KeyPair;
 import org.alphadelta.forensics.Journal;
-import org.alphadelta.inspect.verify.Checkpoint;
+import org.alphadelta.inspect.verify.JournalStreamCheckpoint;
 import org.alphadelta.inspect.verify.SignedNote;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.store.disk.HomeLayout;
@@ -50,17 +50,20 @@ final class JournalCheckpoint extends JournalVerb {
     }
     KeyPair key = HomeFiles.nodeKey(HomeFiles.config(home, context()));
     // The first origin names the key. Streams come and go, but the stream "node" always stays.
-    List<Checkpoint> all =
-        Checkpoint.of(journal.source()).stream()
+    List<JournalStreamCheckpoint> all =
+        JournalStreamCheckpoint.of(journal.source()).stream()
             .sorted(Comparator.comparing(one -> !one.stream().equals(Streams.NODE)))
             .toList();
     if (all.isEmpty()) {
       throw OperatorError.no("The journal has no records yet. Start the node first.");
     }
-    String note = Checkpoint.sign(all, key).toString();
+    String note = JournalStreamCheckpoint.sign(all, key).toString();
     String verifierKey = SignedNote.verifierKey(all.getFirst().origin(), key.publicKey());
     record Report(
-        PublicKey nodeKey, String verifierKey, String note, List<Checkpoint> checkpoints) {}
+        PublicKey nodeKey,
+        String verifierKey,
+        String note,
+        List<JournalStreamCheckpoint> checkpoints) {}
     print(note.lines().toList(), new Report(key.publicKey(), verifierKey, note, all));
     if (format() == OutputFormat.TEXT) {
       say("verifier key: " + verifierKey);

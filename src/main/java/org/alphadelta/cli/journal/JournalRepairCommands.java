@@ -15,9 +15,9 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.home.JournalRepair;
-import org.alphadelta.inspect.read.StoredAnchor;
+import org.alphadelta.inspect.read.StoredJournalAnchor;
+import org.alphadelta.journal.HashChain;
 import org.alphadelta.journal.JournalAnchor;
-import org.alphadelta.journal.LinkChain;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.HomeLock;
@@ -33,11 +33,11 @@ final class JournalRepairCommands {
   /** The sequence number and hash of a stream's newest record, in JSON output. */
   record Link(String stream, long sequence, Hash link) {}
 
-  private static List<Link> json(List<LinkChain> links) {
+  private static List<Link> json(List<HashChain> links) {
     return Json.list(links, end -> new Link(end.stream(), end.sequence(), end.link()));
   }
 
-  private static List<String> lines(List<LinkChain> links) {
+  private static List<String> lines(List<HashChain> links) {
     Table table = new Table();
     links.forEach(end -> table.row(end.stream(), end.sequence(), end.link()));
     return table.lines();
@@ -89,7 +89,7 @@ final class JournalRepairCommands {
     }
 
     private static JournalAnchor present(HomeLayout layout) {
-      return StoredAnchor.read(layout)
+      return StoredJournalAnchor.read(layout)
           .orElseThrow(
               () ->
                   OperatorError.cannotTell(

@@ -17,8 +17,8 @@ import org.alphadelta.forensics.Journal;
 import org.alphadelta.inspect.read.StateJson;
 import org.alphadelta.inspect.read.Timeline;
 import org.alphadelta.journal.EventId;
+import org.alphadelta.journal.HashChain;
 import org.alphadelta.journal.JournalRecord;
-import org.alphadelta.journal.LinkChain;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.runtime.Journaled;
 import picocli.CommandLine.Command;
@@ -135,7 +135,7 @@ final class JournalReplay extends JournalVerb {
     List<State> wanted = new ArrayList<>();
     List<String> lines = new ArrayList<>();
     for (Journaled<?, ?> actor : states.values()) {
-      LinkChain end = actor.chain();
+      HashChain end = actor.chain();
       if (end.sequence() > 0 && stream.orElse(end.stream()).equals(end.stream())) {
         Hash hash = StateJson.hash(end, actor.state());
         JsonNode state = StateJson.of(actor.state());

@@ -15,8 +15,8 @@ import org.alphadelta.forensics.Journal;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.read.Timeline;
 import org.alphadelta.journal.EventCodecs;
+import org.alphadelta.journal.HashChain;
 import org.alphadelta.journal.JournalRecord;
-import org.alphadelta.journal.LinkChain;
 import picocli.CommandLine.Command;
 
 /** {@code adn journal streams}: lists the streams with their sizes and newest record hashes. */
@@ -43,14 +43,14 @@ final class JournalStreams extends JournalVerb {
       LongSummaryStatistics times = new LongSummaryStatistics();
       Map<String, Long> types = new TreeMap<>();
       long bytes = 0;
-      LinkChain end = LinkChain.start(stream);
+      HashChain end = HashChain.start(stream);
       Iterator<JournalRecord> records = Timeline.of(source, List.of(stream)).records().iterator();
       while (records.hasNext()) {
         JournalRecord record = records.next();
         times.accept(codecs.occurredMillis(record));
         types.merge(record.manifest(), 1L, Long::sum);
         bytes += record.payload().length();
-        end = new LinkChain(stream, record.sequence(), record.link());
+        end = new HashChain(stream, record.sequence(), record.link());
       }
       return types.isEmpty()
           ? new Row(stream, 0, 0, "", 0, "", "", types)

@@ -11,10 +11,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.alphadelta.core.Hash;
-import org.alphadelta.journal.AnchorMismatch;
+import org.alphadelta.journal.HashChain;
 import org.alphadelta.journal.JournalAnchor;
+import org.alphadelta.journal.JournalAnchorMismatch;
 import org.alphadelta.journal.JournalRecord;
-import org.alphadelta.journal.LinkChain;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.leveldb.LevelEntries;
@@ -45,7 +45,7 @@ public final class JournalScan implements LevelFiles.Entries {
    * in full. The cost therefore does not grow with the number of admin requests.
    */
   public LevelFiles.Report runForStart(Path journal) {
-    long anchored = anchor.of(Streams.AUDIT).map(LinkChain::sequence).orElse(0L);
+    long anchored = anchor.of(Streams.AUDIT).map(HashChain::sequence).orElse(0L);
     skipped =
         (anchored > 1 ? findAudit(journal) : Optional.<Integer>empty())
             .map(
@@ -115,31 +115,31 @@ public final class JournalScan implements LevelFiles.Entries {
           }
         });
     LevelFiles.Torn end = LevelFiles.end(journal);
-    for (LinkChain known : anchor.newest()) {
+    for (HashChain known : anchor.newest()) {
       mismatch(known)
           .ifPresent(
               mismatch ->
                   found.add(
-                      mismatch instanceof AnchorMismatch.Rewritten
+                      mismatch instanceof JournalAnchorMismatch.Rewritten
                           ? stream(known).orElseThrow().damage(mismatch.sentence())
                           : new LevelFiles.Damage(end.file(), end.offset(), mismatch.sentence())));
     }
     return found;
   }
 
-  private Optional<AnchorMismatch> mismatch(LinkChain known) {
+  private Optional<JournalAnchorMismatch> mismatch(HashChain known) {
     return stream(known)
         .map(stream -> JournalAnchor.judge(known, stream.highest, stream.anchored))
         .orElseGet(
             () -> JournalAnchor.judge(known, keys.lastRecord(known.stream()), Optional.empty()));
   }
 
-  private Optional<Links> stream(LinkChain known) {
+  private Optional<Links> stream(HashChain known) {
     return streams.values().stream().filter(s -> s.name.equals(known.stream())).findFirst();
   }
 
   /** Returns the last sequence number and record hash of every stream. */
-  public List<LinkChain> newest() {
+  public List<HashChain> newest() {
     return newest(List.of());
   }
 
@@ -148,11 +148,11 @@ public final class JournalScan implements LevelFiles.Entries {
    * of this scan with {@code others}. If both have an entry for a stream, the one with the higher
    * sequence number wins.
    */
-  public List<LinkChain> newest(List<LinkChain> others) {
-    SortedMap<String, LinkChain> newest = new TreeMap<>();
+  public List<HashChain> newest(List<HashChain> others) {
+    SortedMap<String, HashChain> newest = new TreeMap<>();
     Stream.concat(
             others.stream(),
-            streams.values().stream().map(s -> new LinkChain(s.name, s.highest, s.newest)))
+            streams.values().stream().map(s -> new HashChain(s.name, s.highest, s.newest)))
         .forEach(
             link ->
                 newest.merge(
@@ -190,7 +190,7 @@ public final class JournalScan implements LevelFiles.Entries {
 
     private Links(String name) {
       this.name = name;
-      this.known = anchor.of(name).map(LinkChain::sequence).orElse(0L);
+      this.known = anchor.of(name).map(HashChain::sequence).orElse(0L);
       this.first = skipped.isPresent() && Streams.isAudit(name) ? known : 1;
     }
 

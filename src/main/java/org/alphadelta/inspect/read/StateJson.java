@@ -17,7 +17,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.codec.Canonical;
-import org.alphadelta.journal.LinkChain;
+import org.alphadelta.journal.HashChain;
 
 /**
  * Streams the state of an event-sourced actor as JSON, field by field. Values with canonical bytes
@@ -34,7 +34,7 @@ public final class StateJson {
    * journal record applied to that state. Two hashes can be compared only if the same version of
    * adn computed them.
    */
-  public static Hash hash(LinkChain position, Object state) {
+  public static Hash hash(HashChain position, Object state) {
     HashedText text = new HashedText();
     try (JsonGenerator out = JSON.getFactory().createGenerator(text)) {
       write(state, out);

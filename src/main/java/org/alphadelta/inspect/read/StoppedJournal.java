@@ -80,7 +80,7 @@ public record StoppedJournal(RecordSource source, LevelFiles.Report files, List<
     if (OtherPrograms.haveOpen(directory(home))) {
       findings.add(Finding.ofOpenDatabase(directory(home)));
     }
-    findings.addAll(AnchorFindings.begin(home).with(source));
+    findings.addAll(JournalAnchorFindings.begin(home).with(source));
     return findings;
   }
 

@@ -8,11 +8,11 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.alphadelta.crypto.Ed25519;
-import org.alphadelta.inspect.read.AnchorFindings;
 import org.alphadelta.inspect.read.Finding;
+import org.alphadelta.inspect.read.JournalAnchorFindings;
 import org.alphadelta.inspect.read.JournalScan;
 import org.alphadelta.inspect.read.RecordSource;
-import org.alphadelta.inspect.read.StoredAnchor;
+import org.alphadelta.inspect.read.StoredJournalAnchor;
 import org.alphadelta.journal.JournalAnchor;
 import org.alphadelta.store.chain.HomeView;
 import org.alphadelta.store.chain.StoreFiles;
@@ -146,7 +146,7 @@ public final class FileCheck {
    */
   public static void sharedJournal(
       HomeLayout home, RecordSource records, Consumer<StoreDamage> found) {
-    AnchorFindings.begin(home).with(records).stream()
+    JournalAnchorFindings.begin(home).with(records).stream()
         .map(finding -> new StoreDamage(home.journalAnchor(), 0, finding.sentence()))
         .forEach(found);
   }
@@ -174,7 +174,7 @@ public final class FileCheck {
    */
   private JournalAnchor anchor() {
     try {
-      Optional<JournalAnchor> anchor = StoredAnchor.read(home);
+      Optional<JournalAnchor> anchor = StoredJournalAnchor.read(home);
       if (anchor.isEmpty() && !isNew()) {
         found.accept(
             new StoreDamage(

@@ -30,8 +30,8 @@ import org.alphadelta.store.signing.FollowedCommittee;
 
 /**
  * Owns the signing state of one chain, for all keys and all nodes of the validator. It follows the
- * chain's committee, and signs only what the state and the {@link Epoch} allow (consensus rule 31).
- * It compares every signature of the validator that it is shown with that state.
+ * chain's committee, and signs only what the state and the {@link CommitteeEpoch} allow (consensus
+ * rule 31). It compares every signature of the validator that it is shown with that state.
  *
  * <p>Thread-safe. Each chain has its own lock, so Alpha and Delta do not wait for each other's
  * sync.
@@ -176,7 +176,7 @@ public final class ChainGuard {
   private void requireNext(CommitteeChange change) {
     Header header = change.header();
     boolean hasSplit = lastChange.flatMap(last -> last.header().upgrade()).isPresent();
-    Epoch.require(
+    CommitteeEpoch.require(
         !hasSplit
             && header.height() > record().memory().finalHeight()
             && header.endsEpoch()
@@ -268,8 +268,8 @@ public final class ChainGuard {
     state.close();
   }
 
-  private Epoch current() {
-    return new Epoch(
+  private CommitteeEpoch current() {
+    return new CommitteeEpoch(
         record.chain(), epoch(), lastChange.map(CommitteeChange::next).orElse(founders), verifier);
   }
 

@@ -8,10 +8,10 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.inspect.Histories;
 import org.alphadelta.journal.DutyEvent;
+import org.alphadelta.journal.HashChain;
+import org.alphadelta.journal.HashLinked;
 import org.alphadelta.journal.HomeEvent;
 import org.alphadelta.journal.JournalRecord;
-import org.alphadelta.journal.LinkChain;
-import org.alphadelta.journal.Linked;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.journal.Streams;
 
@@ -21,7 +21,7 @@ public final class BadNight {
   public static final long MIDNIGHT = 1_769_817_600_000L;
 
   private final List<JournalRecord> records = new ArrayList<>();
-  private LinkChain end = LinkChain.start(Streams.NODE);
+  private HashChain end = HashChain.start(Streams.NODE);
 
   private int own = 1;
 
@@ -68,7 +68,7 @@ public final class BadNight {
   }
 
   BadNight at(long second, NodeEvent event) {
-    Linked<NodeEvent> next = end.next(event, Histories.CODECS, millis(second));
+    HashLinked<NodeEvent> next = end.next(event, Histories.CODECS, millis(second));
     records.add(next.record());
     end = end.after(next);
     return this;

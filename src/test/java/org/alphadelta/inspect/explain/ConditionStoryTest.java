@@ -11,9 +11,9 @@ import org.alphadelta.governance.Actors;
 import org.alphadelta.inspect.Histories;
 import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.inspect.read.Timeline;
+import org.alphadelta.journal.HashChain;
+import org.alphadelta.journal.HashLinked;
 import org.alphadelta.journal.JournalRecord;
-import org.alphadelta.journal.LinkChain;
-import org.alphadelta.journal.Linked;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.journal.Streams;
 import org.junit.jupiter.api.Test;
@@ -26,10 +26,10 @@ class ConditionStoryTest {
   private static final long MINUTE = 60_000;
 
   private final List<JournalRecord> records = new ArrayList<>();
-  private LinkChain end = LinkChain.start(Streams.NODE);
+  private HashChain end = HashChain.start(Streams.NODE);
 
   private void at(long minute, NodeEvent event) {
-    Linked<NodeEvent> next = end.next(event, Histories.CODECS, minute * MINUTE);
+    HashLinked<NodeEvent> next = end.next(event, Histories.CODECS, minute * MINUTE);
     records.add(next.record());
     end = end.after(next);
   }

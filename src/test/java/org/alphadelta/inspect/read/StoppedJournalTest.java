@@ -36,10 +36,10 @@ import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.home.StartCheck;
 import org.alphadelta.inspect.Histories;
 import org.alphadelta.inspect.verify.JournalVerifier;
+import org.alphadelta.journal.HashChain;
+import org.alphadelta.journal.HashLinked;
 import org.alphadelta.journal.JournalAnchor;
 import org.alphadelta.journal.JournalRecord;
-import org.alphadelta.journal.LinkChain;
-import org.alphadelta.journal.Linked;
 import org.alphadelta.runtime.ActorSystemRun;
 import org.alphadelta.serial.AdnSerialization;
 import org.alphadelta.store.disk.FileDisk;
@@ -47,7 +47,7 @@ import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.HomeLock;
 import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.store.leveldb.LevelEngine;
-import org.alphadelta.store.signing.AnchorFile;
+import org.alphadelta.store.signing.JournalAnchorFile;
 import org.iq80.leveldb.DB;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -199,7 +199,7 @@ class StoppedJournalTest {
   void neitherVerifiesNorStartsWithAKeyThatTheNodeWouldNotWrite(KeyFault fault) throws IOException {
     HomeLayout home = copied(fault.name());
     Files.createDirectories(home.journalAnchor().getParent());
-    AnchorFile.create(new FileDisk(), home, JournalAnchor.EMPTY.canonical()).close();
+    JournalAnchorFile.create(new FileDisk(), home, JournalAnchor.EMPTY.canonical()).close();
     assertThat(StartCheck.run(new FileDisk(), home)).isEmpty();
     fault.to(home.journal());
     assertThat(verify(home).verdict()).isEqualTo(VerificationReport.Verdict.WRONG);
@@ -210,7 +210,7 @@ class StoppedJournalTest {
   void givesTablesTheNamesThatItsEnginesLookForOnlyAtTheStart() throws IOException {
     HomeLayout home = copied("renamed");
     Files.createDirectories(home.journalAnchor().getParent());
-    AnchorFile.create(new FileDisk(), home, JournalAnchor.EMPTY.canonical()).close();
+    JournalAnchorFile.create(new FileDisk(), home, JournalAnchor.EMPTY.canonical()).close();
     Path table = TestFiles.first(home.journal(), ".sst");
     Path renamed = table.resolveSibling(table.getFileName().toString().replace(".sst", ".ldb"));
     Files.move(table, renamed);
@@ -258,23 +258,24 @@ class StoppedJournalTest {
   }
 
   private static Behavior<Persist> stream(String name) {
-    return new EventSourcedBehavior<Persist, Linked<?>, LinkChain>(PersistenceId.ofUniqueId(name)) {
+    return new EventSourcedBehavior<Persist, HashLinked<?>, HashChain>(
+        PersistenceId.ofUniqueId(name)) {
       @Override
-      public LinkChain emptyState() {
-        return LinkChain.start(name);
+      public HashChain emptyState() {
+        return HashChain.start(name);
       }
 
       @Override
-      public CommandHandler<Persist, Linked<?>, LinkChain> commandHandler() {
+      public CommandHandler<Persist, HashLinked<?>, HashChain> commandHandler() {
         return (chain, command) ->
             Effect()
                 .persist(chain.next(command.event(), Histories.CODECS, 5))
-                .thenRun((LinkChain after) -> command.done().tell(after.sequence()));
+                .thenRun((HashChain after) -> command.done().tell(after.sequence()));
       }
 
       @Override
-      public EventHandler<LinkChain, Linked<?>> eventHandler() {
-        return LinkChain::after;
+      public EventHandler<HashChain, HashLinked<?>> eventHandler() {
+        return HashChain::after;
       }
     };
   }

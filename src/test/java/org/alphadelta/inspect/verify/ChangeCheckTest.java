@@ -25,8 +25,8 @@ import org.alphadelta.inspect.explain.ChangeStory;
 import org.alphadelta.inspect.explain.Question;
 import org.alphadelta.inspect.read.Findings;
 import org.alphadelta.inspect.read.RecordSource;
+import org.alphadelta.journal.HashLinked;
 import org.alphadelta.journal.JournalRecord;
-import org.alphadelta.journal.Linked;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.ledger.Payload;
 import org.alphadelta.ledger.TestChains;
@@ -110,7 +110,7 @@ class ChangeCheckTest {
     return ChangeVoter.start()
         .link(Observed.allAt(events, 7), Histories.CODECS, new Causes(), stores)
         .stream()
-        .map(Linked::record)
+        .map(HashLinked::record)
         .toList();
   }
 

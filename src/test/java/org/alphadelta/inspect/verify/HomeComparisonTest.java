@@ -35,7 +35,7 @@ import org.alphadelta.harness.Directories;
 import org.alphadelta.inspect.Histories;
 import org.alphadelta.inspect.read.Finding;
 import org.alphadelta.inspect.read.Findings;
-import org.alphadelta.journal.Linked;
+import org.alphadelta.journal.HashLinked;
 import org.alphadelta.ledger.TestChains;
 import org.alphadelta.runtime.Pairs;
 import org.alphadelta.store.chain.ChainDirectory;
@@ -132,11 +132,11 @@ class HomeComparisonTest {
     RecordedGovernance governance = new RecordedGovernance(true);
     HomeComparison comparison =
         new HomeComparison(home, Optional.of(Pairs.pins(SOURCE)), TestChains.VERIFIER, governance);
-    List<Linked<Canonical>> journal =
+    List<HashLinked<Canonical>> journal =
         new ArrayList<>(Histories.linked("genesis", List.of(accepted)));
     journal.addAll(Histories.linked("governor", governor));
     journal.addAll(Histories.linked("ratifier", List.of(approved)));
-    for (Linked<Canonical> next : journal) {
+    for (HashLinked<Canonical> next : journal) {
       comparison.see(next.record(), next.event(), found::add);
       governance.see(next.record(), next.event());
     }

@@ -6,9 +6,9 @@ import java.util.List;
 import org.alphadelta.inspect.Histories;
 import org.alphadelta.inspect.read.Finding;
 import org.alphadelta.inspect.read.RecordSource;
+import org.alphadelta.journal.HashChain;
 import org.alphadelta.journal.HomeEvent;
 import org.alphadelta.journal.JournalRecord;
-import org.alphadelta.journal.LinkChain;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.journal.Streams;
 import org.junit.jupiter.api.Test;
@@ -30,7 +30,7 @@ class LostRecordsTest {
   private String afterRestore(int kept, int replaced) {
     var restored = new HomeEvent.Restored(9, "b", 5, end(kept), end(replaced));
     Finding found =
-        Checkpoint.of(RecordSource.of(whole))
+        JournalStreamCheckpoint.of(RecordSource.of(whole))
             .getFirst()
             .missingIn(RecordSource.of(Histories.stream(Streams.NODE, List.of(BEGAN, restored))))
             .orElseThrow();
@@ -38,7 +38,7 @@ class LostRecordsTest {
     return found.what();
   }
 
-  private List<LinkChain> end(int sequence) {
-    return List.of(new LinkChain(Streams.NODE, sequence, whole.get(sequence - 1).link()));
+  private List<HashChain> end(int sequence) {
+    return List.of(new HashChain(Streams.NODE, sequence, whole.get(sequence - 1).link()));
   }
 }

@@ -56,9 +56,9 @@ import org.alphadelta.harness.Launch;
 import org.alphadelta.harness.Postgres;
 import org.alphadelta.home.MainnetHandover;
 import org.alphadelta.home.StartCheck;
-import org.alphadelta.inspect.read.StoredAnchor;
+import org.alphadelta.inspect.read.StoredJournalAnchor;
+import org.alphadelta.journal.HashChain;
 import org.alphadelta.journal.JournalAnchor;
-import org.alphadelta.journal.LinkChain;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.ledger.TestChains;
 import org.alphadelta.store.chain.ChainDirectory;
@@ -73,7 +73,7 @@ import org.alphadelta.store.disk.StoreDamage;
 import org.alphadelta.store.genesis.CertificateStore;
 import org.alphadelta.store.genesis.GenesisFiles;
 import org.alphadelta.store.leveldb.LevelEngine;
-import org.alphadelta.store.signing.AnchorFile;
+import org.alphadelta.store.signing.JournalAnchorFile;
 import org.alphadelta.wire.GenesisMessage;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -88,7 +88,7 @@ import org.junit.jupiter.api.io.TempDir;
  * the old chains.
  */
 @NotInMainnetBuild
-class HandoverIT {
+class MainnetHandoverIT {
   private static final int SAFETY_STOP = 10;
   private static final int WRONG_BUILD = 11;
   private static final int OTHER_BUILD = 20;
@@ -147,7 +147,7 @@ class HandoverIT {
     try (Adn.RunningNode node = testnet(home, "early", "--archive")) {
       asked.until(node, "/testnet/alpha/block/" + activation, a -> a.status() == 200);
     }
-    List<LinkChain> last = anchor(home).newest();
+    List<HashChain> last = anchor(home).newest();
     asked.indexAccounts();
     try (Adn.RunningNode node = mainnet(home, "mainnet")) {
       asked.until(node, "/network/delta/height/latest", a -> a.body().path("height").asInt() > 0);
@@ -333,8 +333,8 @@ class HandoverIT {
       assertThatThrownBy(() -> takeOver(disk.disk, home)).isInstanceOf(DiskFailure.class);
       takeOver(new FileDisk(), home);
       assertThat(content(home)).as("ended after change " + last).isEqualTo(expected);
-      assertThat(StoredAnchor.read(new HomeLayout(home)))
-          .isEqualTo(StoredAnchor.read(new HomeLayout(whole)));
+      assertThat(StoredJournalAnchor.read(new HomeLayout(home)))
+          .isEqualTo(StoredJournalAnchor.read(new HomeLayout(whole)));
     }
   }
 
@@ -550,7 +550,7 @@ class HandoverIT {
 
   private static JournalAnchor anchor(Path home) {
     return JournalAnchor.CODEC
-        .decode(AnchorFile.read(new HomeLayout(home)).orElseThrow())
+        .decode(JournalAnchorFile.read(new HomeLayout(home)).orElseThrow())
         .orThrow();
   }
 

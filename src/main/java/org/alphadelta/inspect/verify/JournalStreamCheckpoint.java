@@ -18,10 +18,10 @@ import org.alphadelta.inspect.read.StoredEntry;
 import org.alphadelta.inspect.read.Timeline;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventId;
+import org.alphadelta.journal.HashChain;
 import org.alphadelta.journal.HomeCodecs;
 import org.alphadelta.journal.HomeEvent;
 import org.alphadelta.journal.JournalRecord;
-import org.alphadelta.journal.LinkChain;
 import org.alphadelta.journal.Streams;
 
 /**
@@ -33,18 +33,18 @@ import org.alphadelta.journal.Streams;
  * @param size the number of records
  * @param root the root of the Merkle tree over the record hashes (RFC 6962)
  */
-public record Checkpoint(String origin, long size, Hash root) {
+public record JournalStreamCheckpoint(String origin, long size, Hash root) {
   private static final String PREFIX = "adn/";
   private static final int FIELDS = 3;
 
   /** Returns the current checkpoint of every stream. */
-  public static List<Checkpoint> of(RecordSource source) {
+  public static List<JournalStreamCheckpoint> of(RecordSource source) {
     return of(source, source.streams());
   }
 
   /** Like {@link #of(RecordSource)}, for these streams. */
-  public static List<Checkpoint> of(RecordSource source, List<String> streams) {
-    List<Checkpoint> all = new ArrayList<>();
+  public static List<JournalStreamCheckpoint> of(RecordSource source, List<String> streams) {
+    List<JournalStreamCheckpoint> all = new ArrayList<>();
     for (String stream : streams) {
       of(source, stream, Long.MAX_VALUE).ifPresent(all::add);
     }
@@ -55,12 +55,14 @@ public record Checkpoint(String origin, long size, Hash root) {
    * Computes the checkpoint (a Merkle root) over the first {@code most} records of a journal
    * stream, or over all if there are fewer. Returns empty if the stream has no records.
    */
-  private static Optional<Checkpoint> of(RecordSource source, String stream, long most) {
+  private static Optional<JournalStreamCheckpoint> of(
+      RecordSource source, String stream, long most) {
     Leaves leaves = new Leaves(most);
     source.read(stream, 1, leaves);
     return leaves.first.map(
         link ->
-            new Checkpoint(PREFIX + stream + "/" + link, leaves.tree.size(), leaves.tree.root()));
+            new JournalStreamCheckpoint(
+                PREFIX + stream + "/" + link, leaves.tree.size(), leaves.tree.root()));
   }
 
   /**
@@ -94,12 +96,12 @@ public record Checkpoint(String origin, long size, Hash root) {
    * Signs checkpoints as one note. The first has the three lines of a transparency log checkpoint,
    * and its origin names the key. Each other is an extension line {@code ORIGIN SIZE ROOT}.
    */
-  public static SignedNote sign(List<Checkpoint> all, KeyPair key) {
+  public static SignedNote sign(List<JournalStreamCheckpoint> all, KeyPair key) {
     return SignedNote.sign(text(all), all.getFirst().origin(), key);
   }
 
   /** Returns the text that {@link #sign} signs. */
-  public static String text(List<Checkpoint> all) {
+  public static String text(List<JournalStreamCheckpoint> all) {
     StringBuilder text = new StringBuilder(all.getFirst().text("\n"));
     all.stream().skip(1).forEach(other -> text.append(other.text(" ")));
     return text.toString();
@@ -110,20 +112,20 @@ public record Checkpoint(String origin, long size, Hash root) {
    *
    * @throws IllegalArgumentException if the text is not a journal checkpoint
    */
-  public static List<Checkpoint> parse(String text) {
+  public static List<JournalStreamCheckpoint> parse(String text) {
     List<String> lines = text.lines().toList();
     return Stream.concat(
             Stream.of(lines.stream().limit(FIELDS).toList()),
             lines.stream().skip(FIELDS).map(line -> List.of(line.split(" ", -1))))
-        .map(Checkpoint::ofFields)
+        .map(JournalStreamCheckpoint::ofFields)
         .toList();
   }
 
-  private static Checkpoint ofFields(List<String> fields) {
+  private static JournalStreamCheckpoint ofFields(List<String> fields) {
     if (fields.size() != FIELDS || !fields.get(0).matches(PREFIX + "[^/ +]+/[0-9a-f]{64}")) {
       throw new IllegalArgumentException("the text is not a checkpoint of a journal stream");
     }
-    return new Checkpoint(
+    return new JournalStreamCheckpoint(
         fields.get(0),
         Digits.toLong(fields.get(1)),
         new Hash(Bytes.of(Base64.getDecoder().decode(fields.get(2)))));
@@ -177,10 +179,10 @@ public record Checkpoint(String origin, long size, Hash root) {
 
   /** A restore keeps the backup's records, and loses only those that the replaced journal had. */
   private boolean fits(HomeEvent.Restored restore, RecordSource source) {
-    LinkChain kept = LinkChain.among(restore.kept(), stream());
+    HashChain kept = HashChain.among(restore.kept(), stream());
     return kept.sequence() < size
         && (restore.replaced().isEmpty()
-            || size <= LinkChain.among(restore.replaced(), stream()).sequence())
+            || size <= HashChain.among(restore.replaced(), stream()).sequence())
         && (kept.sequence() == 0
             || (source.link(new EventId(stream(), kept.sequence())).equals(Optional.of(kept.link()))
                 && of(source, stream(), 1)
@@ -189,7 +191,7 @@ public record Checkpoint(String origin, long size, Hash root) {
   }
 
   private Optional<Finding> difference(RecordSource source) {
-    Optional<Checkpoint> now = of(source, stream(), size);
+    Optional<JournalStreamCheckpoint> now = of(source, stream(), size);
     EventId last = new EventId(stream(), size);
     if (now.filter(found -> found.origin().equals(origin)).isEmpty()) {
       return Optional.of(

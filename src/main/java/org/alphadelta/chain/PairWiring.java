@@ -13,7 +13,7 @@ import org.alphadelta.p2p.mesh.Peers;
 import org.alphadelta.wire.Scope;
 
 /** The actors that a {@link ChainPair} talks to for as long as the node runs. */
-public record PairLinks(
+public record PairWiring(
     ActorRef<ChainPair.Notification> node, ActorRef<Peers.Command> peers, OpenRelays relays) {
   /**
    * Makes the Alpha and Delta chains available to peers by registering them with {@link Peers}. If

@@ -11,7 +11,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.crypto.Ed25519;
 import org.alphadelta.crypto.KeyFile;
 import org.alphadelta.inspect.read.Finding;
-import org.alphadelta.inspect.verify.Checkpoint;
+import org.alphadelta.inspect.verify.JournalStreamCheckpoint;
 import org.alphadelta.inspect.verify.SignedNote;
 import org.alphadelta.store.disk.HomeLayout;
 
@@ -19,10 +19,10 @@ import org.alphadelta.store.disk.HomeLayout;
  * Reads a file written by {@code adn journal checkpoint}, which holds a signed hash of each journal
  * stream. Checks that a journal still matches those hashes.
  */
-final class CheckpointFile {
+final class JournalCheckpointFile {
   private static final long MAX_BYTES = 64 * 1024;
 
-  private CheckpointFile() {}
+  private JournalCheckpointFile() {}
 
   /**
    * Returns the key that must have signed a journal checkpoint. This is {@code --node-key} if
@@ -71,9 +71,9 @@ final class CheckpointFile {
     return note.isSignedBy(checkpoints(file, note).getFirst().origin(), key, Ed25519.verifier());
   }
 
-  private static List<Checkpoint> checkpoints(Path file, SignedNote note) {
+  private static List<JournalStreamCheckpoint> checkpoints(Path file, SignedNote note) {
     try {
-      return Checkpoint.parse(note.text());
+      return JournalStreamCheckpoint.parse(note.text());
     } catch (IllegalArgumentException e) {
       throw OperatorError.no(
           file + " is not a checkpoint file. Create one with 'adn journal checkpoint'.");

@@ -24,7 +24,7 @@ import org.alphadelta.node.SeatStatus;
  * @param holder takes the admin requests for the validator
  * @param opened is called once, when the ports are open
  */
-record ClusterLinks(
+record ClusterWiring(
     Supplier<SeatStatus> seat,
     ClusterLine line,
     MemberHeights heights,

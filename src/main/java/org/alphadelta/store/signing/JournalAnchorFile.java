@@ -12,12 +12,12 @@ import org.alphadelta.store.disk.SlotFile;
  * outside the journal, so that a shortened or rewritten journal is detected. The {@code journal}
  * package defines its content.
  */
-public final class AnchorFile implements AutoCloseable {
+public final class JournalAnchorFile implements AutoCloseable {
   private static final int SLOT_BYTES = 16 * 1024;
 
   private final SlotFile slots;
 
-  private AnchorFile(SlotFile slots) {
+  private JournalAnchorFile(SlotFile slots) {
     this.slots = slots;
   }
 
@@ -26,8 +26,8 @@ public final class AnchorFile implements AutoCloseable {
    *
    * @throws DiskFailure if the file exists
    */
-  public static AnchorFile create(Disk disk, HomeLayout home, Bytes first) {
-    return new AnchorFile(SlotFile.create(disk, home.journalAnchor(), SLOT_BYTES, first));
+  public static JournalAnchorFile create(Disk disk, HomeLayout home, Bytes first) {
+    return new JournalAnchorFile(SlotFile.create(disk, home.journalAnchor(), SLOT_BYTES, first));
   }
 
   /**
@@ -35,8 +35,8 @@ public final class AnchorFile implements AutoCloseable {
    *
    * @throws StoreDamage if it is damaged
    */
-  public static Optional<AnchorFile> open(Disk disk, HomeLayout home) {
-    return SlotFile.open(disk, home.journalAnchor(), SLOT_BYTES).map(AnchorFile::new);
+  public static Optional<JournalAnchorFile> open(Disk disk, HomeLayout home) {
+    return SlotFile.open(disk, home.journalAnchor(), SLOT_BYTES).map(JournalAnchorFile::new);
   }
 
   /**
@@ -44,7 +44,7 @@ public final class AnchorFile implements AutoCloseable {
    * exist. This changes nothing and is safe while the node is running.
    */
   public static Optional<Bytes> read(HomeLayout home) {
-    return open(new ReadOnlyDisk(), home).map(AnchorFile::content);
+    return open(new ReadOnlyDisk(), home).map(JournalAnchorFile::content);
   }
 
   public Bytes content() {

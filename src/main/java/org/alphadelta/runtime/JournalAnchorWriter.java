@@ -7,21 +7,21 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.journal.HashChain;
 import org.alphadelta.journal.JournalAnchor;
-import org.alphadelta.journal.LinkChain;
 import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.HomeLayout;
-import org.alphadelta.store.signing.AnchorFile;
+import org.alphadelta.store.signing.JournalAnchorFile;
 
 /**
  * Writes the journal anchor, a file outside the journal that holds the sequence number and hash of
  * each stream's newest durable record. The write runs on a separate thread, so that no actor waits
  * for a second fsync. Positions that arrive during a write are batched into the next write.
  */
-public final class AnchorWriter implements Consumer<LinkChain>, AutoCloseable {
+public final class JournalAnchorWriter implements Consumer<HashChain>, AutoCloseable {
   private static final long CLOSE_TIMEOUT_SECONDS = 10;
 
-  private final AnchorFile file;
+  private final JournalAnchorFile file;
   private final Consumer<RuntimeException> failed;
   private final ExecutorService thread =
       Executors.newSingleThreadExecutor(
@@ -37,17 +37,18 @@ public final class AnchorWriter implements Consumer<LinkChain>, AutoCloseable {
    * @param file the anchor file, which the caller has already verified
    * @param failed called when a write fails; the file then refuses all later writes
    */
-  public AnchorWriter(AnchorFile file, Consumer<RuntimeException> failed) {
+  public JournalAnchorWriter(JournalAnchorFile file, Consumer<RuntimeException> failed) {
     this.file = file;
     this.failed = failed;
     this.anchor = JournalAnchor.CODEC.decode(file.content()).orThrow();
   }
 
   /** Opens a home's anchor file, or creates an empty one. Check the home first. */
-  public static AnchorWriter open(Disk disk, HomeLayout home, Consumer<RuntimeException> failed) {
-    return new AnchorWriter(
-        AnchorFile.open(disk, home)
-            .orElseGet(() -> AnchorFile.create(disk, home, JournalAnchor.EMPTY.canonical())),
+  public static JournalAnchorWriter open(
+      Disk disk, HomeLayout home, Consumer<RuntimeException> failed) {
+    return new JournalAnchorWriter(
+        JournalAnchorFile.open(disk, home)
+            .orElseGet(() -> JournalAnchorFile.create(disk, home, JournalAnchor.EMPTY.canonical())),
         failed);
   }
 
@@ -61,7 +62,7 @@ public final class AnchorWriter implements Consumer<LinkChain>, AutoCloseable {
    * file. The record must already be durable in the journal.
    */
   @Override
-  public synchronized void accept(LinkChain position) {
+  public synchronized void accept(HashChain position) {
     JournalAnchor next = anchor.with(position);
     if (!next.equals(anchor)) {
       anchor = next;

@@ -4,15 +4,15 @@ import java.util.Optional;
 import org.alphadelta.journal.JournalAnchor;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.StoreDamage;
-import org.alphadelta.store.signing.AnchorFile;
+import org.alphadelta.store.signing.JournalAnchorFile;
 
 /**
  * Reads and decodes the file {@code signing/journal.anchor}. The file keeps the newest record hash
  * of each journal stream outside the journal, so that a shortened or rewritten journal can be
  * detected.
  */
-public final class StoredAnchor {
-  private StoredAnchor() {}
+public final class StoredJournalAnchor {
+  private StoredJournalAnchor() {}
 
   /**
    * Returns the journal anchor (the newest record hash of each stream), or empty if the home has no
@@ -22,7 +22,8 @@ public final class StoredAnchor {
    */
   public static Optional<JournalAnchor> read(HomeLayout home) {
     try {
-      return AnchorFile.read(home).map(content -> JournalAnchor.CODEC.decode(content).orThrow());
+      return JournalAnchorFile.read(home)
+          .map(content -> JournalAnchor.CODEC.decode(content).orThrow());
     } catch (IllegalArgumentException e) {
       throw new StoreDamage(home.journalAnchor(), 0, String.valueOf(e.getMessage()));
     }

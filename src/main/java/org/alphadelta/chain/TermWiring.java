@@ -15,11 +15,11 @@ import org.alphadelta.runtime.UpgradeProtocol;
  *     It receives the chain's governance state, and an actor to which it can send transactions for
  *     this validator to sign.
  */
-public record TermLinks(
+public record TermWiring(
     Map<ChainKind, ActorRef<EvidenceKeeper.Command>> evidence,
     BiConsumer<GovernanceSnapshot, ActorRef<Submission>> governance,
     Optional<ActorRef<UpgradeProtocol.Command>> upgrade) {
-  public TermLinks {
+  public TermWiring {
     evidence = Map.copyOf(evidence);
   }
 }

@@ -13,7 +13,7 @@ import org.alphadelta.runtime.Stop;
 import scala.concurrent.ExecutionContextExecutor;
 
 /** Ends the process after an upgrade to mainnet, with the exit code that asks for that build. */
-final class HandoverExit {
+final class MainnetHandoverExit {
   /**
    * How long the node keeps serving the old chains after an upgrade to mainnet, before it exits to
    * let the mainnet build take over. If all validators exited at once, a validator that is slightly
@@ -28,7 +28,7 @@ final class HandoverExit {
    */
   private static final Duration HANDOVER_DELAY_WITHOUT_PEERS = Duration.ofSeconds(1);
 
-  private HandoverExit() {}
+  private MainnetHandoverExit() {}
 
   static void schedule(
       ActorContext<?> node, NodeSetup setup, ActorRef<Peers.Command> peers, Hash proposal) {

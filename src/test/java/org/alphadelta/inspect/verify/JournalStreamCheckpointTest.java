@@ -16,9 +16,10 @@ import org.alphadelta.inspect.read.RecordSource;
 import org.alphadelta.journal.JournalRecord;
 import org.junit.jupiter.api.Test;
 
-class CheckpointTest {
+class JournalStreamCheckpointTest {
   private static final List<JournalRecord> RECORDS = Histories.records();
-  private static final List<Checkpoint> ALL = Checkpoint.of(RecordSource.of(RECORDS));
+  private static final List<JournalStreamCheckpoint> ALL =
+      JournalStreamCheckpoint.of(RecordSource.of(RECORDS));
 
   /** The example of the reference implementation, golang.org/x/mod/sumdb/note. */
   @Test
@@ -47,27 +48,28 @@ class CheckpointTest {
   @Test
   void everyStreamsCheckpointSurvivesFormattingAndSigning() {
     assertThat(ALL)
-        .extracting(Checkpoint::stream)
+        .extracting(JournalStreamCheckpoint::stream)
         .containsExactly("evidence-alpha", "genesis", "governor", "ratifier");
     KeyPair key = KeyPair.ofSeed(Bytes.of(new byte[KeyPair.SEED_LENGTH]));
     StringBuilder file = new StringBuilder();
     // A file may hold several notes.
-    ALL.forEach(one -> file.append(Checkpoint.sign(List.of(one), key)));
+    ALL.forEach(one -> file.append(JournalStreamCheckpoint.sign(List.of(one), key)));
     List<SignedNote> read = SignedNote.parse(file.toString().lines().toList());
-    assertThat(read.stream().flatMap(note -> Checkpoint.parse(note.text()).stream()))
+    assertThat(read.stream().flatMap(note -> JournalStreamCheckpoint.parse(note.text()).stream()))
         .containsExactlyElementsOf(ALL);
-    assertThat(Checkpoint.parse(Checkpoint.sign(ALL, key).text())).isEqualTo(ALL);
+    assertThat(JournalStreamCheckpoint.parse(JournalStreamCheckpoint.sign(ALL, key).text()))
+        .isEqualTo(ALL);
   }
 
   @Test
   void aCheckpointAllowsOnlyAppending() {
-    Checkpoint governor = ALL.get(2);
+    JournalStreamCheckpoint governor = ALL.get(2);
     assertThat(governor.size()).isEqualTo(14);
     assertThat(missing(governor, RECORDS)).isEmpty();
     List<JournalRecord> fewer = new ArrayList<>(RECORDS);
     fewer.removeIf(record -> record.sequence() == 14);
     assertThat(missing(governor, fewer)).contains(Finding.Kind.ROLLED_BACK);
-    Checkpoint before = Checkpoint.of(RecordSource.of(fewer)).get(2);
+    JournalStreamCheckpoint before = JournalStreamCheckpoint.of(RecordSource.of(fewer)).get(2);
     assertThat(before.size()).isEqualTo(13);
     assertThat(missing(before, RECORDS)).isEmpty();
     for (int sequence : List.of(1, 7, 14)) {
@@ -89,7 +91,8 @@ class CheckpointTest {
     return Forgery.relinked(governor);
   }
 
-  private static Optional<Finding.Kind> missing(Checkpoint known, List<JournalRecord> journal) {
+  private static Optional<Finding.Kind> missing(
+      JournalStreamCheckpoint known, List<JournalRecord> journal) {
     return known.missingIn(RecordSource.of(journal)).map(Finding::kind);
   }
 }

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
-class HandoverAccountsTest {
+class MainnetHandoverAccountsTest {
   private static final Retention PRUNING = Retention.of(10, 10, 5);
 
   private final FileDisk disk = new FileDisk();
@@ -55,7 +55,7 @@ class HandoverAccountsTest {
   }
 
   private void takeAfter(Duration sinceActivation) {
-    new HandoverAccounts(disk, home(), TestChains.VERIFIER)
+    new MainnetHandoverAccounts(disk, home(), TestChains.VERIFIER)
         .take(TARGET, SOURCE, PRUNING, REAL.source.alpha.timeMillis() + sinceActivation.toMillis());
   }
 

@@ -34,7 +34,7 @@ import org.alphadelta.signer.CertifiedHeader;
  *
  * @param number how many blocks have changed the committee before
  */
-record Epoch(ChainId chain, int number, Committee committee, SignatureVerifier verifier) {
+record CommitteeEpoch(ChainId chain, int number, Committee committee, SignatureVerifier verifier) {
   /** Checks that this committee has made a block final. */
   void requireCertified(Header header, CommitCertificate certificate) {
     require(

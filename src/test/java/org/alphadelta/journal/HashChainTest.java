@@ -18,7 +18,7 @@ import org.alphadelta.governance.Ballot;
 import org.alphadelta.governance.GovernorEvent;
 import org.junit.jupiter.api.Test;
 
-class LinkChainTest {
+class HashChainTest {
   private static final EventCodecs CODECS = NodeEvents.codecs();
   private static final Hash CHAIN = Sha256.plain(Bytes.utf8("chain"));
   private static final GovernorEvent EVENT =
@@ -31,16 +31,16 @@ class LinkChainTest {
 
   @Test
   void linksEachRecordToTheOneBefore() {
-    LinkChain chain = LinkChain.start("governor");
-    Linked<GovernorEvent> first = chain.next(EVENT, CODECS, 1_000);
-    Linked<GovernorEvent> second = chain.after(first).next(EVENT, CODECS, 1_000);
+    HashChain chain = HashChain.start("governor");
+    HashLinked<GovernorEvent> first = chain.next(EVENT, CODECS, 1_000);
+    HashLinked<GovernorEvent> second = chain.after(first).next(EVENT, CODECS, 1_000);
     assertThat(first.sequence()).isEqualTo(1);
     assertThat(first.record().previous()).isEqualTo(JournalRecord.NOTHING_BEFORE);
     assertThat(second.sequence()).isEqualTo(2);
     assertThat(second.record().previous()).isEqualTo(first.record().link());
     assertThat(second.record().link()).isNotEqualTo(first.record().link());
-    LinkChain stands = chain.after(first).after(second);
-    assertThat(stands).isEqualTo(new LinkChain("governor", 2, second.record().link()));
+    HashChain stands = chain.after(first).after(second);
+    assertThat(stands).isEqualTo(new HashChain("governor", 2, second.record().link()));
   }
 
   /**
@@ -49,13 +49,13 @@ class LinkChainTest {
    */
   @Test
   void linksAsTheFormatSays() {
-    JournalRecord record = LinkChain.start("governor").next(EVENT, CODECS, 1_000).record();
+    JournalRecord record = HashChain.start("governor").next(EVENT, CODECS, 1_000).record();
     assertThat(record.manifest()).isEqualTo("governor.vote-cast.1");
     assertThat(record.payload().hex())
         .isEqualTo(
             "0a20" + CHAIN.hex() + "1220" + Sha256.plain(Bytes.utf8("proposal")).hex() + "1802");
     assertThat(record.correlation()).isEqualTo(Correlation.proposal(PROPOSAL));
-    JournalRecord caused = LinkChain.start("governor").next(EVENT, CODECS, 1_000, CAUSE).record();
+    JournalRecord caused = HashChain.start("governor").next(EVENT, CODECS, 1_000, CAUSE).record();
     assertThat(caused.link().hex())
         .isEqualTo("177bcdc0a523cb2158a202c3ee41c905281934ba746b82c780f8959ec5230745");
     assertThat(Sha256.plain(caused.canonical()).hex())
@@ -66,7 +66,7 @@ class LinkChainTest {
   /** The link of a record without correlation and cause omits both. */
   @Test
   void linksARecordWithoutASubject() {
-    JournalRecord now = LinkChain.start("governor").next(EVENT, CODECS, 1_000).record();
+    JournalRecord now = HashChain.start("governor").next(EVENT, CODECS, 1_000).record();
     JournalRecord record =
         Records.with(Records.with(now, "correlation", Optional.empty()), "cause", Optional.empty())
             .linked();
@@ -78,10 +78,10 @@ class LinkChainTest {
 
   @Test
   void advancesOnlyWithTheNextRecord() {
-    LinkChain chain = LinkChain.start("governor");
-    Linked<GovernorEvent> first = chain.next(EVENT, CODECS, 5);
-    LinkChain after = chain.after(first);
-    Linked<GovernorEvent> second = after.next(EVENT, CODECS, 6);
+    HashChain chain = HashChain.start("governor");
+    HashLinked<GovernorEvent> first = chain.next(EVENT, CODECS, 5);
+    HashChain after = chain.after(first);
+    HashLinked<GovernorEvent> second = after.next(EVENT, CODECS, 6);
     JournalRecord r = second.record();
     List<JournalRecord> wrong = new ArrayList<>();
     wrong.add(first.record());
@@ -93,7 +93,7 @@ class LinkChainTest {
     wrong.add(Records.with(r, "link", CHAIN));
     wrong.add(Records.with(r, "correlation", Optional.empty()));
     for (JournalRecord record : wrong) {
-      assertThatThrownBy(() -> after.after(new Linked<>(record, EVENT)))
+      assertThatThrownBy(() -> after.after(new HashLinked<>(record, EVENT)))
           .as(record.toString())
           .isInstanceOf(IllegalStateException.class)
           .hasMessageContaining("hash chain is broken");
@@ -104,7 +104,7 @@ class LinkChainTest {
   @Test
   void refusesAnEventWithoutACodec() {
     EventCodecs none = EventCodecs.of(List.of());
-    assertThatThrownBy(() -> LinkChain.start("governor").next(EVENT, none, 1))
+    assertThatThrownBy(() -> HashChain.start("governor").next(EVENT, none, 1))
         .isInstanceOf(IllegalStateException.class)
         .hasMessageContaining("no codec");
   }
@@ -117,11 +117,11 @@ class LinkChainTest {
 
   @Test
   void refusesAPayloadThatIsNotTheEvent() {
-    JournalRecord record = LinkChain.start("governor").next(EVENT, CODECS, 1).record();
+    JournalRecord record = HashChain.start("governor").next(EVENT, CODECS, 1).record();
     GenesisEvent other =
         new GenesisEvent.GenesisImported(
             new org.alphadelta.core.chain.GenesisPairId(NetworkId.DEVNET, 0, CHAIN, CHAIN));
-    assertThatThrownBy(() -> new Linked<>(record, other))
+    assertThatThrownBy(() -> new HashLinked<>(record, other))
         .isInstanceOf(IllegalArgumentException.class);
   }
 }

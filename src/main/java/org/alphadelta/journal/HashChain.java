@@ -17,12 +17,12 @@ import org.alphadelta.core.codec.Field;
  * Each event-sourced actor keeps this immutable value in its state.
  */
 @Encoded(name = "stream position")
-public record LinkChain(@Field(1) String stream, @Field(2) long sequence, @Field(3) Hash link)
+public record HashChain(@Field(1) String stream, @Field(2) long sequence, @Field(3) Hash link)
     implements Canonical {
-  public static final Codec<LinkChain> CODEC = Codec.of(LinkChain.class);
+  public static final Codec<HashChain> CODEC = Codec.of(HashChain.class);
 
   /** Returns the position of a stream in a list, or its start if the list lacks it. */
-  public static LinkChain among(List<LinkChain> ends, String stream) {
+  public static HashChain among(List<HashChain> ends, String stream) {
     return ends.stream()
         .filter(end -> end.stream().equals(stream))
         .findFirst()
@@ -30,20 +30,20 @@ public record LinkChain(@Field(1) String stream, @Field(2) long sequence, @Field
   }
 
   /** Returns the position that a record claims to follow. */
-  public static LinkChain before(JournalRecord record) {
-    return new LinkChain(record.stream(), record.sequence() - 1, record.previous());
+  public static HashChain before(JournalRecord record) {
+    return new HashChain(record.stream(), record.sequence() - 1, record.previous());
   }
 
   /** Returns the position before a stream's first record. */
-  public static LinkChain start(String stream) {
-    return new LinkChain(stream, 0, JournalRecord.NOTHING_BEFORE);
+  public static HashChain start(String stream) {
+    return new HashChain(stream, 0, JournalRecord.NOTHING_BEFORE);
   }
 
   /**
    * Wraps an event as the next record of this stream. {@code timeMillis} is the time of the command
    * that caused it.
    */
-  public <E extends Canonical> Linked<E> next(E event, EventCodecs codecs, long timeMillis) {
+  public <E extends Canonical> HashLinked<E> next(E event, EventCodecs codecs, long timeMillis) {
     return next(event, codecs, timeMillis, subject -> Optional.empty());
   }
 
@@ -52,7 +52,7 @@ public record LinkChain(@Field(1) String stream, @Field(2) long sequence, @Field
    * {@code causes} receives the id of the proposal or genesis that the event is about, and returns
    * that earlier record.
    */
-  public <E extends Canonical> Linked<E> next(
+  public <E extends Canonical> HashLinked<E> next(
       E event, EventCodecs codecs, long timeMillis, Function<Hash, Optional<EventId>> causes) {
     EventCodec<?> codec = codecs.codecOf(event);
     Optional<Correlation> correlation = codec.correlation(event);
@@ -67,7 +67,7 @@ public record LinkChain(@Field(1) String stream, @Field(2) long sequence, @Field
             link,
             correlation,
             correlation.map(Correlation::id).flatMap(causes));
-    return new Linked<>(open.linked(), event);
+    return new HashLinked<>(open.linked(), event);
   }
 
   /**
@@ -76,7 +76,7 @@ public record LinkChain(@Field(1) String stream, @Field(2) long sequence, @Field
    * @throws UnsafeState if the record is not the stream's next one or has a wrong hash; the caller
    *     must then write nothing more to the journal
    */
-  public LinkChain after(Linked<?> linked) {
+  public HashChain after(HashLinked<?> linked) {
     JournalRecord record = linked.record();
     boolean follows = record.sequence() == sequence + 1 && record.previous().equals(link);
     if (!record.stream().equals(stream)
@@ -96,7 +96,7 @@ public record LinkChain(@Field(1) String stream, @Field(2) long sequence, @Field
               record.link(),
               record.expectedLink()));
     }
-    return new LinkChain(stream, record.sequence(), record.link());
+    return new HashChain(stream, record.sequence(), record.link());
   }
 
   /**

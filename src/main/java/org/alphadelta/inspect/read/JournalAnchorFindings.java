@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.Hash;
-import org.alphadelta.journal.AnchorMismatch;
 import org.alphadelta.journal.EventId;
+import org.alphadelta.journal.HashChain;
 import org.alphadelta.journal.JournalAnchor;
-import org.alphadelta.journal.LinkChain;
+import org.alphadelta.journal.JournalAnchorMismatch;
 import org.alphadelta.store.disk.DiskFailure;
 import org.alphadelta.store.disk.HomeLayout;
 import org.alphadelta.store.disk.StoreDamage;
@@ -16,8 +16,8 @@ import org.alphadelta.store.disk.StoreDamage;
  * Detects a rolled-back or rewritten journal by comparing it with its {@link JournalAnchor}, the
  * newest record hashes that are kept outside the journal.
  */
-public final class AnchorFindings {
-  private AnchorFindings() {}
+public final class JournalAnchorFindings {
+  private JournalAnchorFindings() {}
 
   /**
    * Compares a journal with the record hashes that were read earlier from {@code
@@ -36,7 +36,7 @@ public final class AnchorFindings {
   public static Comparison begin(HomeLayout home) {
     Finding problem;
     try {
-      Optional<JournalAnchor> anchor = StoredAnchor.read(home);
+      Optional<JournalAnchor> anchor = StoredJournalAnchor.read(home);
       if (anchor.isPresent()) {
         return source -> of(anchor.get(), source);
       }
@@ -62,10 +62,12 @@ public final class AnchorFindings {
 
   private static List<Finding> of(JournalAnchor anchor, RecordSource source) {
     List<Finding> findings = new ArrayList<>();
-    for (LinkChain known : anchor.newest()) {
+    for (HashChain known : anchor.newest()) {
       Optional<Hash> link = source.link(new EventId(known.stream(), known.sequence()));
       long last = link.isPresent() ? known.sequence() : last(source, known.stream());
-      JournalAnchor.judge(known, last, link).map(AnchorFindings::finding).ifPresent(findings::add);
+      JournalAnchor.judge(known, last, link)
+          .map(JournalAnchorFindings::finding)
+          .ifPresent(findings::add);
     }
     return findings;
   }
@@ -82,11 +84,15 @@ public final class AnchorFindings {
     return last[0];
   }
 
-  private static Finding finding(AnchorMismatch mismatch) {
+  private static Finding finding(JournalAnchorMismatch mismatch) {
     return switch (mismatch) {
-      case AnchorMismatch.RolledBack(String stream, long last, long anchored) ->
+      case JournalAnchorMismatch.RolledBack(String stream, long last, long anchored) ->
           Finding.of(Finding.Kind.ROLLED_BACK, new EventId(stream, anchored), mismatch.sentence());
-      case AnchorMismatch.Rewritten(String stream, long sequence, Hash found, Hash anchored) ->
+      case JournalAnchorMismatch.Rewritten(
+              String stream,
+              long sequence,
+              Hash found,
+              Hash anchored) ->
           Finding.of(Finding.Kind.REWRITTEN, new EventId(stream, sequence), mismatch.sentence());
     };
   }

@@ -8,7 +8,7 @@ import org.alphadelta.core.Hash;
  * A difference between a journal stream and the {@link JournalAnchor}, which keeps each stream's
  * newest sequence number and record hash outside the journal.
  */
-public sealed interface AnchorMismatch {
+public sealed interface JournalAnchorMismatch {
   String stream();
 
   String sentence();
@@ -18,7 +18,7 @@ public sealed interface AnchorMismatch {
    * signing/journal.anchor} shows that it once reached record number {@code anchored}. The journal
    * was truncated or restored from an older copy.
    */
-  record RolledBack(String stream, long last, long anchored) implements AnchorMismatch {
+  record RolledBack(String stream, long last, long anchored) implements JournalAnchorMismatch {
     @Override
     public String sentence() {
       return lenientFormat(
@@ -34,7 +34,7 @@ public sealed interface AnchorMismatch {
    * Either this record or an earlier one was changed.
    */
   record Rewritten(String stream, long sequence, Hash found, Hash anchored)
-      implements AnchorMismatch {
+      implements JournalAnchorMismatch {
     @Override
     public String sentence() {
       return lenientFormat(

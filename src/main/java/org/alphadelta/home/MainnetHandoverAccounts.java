@@ -23,7 +23,7 @@ import org.alphadelta.store.disk.HomeLayout;
  * <p>A node that comes late gets state files instead of block stores. Its peers may have pruned the
  * first mainnet blocks, and only a chain without a store can begin from a snapshot.
  */
-record HandoverAccounts(Disk disk, HomeLayout home, SignatureVerifier verifier) {
+record MainnetHandoverAccounts(Disk disk, HomeLayout home, SignatureVerifier verifier) {
   /**
    * Can be repeated after a crash.
    *

@@ -10,8 +10,8 @@ import org.alphadelta.core.codec.Canonical;
  * An event together with the hash-linked journal record that stores it. Event-sourced actors
  * persist this pair. The constructor checks that the record's payload encodes the event.
  */
-public record Linked<E extends Canonical>(JournalRecord record, E event) {
-  public Linked {
+public record HashLinked<E extends Canonical>(JournalRecord record, E event) {
+  public HashLinked {
     Bytes encoded = event.canonical();
     if (!record.payload().equals(encoded)
         && !BlockEvent.CODEC
@@ -27,7 +27,7 @@ public record Linked<E extends Canonical>(JournalRecord record, E event) {
   }
 
   /** Returns a new record of a {@link FromBlock} event in the version that has its block's time. */
-  public Linked<E> dated(long blockMillis, EventCodecs codecs) {
+  public HashLinked<E> dated(long blockMillis, EventCodecs codecs) {
     JournalRecord open =
         new JournalRecord(
             record.stream(),
@@ -39,7 +39,7 @@ public record Linked<E extends Canonical>(JournalRecord record, E event) {
             record.link(),
             record.correlation(),
             record.cause());
-    return new Linked<>(open.linked(), event);
+    return new HashLinked<>(open.linked(), event);
   }
 
   public long sequence() {
