@@ -1,19 +1,16 @@
 package org.alphadelta.cli.genesis;
 
-import static com.google.common.base.Strings.lenientFormat;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.access.HomeFiles;
+import org.alphadelta.access.HomeGenesis;
 import org.alphadelta.access.InputFile;
 import org.alphadelta.cli.AdnCommand;
-import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.NodeOption;
 import org.alphadelta.client.RemoteGenesis;
-import org.alphadelta.client.WrongPins;
 import org.alphadelta.config.ConfigException;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
@@ -21,17 +18,10 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.founding.GenesisAccounts;
-import org.alphadelta.genesis.GenesisGenerator;
 import org.alphadelta.genesis.GenesisPair;
-import org.alphadelta.genesis.Pins;
-import org.alphadelta.store.chain.ChainDirectory;
-import org.alphadelta.store.chain.ChainPointer;
 import org.alphadelta.store.chain.StateFiles;
-import org.alphadelta.store.disk.Disk;
 import org.alphadelta.store.disk.FileDisk;
 import org.alphadelta.store.disk.HomeLayout;
-import org.alphadelta.store.genesis.CachedGenesis;
-import org.alphadelta.store.genesis.GenesisCache;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -41,51 +31,8 @@ import picocli.CommandLine.Parameters;
  * The subcommands of {@code adn genesis} that compare and export the genesis blocks of Alpha and
  * Delta.
  */
-public final class GenesisViews {
+final class GenesisViews {
   private GenesisViews() {}
-
-  /**
-   * Returns the genesis blocks of Alpha and Delta that are stored in a node's home directory. Fails
-   * with exit code 3 if there are none.
-   */
-  public static GenesisPair held(HomeLayout home, CliContext context)
-      throws IOException, ConfigException {
-    Pins pins = HomeFiles.pins(HomeFiles.config(home, context));
-    return held(home, pins)
-        .orElseThrow(
-            () ->
-                OperatorError.no(
-                    home.root()
-                        + " has no genesis yet. Run 'adn genesis import', or start the node so "
-                        + "that it fetches the genesis from its peers."));
-  }
-
-  /**
-   * Returns the genesis blocks of the chains that the node runs. If the node has no chains yet,
-   * returns the blocks in its genesis cache. A damaged cache file is moved to the quarantine
-   * directory.
-   */
-  private static Optional<GenesisPair> held(HomeLayout layout, Pins pins) throws IOException {
-    Disk disk = new FileDisk();
-    Optional<GenesisPairId> current = new ChainPointer(disk, layout).read();
-    if (current.isPresent()) {
-      return new ChainDirectory(disk, layout, current.get()).genesis();
-    }
-    GenesisCache cache =
-        new GenesisCache(disk, layout, cached -> GenesisGenerator.check(cached.pair()));
-    return switch (cache.read()) {
-      case GenesisCache.Absent absent -> Optional.empty();
-      case GenesisCache.Valid(CachedGenesis genesis) -> {
-        WrongPins.requireMatch(layout.genesisCache(), genesis.pair(), pins, layout.pins());
-        yield Optional.of(genesis.pair());
-      }
-      case GenesisCache.Damaged damaged ->
-          throw OperatorError.no(
-              lenientFormat(
-                  "%s is damaged (%s) and was moved to %s. Import the genesis again.",
-                  layout.genesisCache(), damaged.reason(), damaged.quarantined()));
-    };
-  }
 
   @Command(
       name = "diff",
@@ -150,7 +97,7 @@ public final class GenesisViews {
       if (home.isPresent() && pins.isPresent()) {
         throw OperatorError.usage("--pins needs --node. A home has its own pin file.");
       }
-      GenesisPair pair = home.isPresent() ? held(home.get(), context()) : download();
+      GenesisPair pair = home.isPresent() ? HomeGenesis.read(home.get(), context()) : download();
       HomeFiles.write(file, pair.canonical().toArray(), false);
       if (home.isPresent()) {
         GenesisAccounts.of(pair, new StateFiles(new FileDisk(), home.get().state()), progress())

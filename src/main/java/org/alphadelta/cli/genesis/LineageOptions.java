@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.alphadelta.access.HomeFiles;
+import org.alphadelta.access.HomeGenesis;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.cli.NodeOption;
 import org.alphadelta.client.NodeHttpClient;
@@ -108,7 +109,7 @@ final class LineageOptions {
       throw OperatorError.usage("--from: a URL must begin with http:// or https://.");
     }
     HomeLayout existing = HomeFiles.existing(home);
-    GenesisPair pair = GenesisViews.held(existing, context);
+    GenesisPair pair = HomeGenesis.read(existing, context);
     Optional<NodeHttpClient> node = running(home, context);
     return after(SourcePair.in(existing, pair), node);
   }

@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.access.HashPrefix;
 import org.alphadelta.access.HomeFiles;
+import org.alphadelta.access.HomeGenesis;
 import org.alphadelta.api.json.ChainApi.ChainIdJson;
 import org.alphadelta.api.json.GovernanceApi.TermsJson;
 import org.alphadelta.cli.MinHeightOption;
 import org.alphadelta.cli.NodeOption;
-import org.alphadelta.cli.genesis.GenesisViews;
 import org.alphadelta.client.LightClient;
 import org.alphadelta.client.NodeHttpClient;
 import org.alphadelta.client.ProvenEntry;
@@ -193,7 +193,7 @@ final class ProposalVerify extends ReviewingCommand {
     Optional<Path> home = node.home();
     if (home.isPresent()) {
       return RemoteGenesis.trusting(
-          client, GenesisViews.held(HomeFiles.existing(home.get()), context()));
+          client, HomeGenesis.read(HomeFiles.existing(home.get()), context()));
     }
     return pins.isPresent()
         ? RemoteGenesis.verified(client, pins.get())
