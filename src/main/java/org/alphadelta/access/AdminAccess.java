@@ -36,7 +36,7 @@ public final class AdminAccess {
 
   /** Returns whether this user has a token, but may not read the home's {@code run/admin.json}. */
   public static boolean isGuest(Path home, OperatorShell shell) {
-    Path admin = new HomeLayout(home).admin();
+    Path admin = new HomeLayout(home).adminFile();
     return (shell.environment().containsKey(TOKEN) || shell.environment().containsKey(TOKEN_FILE))
         && !Files.isReadable(admin)
         && !Files.notExists(admin);
@@ -45,10 +45,10 @@ public final class AdminAccess {
   /**
    * Returns a client for the admin port. Fails with exit code 5 if the node is known to be stopped.
    */
-  public static NodeHttpClient node(Path home, OperatorShell shell) throws IOException {
-    Optional<String> token = token(shell);
+  public static NodeHttpClient adminClient(Path home, OperatorShell shell) throws IOException {
+    Optional<String> token = findToken(shell);
     if (isGuest(home, shell)) {
-      return nodeOfEnvironment(shell)
+      return findClientInEnvironment(shell)
           .orElseThrow(
               () ->
                   OperatorError.usage(
@@ -58,30 +58,31 @@ public final class AdminAccess {
                           + PORT
                           + " to the node's adn.admin.port."));
     }
-    HomeLayout existing = HomeFiles.existing(home);
+    HomeLayout existing = HomeFiles.requireHome(home);
     AdminFile admin =
-        AdminFile.ofRunning(existing).orElseThrow(() -> AdminFile.notRunning(existing));
-    return NodeHttpClient.admin(admin.port(), token.orElse(admin.token()));
+        AdminFile.readIfRunning(existing).orElseThrow(() -> AdminFile.notRunningError(existing));
+    return NodeHttpClient.forAdminPort(admin.port(), token.orElse(admin.token()));
   }
 
   /** Returns a client for the admin port if the environment gives both its number and a token. */
-  public static Optional<NodeHttpClient> nodeOfEnvironment(OperatorShell shell) {
+  public static Optional<NodeHttpClient> findClientInEnvironment(OperatorShell shell) {
     return Optional.ofNullable(Ints.tryParse(shell.environment().getOrDefault(PORT, "")))
         .filter(port -> port >= 1 && port <= 65_535)
-        .flatMap(port -> token(shell).map(token -> NodeHttpClient.admin(port, token)));
+        .flatMap(port -> findToken(shell).map(token -> NodeHttpClient.forAdminPort(port, token)));
   }
 
   /** Asks the admin port for the public port. */
-  public static NodeHttpClient publicPort(NodeHttpClient admin) {
+  public static NodeHttpClient discoverPublicClient(NodeHttpClient admin) {
     HomeFactsJson port = admin.get("/v1/admin/home", HomeFactsJson.class);
-    return NodeHttpClient.local(URI.create(port.url()), port.certificate());
+    return NodeHttpClient.withPinnedCertificate(URI.create(port.url()), port.certificate());
   }
 
   /** Asks the admin port of a home's node for the public port. */
-  public static NodeHttpClient publicPort(Path home, OperatorShell shell) throws IOException {
-    NodeHttpClient admin = node(home, shell);
+  public static NodeHttpClient discoverPublicClient(Path home, OperatorShell shell)
+      throws IOException {
+    NodeHttpClient admin = adminClient(home, shell);
     try {
-      return publicPort(admin);
+      return discoverPublicClient(admin);
     } finally {
       admin.shutdown();
     }
@@ -91,8 +92,8 @@ public final class AdminAccess {
    * Returns the caller of a change that bypasses the node. Fails with exit code 3 if its token
    * lacks the scope.
    */
-  public static String caller(HomeLayout home, OperatorShell shell, Scope needed) {
-    Optional<String> token = token(shell).filter(given -> !isOfOwner(home, given));
+  public static String authorizeCaller(HomeLayout home, OperatorShell shell, Scope needed) {
+    Optional<String> token = findToken(shell).filter(given -> !isOwnerToken(home, given));
     if (token.isEmpty()) {
       return AdminTokens.OWNER;
     }
@@ -109,22 +110,23 @@ public final class AdminAccess {
     return caller.name();
   }
 
-  private static boolean isOfOwner(HomeLayout home, String token) {
+  private static boolean isOwnerToken(HomeLayout home, String token) {
     try {
-      return AdminFile.of(home).filter(admin -> admin.token().equals(token)).isPresent();
+      return AdminFile.readIfPresent(home).filter(admin -> admin.token().equals(token)).isPresent();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
   /** An empty variable is an error, or a script's mistake would make it act as the owner. */
-  private static Optional<String> token(OperatorShell shell) {
+  private static Optional<String> findToken(OperatorShell shell) {
     Optional<String> value = Optional.ofNullable(shell.environment().get(TOKEN));
     Optional<String> file = Optional.ofNullable(shell.environment().get(TOKEN_FILE));
     if (value.isPresent() && file.isPresent()) {
       throw OperatorError.usage("Set only one of " + TOKEN + " and " + TOKEN_FILE + ".");
     }
-    Optional<String> token = value.or(() -> file.map(AdminAccess::read)).map(String::strip);
+    Optional<String> token =
+        value.or(() -> file.map(AdminAccess::readTokenFile)).map(String::strip);
     if (token.filter(text -> !text.matches("\\w{32,100}")).isPresent()) {
       throw OperatorError.usage(
           (file.isPresent() ? TOKEN_FILE : TOKEN)
@@ -133,7 +135,7 @@ public final class AdminAccess {
     return token;
   }
 
-  private static String read(String name) {
+  private static String readTokenFile(String name) {
     try (InputStream file = Files.newInputStream(Path.of(name))) {
       byte[] content = file.readNBytes(MAX_FILE_BYTES);
       SecretFile.requirePrivate(Path.of(name));

@@ -21,5 +21,5 @@ public interface CommandContext {
   List<Supplier<SemanticCheck>> checks();
 
   /** Returns whether this build can run the given network. */
-  boolean runs(NetworkId network);
+  boolean canRun(NetworkId network);
 }

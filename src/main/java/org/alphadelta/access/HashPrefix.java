@@ -36,7 +36,7 @@ public record HashPrefix(String digits) {
   }
 
   /** Returns the hash, unless it is abbreviated. */
-  public Optional<Hash> whole() {
+  public Optional<Hash> asFullHash() {
     return Optional.of(digits).filter(all -> all.length() == 2 * Hash.LENGTH).map(Hash::ofHex);
   }
 
@@ -45,7 +45,7 @@ public record HashPrefix(String digits) {
   }
 
   /** Returns the hash that begins with these digits. Fails with exit code 2 if several do. */
-  public Optional<Hash> among(Collection<Hash> known) {
+  public Optional<Hash> findUniqueMatch(Collection<Hash> known) {
     List<Hash> found = known.stream().filter(this::matches).distinct().sorted().toList();
     if (found.size() > 1) {
       throw OperatorError.usage(

@@ -48,7 +48,7 @@ public final class HomeFiles {
    * Returns the node home directory at {@code root}. Fails with exit code 2 if {@code adn init} has
    * not created a home there, and with 11 if the home has another version's format.
    */
-  public static HomeLayout existing(Path root) {
+  public static HomeLayout requireHome(Path root) {
     HomeLayout home = new HomeLayout(root);
     requireAccess(root);
     if (!home.exists()) {
@@ -65,7 +65,7 @@ public final class HomeFiles {
    * Fails with exit code 2 unless {@code root} does not exist or is a directory without files. It
    * may hold empty directories, such as mount points, and links to empty directories.
    */
-  public static void requireFree(Path root) {
+  public static void requireAbsentOrEmpty(Path root) {
     requireAccess(root);
     Volumes.requireLinksResolve(new HomeLayout(root));
     if (!Files.exists(root)) {
@@ -74,7 +74,7 @@ public final class HomeFiles {
     if (!Files.isDirectory(root)) {
       throw OperatorError.usage(root + " is a file. Choose a new or empty directory.");
     }
-    if (new FileTree(new FileDisk(), root).holdsFile()) {
+    if (new FileTree(new FileDisk(), root).containsAnyFile()) {
       String found =
           new HomeLayout(root).exists() ? " is already a node's home." : " is not empty.";
       throw OperatorError.usage(root + found + " Choose a new or empty directory.");
@@ -92,8 +92,9 @@ public final class HomeFiles {
   }
 
   /** Loads the configuration of a home, with the overrides of the environment. */
-  public static NodeConfig config(HomeLayout home, CommandContext context) throws ConfigException {
-    return config(home, Map.of(), context);
+  public static NodeConfig loadConfig(HomeLayout home, CommandContext context)
+      throws ConfigException {
+    return loadConfig(home, Map.of(), context);
   }
 
   /**
@@ -101,7 +102,7 @@ public final class HomeFiles {
    *
    * @param options overrides from the command line, by full configuration key
    */
-  public static NodeConfig config(
+  public static NodeConfig loadConfig(
       HomeLayout home, Map<String, String> options, CommandContext context) throws ConfigException {
     return ConfigLoader.load(home, options, context.shell().environment(), context.settings());
   }
@@ -110,7 +111,7 @@ public final class HomeFiles {
    * Reads the node's pin file, which lists the network and the governors that the operator trusts.
    * Fails with exit code 2 if it is missing, or names another network than the configuration.
    */
-  public static Pins pins(NodeConfig config) throws ConfigException {
+  public static Pins readPins(NodeConfig config) throws ConfigException {
     if (Files.notExists(config.home().pins())) {
       throw OperatorError.usage(
           config.home().pins()
@@ -133,10 +134,10 @@ public final class HomeFiles {
    * the node has no chains yet. After an upgrade, the node may run a different network than its
    * configuration names.
    */
-  public static NetworkId network(NodeConfig config) {
+  public static NetworkId readCurrentNetwork(NodeConfig config) {
     try {
       return new HomeView(config.home())
-          .current()
+          .readCurrentPair()
           .map(GenesisPairId::network)
           .orElse(config.network());
     } catch (StoreDamage damage) {
@@ -149,9 +150,9 @@ public final class HomeFiles {
    * another process holds the lock, or if a restore of the home is unfinished.
    */
   public static HomeLock lock(HomeLayout home) {
-    HomeLock lock = HomeLock.require(home);
+    HomeLock lock = HomeLock.acquire(home);
     try {
-      SigningHold.of(home).requireWhole();
+      SigningHold.of(home).requireRestoreFinished();
       return lock;
     } catch (OperatorError unfinished) {
       lock.close();
@@ -160,17 +161,17 @@ public final class HomeFiles {
   }
 
   /** Reads and decrypts the key that identifies the node to its peers. */
-  public static KeyPair nodeKey(NodeConfig config) throws KeyFileException {
+  public static KeyPair readNodeKey(NodeConfig config) throws KeyFileException {
     return KeyFile.read(config.nodeKeyFile(), Passphrase.read(config.passphraseFile()));
   }
 
   /** Returns the origin of the signing state, or empty unless this home is its owner. */
-  public static Optional<SigningOrigin> origin(NodeConfig config) {
+  public static Optional<SigningOrigin> findSigningOrigin(NodeConfig config) {
     HomeLayout home = config.home();
     boolean owns =
         config.role() == NodeConfig.NodeRole.VALIDATOR
             && !config.hasRemoteSigner()
-            && !config.clustered();
+            && !config.isClustered();
     return home.validatorId()
         .filter(any -> owns)
         .map(id -> new SigningOrigin(new FileDisk(), home, id));
@@ -191,14 +192,14 @@ public final class HomeFiles {
   }
 
   /** Loads the keys of a node that starts, which can rotate them. Fails like {@link #readKeys}. */
-  public static ValidatorKeys validatorKeys(NodeConfig config) throws KeyFileException {
+  public static ValidatorKeys loadRotatableKeys(NodeConfig config) throws KeyFileException {
     requireNoHold(config);
     return config
         .home()
         .validatorKeyFiles()
         .load(
             config.passphraseFile(),
-            config.clustered() ? Optional.empty() : Optional.of(new SecureRandom()),
+            config.isClustered() ? Optional.empty() : Optional.of(new SecureRandom()),
             (file, list) -> AtomicFile.ownerOnly(file).replace(list));
   }
 
@@ -206,9 +207,9 @@ public final class HomeFiles {
    * Returns the public keys that a validator has at its remote signer, oldest first. Fails with
    * exit code 10 in a retired home, and with 2 if the home also has a private key.
    */
-  public static List<PublicKey> remoteKeys(NodeConfig config) throws KeyFileException {
+  public static List<PublicKey> readRemotePublicKeys(NodeConfig config) throws KeyFileException {
     requireNoHold(config);
-    List<Path> present = config.home().validatorKeyFiles().present();
+    List<Path> present = config.home().validatorKeyFiles().listExistingFiles();
     if (!present.isEmpty()) {
       throw OperatorError.usage(
           lenientFormat(
@@ -225,31 +226,31 @@ public final class HomeFiles {
    *
    * @throws KeyFileException if a home with a remote signer has no readable list of keys
    */
-  public static List<PublicKey> publicKeys(NodeConfig config) throws KeyFileException {
-    List<PublicKey> known = config.home().validatorKeyFiles().publicKeys();
+  public static List<PublicKey> readPublicKeys(NodeConfig config) throws KeyFileException {
+    List<PublicKey> known = config.home().validatorKeyFiles().readPublicKeys();
     return known.isEmpty() && config.hasRemoteSigner()
         ? PublicKeyFile.read(config.validatorFile())
         : known;
   }
 
   /** Returns the validator's identity, wherever its private key is. Fails like the above. */
-  public static ValidatorId validatorIdentity(NodeConfig config) throws KeyFileException {
+  public static ValidatorId readValidatorId(NodeConfig config) throws KeyFileException {
     return config.hasRemoteSigner()
-        ? new ValidatorId(remoteKeys(config).getFirst())
+        ? new ValidatorId(readRemotePublicKeys(config).getFirst())
         : readKeys(config).identity();
   }
 
   /** Creates a file and syncs it to disk. If {@code secret} is set, only its owner can read it. */
-  public static void write(Path file, String text, boolean secret) throws IOException {
-    write(file, text.getBytes(StandardCharsets.UTF_8), secret);
+  public static void createFile(Path file, String text, boolean secret) throws IOException {
+    createFile(file, text.getBytes(StandardCharsets.UTF_8), secret);
   }
 
-  public static void write(Path file, byte[] content, boolean secret) throws IOException {
+  public static void createFile(Path file, byte[] content, boolean secret) throws IOException {
     SyncedFiles.create(file, content, secret);
   }
 
   /** Creates a directory with its parents. */
-  public static void directory(Path directory) throws IOException {
-    SyncedFiles.directories(directory);
+  public static void createDirectories(Path directory) throws IOException {
+    SyncedFiles.createDirectories(directory);
   }
 }

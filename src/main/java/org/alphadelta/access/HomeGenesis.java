@@ -29,7 +29,7 @@ public final class HomeGenesis {
    */
   public static GenesisPair read(HomeLayout home, CommandContext context)
       throws IOException, ConfigException {
-    Pins pins = HomeFiles.pins(HomeFiles.config(home, context));
+    Pins pins = HomeFiles.readPins(HomeFiles.loadConfig(home, context));
     return find(home, pins)
         .orElseThrow(
             () ->
@@ -48,11 +48,11 @@ public final class HomeGenesis {
     Disk disk = new FileDisk();
     Optional<GenesisPairId> current = new ChainPointer(disk, layout).read();
     if (current.isPresent()) {
-      return new ChainDirectory(disk, layout, current.get()).genesis();
+      return new ChainDirectory(disk, layout, current.get()).readGenesis();
     }
     GenesisCache cache =
         new GenesisCache(disk, layout, cached -> GenesisGenerator.check(cached.pair()));
-    return switch (cache.read()) {
+    return switch (cache.readOrQuarantine()) {
       case GenesisCache.Absent absent -> Optional.empty();
       case GenesisCache.Valid(CachedGenesis genesis) -> {
         WrongPins.requireMatch(layout.genesisCache(), genesis.pair(), pins, layout.pins());

@@ -23,7 +23,7 @@ public final class InputFile {
    */
   public static <T extends Canonical> T read(Path file, Codec<T> codec) throws IOException {
     return codec
-        .decode(bytes(file, codec.cap()))
+        .decode(readBytes(file, codec.maxBytes()))
         .orThrow(
             why ->
                 OperatorError.no(
@@ -33,7 +33,7 @@ public final class InputFile {
   }
 
   /** Reads a genesis pair. Fails with exit code 3 if it is malformed or inconsistent. */
-  public static GenesisPair genesis(Path file) throws IOException {
+  public static GenesisPair readValidGenesis(Path file) throws IOException {
     GenesisPair pair = read(file, GenesisPair.CODEC);
     OperatorError.requireValid(file, GenesisGenerator.check(pair));
     return pair;
@@ -43,7 +43,7 @@ public final class InputFile {
    * Reads a whole file, or standard input for {@code -}. Fails with exit code 3 if it has more than
    * {@code cap} bytes.
    */
-  public static Bytes bytes(Path file, long cap) throws IOException {
+  public static Bytes readBytes(Path file, long cap) throws IOException {
     if (Files.isDirectory(file)) {
       throw OperatorError.usage(file + " is a directory. Give the path of a file.");
     }

@@ -47,8 +47,11 @@ public final class KeyLoader {
   public Signer load(HeldKey key) throws KeyFileException {
     return key.source() instanceof HeldKey.InToken held
         ? new ReopeningKey(
-            key.publicKey(), held.uri().token(), () -> checked(key), MonotonicClock.system())
-        : checked(key);
+            key.publicKey(),
+            held.uri().formatTokenPart(),
+            () -> loadAndVerify(key),
+            MonotonicClock.system())
+        : loadAndVerify(key);
   }
 
   /** Loads whichever key a file or a token holds. It may ask for a PIN. */
@@ -58,14 +61,14 @@ public final class KeyLoader {
           KeyFile.readPlainOrEncrypted(
               home.root().resolve(file), passphraseFile.map(home.root()::resolve));
       case HeldKey.InToken(TokenUri uri) -> {
-        Passphrase pin = pin(uri); // first, so that a prompt appears at the start
-        yield module(home.root().resolve(uri.module())).open(uri, pin);
+        Passphrase pin = obtainPin(uri); // first, so that a prompt appears at the start
+        yield loadModule(home.root().resolve(uri.module())).open(uri, pin);
       }
     };
   }
 
   /** Loads a key at once. Fails with exit code 2 if its file or token holds another key. */
-  public Signer checked(HeldKey key) throws KeyFileException {
+  public Signer loadAndVerify(HeldKey key) throws KeyFileException {
     Signer signer = load(key.source());
     if (!signer.publicKey().equals(key.publicKey())) {
       throw OperatorError.usage(
@@ -76,7 +79,7 @@ public final class KeyLoader {
     return signer;
   }
 
-  private TokenModule module(Path library) {
+  private TokenModule loadModule(Path library) {
     if (!modules.containsKey(library)) {
       Path spare = Volumes.nearestExisting(home.root()); // 'init' creates the directory later
       Predicate<Path> loader =
@@ -120,17 +123,18 @@ public final class KeyLoader {
     };
   }
 
-  private Passphrase pin(TokenUri key) throws KeyFileException {
+  private Passphrase obtainPin(TokenUri key) throws KeyFileException {
     if (key.pinFile().isPresent()) {
       return Passphrase.read(home.root().resolve(key.pinFile().get()));
     }
     String given = shell.environment().getOrDefault(PIN_VARIABLE, "");
     return given.isEmpty()
-        ? typed.computeIfAbsent(key.token() + key.module(), unused -> prompt(key.token()))
-        : pin(given);
+        ? typed.computeIfAbsent(
+            key.formatTokenPart() + key.module(), unused -> promptForPin(key.formatTokenPart()))
+        : parsePin(given);
   }
 
-  private Passphrase prompt(String token) {
+  private Passphrase promptForPin(String token) {
     Optional<String> answer = shell.askSecret("PIN of token '" + token + "':");
     if (answer.isEmpty()) {
       throw OperatorError.usage(
@@ -140,11 +144,11 @@ public final class KeyLoader {
               + PIN_VARIABLE
               + ", or add pin-source=FILE to the URI.");
     }
-    return pin(answer.get());
+    return parsePin(answer.get());
   }
 
-  private static Passphrase pin(String text) {
-    Optional<String> problem = ProcessText.problem(text);
+  private static Passphrase parsePin(String text) {
+    Optional<String> problem = ProcessText.findEncodingProblem(text);
     if (problem.isPresent()) {
       throw OperatorError.usage("The PIN was not tried: " + problem.get() + ".");
     }

@@ -29,7 +29,7 @@ public final class NameLookup {
   private NameLookup() {}
 
   /** Returns the names that a node reports, or none if it cannot be asked. */
-  public static ValidatorNames reported(NodeHttpClient node) {
+  public static ValidatorNames fetchFromNode(NodeHttpClient node) {
     try {
       return node.get(PATH, NamesJson.class).toNames();
     } catch (OperatorError unusable) {
@@ -42,34 +42,37 @@ public final class NameLookup {
    * decoding its stores, unless that port needs TLS or is flooded. A starting node knows no names,
    * and after a key rotation, only the stores tell which keys belong together.
    */
-  public static ValidatorNames ofRunning(HomeLayout home) {
+  public static ValidatorNames readFromRunningHome(HomeLayout home) {
     try {
       Optional<NodeHttpClient> node =
-          AdminFile.of(home)
+          AdminFile.readIfPresent(home)
               .filter(admin -> admin.certificate().isEmpty())
-              .flatMap(AdminFile::publicPort);
+              .flatMap(AdminFile::publicClient);
       try {
         return node.map(
-                port -> port.get(PATH, NamesJson.class, PATIENCE).toNames().withOwn(ownKeys(home)))
+                port ->
+                    port.get(PATH, NamesJson.class, PATIENCE).toNames().withOwn(readOwnKeys(home)))
             .filter(names -> !names.names().isEmpty() && names.replaced().isEmpty())
-            .orElseGet(() -> stored(home));
+            .orElseGet(() -> readFromHome(home));
       } finally {
         node.ifPresent(NodeHttpClient::shutdown);
       }
     } catch (IOException | OperatorError unusable) {
-      return stored(home);
+      return readFromHome(home);
     }
   }
 
   /** Damage is ignored, so that a command can still inspect a broken home. */
-  public static ValidatorNames stored(HomeLayout home) {
-    ValidatorNames names = ValidatorNames.NONE.withOwn(ownKeys(home));
+  public static ValidatorNames readFromHome(HomeLayout home) {
+    ValidatorNames names = ValidatorNames.NONE.withOwn(readOwnKeys(home));
     try {
       for (GenesisSummary pair : GenesisFiles.read(new ReadOnlyDisk(), home).pairs()) {
-        names = names.following(List.of(pair.committee()));
+        names = names.withCommittees(List.of(pair.committee()));
         Path blocks = home.blocks(pair.pair(), ChainKind.ALPHA);
         if (Files.isDirectory(blocks)) {
-          names = names.following(StoredBlocks.committees(blocks, pair.committee()).from(0));
+          names =
+              names.withCommittees(
+                  StoredBlocks.readCommittees(blocks, pair.committee()).committeesFrom(0));
         }
       }
       return names;
@@ -78,9 +81,9 @@ public final class NameLookup {
     }
   }
 
-  private static List<PublicKey> ownKeys(HomeLayout home) {
+  private static List<PublicKey> readOwnKeys(HomeLayout home) {
     try {
-      return home.validatorKeyFiles().publicKeys();
+      return home.validatorKeyFiles().readPublicKeys();
     } catch (UncheckedIOException unreadable) {
       return List.of();
     }

@@ -27,28 +27,29 @@ public final class OperatorErrors {
 
   /** Returns the message and exit code for an exception. An unknown exception gets exit code 1. */
   public static OperatorError of(Throwable failure) {
-    return fullDisk(failure).orElseGet(() -> byType(failure));
+    return findFullDiskError(failure).orElseGet(() -> translateByType(failure));
   }
 
   /** Returns exit code 12 for a local write that has found no room. */
-  private static Optional<OperatorError> fullDisk(Throwable failure) {
+  private static Optional<OperatorError> findFullDiskError(Throwable failure) {
     List<Throwable> causes = Throwables.getCausalChain(failure);
     if (failure instanceof OperatorError
         || causes.stream().anyMatch(SQLException.class::isInstance)) {
       return Optional.empty();
     }
     return causes.stream()
-        .flatMap(cause -> fullDiskLine(cause).stream())
+        .flatMap(cause -> describeFullDisk(cause).stream())
         .findFirst()
         .map(line -> new OperatorError(ExitCode.NO_ROOM, line));
   }
 
-  private static Optional<String> fullDiskLine(Throwable failure) {
+  private static Optional<String> describeFullDisk(Throwable failure) {
     String message = String.valueOf(failure.getMessage());
     return switch (failure) {
-      case DiskFailure disk -> FreeSpaceCheck.at(disk.file()).explain("cannot " + message);
+      case DiskFailure disk ->
+          FreeSpaceCheck.at(disk.file()).explainWriteFailure("cannot " + message);
       case FileSystemException file when file.getFile() != null ->
-          FreeSpaceCheck.at(Path.of(file.getFile())).explain("cannot write " + message);
+          FreeSpaceCheck.at(Path.of(file.getFile())).explainWriteFailure("cannot write " + message);
       case IOException unnamed when message.contains(FreeSpaceCheck.NO_SPACE) ->
           Optional.of(
               "Cannot write a file: " + message + ". Free some space or inodes, and try again.");
@@ -56,20 +57,21 @@ public final class OperatorErrors {
     };
   }
 
-  private static OperatorError byType(Throwable failure) {
+  private static OperatorError translateByType(Throwable failure) {
     return switch (failure) {
       case OperatorError problem -> problem;
       case ConfigException config -> new OperatorError(ExitCode.USAGE, config.lines());
       case KeyFileException key -> OperatorError.usage(String.valueOf(key.getMessage()));
       case UnsafeState unsafe -> OperatorError.safetyStop("safety stop: " + unsafe.getMessage());
       case UncheckedIOException unchecked ->
-          ofFile(Objects.requireNonNullElse(unchecked.getCause(), unchecked), unchecked);
-      case IOException io -> ofFile(io, io);
+          translateFileError(
+              Objects.requireNonNullElse(unchecked.getCause(), unchecked), unchecked);
+      case IOException io -> translateFileError(io, io);
       default -> new OperatorError(ExitCode.FAILURE, "unexpected failure: " + failure);
     };
   }
 
-  private static OperatorError ofFile(Throwable cause, Throwable shown) {
+  private static OperatorError translateFileError(Throwable cause, Throwable shown) {
     return switch (cause) {
       case NoSuchFileException missing ->
           OperatorError.usage(missing.getFile() + ": no such file. Check the path.");
@@ -79,13 +81,13 @@ public final class OperatorErrors {
       case FileAlreadyExistsException existing ->
           OperatorError.usage(
               existing.getFile() + " already exists. Remove it, or choose another name.");
-      case FileSystemException file -> inaccessible(file);
+      case FileSystemException file -> inaccessibleFileError(file);
       default -> new OperatorError(ExitCode.FAILURE, "unexpected failure: " + shown.getMessage());
     };
   }
 
   /** The JDK has no exception of its own for a path that leads through a regular file. */
-  private static OperatorError inaccessible(FileSystemException failure) {
+  private static OperatorError inaccessibleFileError(FileSystemException failure) {
     Path path = Path.of(Objects.requireNonNullElse(failure.getFile(), ""));
     for (Path parent = path.getParent(); parent != null; parent = parent.getParent()) {
       if (Files.isRegularFile(parent)) {

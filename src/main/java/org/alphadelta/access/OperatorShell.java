@@ -15,7 +15,7 @@ public interface OperatorShell {
   SecureRandom random();
 
   /** Shows a note or a warning as one line. It is no part of the command's result. */
-  void say(String line);
+  void printNote(String line);
 
   /** Reads a line without showing it, or returns empty if there is no terminal. */
   Optional<String> askSecret(String question);

@@ -27,21 +27,22 @@ public final class ProcessText {
 
   /**
    * Returns the arguments of {@code main}. In an ASCII locale, such as that of cron, they are read
-   * again from the kernel, as UTF-8. Where that fails, {@link #problem} still finds the damage.
+   * again from the kernel, as UTF-8. Where that fails, {@link #findEncodingProblem} still finds the
+   * damage.
    */
-  public static String[] arguments(String[] decoded) {
+  public static String[] repairArguments(String[] decoded) {
     if (!LOCALE.equals(US_ASCII) || !isDamaged(String.join(" ", decoded))) {
       return decoded;
     }
     try {
-      return restored(decoded, Files.readAllBytes(Path.of("/proc/self/cmdline")));
+      return redecodeAsUtf8(decoded, Files.readAllBytes(Path.of("/proc/self/cmdline")));
     } catch (IOException notLinux) {
       return decoded;
     }
   }
 
   /** Takes the end of a command line, in which a zero byte follows each word, if it matches. */
-  static String[] restored(String[] decoded, byte[] commandLine) {
+  static String[] redecodeAsUtf8(String[] decoded, byte[] commandLine) {
     String[] words = new String(commandLine, ISO_8859_1).split("\0", -1);
     int first = words.length - 1 - decoded.length;
     if (first < 0) {
@@ -64,11 +65,11 @@ public final class ProcessText {
   }
 
   /** Says why the text may differ from what the user meant, without repeating the text. */
-  public static Optional<String> problem(String text) {
-    return problem(text, LOCALE);
+  public static Optional<String> findEncodingProblem(String text) {
+    return findEncodingProblem(text, LOCALE);
   }
 
-  static Optional<String> problem(String text, Charset locale) {
+  static Optional<String> findEncodingProblem(String text, Charset locale) {
     if (isDamaged(text)) {
       return Optional.of(
           "it has bytes that cannot be decoded, or the replacement character U+FFFD. Give it in UTF-8, with LC_ALL=C.UTF-8");

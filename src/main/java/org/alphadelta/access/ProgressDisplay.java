@@ -8,10 +8,10 @@ public interface ProgressDisplay {
   void show(Supplier<String> text);
 
   /** Shows a count followed by its label. */
-  void count(long number, String what);
+  void showCount(long number, String what);
 
   /** Shows an activity that has nothing to count, until {@link #erase}. */
-  void busy(String activity);
+  void showActivity(String activity);
 
   /** Removes the text. Call this before asking a question. */
   void erase();

@@ -14,9 +14,9 @@ import org.alphadelta.store.disk.FileTree;
  * A temporary directory for a command's intermediate files. Closing it deletes it with its content.
  */
 public record ScratchFolder(Path path) implements AutoCloseable {
-  static ScratchFolder beside(Path directory) throws IOException {
+  static ScratchFolder createBeside(Path directory) throws IOException {
     Path parent = Objects.requireNonNullElse(directory.toAbsolutePath().getParent(), directory);
-    SyncedFiles.directories(parent);
+    SyncedFiles.createDirectories(parent);
     return new ScratchFolder(Files.createTempDirectory(parent, ".adn"));
   }
 
@@ -25,17 +25,17 @@ public record ScratchFolder(Path path) implements AutoCloseable {
    * moved there. If {@code directory} exists, it may be a mount point, so the temporary directory
    * is created inside it.
    */
-  public static ScratchFolder onTheDiskOf(Path directory) throws IOException {
+  public static ScratchFolder createOnDiskOf(Path directory) throws IOException {
     return Files.isDirectory(directory)
         ? new ScratchFolder(Files.createTempDirectory(directory, ".adn"))
-        : beside(directory);
+        : createBeside(directory);
   }
 
   /**
    * Creates a temporary directory in {@code parent} if that can be written, and otherwise in the
    * system's. It is also deleted if the command is interrupted.
    */
-  public static ScratchFolder preferably(Path parent) throws IOException {
+  public static ScratchFolder createPreferablyIn(Path parent) throws IOException {
     Path path =
         Files.isWritable(parent)
             ? Files.createTempDirectory(parent, ".adn")

@@ -22,12 +22,12 @@ public final class SharedRecords {
    * Returns the node's configuration if the node is one machine of a clustered validator, and empty
    * otherwise.
    */
-  public static Optional<NodeConfig> shared(HomeLayout home, CommandContext context) {
-    if (!Files.exists(home.follower().records())) {
+  public static Optional<NodeConfig> findClusterConfig(HomeLayout home, CommandContext context) {
+    if (!Files.exists(home.machineLayout().records())) {
       return Optional.empty();
     }
     try {
-      return Optional.of(HomeFiles.config(home, context)).filter(NodeConfig::clustered);
+      return Optional.of(HomeFiles.loadConfig(home, context)).filter(NodeConfig::isClustered);
     } catch (ConfigException e) {
       throw new OperatorError(ExitCode.USAGE, e.lines());
     }
@@ -37,8 +37,8 @@ public final class SharedRecords {
    * Returns whether other machines may sign with this home's validator key. That is so as soon as
    * the home has the cluster key, even if {@code adn cluster init} has not succeeded.
    */
-  public static boolean isMachine(HomeLayout home) {
-    return Files.exists(home.follower().records())
+  public static boolean isClustered(HomeLayout home) {
+    return Files.exists(home.machineLayout().records())
         || Files.exists(home.clusterKey(), LinkOption.NOFOLLOW_LINKS);
   }
 
@@ -47,8 +47,8 @@ public final class SharedRecords {
    * Such a validator keeps its records in a shared database. The local files are only copies, so a
    * command must not change them.
    */
-  public static void requireNone(HomeLayout home) {
-    if (isMachine(home)) {
+  public static void requireNotClustered(HomeLayout home) {
+    if (isClustered(home)) {
       throw OperatorError.usage(
           home.root()
               + " belongs to a clustered validator, whose records are in the database. This "
@@ -69,15 +69,15 @@ public final class SharedRecords {
    * If the validator runs on several machines, the state is in their shared database, and {@code
    * reader} gets a temporary copy.
    */
-  public static <T> T readSigning(HomeLayout home, CommandContext context, SigningReader<T> reader)
-      throws IOException {
-    Optional<NodeConfig> config = shared(home, context);
+  public static <T> T readSigningState(
+      HomeLayout home, CommandContext context, SigningReader<T> reader) throws IOException {
+    Optional<NodeConfig> config = findClusterConfig(home, context);
     if (config.isEmpty()) {
       return reader.read(home);
     }
     try (ScratchFolder scratch = new ScratchFolder(Files.createTempDirectory("adn"))) {
       HomeLayout copies = new HomeLayout(home.root(), scratch.path());
-      DatabaseRecords.copySigning(config.get(), copies);
+      DatabaseRecords.copySigningFiles(config.get(), copies);
       return reader.read(copies);
     }
   }

@@ -23,12 +23,12 @@ public final class SignerNames {
   public static ValidatorNames of(SignerHome home) {
     List<Committee> committees = new ArrayList<>();
     try {
-      List<ChainId> served = home.chains().chains();
+      List<ChainId> served = home.readChains().chains();
       List<Hash> hashes = served.stream().map(ChainId::genesis).toList();
       for (ChainId chain : served) {
         if (chain.kind() == ChainKind.ALPHA) {
           new GenesisCopies(home)
-              .pair(chain.genesis(), hashes)
+              .findPair(chain.genesis(), hashes)
               .map(GenesisPair::committee)
               .ifPresent(committees::add);
           new FollowedCommittee(new ReadOnlyDisk(), home.layout(), chain)
@@ -37,7 +37,7 @@ public final class SignerNames {
               .ifPresent(committees::add);
         }
       }
-      return ValidatorNames.NONE.following(committees);
+      return ValidatorNames.NONE.withCommittees(committees);
     } catch (StoreDamage damaged) {
       return ValidatorNames.NONE;
     }

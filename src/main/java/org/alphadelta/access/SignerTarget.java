@@ -20,7 +20,7 @@ public final class SignerTarget {
         new ListenAddress(
             NodeConfig.isWildcard(host) ? settings.get(ClusterKeys.HOST) : host,
             settings.get(RemoteSignerKeys.PORT));
-    return KeyFile.publicKey(config.nodeKeyFile())
+    return KeyFile.readPublicKey(config.nodeKeyFile())
         .filter(any -> config.hasRemoteSigner())
         .map(key -> key.hex() + "@" + address);
   }

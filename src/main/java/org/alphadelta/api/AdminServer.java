@@ -43,23 +43,23 @@ public final class AdminServer {
   public AdminServer(NodePort node, Optional<HolderPort> holder, AccessRoutes access) {
     this.node = node;
     this.transfers = new ForwardedTransfers(node);
-    AdminRoutes routes = new AdminRoutes(node, holder.map(transfers::pooling), access);
+    AdminRoutes routes = new AdminRoutes(node, holder.map(transfers::withLocalMempool), access);
     this.gateway = new HttpGateway(new RouteTable(routes.endpoints()), access.tokens());
     this.ofValidator = new RouteTable(routes.holderEndpoints());
-    access.tokens().journalRevocations(events -> node.audit(events, false));
+    access.tokens().journalRevocations(events -> node.appendAudit(events, false));
   }
 
   /** Adds requests that have come through a cluster's database to the validator's journal. */
   public CompletionStage<Boolean> auditAsHolder(List<AdminEvent> events) {
-    return node.audit(events, true);
+    return node.appendAudit(events, true);
   }
 
   /**
    * Answers a machine of the cluster, which has checked its own token. Blocks, and never forwards
    * again.
    */
-  public HolderPort.AdminResponse answer(AdminRequest request, RequestDeadline deadline) {
-    return transfers.attach(request, Forwarding.receive(ofValidator, request, deadline));
+  public HolderPort.AdminResponse handleForwarded(AdminRequest request, RequestDeadline deadline) {
+    return transfers.attachTransfer(request, Forwarding.receive(ofValidator, request, deadline));
   }
 
   /** Starts serving on 127.0.0.1. Port 0 picks any free port. */

@@ -25,7 +25,7 @@ record ForwardedTransfers(NodePort node) {
   private static final List<String> PATH = List.of("v1", "admin", "transfers");
 
   /** Adds an accepted transfer to the holder's response, unless a block already has it. */
-  AdminResponse attach(AdminRequest request, AdminResponse response) {
+  AdminResponse attachTransfer(AdminRequest request, AdminResponse response) {
     if (!request.segments().equals(PATH) || response.status() != Status.ACCEPTED.code()) {
       return response;
     }
@@ -33,13 +33,13 @@ record ForwardedTransfers(NodePort node) {
         Json.read(request.body().utf8(), RequestApi.TransferRequestJson.class).chain();
     Hash id = Json.read(response.body().utf8(), RequestApi.AcceptedJson.class).id();
     Optional<SignedTransaction> transfer =
-        await(node.fate(chain, id).exceptionally(late -> Optional.empty()))
+        await(node.findTransactionFate(chain, id).exceptionally(late -> Optional.empty()))
             .filter(TransactionFate.Pending.class::isInstance)
             .map(fate -> ((TransactionFate.Pending) fate).transaction());
     return new AdminResponse(response.status(), response.contentType(), response.body(), transfer);
   }
 
-  HolderPort pooling(HolderPort holder) {
+  HolderPort withLocalMempool(HolderPort holder) {
     return (request, deadline) -> {
       HolderPort.Outcome outcome = holder.forward(request, deadline);
       if (outcome instanceof AdminResponse response && response.transfer().isPresent()) {

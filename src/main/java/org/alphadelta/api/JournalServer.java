@@ -36,18 +36,18 @@ public final class JournalServer {
     routes.addAll(new ConsoleFiles(ConsoleFiles.Mode.JOURNAL).endpoints());
     for (int segments = 1; segments <= MAX_SEGMENTS; segments++) {
       routes.add(
-          HttpOperation.get("/{any}".repeat(segments), "Any other", call -> noNode())
+          HttpOperation.get("/{any}".repeat(segments), "Any other", call -> journalOnlyResponse())
               .withAnyQuery());
     }
     HttpGateway gateway = new HttpGateway(new RouteTable(routes), new LocalHostOnly());
     return HttpServer.listen(LOOPBACK, port, gateway, SLOTS).serve();
   }
 
-  private static Answer noNode() {
+  private static Answer journalOnlyResponse() {
     return Problem.of(
             Status.NOT_FOUND, "journal-only", "Only a journal is served here, without a node.", "")
         .withHint("Open the console of a running node to see its chains.")
-        .answer();
+        .toAnswer();
   }
 
   /**
@@ -59,19 +59,22 @@ public final class JournalServer {
         Pattern.compile("(?i)(127\\.0\\.0\\.1|localhost|\\[::1])(:[0-9]+)?");
 
     @Override
-    public String header() {
+    public String headerName() {
       return "Host";
     }
 
     @Override
-    public Optional<Answer> refuse(Optional<String> host) {
+    public Optional<Answer> findRefusal(Optional<String> host) {
       String found = host.orElse("no host");
       return LOCAL.matcher(found).matches()
           ? Optional.empty()
           : Optional.of(
               Problem.of(
-                      Status.MISDIRECTED, "wrong-host", Call.brief(found), "127.0.0.1 or localhost")
-                  .answer());
+                      Status.MISDIRECTED,
+                      "wrong-host",
+                      Call.truncate(found),
+                      "127.0.0.1 or localhost")
+                  .toAnswer());
     }
   }
 }

@@ -63,7 +63,7 @@ public final class RestServer {
       RestSettings settings) {
     List<HttpOperation> all = new ArrayList<>(routes);
     if (settings.hasConsole()) {
-      all.replaceAll(VerifierFiles::admit);
+      all.replaceAll(VerifierFiles::openToSavedPage);
       all.addAll(new ConsoleFiles(ConsoleFiles.Mode.NODE).endpoints());
     }
     this.gateway =
@@ -97,7 +97,7 @@ public final class RestServer {
   /** Binds the port without serving yet. Clients wait until {@link HttpServer#serve} is called. */
   public <P extends HttpPort> P listen(HttpPort.Binder<P> binder, String host, int port) {
     return binder.listen(
-        host, port, gateway, settings.connections(), settings.tls().map(PemTls::context));
+        host, port, gateway, settings.connectionLimits(), settings.tls().map(PemTls::context));
   }
 
   public static List<HttpOperation> endpoints(

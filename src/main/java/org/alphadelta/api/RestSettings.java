@@ -40,12 +40,13 @@ public record RestSettings(ClientPolicy clients, Optional<PemTls> tls, boolean h
       return new RestSettings(clients, Optional.empty(), hasConsole);
     }
     PemTls tls =
-        PemTls.server(
-            source(config, RestKeys.TLS_CERTIFICATE_FILE), source(config, RestKeys.TLS_KEY_FILE));
+        PemTls.loadServer(
+            requirePemSource(config, RestKeys.TLS_CERTIFICATE_FILE),
+            requirePemSource(config, RestKeys.TLS_KEY_FILE));
     return new RestSettings(clients, Optional.of(tls), hasConsole);
   }
 
-  private static PemTls.Source source(NodeConfig config, Setting<String> setting) {
+  private static PemTls.Source requirePemSource(NodeConfig config, Setting<String> setting) {
     String name = config.settings().get(setting);
     if (name.isEmpty()) {
       throw OperatorError.usage(
@@ -58,7 +59,7 @@ public record RestSettings(ClientPolicy clients, Optional<PemTls> tls, boolean h
    * Returns the connection limits. There are twice as many connections as requests in progress, so
    * that a surplus request can be read and refused.
    */
-  ConnectionEviction connections() {
+  ConnectionEviction connectionLimits() {
     return new ConnectionEviction(2 * clients.requests(), clients.requests());
   }
 }

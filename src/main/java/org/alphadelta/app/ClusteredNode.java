@@ -91,7 +91,7 @@ final class ClusteredNode implements ClusterLine {
     this.journal =
         new JournalTail(database, validator.identity(), context.codecs(), context.actors());
     this.copier = new JournalCopier(journal, database.machine());
-    MembershipSettings finding = ClusterSettings.membership(config.settings());
+    MembershipSettings finding = ClusterSettings.membershipSettings(config.settings());
     PortCheck.requireFree(config, LogCode.NODE_WAITING::log);
 
     MachinePoller.Identity identity =
@@ -99,17 +99,18 @@ final class ClusteredNode implements ClusterLine {
     database.requireUsable(home, identity);
     // The poller writes to the home and the database, and a refused start must change neither.
     this.recovered = checkHome();
-    journal.onFirstValidMac(new OldRecords(database, home)::rememberTrust);
+    journal.onFirstValidMac(new OldRecords(database, home)::writeTrustMarker);
     this.machines =
         new MachinePoller(
             database,
             home,
             identity,
-            new MachinePoller.Fitness(definition.watchdog(), journal::unreadable, journal::forgery),
+            new MachinePoller.Fitness(
+                definition.watchdog(), journal::whyUnreadable, journal::describeForgery),
             LogCode::log);
 
     MachineLink link =
-        Membership.link(
+        Membership.createLink(
             finding,
             ActorSystemSetup.create(
                 AdnSerialization.ofMessages(),
@@ -133,7 +134,7 @@ final class ClusteredNode implements ClusterLine {
 
   private void stop() {
 
-    machines.stopping();
+    machines.markStopping();
     signal.complete(Done.getInstance());
     ended.completeOnTimeout(false, STOP_TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
   }
@@ -154,32 +155,32 @@ final class ClusteredNode implements ClusterLine {
               machines::status,
               this,
               machines.heights(),
-              copier::follow,
-              others.holder(),
+              copier::copyFromRunningNode,
+              others.holderPort(),
               node -> new SeatLoop(node, candidate, machines, others, journal).start(signal));
       UpgradeProtocol.Upgrades following =
           Upgrades.following(
-              new UpgradeProtocol.Holder(journal::states, machines::cannotUpgrade),
-              definition.context()::runs);
+              new UpgradeProtocol.Holder(journal::states, machines::setUpgradeObstacle),
+              definition.context()::canRun);
       Stop why =
           new NodeProcess(definition, keys, Optional.of(links), wiring, journaling -> following)
               .runToEnd(recovered);
-      copier.finish(home.follower().journal());
-      return NodeProcess.exit(why);
+      copier.copyFromFiles(home.machineLayout().journal());
+      return NodeProcess.exitCodeOrThrow(why);
     } finally {
       ended.complete(true);
     }
   }
 
   private List<PublicText> checkHome() {
-    HomeLayout own = home.follower();
+    HomeLayout own = home.machineLayout();
     if (disk.list(own.journal()).isEmpty() && !disk.exists(own.journalAnchor())) {
       JournalAnchorFile.create(disk, own, JournalAnchor.EMPTY.canonical()).close();
     }
     List<PublicText> recovered = StartCheck.run(disk, own, definition.context().codecs());
     try {
       // The home may have got its genesis as a single machine, or as a holder of version 0.2.0.
-      new CertificateStore(disk, home).all().forEach(new CertificateStore(disk, own)::keep);
+      new CertificateStore(disk, home).readAll().forEach(new CertificateStore(disk, own)::save);
     } catch (StoreDamage ofCopy) {
       // The database has the original, and the next takeover restores the copy.
     }
@@ -194,7 +195,8 @@ final class ClusteredNode implements ClusterLine {
     while (!ended.isDone()) {
       try {
         home.validatorKeyFiles()
-            .loadNamed(validator, machines.committees(), definition.config().passphraseFile());
+            .loadCommitteeKeys(
+                validator, machines.committees(), definition.config().passphraseFile());
         Uninterruptibles.sleepUninterruptibly(KEY_POLL_INTERVAL);
       } catch (KeyFileException | UncheckedIOException unreadable) {
         // The machine goes on reporting the missing key, and a restart names the file's defect.
@@ -206,7 +208,7 @@ final class ClusteredNode implements ClusterLine {
   @Override
   public boolean hasMovedTo(GenesisPairId pair) {
     return Upgrades.hasCompleted(journal.states(), pair)
-        || Journaled.find(journal.states(), GenesisState.class)
+        || Journaled.findState(journal.states(), GenesisState.class)
             .filter(state -> state.hasAccepted(pair))
             .isPresent();
   }

@@ -29,7 +29,7 @@ final class FreeSpaceMonitor {
   FreeSpaceMonitor(HomeLayout home, FreeSpaceCheck freeSpace) {
     this.home = home;
     this.freeSpace = freeSpace;
-    this.volumes = MachineGauges.volumes(home, freeSpace);
+    this.volumes = MachineGauges.measureVolumes(home, freeSpace);
   }
 
   /** Returns the last measurement, so that the status does not hang with a disk. */
@@ -54,12 +54,12 @@ final class FreeSpaceMonitor {
   }
 
   /** Returns a pause in which no writer can use up the free space, unless little is left. */
-  static Duration pause(long freeMib) {
+  static Duration pollInterval(long freeMib) {
     long millis = (freeMib - FreeSpaceCheck.FLOOR_MIB) / MIB_PER_MILLISECOND;
     return Duration.ofMillis(Math.clamp(millis, MIN_PAUSE_MILLIS, MAX_PAUSE_MILLIS));
   }
 
-  private void pollAfter(Duration pause, ActorSystem<?> system, Consumer<String> stop) {
+  private void schedulePoll(Duration pause, ActorSystem<?> system, Consumer<String> stop) {
     try {
       system.scheduler().scheduleOnce(pause, () -> poll(system, stop), system.executionContext());
     } catch (IllegalStateException terminated) {
@@ -68,14 +68,14 @@ final class FreeSpaceMonitor {
   }
 
   private void poll(ActorSystem<?> system, Consumer<String> stop) {
-    volumes = MachineGauges.volumes(home, freeSpace);
+    volumes = MachineGauges.measureVolumes(home, freeSpace);
     long freeMib = volumes.stream().mapToLong(HealthSnapshot.Volume::freeMib).min().orElse(0);
     if (freeMib < FreeSpaceCheck.FLOOR_MIB) {
-      freeSpace.shortage().ifPresent(stop);
+      freeSpace.findShortage().ifPresent(stop);
     }
-    isHurried = pause(freeMib).toMillis() < MAX_PAUSE_MILLIS;
+    isHurried = pollInterval(freeMib).toMillis() < MAX_PAUSE_MILLIS;
     if (isHurried) {
-      pollAfter(pause(freeMib), system, stop);
+      schedulePoll(pollInterval(freeMib), system, stop);
     }
   }
 }

@@ -22,7 +22,7 @@ final class FreeSpaceWait {
 
   /** Returns when the node has enough space to start, with the public port closed again. */
   static void await(NodeConfig config, FreeSpaceCheck space) {
-    Optional<String> shortage = shortage(config, space);
+    Optional<String> shortage = findShortage(config, space);
     if (shortage.isEmpty()) {
       return;
     }
@@ -32,13 +32,13 @@ final class FreeSpaceWait {
             .bind(config.rest().host(), config.rest().port());
     try (port) {
       LogCode.NODE_WAITING.log("waiting for space, because {}", shortage.get());
-      while (shortage(config, space).isPresent()) {
+      while (findShortage(config, space).isPresent()) {
         LockSupport.parkNanos(POLL.toNanos());
       }
     }
   }
 
-  private static Optional<String> shortage(NodeConfig config, FreeSpaceCheck space) {
-    return StartSpace.shortage(config.home(), space).or(space::inodeShortage);
+  private static Optional<String> findShortage(NodeConfig config, FreeSpaceCheck space) {
+    return StartSpace.findShortage(config.home(), space).or(space::probeInodeShortage);
   }
 }

@@ -37,7 +37,8 @@ final class HeapWatchdog implements AutoCloseable {
   private final MonotonicClock clock = MonotonicClock.system();
   private final Consumer<String> say;
 
-  private final Thread thread = Thread.ofPlatform().daemon().name(THREAD).unstarted(this::watch);
+  private final Thread thread =
+      Thread.ofPlatform().daemon().name(THREAD).unstarted(this::haltWhenThrashing);
 
   private HeapWatchdog(Consumer<String> say) {
     this.say = say;
@@ -58,16 +59,16 @@ final class HeapWatchdog implements AutoCloseable {
     thread.interrupt();
   }
 
-  private void watch() {
+  private void haltWhenThrashing() {
     try {
       Optional<EarlyCollection> early = EarlyCollection.ofThisProcess(clock);
       int samples = 0;
       while (samples < SAMPLES) {
         early.ifPresent(EarlyCollection::poll);
         long begin = clock.millis();
-        long collected = collectingMillis();
+        long collected = totalGcMillis();
         Thread.sleep(POLL_INTERVAL);
-        long share = 100 * (collectingMillis() - collected) / (clock.millis() - begin);
+        long share = 100 * (totalGcMillis() - collected) / (clock.millis() - begin);
         samples = share > MAX_PERCENT ? samples + 1 : 0;
       }
       say.accept(
@@ -82,7 +83,7 @@ final class HeapWatchdog implements AutoCloseable {
     }
   }
 
-  private long collectingMillis() {
+  private long totalGcMillis() {
     return collectors.stream().mapToLong(GarbageCollectorMXBean::getCollectionTime).sum();
   }
 }

@@ -40,9 +40,9 @@ final class HolderTerm {
     this.seat = taken.seat();
     NodeEnvironment machine = node.setup().environment();
     HomeLayout home = new HomeLayout(machine.home().root());
-    try (Underway checking = Underway.longWork("the check of the home")) {
+    try (Underway checking = Underway.beginLongWork("the check of the home")) {
       journal.requireReadable(seat);
-      StartCheck.ofTerm(taken.shared().disk(), home, new SharedJournal(seat))
+      StartCheck.runForTerm(taken.shared().disk(), home, new SharedJournal(seat))
           .forEach(line -> LogCode.STORAGE_RECOVERED.log(line.detailed()));
     }
     Disk disk =
@@ -52,13 +52,13 @@ final class HolderTerm {
     Journaling own = node.setup().firstTerm().journaling();
     Journaling shared =
         new Journaling(own.codecs(), own.clock(), anchor, new StreamStates(anchor.current()))
-            .at(rows.place())
-            .datedBy(own.blocks())
+            .withPlace(rows.place())
+            .withBlockTimesFrom(own.blocks())
             .withListener(own.listener());
     var event = new NodeEvent.SeatTaken(seat.seat().holder(), seat.seat().epoch(), taken.reason());
     this.term =
         new Term(
-            machine.at(disk, home),
+            machine.withHome(disk, home),
             shared,
             Upgrades.succession(shared, node.setup().follow().runs()),
             Optional.of(new Term.Tenure(event, taken.shared().blocks(), seat::isHeld)),
@@ -83,9 +83,9 @@ final class HolderTerm {
   }
 
   /** Runs a short action when the term fails, and when its seat is lost. */
-  void onTrouble(Runnable action) {
+  void whenFailedOrSeatLost(Runnable action) {
     failure.thenRun(action);
-    seat.lost().thenRun(action);
+    seat.whenLost().thenRun(action);
   }
 
   /** Like {@link OpenNode#endTerm}, and includes the anchor's last write. It may be repeated. */
@@ -94,7 +94,7 @@ final class HolderTerm {
         .thenCompose(
             done -> {
               rows.close();
-              return anchor.finish();
+              return anchor.closeAsync();
             });
   }
 }

@@ -25,7 +25,7 @@ final class HomeEngine {
    *     one
    * @throws OperatorError if the native library cannot be loaded, or a mainnet validator has none
    */
-  static void require(Disk disk, NodeConfig config, NetworkId network) {
+  static void loadAndRecord(Disk disk, NodeConfig config, NetworkId network) {
     LevelEngine engine = LevelEngine.current();
     if (engine == LevelEngine.JAVA
         && network == NetworkId.MAINNET
@@ -36,14 +36,14 @@ final class HomeEngine {
               + ".");
     }
     HomeLayout home = config.home();
-    NativeLibrary.prefer(home.temporary());
+    NativeLibrary.preferDirectory(home.temporary());
     try {
       engine.load();
     } catch (OperatorError failure) {
       FreeSpaceCheck space = FreeSpaceCheck.at(home.temporary());
       throw space
-          .shortage()
-          .or(space::inodeShortage)
+          .findShortage()
+          .or(space::probeInodeShortage)
           .map(full -> new OperatorError(ExitCode.NO_ROOM, full))
           .orElse(failure);
     }
@@ -51,14 +51,14 @@ final class HomeEngine {
   }
 
   private static void recordEngine(Disk disk, HomeLayout home, LevelEngine engine) {
-    AtomicFile record = new AtomicFile(disk, home.engine());
+    AtomicFile record = new AtomicFile(disk, home.javaEngineMarker());
     if (engine == LevelEngine.JAVA) {
-      if (!disk.exists(home.engine())) {
+      if (!disk.exists(home.javaEngineMarker())) {
         record.replace(Bytes.utf8("java\n"));
       }
       LogCode.STORAGE_JAVA_ENGINE.log(
           "using LevelDB's Java engine, which is only for development. A mainnet validator needs Linux on x86-64 or arm64.");
-    } else if (disk.exists(home.engine())) {
+    } else if (disk.exists(home.javaEngineMarker())) {
       LogCode.STORAGE_JAVA_ENGINE.log(
           "this home last ran on LevelDB's Java engine. The native engine takes over, and repairs each database when it first opens it.");
       record.delete();

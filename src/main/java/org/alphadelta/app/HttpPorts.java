@@ -48,9 +48,9 @@ record HttpPorts(
     HttpPort rest =
         new RestServer(node, context.codecs(), context.checks(), settings)
             .listen(binder, config.rest().host(), config.rest().port());
-    shutdown.closeFirst(system, rest);
-    String token = Secrets.register(AdminTokens.draw());
-    URI url = config.rest().local(rest.port());
+    shutdown.closeOnShutdown(system, rest);
+    String token = Secrets.register(AdminTokens.generateToken());
+    URI url = config.rest().localUrl(rest.port());
     Optional<Hash> certificate = settings.tls().map(PemTls::fingerprint);
     String machine = holder.isPresent() ? config.settings().get(ClusterKeys.MACHINE) : "";
     AdminServer routes =
@@ -62,11 +62,11 @@ record HttpPorts(
                 new AccessApi.HomeFactsJson(url.toString(), certificate, config.hasRemoteSigner()),
                 () -> ProcessReport.collect(context.build(), config)));
     HttpPort admin = routes.bind(binder, config.settings().get(ConfigKeys.ADMIN_PORT));
-    shutdown.closeFirst(system, admin);
+    shutdown.closeOnShutdown(system, admin);
     try {
-      AdminFile.write(home.admin(), admin.port(), token, url, certificate);
+      AdminFile.write(home.adminFile(), admin.port(), token, url, certificate);
     } catch (IOException e) {
-      throw new DiskFailure("write", home.admin(), e);
+      throw new DiskFailure("write", home.adminFile(), e);
     }
     rest.serve(); // last, so that the command line works as soon as the public port responds
     return new Opened(new ListenAddress(config.rest().host(), rest.port()), routes);

@@ -33,7 +33,7 @@ record KeySource(Optional<ValidatorKeys> keys, Optional<SignerLink> link) implem
       return new KeySource(Optional.empty(), Optional.empty());
     }
     if (!config.hasRemoteSigner()) {
-      return new KeySource(Optional.of(HomeFiles.validatorKeys(config)), Optional.empty());
+      return new KeySource(Optional.of(HomeFiles.loadRotatableKeys(config)), Optional.empty());
     }
     Settings settings = config.settings();
     String host = settings.get(RemoteSignerKeys.HOST);
@@ -43,7 +43,7 @@ record KeySource(Optional<ValidatorKeys> keys, Optional<SignerLink> link) implem
     SignerLink link =
         new SignerLink(
             config.home(),
-            HomeFiles.remoteKeys(config),
+            HomeFiles.readRemotePublicKeys(config),
             NodeTls.of(nodeKey),
             settings.get(RemoteSignerKeys.LINK_KEY).orElseThrow());
     link.open(new InetSocketAddress(host, port));
@@ -51,7 +51,7 @@ record KeySource(Optional<ValidatorKeys> keys, Optional<SignerLink> link) implem
   }
 
   /** Repeats a step of the start until the remote signer has signed what the step needs. */
-  static <T> T whenSigned(Supplier<T> step) {
+  static <T> T retryUntilSigned(Supplier<T> step) {
     while (true) {
       try {
         return step.get();

@@ -30,20 +30,20 @@ final class LateFiles {
   static void requireHome(HomeLayout home) throws IOException {
     boolean isSomethingElse =
         Files.isRegularFile(home.root())
-            || (!entries(home.root()).isEmpty()
+            || (!listEntries(home.root()).isEmpty()
                 && !Files.exists(home.keys())
                 && !Files.isDirectory(home.configDirectory())
                 && !Files.isSymbolicLink(home.configDirectory()));
     if (!isSomethingElse && Files.notExists(home.config())) {
-      throw notReady(
+      throw notReadyError(
           home.root()
               + " is not a node's home: it has no config/adn.conf. Mount its volume, check the"
               + " path, or create a home with 'adn init'.");
     }
     for (Path folder : List.of(home.root(), home.configDirectory())) {
-      for (Path entry : entries(folder)) {
+      for (Path entry : listEntries(folder)) {
         if (Files.isSymbolicLink(entry) && Files.notExists(entry)) {
-          throw notReady(
+          throw notReadyError(
               entry
                   + " is a link to "
                   + Files.readSymbolicLink(entry)
@@ -60,13 +60,13 @@ final class LateFiles {
     if (config.hasRemoteSigner()) {
       secrets.add(config.validatorFile());
     }
-    if (config.clustered()) {
+    if (config.isClustered()) {
       // A handover that was interrupted while it left the cluster may have retired the key already.
       if (Files.notExists(home.retiredClusterKey())) {
         secrets.add(home.clusterKey());
       }
       if (config.settings().get(ClusterKeys.DATABASE_TLS)) {
-        secrets.add(ClusterSettings.authority(home));
+        secrets.add(ClusterSettings.authorityFile(home));
       }
       // The default file is optional, because a database may need no password.
       if (!config.settings().entry(ClusterKeys.DATABASE_PASSWORD_FILE).origin().equals("default")) {
@@ -75,13 +75,13 @@ final class LateFiles {
     }
     for (Path secret : secrets) {
       if (Files.notExists(secret)) {
-        throw notReady(secret + " is missing. Mount or copy the file there.");
+        throw notReadyError(secret + " is missing. Mount or copy the file there.");
       }
     }
     if (config.role() == NodeConfig.NodeRole.VALIDATOR
         && !config.hasRemoteSigner()
-        && home.validatorKeyFiles().present().isEmpty()) {
-      throw notReady(
+        && home.validatorKeyFiles().listExistingFiles().isEmpty()) {
+      throw notReadyError(
           home.validatorKey()
               + " is missing. Mount or copy the file there. After a rotation, the current key's file and validator.pub are enough. If the validator has left, set adn.role = observer.");
     }
@@ -95,21 +95,22 @@ final class LateFiles {
     if (isEmptyDirectory(home.chains())
         && Files.notExists(home.upgradeInfo())
         && new SigningFolder(home)
-            .entries().stream()
+            .readEntries().stream()
                 .anyMatch(
                     entry ->
                         entry instanceof SigningFolder.State state
                             && state.record().last().isPresent())) {
-      throw unmounted(home.chains());
+      throw unmountedError(home.chains());
     }
   }
 
   /** Returns the error for a failed start-up check if an empty mount point can explain it. */
-  static Optional<OperatorError> explain(StoreDamage damage, HomeLayout home) throws IOException {
+  static Optional<OperatorError> findUnmountedVolume(StoreDamage damage, HomeLayout home)
+      throws IOException {
     for (Path folder : List.of(home.signing(), home.journal(), home.chains())) {
       if (isEmptyDirectory(folder)
           && (damage.file().startsWith(folder) || damage.file().equals(home.journalAnchor()))) {
-        return Optional.of(unmounted(folder));
+        return Optional.of(unmountedError(folder));
       }
     }
     return Optional.empty();
@@ -126,35 +127,35 @@ final class LateFiles {
     if (holder.isPresent()
         && owner.archive().root().equals(root)
         && holder.equals(findLockHolder(owner))) {
-      throw notReady(
+      throw notReadyError(
           "The node of "
               + owner.root()
               + " is converting this archive. Try again when it has started.");
     }
     new StartupWait(say)
-        .until(() -> HomeLock.heldBy(home).isEmpty(), "another process uses this home");
+        .until(() -> HomeLock.findHolder(home).isEmpty(), "another process uses this home");
   }
 
   private static Optional<Long> findLockHolder(HomeLayout home) {
-    return HomeLock.heldBy(home).flatMap(use -> use.pid().stream().boxed().findFirst());
+    return HomeLock.findHolder(home).flatMap(use -> use.pid().stream().boxed().findFirst());
   }
 
-  private static OperatorError unmounted(Path folder) {
-    return notReady(
+  private static OperatorError unmountedError(Path folder) {
+    return notReadyError(
         folder
             + " is empty, although this node has run before. Mount its volume. If the data is"
             + " lost, see docs/monitoring/damage.md.");
   }
 
-  private static OperatorError notReady(String message) {
+  private static OperatorError notReadyError(String message) {
     return new OperatorError(ExitCode.NOT_READY, message);
   }
 
   private static boolean isEmptyDirectory(Path folder) throws IOException {
-    return Files.isDirectory(folder) && entries(folder).isEmpty();
+    return Files.isDirectory(folder) && listEntries(folder).isEmpty();
   }
 
-  private static List<Path> entries(Path folder) throws IOException {
+  private static List<Path> listEntries(Path folder) throws IOException {
     if (!Files.isDirectory(folder)) {
       return List.of();
     }

@@ -25,7 +25,7 @@ public final class Main {
   private Main() {}
 
   public static void main(String[] decoded) {
-    String[] args = ProcessText.arguments(decoded);
+    String[] args = ProcessText.repairArguments(decoded);
     boolean isNode = args.length > 0 && args[0].equals("start");
     if (isNode) {
       CapturedOutput.captureJdkLogging();
@@ -66,36 +66,37 @@ public final class Main {
           Stream.concat(Stream.of("version"), Stream.of(args).skip(1)).toArray(String[]::new));
     }
     if (name.equals("version") && args.length == 1) {
-      return VersionCommand.printTitle(shell, build());
+      return VersionCommand.printTitle(shell, readBuildInfo());
     }
     CliContext context = context(shell);
     Optional<CommandLine> named =
         name.equals("start")
             ? Optional.of(node(context, NodeWiring.standard()))
-            : Commands.named(context, args);
-    return named.orElseGet(() -> commands(context, List.of())).execute(args);
+            : Commands.buildTreeFor(context, args);
+    return named.orElseGet(() -> fullCommandLine(context, List.of())).execute(args);
   }
 
   /** Returns a command of the tools jar, set up like every other command of {@code adn}. */
   public static CommandLine tool(Object command) {
-    return Commands.tool(Shell.ofProcess(), build(), command);
+    return Commands.buildTool(Shell.ofProcess(), readBuildInfo(), command);
   }
 
-  private static BuildInfo build() {
+  private static BuildInfo readBuildInfo() {
     return BuildInfo.ofJar(List.of(new BuildInfo.Module("upgrades", Upgrades.present())));
   }
 
   /** Returns the context that the commands of this build share. */
   public static CliContext context(Shell shell) {
     return new CliContext(
-        shell, build(), Upgrades.settings(), Suppliers.memoize(Main::journalTypes));
+        shell, readBuildInfo(), Upgrades.settings(), Suppliers.memoize(Main::journalTypes));
   }
 
   private static CliContext.JournalTypes journalTypes() {
     return new CliContext.JournalTypes(
-        NodeEvents.codecs().and(Upgrades.codecs()),
+        NodeEvents.codecs().withCodecs(Upgrades.codecs()),
         Upgrades.rules(),
-        Stream.concat(JournaledActors.start().stream(), Upgrades.actors().stream()).toList());
+        Stream.concat(JournaledActors.initialStates().stream(), Upgrades.actors().stream())
+            .toList());
   }
 
   /**
@@ -117,10 +118,10 @@ public final class Main {
    *
    * @param tools additional commands from the tools jar
    */
-  public static CommandLine commands(CliContext context, List<Object> tools) {
+  public static CommandLine fullCommandLine(CliContext context, List<Object> tools) {
     List<Object> commands = new ArrayList<>(Upgrades.commands());
     commands.add(new StartCommand(NodeWiring.standard()));
     commands.addAll(tools);
-    return Commands.root(context, commands);
+    return Commands.buildFullTree(context, commands);
   }
 }

@@ -110,7 +110,7 @@ final class NodeProcess {
   private final SignatureVerifier verifier;
   private final NodeWiring wiring;
   private final InstantSource clock;
-  private final NodeShutdown shutdown = new NodeShutdown(this::fullOr);
+  private final NodeShutdown shutdown = new NodeShutdown(this::attributeToFullDisk);
   private final JournalAnchorWriter anchor;
   private final Function<Journaling, UpgradeProtocol.Upgrades> upgrades;
   private final StreamStates states;
@@ -164,7 +164,9 @@ final class NodeProcess {
     this.watchdog = definition.watchdog();
     this.disk = new TimedDisk(wiring.disk(), metrics.disk(), MonotonicClock.system());
     this.home =
-        cluster.isPresent() ? definition.config().home().follower() : definition.config().home();
+        cluster.isPresent()
+            ? definition.config().home().machineLayout()
+            : definition.config().home();
     this.verifier = new VerifiedSignatures(wiring.verifier());
     this.wiring = wiring;
     this.clock = wiring.clock();
@@ -177,7 +179,7 @@ final class NodeProcess {
     this.validator = keys.validator();
     this.self = validator.map(ValidatorKeys::identity);
     this.freeSpace = FreeSpaceCheck.of(home, config.settings().get(ConfigKeys.DISK_WARN));
-    metrics.disk().watch(home.root(), freeSpace.folders());
+    metrics.disk().setVolumes(home.root(), freeSpace.folders());
     this.anchor =
         JournalAnchorWriter.open(
             disk,
@@ -198,7 +200,7 @@ final class NodeProcess {
    */
   int run(List<PublicText> recovered) throws IOException {
     try (Watchdog running = watchdog.start(clock)) {
-      return exit(runToEnd(recovered));
+      return exitCodeOrThrow(runToEnd(recovered));
     }
   }
 
@@ -207,26 +209,26 @@ final class NodeProcess {
    *
    * @throws OperatorError with the code and the reason of any other stop
    */
-  static int exit(Stop why) {
+  static int exitCodeOrThrow(Stop why) {
     if (why.exitCode() != ExitCode.DONE) {
-      throw new OperatorError(why.exitCode(), why.line());
+      throw new OperatorError(why.exitCode(), why.formatLine());
     }
     return ExitCode.DONE;
   }
 
   /** Runs the node like {@link #run}, but returns the reason for stopping. */
   Stop runToEnd(List<PublicText> recovered) throws IOException {
-    Optional<String> smallHeap = settings.heapShare().problem();
+    Optional<String> smallHeap = settings.heapShare().checkHeapSize();
     if (smallHeap.isPresent()) {
       return new Stop(ExitCode.USAGE, smallHeap.get());
     }
-    Optional<String> full = StartSpace.shortage(home, freeSpace);
+    Optional<String> full = StartSpace.findShortage(home, freeSpace);
     if (full.isPresent()) {
       return new Stop(ExitCode.NO_ROOM, full.get());
     }
     RestSettings rest;
     try {
-      rest = restSettings();
+      rest = readRestSettings();
     } catch (OperatorError e) {
       return new Stop(ExitCode.USAGE, String.valueOf(e.getMessage()));
     }
@@ -238,10 +240,10 @@ final class NodeProcess {
     if (indexesAccounts()) {
       new HomeConversion(disk, home.archive()).runForReader();
     }
-    disk.mkdirs(AtomicFile.directory(home.recentLog()));
+    disk.mkdirs(AtomicFile.parentOf(home.recentLog()));
     LogAppender.copyTo(home.recentLog());
     ProcessReport.saveSettings(config);
-    ProcessLog.starting(
+    ProcessLog.logStarting(
         context.build(),
         config,
         network,
@@ -250,8 +252,8 @@ final class NodeProcess {
     Thread.ofPlatform().daemon().name("http-preload").start(HttpServer::preload);
     // LevelDB would not sync the directory's name, so a power cut could take the whole journal.
     disk.mkdirs(home.journal());
-    disk.syncDirectory(AtomicFile.directory(home.journal()));
-    LevelEngine.current().prepare(home.journal());
+    disk.syncDirectory(AtomicFile.parentOf(home.journal()));
+    LevelEngine.current().loadAndRepair(home.journal());
     disk.mkdirs(home.temporary());
     System.setProperty("java.io.tmpdir", home.temporary().toString());
     CompletableFuture<Void> signatures =
@@ -259,40 +261,40 @@ final class NodeProcess {
             NodeProcess::loadNativeSignatures,
             Thread.ofPlatform().daemon().name("native-load")::start);
     NodeTls tls = NodeTls.of(nodeKey);
-    PeerSettings peers = settings.peers(peerPort(), tls, wiring);
+    PeerSettings peers = settings.peerSettings(reservePeerPort(), tls, wiring);
     FreeSpaceMonitor space = new FreeSpaceMonitor(home, freeSpace);
-    NodeSetup setup = setup(peers, recovered, space);
+    NodeSetup setup = createSetup(peers, recovered, space);
     ActorSystem<Node.Command> system =
-        ActorSystem.create(Node.create(setup), "adn", settings.akka(home));
-    shutdown.follow(system);
+        ActorSystem.create(Node.create(setup), "adn", settings.actorSystemSetup(home));
+    shutdown.registerHooks(system);
     space.start(system, shortage -> shutdown.begin(ExitCode.NO_ROOM, shortage));
-    try (Underway starting = Underway.longWork("the start of the node")) {
+    try (Underway starting = Underway.beginLongWork("the start of the node")) {
       signatures.join();
-      open(system, setup, rest);
+      openPorts(system, setup, rest);
     } catch (BindFailure e) {
-      return unopened(
+      return abortStart(
           system, new Stop(e.exitCode(), PublicText.of("a port cannot be opened").withDetails(e)));
     } catch (CompletionException e) {
-      return unopened(system, unopened(e));
+      return abortStart(system, toStartFailure(e));
     } catch (IOException | RuntimeException e) {
       // Akka would take the process's exit for a signal, and the journal would say so.
-      Stop own = asReported(e);
-      Stop first = unopened(system, own);
+      Stop own = toStopReason(e);
+      Stop first = abortStart(system, own);
       if (first.equals(own)) {
         throw e;
       }
       return first;
     }
     try (HeapWatchdog watch =
-        HeapWatchdog.start(line -> ProcessLog.halting(HeapWatchdog.EXIT_CODE, line))) {
+        HeapWatchdog.start(line -> ProcessLog.logExitAndFlush(HeapWatchdog.EXIT_CODE, line))) {
       Stop why = shutdown.await();
-      end(system);
+      terminateAndCleanUp(system);
       return why;
     }
   }
 
   /** Reads the public port's settings. An expired certificate must not keep a validator down. */
-  private RestSettings restSettings() {
+  private RestSettings readRestSettings() {
     RestSettings rest = RestSettings.of(config);
     rest.tls()
         .map(PemTls::expiry)
@@ -316,7 +318,7 @@ final class NodeProcess {
     }
   }
 
-  private int peerPort() throws IOException {
+  private int reservePeerPort() throws IOException {
     if (config.p2p().port() != 0) {
       return config.p2p().port();
     }
@@ -325,7 +327,7 @@ final class NodeProcess {
   }
 
   /** Starts an orderly shutdown. If one is already in progress, its reason is kept. */
-  void end(Stop why) {
+  void beginShutdown(Stop why) {
     shutdown.begin(why);
   }
 
@@ -334,13 +336,13 @@ final class NodeProcess {
    * case returns a stop with {@link ExitCode#NO_ROOM}, which shows that the node can be restarted
    * once space is freed.
    */
-  private Stop fullOr(Stop why) {
+  private Stop attributeToFullDisk(Stop why) {
     // With UNREACHABLE, the full disk is that of a clustered validator's database.
     if (why.exitCode() == ExitCode.DONE || why.exitCode() == ExitCode.UNREACHABLE) {
       return why;
     }
     return freeSpace
-        .explain(why.reason())
+        .explainWriteFailure(why.reason())
         .map(line -> new Stop(ExitCode.NO_ROOM, line))
         .orElse(why);
   }
@@ -349,9 +351,9 @@ final class NodeProcess {
    * Stops a node that could not open its ports, and returns the reason for stopping. That is {@code
    * why}, unless a shutdown had already begun for another reason.
    */
-  private Stop unopened(ActorSystem<Node.Command> system, Stop why) {
+  private Stop abortStart(ActorSystem<Node.Command> system, Stop why) {
     shutdown.begin(why);
-    end(system);
+    terminateAndCleanUp(system);
     return shutdown.await();
   }
 
@@ -359,7 +361,7 @@ final class NodeProcess {
    * Converts an exception during startup into a reason for stopping the node. Its exit code is
    * {@link ExitCode#FAILURE}, after which a service manager may restart the node.
    */
-  private static Stop unopened(CompletionException failure) {
+  private static Stop toStartFailure(CompletionException failure) {
     Throwable cause = failure.getCause() == null ? failure : failure.getCause();
     return new Stop(
         ExitCode.FAILURE,
@@ -367,10 +369,12 @@ final class NodeProcess {
   }
 
   /** Returns the exit code and the words with which {@code adn start} reports an exception. */
-  private static Stop asReported(Exception failure) {
+  private static Stop toStopReason(Exception failure) {
     OperatorError told =
         OperatorErrors.of(
-            failure instanceof DiskFailure ofDisk ? StartCommand.asWhileRunning(ofDisk) : failure);
+            failure instanceof DiskFailure ofDisk
+                ? StartCommand.toSafetyStopIfDiskFault(ofDisk)
+                : failure);
 
     String details = String.join(" ", told.lines()).replaceFirst("\\.$", "");
     return failure instanceof Stopping known
@@ -378,11 +382,12 @@ final class NodeProcess {
         : new Stop(told.exitCode(), details);
   }
 
-  private void open(ActorSystem<Node.Command> system, NodeSetup setup, RestSettings restSettings)
+  private void openPorts(
+      ActorSystem<Node.Command> system, NodeSetup setup, RestSettings restSettings)
       throws IOException {
     PeerSettings peers = setup.peers();
     Node.Services services =
-        answered(
+        awaitReply(
             system,
             Replies.<Node.Command, Node.Services>ask(
                 system, Node.AskServices::new, TIMEOUT, system.scheduler()));
@@ -411,13 +416,13 @@ final class NodeProcess {
                 new ParameterStore(disk, home),
                 archive,
                 Stream.of(home, home.archive())
-                    .flatMap(place -> ChainDirectory.dropped(disk, place).stream())
+                    .flatMap(place -> ChainDirectory.readDroppedPairs(disk, place).stream())
                     .toList(),
                 cluster.map(ClusterWiring::journal).orElse(UnaryOperator.identity())));
     HttpPorts.Opened ports =
         new HttpPorts(context, config, home, shutdown, wiring.http())
             .open(system, node, cluster.map(ClusterWiring::holder), restSettings);
-    ProcessLog.listening(
+    ProcessLog.logListening(
         network, peers.listen(), config.rest().scheme() + ports.rest(), restSettings.hasConsole());
     cluster.ifPresent(
         links ->
@@ -430,7 +435,7 @@ final class NodeProcess {
    * Waits for an actor's reply. Fails if the actor system terminates, because ask timeouts no
    * longer fire then.
    */
-  private static <T> T answered(ActorSystem<Node.Command> system, CompletionStage<T> question) {
+  private static <T> T awaitReply(ActorSystem<Node.Command> system, CompletionStage<T> question) {
     CompletableFuture<T> answer = question.toCompletableFuture();
     system
         .getWhenTerminated()
@@ -441,13 +446,13 @@ final class NodeProcess {
     return answer.join();
   }
 
-  private void end(ActorSystem<Node.Command> system) {
+  private void terminateAndCleanUp(ActorSystem<Node.Command> system) {
     try {
-      shutdown.end(system);
+      shutdown.terminateAndAwait(system);
       anchor.close();
 
-      if (watchdog.stuck().isEmpty()) { // a hung disk must not prevent the exit
-        Files.deleteIfExists(home.admin());
+      if (watchdog.whyStuck().isEmpty()) { // a hung disk must not prevent the exit
+        Files.deleteIfExists(home.adminFile());
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -460,11 +465,15 @@ final class NodeProcess {
     return config.settings().get(ConfigKeys.ACCOUNT_INDEX).orElse(self.isEmpty());
   }
 
-  private NodeSetup setup(PeerSettings peers, List<PublicText> recovered, FreeSpaceMonitor space) {
+  private NodeSetup createSetup(
+      PeerSettings peers, List<PublicText> recovered, FreeSpaceMonitor space) {
     ProposalBudget budget =
         new ProposalBudget(
             config.settings().get(ConfigKeys.PROPOSAL_MIB),
-            () -> new FreeSpaceCheck(home.state(), freeSpace.warnBelowMib()).warning().isPresent());
+            () ->
+                new FreeSpaceCheck(home.state(), freeSpace.warnBelowMib())
+                    .findLowSpaceWarning()
+                    .isPresent());
     NodeEnvironment environment =
         new NodeEnvironment(disk, home, verifier, Optional.empty(), pins)
             .withKeys(validator)
@@ -473,11 +482,11 @@ final class NodeProcess {
             .with(IpfsKeys.gateways(config.settings(), context.shell().environment()));
     // A cluster's machine keeps its own records in follower/, which has no keys.
     List<PublicKey> own =
-        self.isPresent() ? config.home().validatorKeyFiles().publicKeys() : List.of();
+        self.isPresent() ? config.home().validatorKeyFiles().readPublicKeys() : List.of();
     var names = new AtomicReference<>(ValidatorNames.NONE.withOwn(own));
     Journaling journaling =
         new Journaling(context.codecs(), clock, anchor, states)
-            .datedBy(environment.stores())
+            .withBlockTimesFrom(environment.stores())
             .withListener(
                 new JournalLog(
                     context.codecs(),
@@ -491,7 +500,7 @@ final class NodeProcess {
         new FollowRule(
             config.settings().get(ConfigKeys.GENESIS_FOLLOW) == NodeConfig.Follow.SUCCESSION,
             self,
-            context::runs,
+            context::canRun,
             cluster.map(ClusterWiring::line),
             isArchive),
         peers,
@@ -517,7 +526,7 @@ final class NodeProcess {
             shutdown::begin),
         context.build().kind().label(),
         context.build().version(),
-        new NodeStart(settings.digest(), settings::changedKeys, recovered),
+        new NodeStart(settings.digest(), settings::storeAndListChangedKeys, recovered),
         () -> cluster.map(links -> links.seat().get()),
         space::volumes,
         watchdog,

@@ -42,14 +42,14 @@ final class NodeShutdown {
   }
 
   /** Returns the reason for a stop from outside, which names the signal if there was one. */
-  static Stop toldToStop() {
+  static Stop externalStopReason() {
     return new Stop(
         ExitCode.DONE,
         StopSignal.received().map(StopSignal::describeStop).orElse(PublicText.of("told to stop")));
   }
 
   /** Gives a holder a moment to end its term before the stop is journaled. */
-  void after(CompletableFuture<Done> end) {
+  void delayUntil(CompletableFuture<Done> end) {
     termEnded = end;
   }
 
@@ -80,7 +80,7 @@ final class NodeShutdown {
    * Registers hooks that begin the node's shutdown when the process gets a signal or the actor
    * system terminates. The hooks also write the reason to the journal.
    */
-  void follow(ActorSystem<Node.Command> system) {
+  void registerHooks(ActorSystem<Node.Command> system) {
     CoordinatedShutdown phases = CoordinatedShutdown.get(system);
     phases.addTask(
         CoordinatedShutdown.PhaseBeforeServiceUnbind(),
@@ -90,7 +90,7 @@ final class NodeShutdown {
                 .copy()
                 .completeOnTimeout(
                     Done.getInstance(), SEAT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-                .thenCompose(done -> journal(system)));
+                .thenCompose(done -> journalStopReason(system)));
     phases.addTask(
         CoordinatedShutdown.PhaseActorSystemTerminate(),
         "reason-to-end",
@@ -98,7 +98,7 @@ final class NodeShutdown {
           begin(reasonOf(phases));
           // After a signal, the process ends with these phases. Other stops are logged on exit.
           if (await().exitCode() == ExitCode.DONE) {
-            ProcessLog.ended(ExitCode.DONE, await().reason());
+            ProcessLog.logExit(ExitCode.DONE, await().reason());
           }
           return CompletableFuture.completedFuture(Done.getInstance());
         });
@@ -110,7 +110,7 @@ final class NodeShutdown {
    * Closes an HTTP port early in the shutdown, while the actors can still serve requests in
    * progress.
    */
-  void closeFirst(ActorSystem<Node.Command> system, HttpPort server) {
+  void closeOnShutdown(ActorSystem<Node.Command> system, HttpPort server) {
     CoordinatedShutdown.get(system)
         .addTask(
             CoordinatedShutdown.PhaseServiceUnbind(),
@@ -125,7 +125,7 @@ final class NodeShutdown {
   }
 
   /** Terminates the actor system and waits for it. */
-  void end(ActorSystem<Node.Command> system)
+  void terminateAndAwait(ActorSystem<Node.Command> system)
       throws InterruptedException, ExecutionException, TimeoutException {
     system.terminate();
     system.getWhenTerminated().toCompletableFuture().get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
@@ -139,7 +139,7 @@ final class NodeShutdown {
     boolean signal =
         phases.getShutdownReason().filter(CoordinatedShutdown.jvmExitReason()::equals).isPresent();
     return signal
-        ? toldToStop()
+        ? externalStopReason()
         : new Stop(ExitCode.FAILURE, PublicText.of("the actor system terminated unexpectedly"));
   }
 
@@ -147,7 +147,7 @@ final class NodeShutdown {
    * Writes the reason for stopping to the journal. An unresponsive journal does not block the
    * shutdown.
    */
-  private CompletionStage<Done> journal(ActorSystem<Node.Command> system) {
+  private CompletionStage<Done> journalStopReason(ActorSystem<Node.Command> system) {
     Stop why = hasBegun() ? await() : reasonOf(CoordinatedShutdown.get(system));
     return Replies.<Node.Command, Done>ask(
             system, replyTo -> new Node.Ending(why, replyTo), JOURNAL_TIMEOUT, system.scheduler())

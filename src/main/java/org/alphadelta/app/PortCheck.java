@@ -32,7 +32,7 @@ final class PortCheck {
     require(ConfigKeys.P2P_PORT, config.p2p().host(), config.p2p().port(), wait);
     require(ConfigKeys.REST_PORT, config.rest().host(), config.rest().port(), wait);
     require(ConfigKeys.ADMIN_PORT, LOOPBACK, config.settings().get(ConfigKeys.ADMIN_PORT), wait);
-    if (config.clustered()) {
+    if (config.isClustered()) {
       String host = config.settings().get(ClusterKeys.HOST);
       require(ClusterKeys.PORT, host, config.settings().get(ClusterKeys.PORT), wait);
     }

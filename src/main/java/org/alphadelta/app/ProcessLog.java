@@ -24,7 +24,7 @@ final class ProcessLog {
    * output becomes log lines, including the reason why a start is refused.
    */
   static int run(CommandLine start, String... args) {
-    start.setExecutionExceptionHandler((failure, failed, parsed) -> report(failure));
+    start.setExecutionExceptionHandler((failure, failed, parsed) -> logFailure(failure));
     CapturedOutput.install();
     watchSignals(LogCode.NODE_STOPPING);
     return start.execute(args);
@@ -44,18 +44,18 @@ final class ProcessLog {
     LogAppender.flush();
   }
 
-  private static int report(Exception failure) {
+  private static int logFailure(Exception failure) {
     OperatorError told = OperatorErrors.of(failure);
     if (told.exitCode() == ExitCode.FAILURE && !(failure instanceof OperatorError)) {
       LogCode.NODE_FAILED.with("exit_code", told.exitCode()).log("{}", told.getMessage(), failure);
     } else {
-      told.lines().forEach(line -> ended(told.exitCode(), line));
+      told.lines().forEach(line -> logExit(told.exitCode(), line));
     }
     return told.exitCode();
   }
 
   /** {@code validator} is the validator that the node belongs to, even if it does not sign. */
-  static void starting(
+  static void logStarting(
       BuildInfo build,
       NodeConfig config,
       NetworkId network,
@@ -81,7 +81,7 @@ final class ProcessLog {
             config.home().root());
   }
 
-  static void listening(NetworkId network, ListenAddress p2p, String rest, boolean hasConsole) {
+  static void logListening(NetworkId network, ListenAddress p2p, String rest, boolean hasConsole) {
     String console = hasConsole ? ", web console " + rest + "/" : "";
     LogCode.NODE_LISTENING
         .with("network", network)
@@ -91,8 +91,8 @@ final class ProcessLog {
   }
 
   /** Logs why the node has ended, after any pending counts. */
-  static void ended(int exitCode, String reason) {
-    LogAppender.reportCounts();
+  static void logExit(int exitCode, String reason) {
+    LogAppender.reportSuppressedCounts();
     boolean isPlanned = exitCode == ExitCode.DONE || exitCode == ExitCode.OTHER_BUILD;
     (isPlanned ? LogCode.NODE_STOPPED : LogCode.NODE_FAILED)
         .with("exit_code", exitCode)
@@ -100,8 +100,8 @@ final class ProcessLog {
   }
 
   /** Logs why the process is about to halt, and waits briefly until the line is written. */
-  static void halting(int exitCode, String reason) {
-    ended(exitCode, reason);
+  static void logExitAndFlush(int exitCode, String reason) {
+    logExit(exitCode, reason);
     LogAppender.flush();
   }
 }

@@ -26,7 +26,7 @@ final class ProcessReport {
 
   static AccessApi.ProcessJson collect(BuildInfo build, NodeConfig config) {
     return new AccessApi.ProcessJson(
-        Json.tree(build).toPrettyString(),
+        Json.toTree(build).toPrettyString(),
         listSettings(config),
         listThreads(),
         readLog(config.home()));

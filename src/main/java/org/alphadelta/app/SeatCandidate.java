@@ -88,22 +88,23 @@ final class SeatCandidate {
    * Waits until the seat (the right to sign) is free and takes it. Then waits until this machine
    * has all blocks that the previous signing machine had.
    */
-  Taken take() throws InterruptedException {
+  Taken awaitAndTakeSeat() throws InterruptedException {
     String said = "";
     while (true) {
-      SeatWatch.Call call = machines.await(); // its failures are final
+      SeatWatch.Call call = machines.awaitCall(); // its failures are final
       try {
         switch (call) {
           case SeatWatch.Free free -> {
             // Without a genesis, the holder would wait for an attestation that only it could sign.
-            if (disk.exists(home.current())) {
-              return caughtUp(database.take(validator.identity(), free), free.reason());
+            if (disk.exists(home.currentPairFile())) {
+              return catchUpOrGiveUpSeat(
+                  database.takeSeat(validator.identity(), free), free.reason());
             }
           }
           case SeatWatch.Paused paused when database.hasRemoteSigner() -> resumeWithSigner(paused);
           case SeatWatch.Remind remind -> {
-            try (HeldSeat seat = database.take(validator.identity(), remind.look())) {
-              share(seat).remind();
+            try (HeldSeat seat = database.takeSeat(validator.identity(), remind.look())) {
+              sharedHome(seat).restoreLostSignatures();
               LogCode.SEAT_SIGNATURES_CHECKED.log(
                   "compared the database with the signatures of this machine ("
                       + remind.doubt()
@@ -138,10 +139,10 @@ final class SeatCandidate {
         || clock.millis() < retryAtMillis) {
       return;
     }
-    Map<ChainId, PolkaCertificate> needed = soleLocks();
+    Map<ChainId, PolkaCertificate> needed = fetchSoleValidatorLocks();
     Optional<ChainId> lacking;
-    try (HeldSeat seat = database.take(validator.identity(), paused.look())) {
-      lacking = share(seat).resumeWithSigner(needed);
+    try (HeldSeat seat = database.takeSeat(validator.identity(), paused.look())) {
+      lacking = sharedHome(seat).resumeWithSigner(needed);
     }
     if (lacking.isPresent()) {
       retryAtMillis = clock.millis() + ALL_TURNS.toMillis();
@@ -159,21 +160,24 @@ final class SeatCandidate {
    * committee, the others have such a block or decide another (consensus rule 23). Only the lock
    * shows the committee's size, because this machine may be behind.
    */
-  private Map<ChainId, PolkaCertificate> soleLocks() throws IOException, InterruptedException {
+  private Map<ChainId, PolkaCertificate> fetchSoleValidatorLocks()
+      throws IOException, InterruptedException {
     Map<ChainId, PolkaCertificate> locks = new LinkedHashMap<>();
     SignerChannels signer = SignerChannels.of(Optional.of(validator)).orElseThrow();
-    Optional<GenesisPairId> current = new ChainPointer(disk, home.follower()).read();
+    Optional<GenesisPairId> current = new ChainPointer(disk, home.machineLayout()).read();
     try {
-      for (GenesisPair pair : ChainDirectory.all(disk, home.follower())) {
+      for (GenesisPair pair : ChainDirectory.readAllPairs(disk, home.machineLayout())) {
         if (current.filter(id -> id.isLaterThan(pair.id())).isPresent()) {
           continue;
         }
         for (ChainKind kind : ChainKind.values()) {
           signer
-              .lock(pair.of(kind).header(), pair.committee())
+              .fetchLock(pair.of(kind).header(), pair.committee())
               .get()
               .filter(
-                  lock -> lock.signatures().size() == 1 && lock.height() > stored(pair.id(), kind))
+                  lock ->
+                      lock.signatures().size() == 1
+                          && lock.height() > storedHeight(pair.id(), kind))
               .ifPresent(lock -> locks.put(pair.id().chain(kind), lock));
         }
       }
@@ -183,39 +187,39 @@ final class SeatCandidate {
     return locks;
   }
 
-  private long stored(GenesisPairId pair, ChainKind kind) {
-    return Optional.ofNullable(machines.heights().heights().get(pair.chain(kind)))
-        .orElseGet(() -> StoredBlocks.height(home.blocks(pair, kind)));
+  private long storedHeight(GenesisPairId pair, ChainKind kind) {
+    return Optional.ofNullable(machines.heights().storedHeights().get(pair.chain(kind)))
+        .orElseGet(() -> StoredBlocks.readHeight(home.blocks(pair, kind)));
   }
 
-  private SharedHome share(HeldSeat seat) {
+  private SharedHome sharedHome(HeldSeat seat) {
     return new SharedHome(disk, home, seat);
   }
 
-  private Taken caughtUp(HeldSeat seat, String reason) throws InterruptedException {
-    SharedHome shared = share(seat);
+  private Taken catchUpOrGiveUpSeat(HeldSeat seat, String reason) throws InterruptedException {
+    SharedHome shared = sharedHome(seat);
     try {
-      if (!shared.copyUnlessTooLate()) {
-        machines.lacks("it lacks the source chains of an unfinished upgrade");
-        seat.giveUp();
+      if (!shared.trySyncFromDatabase()) {
+        machines.markNotReady("it lacks the source chains of an unfinished upgrade");
+        seat.release();
         Thread.sleep(OTHERS_FIRST);
-        throw seat.lose(
+        throw seat.closeAsLost(
             PublicText.of("a machine that has the source chains must finish the upgrade"));
       }
       for (int poll = 1;
           !shared.hasGenesis(validator.identity())
-              || !shared.hasBlocks(machines.heights().heights());
+              || !shared.hasBlocks(machines.heights().storedHeights());
           poll++) {
-        seat.check();
+        seat.pollMoveRequest();
         Thread.sleep(CATCH_UP);
         if (poll % MAX_CATCH_UP_POLLS == 0) {
-          machines.lacks("it lacks a genesis or blocks that the previous holder had");
-          seat.giveUp();
+          machines.markNotReady("it lacks a genesis or blocks that the previous holder had");
+          seat.release();
           LogCode.SEAT_GIVEN_UP.log(
               "this machine has given up the seat: it lacks a genesis or blocks that the "
                   + "previous holder had");
           Thread.sleep(OTHERS_FIRST);
-          seat.check();
+          seat.pollMoveRequest();
         }
       }
       return new Taken(seat, shared, reason);
@@ -224,10 +228,10 @@ final class SeatCandidate {
       throw e;
     } catch (RuntimeException e) {
       try (seat) {
-        seat.check(); // losing the seat can surface as a disk failure
+        seat.pollMoveRequest(); // losing the seat can surface as a disk failure
       }
       if (e instanceof DiskFailure) {
-        machines.diskFailed();
+        machines.recordDiskFailure();
       }
       throw e;
     }

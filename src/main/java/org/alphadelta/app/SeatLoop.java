@@ -89,8 +89,8 @@ final class SeatLoop {
    * Runs until the node stops. After {@code signal}, a holder picks a moment that costs no vote.
    */
   void start(CompletionStage<Done> signal) {
-    SeatJournal.load(node.system());
-    shutdown.after(ended);
+    SeatJournal.startPlugin(node.system());
+    shutdown.delayUntil(ended);
     shutdown.onBegin(this::stop);
     signal.thenRun(this::stop);
     thread.start();
@@ -98,11 +98,11 @@ final class SeatLoop {
 
   private synchronized void stop() {
     stopping = true;
-    machines.stopping();
+    machines.markStopping();
     wakeUps.release();
     if (isCandidate) {
       // The reason comes first, because an interrupted read looks like a failure of the disk.
-      shutdown.begin(NodeShutdown.toldToStop());
+      shutdown.begin(NodeShutdown.externalStopReason());
       thread.interrupt();
     }
   }
@@ -118,15 +118,15 @@ final class SeatLoop {
     try {
       while (true) {
         setCandidate(true);
-        SeatCandidate.Taken taken = candidate.take();
+        SeatCandidate.Taken taken = candidate.awaitAndTakeSeat();
         try (HeldSeat seat = taken.seat()) {
           setCandidate(false);
-          seat.lost().thenAccept(this::logLoss);
-          prepare(taken).ifPresent(this::hold);
+          seat.whenLost().thenAccept(this::logLoss);
+          prepareHolderTerm(taken).ifPresent(this::holdSeat);
         }
       }
     } catch (InterruptedException e) {
-      shutdown.begin(NodeShutdown.toldToStop());
+      shutdown.begin(NodeShutdown.externalStopReason());
     } catch (RuntimeException | Error failure) {
       shutdown.begin(reasonOf(failure));
     } finally {
@@ -135,58 +135,59 @@ final class SeatLoop {
   }
 
   /** The standby's term goes on meanwhile, because it uses other files. */
-  private Optional<HolderTerm> prepare(SeatCandidate.Taken taken) {
+  private Optional<HolderTerm> prepareHolderTerm(SeatCandidate.Taken taken) {
     try {
       return Optional.of(new HolderTerm(node, taken, journal));
     } catch (RuntimeException failure) {
-      stopUnlessLost(taken.seat(), reasonOf(failure));
+      stopUnlessSeatLost(taken.seat(), reasonOf(failure));
       return Optional.empty();
     }
   }
 
   /** Replaces the standby's term with the holder's, and in the end with a standby's again. */
-  private void hold(HolderTerm holder) {
+  private void holdSeat(HolderTerm holder) {
     HeldSeat seat = holder.seat();
     String successor = SeatHandoff.ANY;
     try {
-      if (awaitEnd(node.endTerm(PublicText.of("taking the seat"), false))) {
-        successor = sign(holder);
+      if (awaitTermEnd(node.endTerm(PublicText.of("taking the seat"), false))) {
+        successor = runTermUntilHandover(holder);
       }
     } catch (RuntimeException failure) {
       holder.fail(reasonOf(failure));
     }
-    holder.failure().ifPresent(why -> stopUnlessLost(seat, why));
+    holder.failure().ifPresent(why -> stopUnlessSeatLost(seat, why));
     Optional<PublicText> lost = seat.whyLost();
-    PublicText reason = lost.orElse(whyLeaving(successor));
+    PublicText reason = lost.orElse(handoverReason(successor));
     if (lost.isEmpty()) {
       handOver(holder, successor, reason);
       if (!shutdown.hasBegun() && !SeatHandoff.ANY.equals(successor)) {
         Uninterruptibles.sleepUninterruptibly(NEW_HOLDER_FIRST);
       }
     }
-    if (awaitEnd(holder.end(reason, true))) {
-      begin(node.setup().firstTerm());
+    if (awaitTermEnd(holder.end(reason, true))) {
+      beginTerm(node.setup().firstTerm());
     }
   }
 
-  private void begin(Term term) {
-    machines.newTerm();
+  private void beginTerm(Term term) {
+    machines.resetForNewTerm();
     node.system().tell(new Node.BeginTerm(term));
   }
 
   /** Begins the holder's term, and returns the next holder when the term should end. */
-  private String sign(HolderTerm holder) {
+  private String runTermUntilHandover(HolderTerm holder) {
     HeldSeat seat = holder.seat();
-    seat.check();
+    seat.pollMoveRequest();
     LogCode.SEAT_TAKEN.log("this machine holds the seat at epoch " + seat.seat().epoch());
-    holder.onTrouble(wakeUps::release);
-    begin(holder.term());
-    Runnable unbind = others.serve(seat.seat().epoch(), seat::isHeld, node.admin()::answer);
+    holder.whenFailedOrSeatLost(wakeUps::release);
+    beginTerm(holder.term());
+    Runnable unbind =
+        others.serveAdminRequests(seat.seat().epoch(), seat::isHeld, node.admin()::handleForwarded);
     try {
-      SeatRequests.journal(seat, node.admin()::auditAsHolder);
+      SeatRequests.moveToJournal(seat, node.admin()::auditAsHolder);
       SeatHandoff handoff = new SeatHandoff(MonotonicClock.system());
       while (holder.failure().isEmpty() && !shutdown.hasBegun()) {
-        Optional<String> successor = poll(holder, handoff);
+        Optional<String> successor = pollForSuccessor(holder, handoff);
         if (successor.isPresent()) {
           return successor.get();
         }
@@ -196,7 +197,7 @@ final class SeatLoop {
       }
       return SeatHandoff.ANY;
     } finally {
-      machines.heights().onStored(() -> {});
+      machines.heights().setBlockListener(() -> {});
       unbind.run();
     }
   }
@@ -205,36 +206,37 @@ final class SeatLoop {
    * Returns the next holder if it is time to hand the seat over, because of a move, a signal or a
    * key that cannot sign. Throws {@link SeatLost} if it is too late for that.
    */
-  private Optional<String> poll(HolderTerm holder, SeatHandoff handoff) {
+  private Optional<String> pollForSuccessor(HolderTerm holder, SeatHandoff handoff) {
     HeldSeat seat = holder.seat();
-    machines.requireFit();
-    Optional<PublicText> second = machines.secondPrimary();
+    machines.rethrowPollFailure();
+    Optional<PublicText> second = machines.describeSecondPrimary();
     if (second.isPresent()) {
-      seat.giveUp();
-      throw seat.lose(second.get());
+      seat.release();
+      throw seat.closeAsLost(second.get());
     }
     boolean stop = stopping;
-    boolean leaving = seat.check() || stop;
-    Optional<String> obstacle = machines.obstacle();
+    boolean leaving = seat.pollMoveRequest() || stop;
+    Optional<String> obstacle = machines.whyKeysCannotSign();
     List<SeatHandoff.Standby> standbys =
-        leaving || obstacle.isPresent() ? seat.standbys(machines::runs) : List.of();
-    Optional<String> able = handoff.rescuer(obstacle.isPresent(), standbys);
+        leaving || obstacle.isPresent() ? seat.readStandbys(machines::isRunning) : List.of();
+    Optional<String> able = handoff.chooseRescuer(obstacle.isPresent(), standbys);
     if (able.isPresent()) {
       LogCode.SEAT_MOVED.log(
           "moving the seat to machine {}, because {}", able.get(), obstacle.orElseThrow());
       return able;
     }
     MemberHeights heights = machines.heights();
-    heights.onStored(leaving ? wakeUps::release : () -> {}); // a lull begins with a block
-    return handoff.successor(stop, standbys, heights.isLull(holder.term().keys().orElseThrow()));
+    heights.setBlockListener(leaving ? wakeUps::release : () -> {}); // a lull begins with a block
+    return handoff.chooseSuccessor(
+        stop, standbys, heights.isGoodTimeForHandover(holder.term().keys().orElseThrow()));
   }
 
-  private PublicText whyLeaving(String successor) {
+  private PublicText handoverReason(String successor) {
     if (shutdown.hasBegun()) {
       return shutdown.await().why();
     }
     return stopping
-        ? NodeShutdown.toldToStop().why()
+        ? NodeShutdown.externalStopReason().why()
         : PublicText.of("handing the seat to machine %s", PublicText.vouchFor(successor));
   }
 
@@ -243,8 +245,8 @@ final class SeatLoop {
     LogCode.SEAT_LEAVING.log("this machine stops signing, to hand the seat over");
     waitAtMost(PATIENCE, holder.end(reason, false));
     try (HeldSeat seat = holder.seat()) {
-      holder.failure().ifPresent(why -> stopUnlessLost(seat, why)); // its last writes count too
-      seat.giveUpTo(successor);
+      holder.failure().ifPresent(why -> stopUnlessSeatLost(seat, why)); // its last writes count too
+      seat.releaseTo(successor);
       LogCode.SEAT_GIVEN_UP.log("this machine has given up the seat");
     } catch (SeatLost logged) {
       // The seat is free all the same.
@@ -252,9 +254,9 @@ final class SeatLoop {
   }
 
   /** Without the seat, a failure may come from the next holder's work, or from a restore. */
-  private void stopUnlessLost(HeldSeat seat, Stop why) {
+  private void stopUnlessSeatLost(HeldSeat seat, Stop why) {
     if (why.exitCode() == ExitCode.UNREACHABLE) {
-      var unused = seat.lose(why.why());
+      var unused = seat.closeAsLost(why.why());
     } else if (seat.isHeld()) {
       shutdown.begin(why);
     }
@@ -272,20 +274,20 @@ final class SeatLoop {
    * Waits until a term has ended and nothing is stuck, so that the next term may begin. Returns
    * false if the node stops instead, as it must if a disk or an actor hangs for good.
    */
-  private boolean awaitEnd(CompletableFuture<Done> end) {
+  private boolean awaitTermEnd(CompletableFuture<Done> end) {
     // The watchdog sees no other sign of a term's actor that never stops.
-    try (Underway ending = Underway.actor("term")) {
-      while (!end.isDone() && goesOn()) {
+    try (Underway ending = Underway.beginActorWork("term")) {
+      while (!end.isDone() && continueOrStopIfHung()) {
         waitAtMost(POLL_INTERVAL, end);
       }
     }
-    while (node.setup().watchdog().stuck().isPresent() && goesOn()) {
+    while (node.setup().watchdog().whyStuck().isPresent() && continueOrStopIfHung()) {
       Uninterruptibles.sleepUninterruptibly(POLL_INTERVAL);
     }
-    return goesOn();
+    return continueOrStopIfHung();
   }
 
-  private boolean goesOn() {
+  private boolean continueOrStopIfHung() {
     Optional<Hang> fatal = node.setup().watchdog().hang().filter(Hang::isDead);
     if (fatal.isPresent()) {
       shutdown.begin(
@@ -294,7 +296,7 @@ final class SeatLoop {
               PublicText.of(
                   "the node cannot change its role, because %s. See %s",
                   PublicText.vouchFor(fatal.get().sentence()),
-                  PublicText.vouchFor(ConditionCode.NODE_STUCK.page()))));
+                  PublicText.vouchFor(ConditionCode.NODE_STUCK.runbookPath()))));
     }
     return !stopping && !shutdown.hasBegun();
   }
@@ -308,7 +310,7 @@ final class SeatLoop {
   }
 
   private void logLoss(PublicText why) {
-    if (machines.lost(why.toString())) {
+    if (machines.recordSeatLoss(why.toString())) {
       LogCode.SEAT_LOST.log(
           "this machine has lost the seat ({}) and now follows the chains without signing",
           why.detailed());

@@ -20,15 +20,17 @@ record SettingsMemory(Path file) {
    * Stores the settings, and returns the keys that have changed. Returns none if the file is
    * missing or unusable.
    */
-  List<String> replace(List<Settings.Entry> settings) {
+  List<String> storeAndListChanges(List<Settings.Entry> settings) {
     try {
       AtomicFile memory = AtomicFile.ownerOnly(file);
       String before = memory.read(MAX_BYTES).orElse(Bytes.EMPTY).utf8();
       memory.replace(
           Bytes.utf8(
-              settings.stream().map(SettingsMemory::line).collect(Collectors.joining("\n"))));
+              settings.stream()
+                  .map(SettingsMemory::formatHashLine)
+                  .collect(Collectors.joining("\n"))));
       return settings.stream()
-          .filter(one -> before.contains(one.key() + " ") && !before.contains(line(one)))
+          .filter(one -> before.contains(one.key() + " ") && !before.contains(formatHashLine(one)))
           .map(Settings.Entry::key)
           .toList();
     } catch (DiskFailure unusable) {
@@ -36,7 +38,7 @@ record SettingsMemory(Path file) {
     }
   }
 
-  private static String line(Settings.Entry setting) {
+  private static String formatHashLine(Settings.Entry setting) {
     return setting.key() + " " + Sha256.plain(Bytes.utf8(setting.shown())).hex();
   }
 }

@@ -90,21 +90,21 @@ final class StartCommand extends AdnCommand {
 
   @Override
   protected int run() throws IOException, ConfigException, KeyFileException {
-    LogAppender.use(
-        ConfigLoader.peek(
+    LogAppender.setFormat(
+        ConfigLoader.readOneOrDefault(
             new HomeLayout(home.path()), shell().environment(), ConfigKeys.LOG_FORMAT));
     HomeFiles.requireAccess(home.path());
-    SigningHold.of(new HomeLayout(home.path())).requireWhole();
+    SigningHold.of(new HomeLayout(home.path())).requireRestoreFinished();
     LateFiles.requireHome(new HomeLayout(home.path()));
-    HomeLayout layout = home.existing();
+    HomeLayout layout = home.requireHome();
     LateFiles.awaitUnlocked(layout, LogCode.NODE_WAITING::log);
     try {
-      return archive ? serve() : start();
+      return archive ? runArchiveNode() : runNode();
     } catch (StoreDamage damage) {
-      Optional<OperatorError> unmounted = LateFiles.explain(damage, layout);
+      Optional<OperatorError> unmounted = LateFiles.findUnmountedVolume(damage, layout);
       throw unmounted.isPresent() ? unmounted.get() : damage;
     } catch (DiskFailure failure) {
-      throw asWhileRunning(failure);
+      throw toSafetyStopIfDiskFault(failure);
     }
   }
 
@@ -112,7 +112,7 @@ final class StartCommand extends AdnCommand {
    * Gives a failing disk the exit code that it has in a running node. A wrong path, a full disk and
    * a cluster's database keep theirs.
    */
-  static RuntimeException asWhileRunning(DiskFailure failure) {
+  static RuntimeException toSafetyStopIfDiskFault(DiskFailure failure) {
     if (OperatorErrors.of(failure).exitCode() != ExitCode.FAILURE
         || Throwables.getCausalChain(failure).stream().anyMatch(SQLException.class::isInstance)) {
       return failure;
@@ -123,27 +123,27 @@ final class StartCommand extends AdnCommand {
             + ". Check the disk, and start the node again.");
   }
 
-  private int start() throws IOException, ConfigException, KeyFileException {
-    HomeLayout existing = home.existing();
-    NodeConfig config = HomeFiles.config(existing, context());
-    Optional<GenesisPairId> handedOver = MainnetHandover.handedOver(disk, existing);
+  private int runNode() throws IOException, ConfigException, KeyFileException {
+    HomeLayout existing = home.requireHome();
+    NodeConfig config = HomeFiles.loadConfig(existing, context());
+    Optional<GenesisPairId> handedOver = MainnetHandover.findMainnetPair(disk, existing);
     requireBuild(config, handedOver);
     if (config.role() == NodeRole.VALIDATOR) {
       SigningHold.of(existing).requireNone(); // before the keys, which a retired home may have lost
     }
     LateFiles.requireSecrets(config);
     awaitSpace(config, existing);
-    if (config.clustered() && handedOver.filter(handover(existing)::isDue).isPresent()) {
+    if (config.isClustered() && handedOver.filter(mainnetHandover(existing)::isDue).isPresent()) {
       try (HomeLock lock = HomeFiles.lock(existing)) {
         requireEngine(config, handedOver);
       }
       leaveCluster(config);
     }
-    return start(HomeFiles.config(existing, context()), handedOver);
+    return runNode(HomeFiles.loadConfig(existing, context()), handedOver);
   }
 
   private void requireEngine(NodeConfig config, Optional<GenesisPairId> handedOver) {
-    HomeEngine.require(
+    HomeEngine.loadAndRecord(
         disk, config, handedOver.map(GenesisPairId::network).orElse(config.network()));
   }
 
@@ -154,29 +154,34 @@ final class StartCommand extends AdnCommand {
     }
   }
 
-  private int start(NodeConfig config, Optional<GenesisPairId> handedOver)
+  private int runNode(NodeConfig config, Optional<GenesisPairId> handedOver)
       throws IOException, ConfigException, KeyFileException {
     HomeLayout existing = config.home();
-    Pins pinned = HomeFiles.pins(config);
+    Pins pinned = HomeFiles.readPins(config);
     try (HomeLock lock = HomeFiles.lock(existing)) {
       requireEngine(config, handedOver);
-      if (config.clustered()) {
+      if (config.isClustered()) {
 
         return startClustered(
-            config, handedOver.map(pair -> handover(existing).pins(pinned, pair)).orElse(pinned));
+            config,
+            handedOver
+                .map(pair -> mainnetHandover(existing).derivePins(pinned, pair))
+                .orElse(pinned));
       }
-      requireOnlyMachine(existing);
+      requireUnclusteredHome(existing);
       LateFiles.requireChains(existing);
-      List<PublicText> recovered = check(existing);
+      List<PublicText> recovered = checkAndRepairHome(existing);
       context()
           .requireBuildRuns(
-              handedOver.map(GenesisPairId::network).orElseGet(() -> HomeFiles.network(config)));
+              handedOver
+                  .map(GenesisPairId::network)
+                  .orElseGet(() -> HomeFiles.readCurrentNetwork(config)));
       PortCheck.requireFree(config, LogCode.NODE_WAITING::log);
-      KeyPair nodeKey = HomeFiles.nodeKey(config);
+      KeyPair nodeKey = HomeFiles.readNodeKey(config);
       try (KeySource source = KeySource.open(config, nodeKey)) {
 
-        HomeFiles.origin(config).ifPresent(SigningOrigin::require);
-        if (handedOver.filter(handover(existing)::isDue).isPresent()) {
+        HomeFiles.findSigningOrigin(config).ifPresent(SigningOrigin::requireKnown);
+        if (handedOver.filter(mainnetHandover(existing)::isDue).isPresent()) {
           new HomeConversion(disk, existing).run(false); // The handover opens the stores.
         }
         Retention retention = StartSettings.retention(config.settings());
@@ -185,9 +190,9 @@ final class StartCommand extends AdnCommand {
             handedOver
                 .map(
                     pair ->
-                        KeySource.whenSigned(
+                        KeySource.retryUntilSigned(
                             () ->
-                                handover(existing)
+                                mainnetHandover(existing)
                                     .run(pinned, pair, source.keys(), retention, now)))
                 .orElse(pinned);
         return new NodeProcess(
@@ -195,7 +200,7 @@ final class StartCommand extends AdnCommand {
                 new NodeProcess.Keys(nodeKey, source.keys()),
                 Optional.empty(),
                 wiring,
-                journaling -> Upgrades.succession(journaling, context()::runs))
+                journaling -> Upgrades.succession(journaling, context()::canRun))
             .run(recovered);
       }
     }
@@ -206,8 +211,8 @@ final class StartCommand extends AdnCommand {
    * The validator's latest signing state is in the shared database, so a node that used only local
    * files could double-sign.
    */
-  private void requireOnlyMachine(HomeLayout home) {
-    if (SharedRecords.isMachine(home)) {
+  private void requireUnclusteredHome(HomeLayout home) {
+    if (SharedRecords.isClustered(home)) {
       throw OperatorError.safetyStop(
           ClusterKeys.MACHINE.key()
               + " is not set, but "
@@ -228,9 +233,9 @@ final class StartCommand extends AdnCommand {
     Migration migration =
         new Migration(
             config.home(),
-            new Database(ClusterSettings.of(config), ClusterKey.reader(config)),
-            HomeFiles.validatorIdentity(config));
-    while (!tryToLeave(migration)) {
+            new Database(ClusterSettings.of(config), ClusterKey.lazyReader(config)),
+            HomeFiles.readValidatorId(config));
+    while (!tryLeaveCluster(migration)) {
       Uninterruptibles.sleepUninterruptibly(Duration.ofSeconds(1));
     }
     LogCode.CLUSTER_LEFT.log(
@@ -239,9 +244,9 @@ final class StartCommand extends AdnCommand {
   }
 
   /** Returns false during an outage of the database, which every start of a machine waits out. */
-  private static boolean tryToLeave(Migration migration) throws IOException {
+  private static boolean tryLeaveCluster(Migration migration) throws IOException {
     try {
-      migration.back();
+      migration.moveIntoHome();
       return true;
     } catch (OperatorError e) {
       if (e.exitCode() != ExitCode.UNREACHABLE) {
@@ -254,7 +259,7 @@ final class StartCommand extends AdnCommand {
 
   private int startClustered(NodeConfig config, Pins pins)
       throws IOException, ConfigException, KeyFileException {
-    KeyPair nodeKey = HomeFiles.nodeKey(config);
+    KeyPair nodeKey = HomeFiles.readNodeKey(config);
     try (KeySource source = KeySource.open(config, nodeKey)) {
       return ClusteredNode.run(
           context(), config, pins, new NodeProcess.Keys(nodeKey, source.keys()), wiring);
@@ -268,8 +273,8 @@ final class StartCommand extends AdnCommand {
    */
   private void requireBuild(NodeConfig config, Optional<GenesisPairId> handedOver) {
     BuildInfo build = context().build();
-    if (handedOver.filter(pair -> !build.kind().runs(pair.network())).isPresent()
-        && build.kind().runs(config.network())) {
+    if (handedOver.filter(pair -> !build.kind().canRun(pair.network())).isPresent()
+        && build.kind().canRun(config.network())) {
       throw new OperatorError(
           ExitCode.OTHER_BUILD,
           "this home was handed over and continues as "
@@ -283,10 +288,10 @@ final class StartCommand extends AdnCommand {
    * Runs an archive node, which uses none of the home's keys. It generates a temporary node key for
    * its peer connections.
    */
-  private int serve() throws IOException, ConfigException {
-    HomeLayout existing = home.existing();
+  private int runArchiveNode() throws IOException, ConfigException {
+    HomeLayout existing = home.requireHome();
     NodeConfig config =
-        HomeFiles.config(
+        HomeFiles.loadConfig(
             existing,
             Map.of(
                 ConfigKeys.ROLE.key(),
@@ -295,31 +300,32 @@ final class StartCommand extends AdnCommand {
                 NodeConfig.Follow.CHAIN.label()),
             context());
     context().requireBuildRuns(config.network());
-    Pins pinned = HomeFiles.pins(config);
+    Pins pinned = HomeFiles.readPins(config);
     awaitSpace(config, existing);
     try (HomeLock lock = HomeFiles.lock(existing)) {
       requireEngine(config, Optional.empty());
-      MainnetHandover handover = handover(existing);
-      Optional<GenesisPairId> served = handover.archived();
+      MainnetHandover handover = mainnetHandover(existing);
+      Optional<GenesisPairId> served = handover.findArchivePair();
       served.ifPresent(pair -> context().requireBuildRuns(pair.network()));
-      if (served.filter(pair -> disk.exists(existing.dropped(pair))).isPresent()) {
+      if (served.filter(pair -> disk.exists(existing.droppedMarker(pair))).isPresent()) {
         throw OperatorError.usage(
             "The chains of this archive were dropped, so it has nothing to serve. Disable its service.");
       }
-      List<PublicText> recovered = check(existing);
+      List<PublicText> recovered = checkAndRepairHome(existing);
       PortCheck.requireFree(config, LogCode.NODE_WAITING::log);
-      Pins proven = served.map(pair -> handover.pins(pinned, pair)).orElse(pinned);
+      Pins proven = served.map(pair -> handover.derivePins(pinned, pair)).orElse(pinned);
       Optional<GenesisPairId> earlier =
           handover
-              .cached()
+              .readCachedPairId()
               .filter(first -> served.filter(pair -> pair.isLaterThan(first)).isPresent());
-      Pins pins = earlier.map(first -> handover.pins(pinned, first)).orElse(proven);
+      Pins pins = earlier.map(first -> handover.derivePins(pinned, first)).orElse(proven);
       return new NodeProcess(
               new NodeProcess.Definition(context(), config, pins, true),
               new NodeProcess.Keys(KeyPair.generate(shell().random()), Optional.empty()),
               Optional.empty(),
               wiring,
-              journaling -> (node, environment) -> earlier.map(first -> swappedTo(served, node)))
+              journaling ->
+                  (node, environment) -> earlier.map(first -> archiveUpgradeStub(served, node)))
           .run(recovered);
     }
   }
@@ -329,19 +335,19 @@ final class StartCommand extends AdnCommand {
    * which only serves old chains and never upgrades. The stand-in tells the node once which Alpha
    * and Delta chains to open ({@code pair}), and ignores all messages.
    */
-  private static Behavior<UpgradeProtocol.Command> swappedTo(
+  private static Behavior<UpgradeProtocol.Command> archiveUpgradeStub(
       Optional<GenesisPairId> pair, ActorRef<UpgradeProtocol.Notification> node) {
     node.tell(new UpgradeProtocol.Recovered(pair));
     return Behaviors.ignore();
   }
 
-  private List<PublicText> check(HomeLayout layout) {
+  private List<PublicText> checkAndRepairHome(HomeLayout layout) {
     List<PublicText> recovered = StartCheck.run(disk, layout, context().codecs());
     recovered.forEach(line -> LogCode.STORAGE_RECOVERED.log(line.detailed()));
     return recovered;
   }
 
-  private MainnetHandover handover(HomeLayout layout) {
+  private MainnetHandover mainnetHandover(HomeLayout layout) {
     return new MainnetHandover(disk, layout, Ed25519.verifier());
   }
 }

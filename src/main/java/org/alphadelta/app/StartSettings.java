@@ -45,7 +45,7 @@ record StartSettings(CliContext context, NodeConfig config, KeyPair nodeKey) {
         config.settings().get(ConfigKeys.P2P_MAX_PEERS));
   }
 
-  PeerSettings peers(int port, NodeTls tls, NodeWiring wiring) {
+  PeerSettings peerSettings(int port, NodeTls tls, NodeWiring wiring) {
     Map<ListenAddress, Optional<PublicKey>> named = new LinkedHashMap<>();
     List<PeerAddress> sentries = config.settings().get(ConfigKeys.P2P_SENTRIES);
     for (PeerAddress peer : Iterables.concat(config.p2p().peers(), sentries)) {
@@ -55,7 +55,7 @@ record StartSettings(CliContext context, NodeConfig config, KeyPair nodeKey) {
         nodeKey,
         tls,
         new ListenAddress(config.p2p().host(), port),
-        config.p2p().advertised(port),
+        config.p2p().advertisedAddress(port),
         named,
         new SentrySettings(
             sentries.stream()
@@ -91,21 +91,21 @@ record StartSettings(CliContext context, NodeConfig config, KeyPair nodeKey) {
   }
 
   /** Returns the keys whose values have changed since the last call for this home. */
-  List<String> changedKeys() {
+  List<String> storeAndListChangedKeys() {
     return new SettingsMemory(config.home().root().resolve("run/settings"))
-        .replace(config.settings().entries()).stream()
+        .storeAndListChanges(config.settings().entries()).stream()
             // Version 0.2.0 stored the role "observer" for a standby.
-            .filter(key -> !(config.clustered() && key.equals(ConfigKeys.ROLE.key())))
+            .filter(key -> !(config.isClustered() && key.equals(ConfigKeys.ROLE.key())))
             .toList();
   }
 
-  ActorSystemSetup akka(HomeLayout home) {
+  ActorSystemSetup actorSystemSetup(HomeLayout home) {
     Map<String, Object> values = new LinkedHashMap<>();
     values.put("akka.persistence.journal.leveldb.dir", home.journal().toString());
     values.put(
         "akka.persistence.journal.leveldb.native", LevelEngine.current() == LevelEngine.NATIVE);
     // A clustered machine has its own shutdown hook, which waits for a gap between votes.
-    values.put("akka.coordinated-shutdown.run-by-jvm-shutdown-hook", !config.clustered());
+    values.put("akka.coordinated-shutdown.run-by-jvm-shutdown-hook", !config.isClustered());
     return ActorSystemSetup.create(
         bootstrap(values, UsedLibraries.OF_NODE), AdnSerialization.ofEvents(context.codecs()));
   }

@@ -16,17 +16,18 @@ import org.alphadelta.store.disk.Volumes;
  * free the merge's files, and be restarted for ever.
  */
 final class StartSpace {
-  private static final long MAX_MERGES_MIB = FreeSpaceCheck.mergesMib(Long.MAX_VALUE);
+  private static final long MAX_MERGES_MIB = FreeSpaceCheck.compactionReserveMib(Long.MAX_VALUE);
 
   private StartSpace() {}
 
   /** Returns what is lacking and the next step, or empty if the node may start. Writes nothing. */
-  static Optional<String> shortage(HomeLayout home, FreeSpaceCheck space) {
+  static Optional<String> findShortage(HomeLayout home, FreeSpaceCheck space) {
     if (space.freeBytes() >> 20 >= FreeSpaceCheck.FLOOR_MIB + MAX_MERGES_MIB) {
       return Optional.empty();
     }
     return space.folders().stream()
-        .flatMap(volume -> new FreeSpaceCheck(volume, 0).shortage(mergesMib(home, volume)).stream())
+        .flatMap(
+            volume -> new FreeSpaceCheck(volume, 0).findShortage(mergesMib(home, volume)).stream())
         .reduce((one, other) -> one + "; " + other);
   }
 
@@ -35,13 +36,13 @@ final class StartSpace {
     long bytes =
         Stream.concat(
                 new HomeView(home).databases().stream(),
-                Stream.of(home.journal(), home.follower().journal()))
+                Stream.of(home.journal(), home.machineLayout().journal()))
             .distinct()
             .filter(Files::isDirectory)
-            .filter(database -> Volumes.identity(database).equals(Volumes.identity(volume)))
+            .filter(database -> Volumes.volumeId(database).equals(Volumes.volumeId(volume)))
             .flatMap(database -> new FileDisk().list(database).stream().map(database::resolve))
             .mapToLong(file -> file.toFile().length())
             .sum();
-    return FreeSpaceCheck.mergesMib(bytes);
+    return FreeSpaceCheck.compactionReserveMib(bytes);
   }
 }

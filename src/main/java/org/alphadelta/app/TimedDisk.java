@@ -15,15 +15,15 @@ import org.alphadelta.store.disk.DiskFile;
 record TimedDisk(Disk disk, DiskMetrics metrics, MonotonicClock clock) implements Disk {
   @Override
   public DiskFile open(Path file) {
-    return new TimedFile(disk.open(file), store(file), this);
+    return new TimedFile(disk.open(file), storeKindOf(file), this);
   }
 
   @Override
   public DiskFile create(Path file) {
-    return new TimedFile(disk.create(file), store(file), this);
+    return new TimedFile(disk.create(file), storeKindOf(file), this);
   }
 
-  private static Store store(Path file) {
+  private static Store storeKindOf(Path file) {
     String name = String.valueOf(file.getFileName());
     if (name.startsWith("consensus.log")) {
       return Store.CONSENSUS_LOG;
@@ -31,15 +31,15 @@ record TimedDisk(Disk disk, DiskMetrics metrics, MonotonicClock clock) implement
     return name.endsWith(".state") ? Store.SIGN_STATE : Store.OTHER;
   }
 
-  private void time(Store store, Runnable sync) {
+  private void timeSync(Store store, Runnable sync) {
     long start = clock.nanos();
     sync.run();
-    metrics.synced(store, clock.nanos() - start);
+    metrics.recordSync(store, clock.nanos() - start);
   }
 
   @Override
   public void syncDirectory(Path directory) {
-    time(Store.OTHER, () -> disk.syncDirectory(directory));
+    timeSync(Store.OTHER, () -> disk.syncDirectory(directory));
   }
 
   @Override
@@ -80,7 +80,7 @@ record TimedDisk(Disk disk, DiskMetrics metrics, MonotonicClock clock) implement
   private record TimedFile(DiskFile file, Store store, TimedDisk timer) implements DiskFile {
     @Override
     public void sync() {
-      timer.time(store, file::sync);
+      timer.timeSync(store, file::sync);
     }
 
     @Override

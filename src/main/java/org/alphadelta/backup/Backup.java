@@ -68,8 +68,8 @@ public record Backup(Disk disk, HomeLayout home, BackupManifest.Origin origin, H
           "A node with a remote signer needs no ticket. Leave out --move-to, and restore the backup on the new machine.");
     }
     hold.requireNoTicket();
-    signingOrigin().require();
-    if (!hold.retired().lines().equals(origin.moveTo().stream().toList())) {
+    signingOrigin().requireKnown();
+    if (!hold.retiredMarker().readLines().equals(origin.moveTo().stream().toList())) {
       hold.requireNotRetired();
     }
   }
@@ -97,63 +97,66 @@ public record Backup(Disk disk, HomeLayout home, BackupManifest.Origin origin, H
         Files.createDirectory(scratch.resolve("unfinished"), SyncedFiles.mode("rwx------"));
     HomeLayout copy = new HomeLayout(unfinished.resolve(StoredBackup.HOME));
     Optional<Path> earlier =
-        FileReuse.earlierBackup(directory.resolveSibling("").normalize(), unfinished, origin);
+        FileReuse.findEarlierBackup(directory.resolveSibling("").normalize(), unfinished, origin);
     FileReuse reuse = new FileReuse(copy, earlier);
     if (!verifies && origin.moveTo().isEmpty()) {
-      earlier.ifPresent(reuse::trust);
+      earlier.ifPresent(reuse::trustChecksumsOf);
     }
-    Room room = new Room().add(directory, newBytes(reuse));
-    room.require();
+    Room room = new Room().planWrite(directory, estimateNewBytes(reuse));
+    room.requireFreeSpace();
     try {
-      cut(new OnlineCopy(home, copy, origin, reuse));
-      List<String> files = Contents.of(copy.root());
+      copyUntilConsistent(new OnlineCopy(home, copy, origin, reuse));
+      List<String> files = Contents.listFiles(copy.root());
       var manifest =
           new BackupManifest(
               new FormatFile(copy).requireReadable(),
               origin,
-              chains(copy),
+              readChains(copy),
               files.size(),
-              bytes(copy, files.stream()));
+              totalBytes(copy, files.stream()));
       long reused =
-          bytes(copy, files.stream().filter(path -> reuse.isReused(copy.root().resolve(path))));
+          totalBytes(
+              copy, files.stream().filter(path -> reuse.isReused(copy.root().resolve(path))));
       Bytes json = Json.write(manifest);
       try (Writer out = Files.newBufferedWriter(unfinished.resolve(Checksums.NAME))) {
-        Checksums.Sink<Checksums.Entry> lines = Checksums.write(out, Sha256.plain(json));
+        Checksums.Sink<Checksums.Entry> lines = Checksums.beginWriting(out, Sha256.plain(json));
         for (String path : files) {
           lines.accept(new Checksums.Entry(path, reuse.sha256(copy.root().resolve(path))));
         }
       }
       // No node starts in the backup, or in a copy of it that is made by hand.
-      SigningHold.of(copy).restoring().set(List.of());
-      sync(unfinished);
-      origin.moveTo().ifPresent(this::retire);
+      SigningHold.of(copy).restoringMarker().set(List.of());
+      syncRecursively(unfinished);
+      origin.moveTo().ifPresent(this::retireHome);
       new AtomicFile(disk, unfinished.resolve(BackupManifest.NAME)).replace(json);
       Files.move(unfinished, directory);
       disk.syncDirectory(directory.toAbsolutePath().resolveSibling(".").normalize());
       return new Made(manifest, earlier, reused, List.copyOf(reuse.suspects()));
     } catch (IOException | DiskFailure failure) {
-      room.explain(failure);
+      room.throwIfDiskFull(failure);
       throw failure;
     }
   }
 
-  private long newBytes(FileReuse reuse) {
-    return bytes(
+  private long estimateNewBytes(FileReuse reuse) {
+    return totalBytes(
         home,
-        Contents.of(home.root()).stream()
-            .filter(path -> !reuse.expects(path, home.root().resolve(path).toFile().length())));
+        Contents.listFiles(home.root()).stream()
+            .filter(
+                path ->
+                    !reuse.isLikelyReusable(path, home.root().resolve(path).toFile().length())));
   }
 
-  private static long bytes(HomeLayout home, Stream<String> files) {
+  private static long totalBytes(HomeLayout home, Stream<String> files) {
     return files.mapToLong(path -> home.root().resolve(path).toFile().length()).sum();
   }
 
-  private static List<BackupManifest.Chain> chains(HomeLayout copy) {
+  private static List<BackupManifest.Chain> readChains(HomeLayout copy) {
     List<BackupManifest.Chain> chains = new ArrayList<>();
     for (GenesisSummary pair : GenesisFiles.read(new FileDisk(), copy).pairs()) {
       for (ChainKind kind : ChainKind.values()) {
         ChainId chain = pair.pair().chain(kind);
-        long height = StoredBlocks.height(copy.blocks(pair.pair(), kind));
+        long height = StoredBlocks.readHeight(copy.blocks(pair.pair(), kind));
         chains.add(new BackupManifest.Chain(chain.toString(), chain.genesis(), height));
       }
     }
@@ -161,9 +164,9 @@ public record Backup(Disk disk, HomeLayout home, BackupManifest.Origin origin, H
   }
 
   /** Makes a file, or a directory with everything in it, durable. */
-  private static void sync(Path path) throws IOException {
+  private static void syncRecursively(Path path) throws IOException {
     for (String name : new FileDisk().list(path)) {
-      sync(path.resolve(name));
+      syncRecursively(path.resolve(name));
     }
     SyncedFiles.sync(path);
   }
@@ -172,51 +175,51 @@ public record Backup(Disk disk, HomeLayout home, BackupManifest.Origin origin, H
     return new SigningOrigin(new FileDisk(), home, origin.validator().orElseThrow());
   }
 
-  private void retire(String ticket) {
-    new SigningHold(disk, home).retired().set(List.of(ticket));
+  private void retireHome(String ticket) {
+    new SigningHold(disk, home).retiredMarker().set(List.of(ticket));
   }
 
   /** Copies until the check passes, or repeats its findings, which rules out a race. */
-  private void cut(OnlineCopy cut) throws IOException {
+  private void copyUntilConsistent(OnlineCopy cut) throws IOException {
     HomeLayout copy = cut.to();
     if (origin.moveTo().isPresent()) {
-      signingOrigin().copyTo(copy); // suspended, until a restore finds the ticket
+      signingOrigin().copySuspendedTo(copy); // suspended, until a restore finds the ticket
     }
-    List<Finding> findings = attempt(cut);
+    List<Finding> findings = copyAndCheck(cut);
     List<Finding> before = List.of();
-    for (int made = 1; made < ATTEMPTS && !isSettled(findings, before); made++) {
+    for (int made = 1; made < ATTEMPTS && !isRetryPointless(findings, before); made++) {
       Uninterruptibles.sleepUninterruptibly(PAUSE);
       before = findings;
       if (findings.stream().flatMap(one -> one.file().stream()).anyMatch(cut.reuse()::isUnread)) {
-        cut.reuse().distrust();
+        cut.reuse().deleteUnreadLinks();
       }
-      findings = attempt(cut);
+      findings = copyAndCheck(cut);
     }
-    if (!findings.stream().allMatch(HomeCheck::isDoubt)) {
+    if (!findings.stream().allMatch(HomeCheck::isInconclusive)) {
       Finding first = findings.getFirst();
       boolean inCopy = first.file().filter(file -> file.startsWith(copy.root())).isPresent();
       throw OperatorError.no(
           lenientFormat(
               "No backup was made, because %s fails its check (%s). Run 'adn journal verify'.",
-              home.root(), HomeCheck.sentence(first, inCopy ? copy : home)));
+              home.root(), HomeCheck.describeFinding(first, inCopy ? copy : home)));
     }
     new FileTree(new FileDisk(), copy.quarantine()).delete();
   }
 
   /** A problem may last while the node is between two steps, so only a doubt settles early. */
-  private boolean isSettled(List<Finding> findings, List<Finding> before) {
+  private boolean isRetryPointless(List<Finding> findings, List<Finding> before) {
     return findings.isEmpty()
         || (findings.equals(before)
-            && (findings.stream().allMatch(HomeCheck::isDoubt)
+            && (findings.stream().allMatch(HomeCheck::isInconclusive)
                 || origin.moveTo().isPresent()
-                || HomeLock.heldBy(home).isEmpty()));
+                || HomeLock.findHolder(home).isEmpty()));
   }
 
-  private List<Finding> attempt(OnlineCopy cut) throws IOException {
+  private List<Finding> copyAndCheck(OnlineCopy cut) throws IOException {
     try {
-      cut.prepare();
+      cut.copyBulkData();
       cut.update();
-      return check.findings(cut.to(), origin, cut.reuse()::isUnread);
+      return check.repairAndCheck(cut.to(), origin, cut.reuse()::isUnread);
     } catch (StoreDamage damage) {
       return List.of(Finding.of(damage));
     }

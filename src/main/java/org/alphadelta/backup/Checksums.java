@@ -36,18 +36,18 @@ final class Checksums {
   private Checksums() {}
 
   /** Writes the first line, and returns the writer of the others. */
-  static Sink<Entry> write(Writer out, Hash manifest) throws IOException {
-    out.write(line(manifest, BackupManifest.NAME));
-    return entry -> out.write(line(entry.sha256(), IN_HOME + entry.path()));
+  static Sink<Entry> beginWriting(Writer out, Hash manifest) throws IOException {
+    out.write(formatLine(manifest, BackupManifest.NAME));
+    return entry -> out.write(formatLine(entry.sha256(), IN_HOME + entry.path()));
   }
 
-  private static String line(Hash hash, String path) {
+  private static String formatLine(Hash hash, String path) {
     return hash.hex() + "  " + path + "\n";
   }
 
   /** Reads the first line, and returns whether it is the one for this manifest. */
-  static boolean beginsWith(BufferedReader in, Hash manifest) throws IOException {
-    return line(manifest, BackupManifest.NAME).equals(in.readLine() + "\n");
+  static boolean verifyManifestLine(BufferedReader in, Hash manifest) throws IOException {
+    return formatLine(manifest, BackupManifest.NAME).equals(in.readLine() + "\n");
   }
 
   /**
@@ -81,12 +81,12 @@ final class Checksums {
   }
 
   /** Passes on a file's content in pieces, and returns its SHA-256. */
-  static Hash of(Path file, Sink<Bytes> pieces) throws IOException {
+  static Hash hashFile(Path file, Sink<Bytes> pieces) throws IOException {
     Sha256.Running hash = new Sha256.Running();
     byte[] buffer = new byte[PIECE];
     try (InputStream in = Files.newInputStream(file)) {
       for (int length = in.read(buffer); length >= 0; length = in.read(buffer)) {
-        Bytes piece = Bytes.first(buffer, length);
+        Bytes piece = Bytes.copyOfPrefix(buffer, length);
         hash.add(piece);
         pieces.accept(piece);
       }

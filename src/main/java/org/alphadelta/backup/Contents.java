@@ -63,19 +63,19 @@ final class Contents {
 
   /** Returns whether a backup may hold a file with this path, relative to the home. */
   static boolean allows(String path) {
-    return isPlain(path)
+    return isSafePath(path)
         && FILE.matcher(path).matches()
-        && !AtomicFile.isLeftover(path)
+        && !AtomicFile.isTemporaryName(path)
         && !path.endsWith("/LOCK");
   }
 
-  private static boolean isPlain(String path) {
+  private static boolean isSafePath(String path) {
     List<String> names = Splitter.on('/').splitToList(path);
     return names.size() <= MAX_DEPTH && names.stream().allMatch(PLAIN_NAME.asMatchPredicate());
   }
 
   /** Returns the allowed files at or below {@code path} in a home, sorted. It follows links. */
-  static List<String> below(Path home, String path) {
+  static List<String> listFilesBelow(Path home, String path) {
     Path at = home.resolve(path);
     if (!Files.isDirectory(at)) {
       return allows(path) && Files.isRegularFile(at) ? List.of(path) : List.of();
@@ -83,16 +83,16 @@ final class Contents {
     return new FileDisk()
         .list(at).stream()
             .map(name -> path + "/" + name)
-            .filter(Contents::isPlain)
-            .flatMap(child -> below(home, child).stream())
+            .filter(Contents::isSafePath)
+            .flatMap(child -> listFilesBelow(home, child).stream())
             .toList();
   }
 
   /** Returns all allowed files of a home, sorted. */
-  static List<String> of(Path home) {
+  static List<String> listFiles(Path home) {
     return Stream.of(List.of("format", "signing", "follower"), DATA, List.of("config"))
         .flatMap(List::stream)
-        .flatMap(top -> below(home, top).stream())
+        .flatMap(top -> listFilesBelow(home, top).stream())
         .sorted()
         .toList();
   }

@@ -31,8 +31,8 @@ import org.alphadelta.store.disk.HomeLayout;
  * bytes.
  *
  * <p>A name and a size prove nothing, because a store uses its names again after a restore. Files
- * with a {@linkplain StoreFiles#digest digest} are compared by it, and stay unread otherwise. All
- * others are compared byte by byte.
+ * with a {@linkplain StoreFiles#readDigest digest} are compared by it, and stay unread otherwise.
+ * All others are compared byte by byte.
  */
 final class FileReuse {
   private static final Pattern PATH =
@@ -59,7 +59,7 @@ final class FileReuse {
    * Returns the newest earlier backup of the same validator in a folder. It must belong to the
    * owner of {@code own}, because another user could change a shared file later.
    */
-  static Optional<Path> earlierBackup(Path folder, Path own, BackupManifest.Origin origin) {
+  static Optional<Path> findEarlierBackup(Path folder, Path own, BackupManifest.Origin origin) {
     Optional<Path> newest = Optional.empty();
     Instant since = Instant.MIN;
     for (String name : new FileDisk().list(folder)) {
@@ -68,7 +68,7 @@ final class FileReuse {
         if (!Files.getOwner(backup, LinkOption.NOFOLLOW_LINKS).equals(Files.getOwner(own))) {
           continue;
         }
-        BackupManifest.Origin other = StoredBackup.manifestOf(backup).origin();
+        BackupManifest.Origin other = StoredBackup.readManifest(backup).origin();
         Instant created = Instant.parse(other.created());
         if (other.validator().equals(origin.validator())
             && !created.isBefore(since)
@@ -84,9 +84,9 @@ final class FileReuse {
   }
 
   /** Relies on the check that the earlier backup passed when it was made, if its list is whole. */
-  void trust(Path backup) {
+  void trustChecksumsOf(Path backup) {
     try {
-      trusted.putAll(StoredBackup.listedHashes(backup));
+      trusted.putAll(StoredBackup.readListedHashes(backup));
     } catch (IOException | OperatorError damaged) {
       // Every file is then compared byte by byte.
     }
@@ -96,7 +96,7 @@ final class FileReuse {
    * Removes the unread links, so that the next copy compares every byte. Otherwise damage to the
    * earlier backup would pass for damage to the home.
    */
-  void distrust() throws IOException {
+  void deleteUnreadLinks() throws IOException {
     trusted.clear();
     for (Path link : List.copyOf(unread.keySet())) {
       delete(link);
@@ -110,8 +110,8 @@ final class FileReuse {
   }
 
   /** Returns whether a file of the home will probably take no room. This reads no content. */
-  boolean expects(String path, long size) {
-    return Contents.isImmutable(path) && candidates(path, size).findAny().isPresent();
+  boolean isLikelyReusable(String path, long size) {
+    return Contents.isImmutable(path) && findLinkCandidates(path, size).findAny().isPresent();
   }
 
   /**
@@ -119,32 +119,33 @@ final class FileReuse {
    *
    * @throws OperatorError with exit code 12 if the volume is too full
    */
-  void copy(Path file, Path to) throws IOException {
+  void linkOrCopy(Path file, Path to) throws IOException {
     delete(to);
     long size = Files.size(file);
-    for (Path candidate : candidates(copy.root().relativize(to).toString(), size).toList()) {
+    for (Path candidate :
+        findLinkCandidates(copy.root().relativize(to).toString(), size).toList()) {
       Hash listed = trusted.get(candidate);
-      if (listed != null && linksUnread(candidate, to, file)) {
+      if (listed != null && linkIfSameDigest(candidate, to, file)) {
         unread.put(to, listed);
       }
-      if (isUnread(to) || links(candidate, to, file)) {
+      if (isUnread(to) || linkIfSameBytes(candidate, to, file)) {
         if (!candidate.startsWith(copy.root())) {
           reused.add(to);
         }
         return;
       }
     }
-    new Room().add(to, size).require();
+    new Room().planWrite(to, size).requireFreeSpace();
     try (InputStream in = Files.newInputStream(file)) {
       Files.copy(in, to);
     }
   }
 
-  private static boolean linksUnread(Path candidate, Path link, Path original) {
+  private static boolean linkIfSameDigest(Path candidate, Path link, Path original) {
     try {
-      Optional<Hash> digest = StoreFiles.digest(original);
+      Optional<Hash> digest = StoreFiles.readDigest(original);
       if (digest.isEmpty()
-          || !digest.equals(StoreFiles.digest(candidate))
+          || !digest.equals(StoreFiles.readDigest(candidate))
           || Files.isSameFile(candidate, original)) {
         return false;
       }
@@ -156,13 +157,13 @@ final class FileReuse {
   }
 
   /** Generations share tables under the same name, and a handover moves chains to the archive. */
-  private Stream<Path> candidates(String path, long size) {
+  private Stream<Path> findLinkCandidates(String path, long size) {
     Matcher parts = PATH.matcher(path);
     boolean ofChain = parts.matches() && parts.group("chain") != null;
     Stream<Path> elsewhere =
         Stream.concat(earlier.stream(), Stream.of(copy))
             .flatMap(home -> Stream.of(home, home.archive()))
-            .flatMap(home -> ofChain ? chains(home) : Stream.of(home.root()))
+            .flatMap(home -> ofChain ? listChainFolders(home) : Stream.of(home.root()))
             .map(folder -> folder.resolve(parts.group("rest")));
     return Stream.concat(earlier.map(home -> home.root().resolve(path)).stream(), elsewhere)
         .distinct()
@@ -172,14 +173,14 @@ final class FileReuse {
                     && Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS));
   }
 
-  private static Stream<Path> chains(HomeLayout home) {
+  private static Stream<Path> listChainFolders(HomeLayout home) {
     return home.pairNames(new FileDisk()).stream()
         .map(home.chains()::resolve)
         .flatMap(pair -> Stream.of(ChainKind.values()).map(kind -> pair.resolve(kind.label())));
   }
 
   /** A link to the home's own file would be lost or damaged together with it. */
-  private boolean links(Path candidate, Path link, Path original) {
+  private boolean linkIfSameBytes(Path candidate, Path link, Path original) {
     try {
       if (Files.isSameFile(candidate, original)) {
         return false;
@@ -203,7 +204,7 @@ final class FileReuse {
   /** Returns the SHA-256 of any file in the new backup. */
   Hash sha256(Path file) throws IOException {
     Hash known = unread.get(file);
-    return known != null ? known : Checksums.of(file, piece -> {});
+    return known != null ? known : Checksums.hashFile(file, piece -> {});
   }
 
   /** Returns whether a file of the new backup was linked for its digest alone. */

@@ -36,15 +36,15 @@ public record HomeCheck(JournalVerifier verifier) {
    *
    * @param isVouchedFor selects the segments and page files that an earlier check has read
    */
-  List<Finding> findings(
+  List<Finding> repairAndCheck(
       HomeLayout copy, BackupManifest.Origin origin, Predicate<Path> isVouchedFor) {
     List<Finding> found = new ArrayList<>();
     try {
-      start(new FileDisk(), copy, origin);
+      runStartCheck(new FileDisk(), copy, origin);
       found.addAll(
           origin.clustered()
-              ? ofMachine(copy.follower(), isVouchedFor)
-              : ofWhole(copy, isVouchedFor));
+              ? checkClusterMachine(copy.machineLayout(), isVouchedFor)
+              : checkStandaloneHome(copy, isVouchedFor));
       // A mainnet node never writes to its archive, so nothing else would notice damage there.
       new HomeView(copy.archive())
           .stores()
@@ -52,7 +52,7 @@ public record HomeCheck(JournalVerifier verifier) {
     } catch (StoreDamage damage) {
       found.add(Finding.of(damage));
     }
-    found.sort(Comparator.comparing(HomeCheck::isDoubt));
+    found.sort(Comparator.comparing(HomeCheck::isInconclusive));
     return found;
   }
 
@@ -61,17 +61,18 @@ public record HomeCheck(JournalVerifier verifier) {
    * copy. The message names {@code backup}.
    */
   void requireReplayable(HomeLayout copy, BackupManifest.Origin origin, Path backup) {
-    FileCheck files = new FileCheck(origin.clustered() ? copy.follower() : copy, damage -> {});
-    HomeFormat.requireKnown(new HomeLayout(backup), files.journalForStart(), verifier.codecs());
+    FileCheck files = new FileCheck(origin.clustered() ? copy.machineLayout() : copy, damage -> {});
+    HomeFormat.requireKnownEventTypes(
+        new HomeLayout(backup), files.checkJournalForStart(), verifier.codecs());
   }
 
   /** Returns whether a finding says only that something could not be checked. */
-  static boolean isDoubt(Finding finding) {
+  static boolean isInconclusive(Finding finding) {
     return finding.kind().verdict() != VerificationReport.Verdict.WRONG;
   }
 
   /** Describes a finding, with the path of its file relative to the home. */
-  static String sentence(Finding finding, HomeLayout copy) {
+  static String describeFinding(Finding finding, HomeLayout copy) {
     return finding
         .file()
         .map(file -> copy.root().relativize(file) + ": " + finding.what())
@@ -79,8 +80,8 @@ public record HomeCheck(JournalVerifier verifier) {
   }
 
   /** Runs the start check, which needs the validator's key file to miss a signing state. */
-  static void start(Disk disk, HomeLayout home, BackupManifest.Origin origin) {
-    StartCheck.run(disk, origin.clustered() ? home.follower() : home);
+  static void runStartCheck(Disk disk, HomeLayout home, BackupManifest.Origin origin) {
+    StartCheck.run(disk, origin.clustered() ? home.machineLayout() : home);
     if (!origin.signsAlone()) {
       return;
     }
@@ -95,25 +96,26 @@ public record HomeCheck(JournalVerifier verifier) {
   }
 
   /** A machine's own journal need not mention the chains that an upgrade has started. */
-  private static List<Finding> ofMachine(HomeLayout follower, Predicate<Path> isVouchedFor) {
-    List<Finding> found = new ArrayList<>(FileCheck.ofStopped(follower, isVouchedFor));
+  private static List<Finding> checkClusterMachine(
+      HomeLayout follower, Predicate<Path> isVouchedFor) {
+    List<Finding> found = new ArrayList<>(FileCheck.checkStoppedHome(follower, isVouchedFor));
     if (StoppedJournal.read(follower) instanceof StoppedJournal.Read(StoppedJournal journal)) {
       found.addAll(journal.findings(follower));
     }
     return found;
   }
 
-  private List<Finding> ofWhole(HomeLayout home, Predicate<Path> isVouchedFor) {
-    List<Finding> found = new ArrayList<>(FileCheck.ofStopped(home, isVouchedFor));
+  private List<Finding> checkStandaloneHome(HomeLayout home, Predicate<Path> isVouchedFor) {
+    List<Finding> found = new ArrayList<>(FileCheck.checkStoppedHome(home, isVouchedFor));
     if (!(StoppedJournal.read(home) instanceof StoppedJournal.Read(StoppedJournal journal))) {
       return found;
     }
     found.addAll(journal.findings(home));
-    return verifier.verify(journal.source(), found, home, pins(home)).findings();
+    return verifier.verify(journal.source(), found, home, readPins(home)).findings();
   }
 
   /** Reads a home's pin file, if it has one. */
-  static Optional<Pins> pins(HomeLayout home) {
+  static Optional<Pins> readPins(HomeLayout home) {
     try {
       return Files.exists(home.pins()) ? Optional.of(PinFile.read(home.pins())) : Optional.empty();
     } catch (ConfigException e) {

@@ -39,12 +39,12 @@ public record MoveTicket(String text) {
 
   /** Returns the home's unused ticket, or stores a new one. The caller must hold the lock. */
   public static MoveTicket issue(HomeLayout home, SecureRandom random) {
-    SigningHold.Marker stored = SigningHold.of(home).ticket();
-    if (stored.lines().isEmpty()) {
+    SigningHold.Marker stored = SigningHold.of(home).ticketMarker();
+    if (stored.readLines().isEmpty()) {
       byte[] name = new byte[BYTES];
       random.nextBytes(name);
       stored.set(List.of(Bech32m.encode(PREFIX, Bytes.of(name))));
     }
-    return parse(stored.lines().getFirst());
+    return parse(stored.readLines().getFirst());
   }
 }

@@ -38,7 +38,7 @@ record OnlineCopy(HomeLayout from, HomeLayout to, BackupManifest.Origin origin, 
   private static final List<String> UNCHANGING = List.of("params", "state", "archive");
 
   /** Copies the bulk of the data ahead, so that the next {@link #update} takes little time. */
-  void prepare() throws IOException {
+  void copyBulkData() throws IOException {
     copyBlocks(from, to);
     for (String folder : UNCHANGING) {
       copyFiles(folder);
@@ -48,8 +48,8 @@ record OnlineCopy(HomeLayout from, HomeLayout to, BackupManifest.Origin origin, 
   /** Brings the copy up to date. */
   void update() throws IOException {
     if (origin.clustered()) {
-      new FileDisk().mkdirs(to.follower().records());
-      copyJournal(from.follower(), to.follower());
+      new FileDisk().mkdirs(to.machineLayout().records());
+      copyJournal(from.machineLayout(), to.machineLayout());
       copyFiles("follower/signing/certificates");
       copyFiles("follower/genesis.cache");
       copyFiles("signing/certificates");
@@ -60,14 +60,14 @@ record OnlineCopy(HomeLayout from, HomeLayout to, BackupManifest.Origin origin, 
     for (String entry : List.of("upgrade-info.json", "chains", "genesis.cache", "config")) {
       copyFiles(entry);
     }
-    prepare();
+    copyBulkData();
     copyJournal(from.archive(), to.archive());
     copyBlocks(from.archive(), to.archive());
     copyFiles("format"); // last, because a node raises it before it writes data of a new format
     if (origin.moveTo().isPresent()) {
       copyFiles("mempool");
     } else {
-      coverStoredBlocks();
+      raiseWatermarksToBlocks();
     }
   }
 
@@ -89,7 +89,7 @@ record OnlineCopy(HomeLayout from, HomeLayout to, BackupManifest.Origin origin, 
           // Without its marker, the copy would pass for a complete store.
           new FileTree(new FileDisk(), target.blocks(pair, kind)).delete();
         } else {
-          store.copyTo(target.blocks(pair, kind), this::copyDatabase, reuse::copy);
+          store.copyTo(target.blocks(pair, kind), this::copyDatabase, reuse::linkOrCopy);
         }
       }
     }
@@ -98,7 +98,7 @@ record OnlineCopy(HomeLayout from, HomeLayout to, BackupManifest.Origin origin, 
   /** A database that has lost its file {@code CURRENT} must not pass for one that never existed. */
   private void copyDatabase(Path source, Path target) throws IOException {
     if (LevelCopy.isDatabase(source)) {
-      new LevelCopy(source, target).update(reuse::copy);
+      new LevelCopy(source, target).update(reuse::linkOrCopy);
     } else {
       LevelFiles.checkBeforeOpening(source).requireUndamaged();
       new FileTree(new FileDisk(), target).delete();
@@ -107,8 +107,8 @@ record OnlineCopy(HomeLayout from, HomeLayout to, BackupManifest.Origin origin, 
 
   /** Makes the plain files at or below a path equal to the home's. */
   private void copyFiles(String path) throws IOException {
-    Set<String> files = new LinkedHashSet<>(Contents.below(to.root(), path));
-    files.addAll(Contents.below(from.root(), path));
+    Set<String> files = new LinkedHashSet<>(Contents.listFilesBelow(to.root(), path));
+    files.addAll(Contents.listFilesBelow(from.root(), path));
     for (String file : files) {
       Path source = from.root().resolve(file);
       Path target = to.root().resolve(file);
@@ -138,14 +138,14 @@ record OnlineCopy(HomeLayout from, HomeLayout to, BackupManifest.Origin origin, 
     Path path = from.root().resolve(file);
     return file.matches("config/.*\\.conf")
         && !file.equals(Contents.CONFIGURATION)
-        && !ConfigLoader.included(from).contains(path);
+        && !ConfigLoader.listIncludes(from).contains(path);
   }
 
   private void copy(Path source, Path target) throws IOException {
     try (InputStream in = Files.newInputStream(source)) {
       Files.createDirectories(target.resolveSibling(".").normalize());
       if (Contents.isImmutable(to.root().relativize(target).toString())) {
-        reuse.copy(source, target);
+        reuse.linkOrCopy(source, target);
       } else {
         Files.copy(in, target, StandardCopyOption.REPLACE_EXISTING);
       }
@@ -158,13 +158,14 @@ record OnlineCopy(HomeLayout from, HomeLayout to, BackupManifest.Origin origin, 
    * Raises each copied signing state to the newest copied block, which may carry later signatures.
    * A consensus log is useless without the signature that belongs to it, and is dropped.
    */
-  private void coverStoredBlocks() throws IOException {
-    Map<Path, SignRecord> states = SignStates.of(to);
+  private void raiseWatermarksToBlocks() throws IOException {
+    Map<Path, SignRecord> states = SignStates.readAll(to);
     for (GenesisSummary pair : GenesisFiles.read(new FileDisk(), to).pairs()) {
       for (SignRecord record : states.values()) {
         ChainKind kind = record.chain().kind();
         if (record.chain().equals(pair.pair().chain(kind))) {
-          SignRecord covering = record.covering(StoredBlocks.height(to.blocks(pair.pair(), kind)));
+          SignRecord covering =
+              record.covering(StoredBlocks.readHeight(to.blocks(pair.pair(), kind)));
           FileSignState.overwrite(new FileDisk(), to, covering);
           if (covering.last().isEmpty()) {
             Files.deleteIfExists(to.consensusLog(pair.pair(), kind));

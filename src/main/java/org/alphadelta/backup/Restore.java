@@ -88,21 +88,21 @@ public final class Restore {
     HomeLayout saved = new HomeLayout(scratch);
     backup.extract(path -> isSignState(path) || path.startsWith("config/"), saved);
     if (!Files.exists(saved.config())) {
-      throw backup.invalid("it has no configuration");
+      throw backup.invalidBackupError("it has no configuration");
     }
     new FormatFile(to.home()).requireReadable();
     try {
-      SignStates.of(saved);
-      HomeCheck.pins(saved);
+      SignStates.readAll(saved);
+      HomeCheck.readPins(saved);
     } catch (StoreDamage damage) {
-      throw backup.invalid(damage.what());
+      throw backup.invalidBackupError(damage.what());
     }
-    to.requireFits(backup.manifest(), saved);
-    restore.planSigning(SignStates.of(saved));
+    to.requireMatchingBackup(backup.manifest(), saved);
+    restore.planSigningStates(SignStates.readAll(saved));
     if (restore.outcome() != Outcome.MOVED) {
       restore.hold.requireNotRetired();
     }
-    restore.planRoom();
+    restore.requireDiskSpace();
     return restore;
   }
 
@@ -110,8 +110,8 @@ public final class Restore {
     return path.startsWith("signing/") && path.endsWith(".state");
   }
 
-  private void planSigning(Map<Path, SignRecord> saved) {
-    Map<Path, SignRecord> merged = new TreeMap<>(SignStates.of(home));
+  private void planSigningStates(Map<Path, SignRecord> saved) {
+    Map<Path, SignRecord> merged = new TreeMap<>(SignStates.readAll(home));
     saved.forEach((path, record) -> merged.merge(path, record, SignStates::merge));
     states.addAll(merged.values());
     BackupManifest.Origin origin = backup.manifest().origin();
@@ -119,7 +119,7 @@ public final class Restore {
       return;
     }
     Duration age = Duration.between(Instant.parse(origin.created()), now).abs();
-    if (!hold.ticket().lines().equals(List.of(origin.moveTo().get()))) {
+    if (!hold.ticketMarker().readLines().equals(List.of(origin.moveTo().get()))) {
       notAMove = Optional.of("its ticket is for another home, or has been used");
     } else if (age.compareTo(MoveTicket.LIFETIME) > 0) {
       notAMove = Optional.of("it was not made within 24 hours of this machine's time");
@@ -128,25 +128,25 @@ public final class Restore {
     }
   }
 
-  private void planRoom() throws IOException {
+  private void requireDiskSpace() throws IOException {
     boolean repeated = isWriting();
     backup.forEach(
         entry -> {
           Path path = home.root().resolve(entry.path());
           long size = Files.size(backup.file(entry));
-          if (!isKept(entry.path()) && twin(entry).isEmpty()) {
-            room.add(path, Math.max(0, size - (repeated ? path.toFile().length() : 0)), size);
+          if (!isKept(entry.path()) && findOrRegisterDuplicate(entry).isEmpty()) {
+            room.planWrite(path, Math.max(0, size - (repeated ? path.toFile().length() : 0)), size);
           }
         });
     Path quarantined = home.quarantine().resolve("data");
-    for (Path old : replaced()) {
-      room.add(quarantined, new FileTree(disk, old).bytesNeededAt(quarantined));
+    for (Path old : pathsToQuarantine()) {
+      room.planWrite(quarantined, new FileTree(disk, old).bytesNeededAt(quarantined));
     }
-    room.require();
+    room.requireFreeSpace();
   }
 
   /** Returns an earlier file with the same content, if this is a table that generations share. */
-  private Optional<Path> twin(Checksums.Entry entry) {
+  private Optional<Path> findOrRegisterDuplicate(Checksums.Entry entry) {
     if (!entry.path().contains("/pages/") || !Contents.isImmutable(entry.path())) {
       return Optional.empty();
     }
@@ -164,21 +164,21 @@ public final class Restore {
   }
 
   /** Returns why the backup of a move counts only as an ordinary backup here. */
-  public Optional<String> notAMove() {
+  public Optional<String> whyNotAMove() {
     return notAMove;
   }
 
   /** Returns the files and folders that the restore will move to the home's quarantine. */
-  public List<Path> replaced() {
-    return isWriting() ? List.of() : data();
+  public List<Path> pathsToQuarantine() {
+    return isWriting() ? List.of() : listExistingData();
   }
 
   private boolean isWriting() {
-    return hold.restoring().lines().contains(WRITING);
+    return hold.restoringMarker().readLines().contains(WRITING);
   }
 
-  private List<Path> data() {
-    HomeLayout follower = home.follower();
+  private List<Path> listExistingData() {
+    HomeLayout follower = home.machineLayout();
     return Stream.concat(
             Contents.DATA.stream().map(home.root()::resolve),
             Stream.of(
@@ -187,7 +187,7 @@ public final class Restore {
                 follower.journalAnchor(),
                 follower.laterGenesisCache(),
                 follower.certificates()))
-        .filter(path -> new FileTree(disk, path).holdsFile())
+        .filter(path -> new FileTree(disk, path).containsAnyFile())
         .toList();
   }
 
@@ -206,44 +206,45 @@ public final class Restore {
   public void run() throws IOException {
     try {
       RestoreNote note =
-          RestoreNote.parse(hold.restoring().lines())
+          RestoreNote.parse(hold.restoringMarker().readLines())
               .orElseGet(
                   () ->
-                      new RestoreNote(now.toEpochMilli(), isWriting() ? List.of() : journalEnds()));
-      makeWay(note);
+                      new RestoreNote(
+                          now.toEpochMilli(), isWriting() ? List.of() : readJournalEnds()));
+      markAndClearOldData(note);
       writeFiles();
-      HomeCheck.start(disk, home, backup.manifest().origin());
-      leaveEvent(note);
+      HomeCheck.runStartCheck(disk, home, backup.manifest().origin());
+      queueJournalEvent(note);
       if (outcome() == Outcome.MOVED) {
-        hold.retired().clear();
+        hold.retiredMarker().clear();
         new SigningOrigin(disk, home, backup.manifest().origin().validator().orElseThrow())
             .resume();
       }
       if (outcome() != Outcome.HELD) {
-        hold.ticket().clear();
+        hold.ticketMarker().clear();
       }
-      hold.restoring().clear();
+      hold.restoringMarker().clear();
     } catch (DiskFailure failure) {
-      room.explain(failure);
+      room.throwIfDiskFull(failure);
       throw failure;
     }
   }
 
   /** The backup of a cluster's machine has only that machine's own journal. */
   private HomeLayout journalOwner() {
-    return backup.manifest().origin().clustered() ? home.follower() : home;
+    return backup.manifest().origin().clustered() ? home.machineLayout() : home;
   }
 
-  private List<HashChain> journalEnds() {
+  private List<HashChain> readJournalEnds() {
     try {
       return new JournalRepair(disk, journalOwner())
-          .ends().stream().filter(end -> Streams.isKnown(end.stream())).toList();
+          .readKnownEnds().stream().filter(end -> Streams.isKnown(end.stream())).toList();
     } catch (DiskFailure | StoreDamage unreadable) {
       return List.of(); // that may be the reason for the restore
     }
   }
 
-  private void leaveEvent(RestoreNote note) {
+  private void queueJournalEvent(RestoreNote note) {
     long millis = Math.max(note.beganMillis(), now.toEpochMilli());
     long made = Instant.parse(backup.manifest().origin().created()).toEpochMilli();
     new PendingEvents(disk, journalOwner())
@@ -251,32 +252,32 @@ public final class Restore {
             outcome() == Outcome.MOVED
                 ? new HomeEvent.Moved(millis, HomeEvent.Moved.HOME, "")
                 : new HomeEvent.Restored(
-                    millis, backup.name(), made, journalEnds(), note.replaced()),
+                    millis, backup.name(), made, readJournalEnds(), note.replaced()),
             last -> last instanceof Dated dated && dated.occurredMillis() >= note.beganMillis());
   }
 
-  private void makeWay(RestoreNote note) {
+  private void markAndClearOldData(RestoreNote note) {
     boolean repeated = isWriting();
     if (!repeated) {
-      hold.restoring().set(note.lines());
+      hold.restoringMarker().set(note.toLines());
     }
     if (backup.manifest().origin().clustered()) {
-      disk.mkdirs(home.follower().records());
+      disk.mkdirs(home.machineLayout().records());
     }
     new FileTree(disk, home.signingOrigin()).delete();
-    for (Path old : data()) {
+    for (Path old : listExistingData()) {
       if (repeated) {
         new FileTree(disk, old).delete();
       } else {
-        new Quarantine(disk, home).take(old);
+        new Quarantine(disk, home).moveIn(old);
       }
     }
-    hold.restoring().set(note.lines(WRITING));
+    hold.restoringMarker().set(note.toLines(WRITING));
   }
 
   private void writeFiles() throws IOException {
-    new FormatFile(home).write(disk);
-    new FormatFile(home).raise(disk);
+    new FormatFile(home).writeIfAbsent(disk);
+    new FormatFile(home).raiseToCurrent(disk);
     states.forEach(state -> FileSignState.overwrite(disk, home, state));
     Set<Path> folders = new TreeSet<>();
     // The main configuration comes last, because it is unreadable without the files that it
@@ -297,13 +298,13 @@ public final class Restore {
   /** A repeated restore keeps a permanent file, so such a file must appear whole or not at all. */
   private void write(Checksums.Entry entry, Path path) throws IOException {
     if (isPermanent(entry.path())) {
-      new AtomicFile(disk, path).replaceBy(file -> backup.read(entry, file::append));
-    } else if (twin(entry).filter(first -> links(path, first)).isEmpty()) {
+      new AtomicFile(disk, path).replaceBy(file -> backup.readVerified(entry, file::append));
+    } else if (findOrRegisterDuplicate(entry).filter(first -> tryHardLink(path, first)).isEmpty()) {
       backup.extract(entry, disk, path);
     }
   }
 
-  private boolean links(Path link, Path file) {
+  private boolean tryHardLink(Path link, Path file) {
     disk.mkdirs(link.resolveSibling(".").normalize());
     try {
       Files.createLink(link, file);

@@ -23,10 +23,10 @@ record RestoreNote(long beganMillis, List<HashChain> replaced) {
   static Optional<RestoreNote> parse(List<String> lines) {
     try {
       List<HashChain> ends =
-          values(lines, END)
+          valuesWithPrefix(lines, END)
               .map(hex -> HashChain.CODEC.decode(Bytes.ofHex(hex)).orThrow())
               .toList();
-      return values(lines, BEGAN)
+      return valuesWithPrefix(lines, BEGAN)
           .findFirst()
           .map(time -> new RestoreNote(Digits.toLong(time), ends));
     } catch (IllegalArgumentException damaged) {
@@ -34,14 +34,14 @@ record RestoreNote(long beganMillis, List<HashChain> replaced) {
     }
   }
 
-  private static Stream<String> values(List<String> lines, String key) {
+  private static Stream<String> valuesWithPrefix(List<String> lines, String key) {
     return lines.stream()
         .filter(line -> line.startsWith(key))
         .map(line -> line.substring(key.length()));
   }
 
   /** Returns the marker's lines. */
-  List<String> lines(String... more) {
+  List<String> toLines(String... more) {
     List<String> lines = new ArrayList<>(List.of(more));
     lines.add(BEGAN + beganMillis);
     replaced.forEach(end -> lines.add(END + end.canonical().hex()));

@@ -60,11 +60,14 @@ public record RestoreTarget(HomeLayout home, Optional<NetworkId> network, boolea
     boolean known =
         Files.exists(home.config())
             || Files.exists(home.journalAnchor())
-            || SigningHold.of(home).restoring().isSet();
+            || SigningHold.of(home).restoringMarker().isSet();
     for (String name : disk.list(home.root())) {
       Path entry = home.root().resolve(name);
       boolean foreign = !BEFORE_DATA.contains(name) && !name.startsWith(".");
-      if (!known && foreign && Files.isDirectory(entry) && new FileTree(disk, entry).holdsFile()) {
+      if (!known
+          && foreign
+          && Files.isDirectory(entry)
+          && new FileTree(disk, entry).containsAnyFile()) {
         throw OperatorError.usage(
             home.root() + " holds " + name + ", and is no node's home. Choose an empty directory.");
       }
@@ -76,35 +79,35 @@ public record RestoreTarget(HomeLayout home, Optional<NetworkId> network, boolea
    *
    * @param saved the backup's pin file and signing states, unpacked
    */
-  void requireFits(BackupManifest manifest, HomeLayout saved) {
+  void requireMatchingBackup(BackupManifest manifest, HomeLayout saved) {
     BackupManifest.Origin origin = manifest.origin();
-    new CertificateStore(new ReadOnlyDisk(), home).all(); // they stay, so they must be intact
-    Optional<ValidatorId> key = SignStates.validator(home);
+    new CertificateStore(new ReadOnlyDisk(), home).readAll(); // they stay, so they must be intact
+    Optional<ValidatorId> key = SignStates.findValidator(home);
     if (key.isPresent() && !key.equals(origin.validator())) {
-      throw misfit(
+      throw mismatchError(
           lenientFormat(
               "belongs to the validator %s, but the backup to %s",
               key.get().brief(),
               origin.validator().map(one -> "the validator " + one.brief()).orElse("an observer")));
     }
     if (network.filter(own -> own != origin.network()).isPresent()) {
-      throw misfit(
+      throw mismatchError(
           "is configured for " + network.get() + ", but the backup for " + origin.network());
     }
-    Optional<Pins> pins = HomeCheck.pins(saved);
-    if (HomeCheck.pins(home)
-        .filter(own -> pins.filter(p -> differ(own, p)).isPresent())
+    Optional<Pins> pins = HomeCheck.readPins(saved);
+    if (HomeCheck.readPins(home)
+        .filter(own -> pins.filter(p -> areConflicting(own, p)).isPresent())
         .isPresent()) {
-      throw misfit("pins the governors of another network than the backup");
+      throw mismatchError("pins the governors of another network than the backup");
     }
     if (isMachine && !origin.clustered()) {
-      throw misfit("belongs to a clustered validator, but the backup to a single machine");
+      throw mismatchError("belongs to a clustered validator, but the backup to a single machine");
     }
     requireSameChains(manifest, saved);
   }
 
   /** A pin file of another generation may belong to the same network. */
-  private static boolean differ(Pins one, Pins other) {
+  private static boolean areConflicting(Pins one, Pins other) {
     return one.network() != other.network()
         || (one.generation() == other.generation() && !one.equals(other));
   }
@@ -112,24 +115,24 @@ public record RestoreTarget(HomeLayout home, Optional<NetworkId> network, boolea
   private void requireSameChains(BackupManifest manifest, HomeLayout saved) {
     Set<Hash> known = new HashSet<>();
     manifest.chains().forEach(chain -> known.add(chain.genesis()));
-    SignStates.of(saved).values().forEach(state -> known.add(state.chain().genesis()));
+    SignStates.readAll(saved).values().forEach(state -> known.add(state.chain().genesis()));
     List<ChainId> own = new ArrayList<>();
-    SignStates.of(home).values().forEach(state -> own.add(state.chain()));
+    SignStates.readAll(home).values().forEach(state -> own.add(state.chain()));
     if (manifest.origin().clustered() && !own.isEmpty()) {
-      throw misfit("holds signing states, which need the consensus logs that are there now");
+      throw mismatchError("holds signing states, which need the consensus logs that are there now");
     }
     GenesisFiles.read(new ReadOnlyDisk(), home)
         .pairs()
         .forEach(pair -> own.add(pair.pair().chain(ChainKind.ALPHA)));
     for (ChainId chain : own) {
       if (!known.contains(chain.genesis())) {
-        throw misfit(
+        throw mismatchError(
             "has run " + chain + ", but the backup is older than that or of another network");
       }
     }
   }
 
-  private OperatorError misfit(String what) {
+  private OperatorError mismatchError(String what) {
     return OperatorError.no(
         home.root() + " " + what + ". Choose another backup, or restore into a new directory.");
   }

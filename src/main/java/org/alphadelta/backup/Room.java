@@ -22,23 +22,23 @@ final class Room {
   private final Map<Object, Need> volumes = new LinkedHashMap<>();
 
   /** Plans to write {@code bytes} at a path, which need not exist yet. */
-  Room add(Path path, long bytes) {
-    return add(path, bytes, 0);
+  Room planWrite(Path path, long bytes) {
+    return planWrite(path, bytes, 0);
   }
 
   /**
-   * Like {@link #add(Path, long)}, for a home that must have room to start afterwards.
+   * Like {@link #planWrite(Path, long)}, for a home that must have room to start afterwards.
    *
    * @param homeBytes the file's final size. It counts as a database, to be safe.
    */
-  Room add(Path path, long bytes, long homeBytes) {
+  Room planWrite(Path path, long bytes, long homeBytes) {
     Path folder = Volumes.nearestExisting(path.toAbsolutePath().resolve("..").normalize());
     if (!Files.isDirectory(folder) || !Files.isWritable(folder)) {
       throw OperatorError.usage(
           folder + " is not a directory that this user can write. Check the path and its owner.");
     }
     volumes.merge(
-        Volumes.identity(folder),
+        Volumes.volumeId(folder),
         new Need(folder, bytes, homeBytes),
         (one, other) ->
             new Need(
@@ -47,7 +47,7 @@ final class Room {
   }
 
   /** Fails with exit code 12 if a volume is too full. */
-  void require() {
+  void requireFreeSpace() {
     for (Need need : volumes.values()) {
       long neededMib = (need.bytes() >> 20) + spareMib(need);
       long freeMib = Volumes.freeBytes(need.folder()) >> 20;
@@ -64,12 +64,13 @@ final class Room {
 
   /** A small volume for a few files, such as {@code signing/}, need only satisfy the node. */
   private static long spareMib(Need need) {
-    long forStart = FreeSpaceCheck.FLOOR_MIB + 1 + FreeSpaceCheck.mergesMib(need.homeBytes());
+    long forStart =
+        FreeSpaceCheck.FLOOR_MIB + 1 + FreeSpaceCheck.compactionReserveMib(need.homeBytes());
     return need.bytes() >> 20 == 0 ? forStart : Math.max(forStart, FreeSpaceCheck.SPARE_MIB);
   }
 
   /** Fails with exit code 12 if a write has failed because a planned volume has filled up since. */
-  void explain(Exception failure) {
+  void throwIfDiskFull(Exception failure) {
     for (Need need : volumes.values()) {
       if (Volumes.freeBytes(need.folder()) >> 20 == 0) {
         throw new OperatorError(
@@ -78,7 +79,7 @@ final class Room {
                 "The disk of %s is full (%s). Free some space, and run the command again.",
                 need.folder(), failure.getMessage()));
       }
-      Optional<String> noInodes = FreeSpaceCheck.at(need.folder()).inodeShortage();
+      Optional<String> noInodes = FreeSpaceCheck.at(need.folder()).probeInodeShortage();
       if (noInodes.isPresent()) {
         throw new OperatorError(ExitCode.NO_ROOM, noInodes.get());
       }

@@ -18,18 +18,18 @@ public final class SignStates {
    *
    * @throws StoreDamage if a signing state or an attestation is damaged
    */
-  public static Map<Path, SignRecord> of(HomeLayout home) {
+  public static Map<Path, SignRecord> readAll(HomeLayout home) {
     Map<Path, SignRecord> states = new TreeMap<>();
     new SigningFolder(home)
-        .states()
+        .readStates()
         .forEach(state -> states.put(home.root().relativize(state.path()), state.record()));
     return states;
   }
 
   /** Returns a home's validator key. If the key file does not name it, the signing states do. */
-  public static Optional<ValidatorId> validator(HomeLayout home) {
+  public static Optional<ValidatorId> findValidator(HomeLayout home) {
     return home.validatorId()
-        .or(() -> of(home).values().stream().map(SignRecord::validator).findFirst());
+        .or(() -> readAll(home).values().stream().map(SignRecord::validator).findFirst());
   }
 
   /**
@@ -48,6 +48,6 @@ public final class SignStates {
                 Optional.empty(),
                 0,
                 saved.lastHeight());
-    return existing.lastHeight().map(higher::stoppedAfter).orElse(higher);
+    return existing.lastHeight().map(higher::withTerminalMark).orElse(higher);
   }
 }

@@ -57,16 +57,16 @@ public final class StoredBackup {
    *     another version has written it
    */
   public static StoredBackup open(Path directory) throws IOException {
-    StoredBackup backup = new StoredBackup(directory, manifestOf(directory));
-    backup.forEach(entry -> backup.read(entry, piece -> {}));
+    StoredBackup backup = new StoredBackup(directory, readManifest(directory));
+    backup.forEach(entry -> backup.readVerified(entry, piece -> {}));
     return backup;
   }
 
   /** Returns the SHA-256 that a backup lists for each of its files, and reads none of them. */
-  static Map<Path, Hash> listedHashes(Path directory) throws IOException {
+  static Map<Path, Hash> readListedHashes(Path directory) throws IOException {
     Map<Path, Hash> hashes = new HashMap<>();
     HomeLayout home = new HomeLayout(directory.resolve(HOME));
-    new StoredBackup(directory, manifestOf(directory))
+    new StoredBackup(directory, readManifest(directory))
         .forEach(entry -> hashes.put(home.root().resolve(entry.path()), entry.sha256()));
     return hashes;
   }
@@ -77,7 +77,7 @@ public final class StoredBackup {
   }
 
   /** Reads and verifies only the manifest. It fails like {@link #open}. */
-  static BackupManifest manifestOf(Path directory) throws IOException {
+  static BackupManifest readManifest(Path directory) throws IOException {
     if (!Files.exists(directory)) {
       throw new NoSuchFileException(directory.toString());
     }
@@ -88,12 +88,12 @@ public final class StoredBackup {
     }
     Bytes content =
         Bytes.of(
-            MoreFiles.asByteSource(existing(directory, BackupManifest.NAME))
+            MoreFiles.asByteSource(requireFile(directory, BackupManifest.NAME))
                 .slice(0, MAX_MANIFEST_BYTES)
                 .read());
-    try (BufferedReader lines = checksums(directory)) {
-      if (!Checksums.beginsWith(lines, Sha256.plain(content))) {
-        throw invalid(directory, BackupManifest.NAME + " does not match its hash");
+    try (BufferedReader lines = openChecksums(directory)) {
+      if (!Checksums.verifyManifestLine(lines, Sha256.plain(content))) {
+        throw invalidBackupError(directory, BackupManifest.NAME + " does not match its hash");
       }
       JsonNode json = Json.parse(content.utf8());
       int format = json.path("format").asInt();
@@ -102,18 +102,18 @@ public final class StoredBackup {
       }
       return Json.read(json, BackupManifest.class);
     } catch (IllegalArgumentException e) {
-      throw invalid(directory, "its manifest is malformed");
+      throw invalidBackupError(directory, "its manifest is malformed");
     }
   }
 
-  private static BufferedReader checksums(Path directory) throws IOException {
+  private static BufferedReader openChecksums(Path directory) throws IOException {
     return Files.newBufferedReader(
-        existing(directory, Checksums.NAME), StandardCharsets.ISO_8859_1);
+        requireFile(directory, Checksums.NAME), StandardCharsets.ISO_8859_1);
   }
 
-  private static Path existing(Path directory, String path) {
+  private static Path requireFile(Path directory, String path) {
     if (!Files.isRegularFile(directory.resolve(path))) {
-      throw invalid(directory, path + " is missing");
+      throw invalidBackupError(directory, path + " is missing");
     }
     return directory.resolve(path);
   }
@@ -124,22 +124,22 @@ public final class StoredBackup {
 
   /** Visits the files in the order of their paths. */
   void forEach(Checksums.Sink<Checksums.Entry> entries) throws IOException {
-    try (BufferedReader lines = checksums(directory)) {
+    try (BufferedReader lines = openChecksums(directory)) {
       lines.readLine();
       Checksums.read(lines, manifest.files(), entries);
     } catch (IllegalArgumentException e) {
-      throw invalid(String.valueOf(e.getMessage()));
+      throw invalidBackupError(String.valueOf(e.getMessage()));
     }
   }
 
   Path file(Checksums.Entry entry) {
-    return existing(directory, HOME + "/" + entry.path());
+    return requireFile(directory, HOME + "/" + entry.path());
   }
 
   /** Passes a file's content on in pieces, and verifies it at the end. */
-  void read(Checksums.Entry entry, Checksums.Sink<Bytes> pieces) throws IOException {
-    if (!Checksums.of(file(entry), pieces).equals(entry.sha256())) {
-      throw invalid(HOME + "/" + entry.path() + " does not match its hash");
+  void readVerified(Checksums.Entry entry, Checksums.Sink<Bytes> pieces) throws IOException {
+    if (!Checksums.hashFile(file(entry), pieces).equals(entry.sha256())) {
+      throw invalidBackupError(HOME + "/" + entry.path() + " does not match its hash");
     }
   }
 
@@ -147,7 +147,7 @@ public final class StoredBackup {
   void extract(Checksums.Entry entry, Disk disk, Path to) throws IOException {
     disk.mkdirs(to.resolveSibling(".").normalize());
     try (DiskFile written = disk.create(to)) {
-      read(entry, written::append);
+      readVerified(entry, written::append);
       written.sync();
     }
   }
@@ -171,15 +171,15 @@ public final class StoredBackup {
    * @throws OperatorError with exit code 3 if the check fails, 11 if only a newer version can start
    *     from it, or 12 if the directory is full
    */
-  public List<String> rehearse(Path scratch, HomeCheck check) throws IOException {
-    HomeLayout copy = link(path -> true, scratch);
-    List<Finding> findings = check.findings(copy, manifest.origin(), file -> false);
-    if (!findings.stream().allMatch(HomeCheck::isDoubt)) {
-      throw invalid(HomeCheck.sentence(findings.getFirst(), copy));
+  public List<String> checkOnScratchCopy(Path scratch, HomeCheck check) throws IOException {
+    HomeLayout copy = createScratchCopy(path -> true, scratch);
+    List<Finding> findings = check.repairAndCheck(copy, manifest.origin(), file -> false);
+    if (!findings.stream().allMatch(HomeCheck::isInconclusive)) {
+      throw invalidBackupError(HomeCheck.describeFinding(findings.getFirst(), copy));
     }
     check.requireReplayable(copy, manifest.origin(), directory);
     requireCertified(copy);
-    return findings.stream().map(finding -> HomeCheck.sentence(finding, copy)).toList();
+    return findings.stream().map(finding -> HomeCheck.describeFinding(finding, copy)).toList();
   }
 
   /**
@@ -190,29 +190,29 @@ public final class StoredBackup {
    * @throws OperatorError with exit code 3 if they do not, or 12 if the directory is full
    */
   public void requireCertified(Path scratch) throws IOException {
-    requireCertified(link(path -> path.matches("(archive/)?chains/.*"), scratch));
+    requireCertified(createScratchCopy(path -> path.matches("(archive/)?chains/.*"), scratch));
   }
 
   private void requireCertified(HomeLayout copy) {
     try {
       for (HomeView view : List.of(new HomeView(copy), new HomeView(copy.archive()))) {
-        for (GenesisPair pair : view.pairs()) {
+        for (GenesisPair pair : view.readPairs()) {
           for (ChainKind kind : ChainKind.values()) {
             Optional<Rejection> forged = view.checkCertified(pair, kind, Ed25519.verifier());
             if (forged.isPresent()) {
-              throw invalid(
+              throw invalidBackupError(
                   "its " + pair.id().chain(kind) + " is forged (" + forged.get().sentence() + ")");
             }
           }
         }
       }
     } catch (StoreDamage damage) {
-      throw invalid(damage.what());
+      throw invalidBackupError(damage.what());
     }
   }
 
   /** Copies the listed files that pass a test. Those that never change become symbolic links. */
-  private HomeLayout link(Predicate<String> wanted, Path scratch) throws IOException {
+  private HomeLayout createScratchCopy(Predicate<String> wanted, Path scratch) throws IOException {
     HomeLayout copy = new HomeLayout(scratch);
     forEach(
         entry -> {
@@ -224,18 +224,18 @@ public final class StoredBackup {
             Files.createDirectories(path.resolveSibling(".").normalize());
             Files.createSymbolicLink(path, file(entry).toAbsolutePath());
           } else {
-            new Room().add(path, Files.size(file(entry))).require();
+            new Room().planWrite(path, Files.size(file(entry))).requireFreeSpace();
             extract(entry, new FileDisk(), path);
           }
         });
     return copy;
   }
 
-  OperatorError invalid(String why) {
-    return invalid(directory, why);
+  OperatorError invalidBackupError(String why) {
+    return invalidBackupError(directory, why);
   }
 
-  private static OperatorError invalid(Path directory, String why) {
+  private static OperatorError invalidBackupError(Path directory, String why) {
     return OperatorError.no(directory + " is not a usable backup: " + why + ". Use another copy.");
   }
 }

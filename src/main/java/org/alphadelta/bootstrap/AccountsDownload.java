@@ -90,29 +90,29 @@ final class AccountsDownload implements StateDownload.Admission {
     return wanted.budgeted() && budget.checkDisk().isPresent();
   }
 
-  boolean isOver() {
+  boolean isFinished() {
     return valid || invalid.isPresent();
   }
 
   /** Returns the reason if the accounts have proved invalid. */
-  Optional<Rejection> invalid() {
+  Optional<Rejection> invalidReason() {
     return invalid;
   }
 
-  /** Returns whether all chunks are stored, so that {@link #checkNext} has work to do. */
-  boolean isChecking() {
-    return !isOver() && download.complete().isPresent();
+  /** Returns whether all chunks are stored, so that {@link #validateNextChunk} has work to do. */
+  boolean isValidating() {
+    return !isFinished() && download.partsIfComplete().isPresent();
   }
 
   @Override
-  public boolean admits(StateOutline outline) {
+  public boolean tryAdmitOutline(StateOutline outline) {
     if (outline.hasSections()) {
       return false;
     }
     long count = wanted.named().count();
     // A peer can lie about the size of a part, but the part's hash shows whether it is empty.
     if (outline.parts().stream().filter(part -> part.entries() > 0).count() > maxEntries()) {
-      invalid = check.tooMany();
+      invalid = check.rejectTooMany();
       return false;
     }
     admitted.clear();
@@ -120,24 +120,24 @@ final class AccountsDownload implements StateDownload.Admission {
   }
 
   @Override
-  public boolean admits(StatePart part, StateChunk chunk, long treeBytes) {
+  public boolean tryAdmitChunk(StatePart part, StateChunk chunk, long treeBytes) {
     AccountsCheck ofChunk = newCheck();
     admitted.put(part, ofChunk);
     invalid =
         invalid
             .or(() -> ofChunk.add(chunk))
-            .or(() -> treeBytes > allowedBytes() ? check.tooMany() : Optional.empty());
+            .or(() -> treeBytes > allowedBytes() ? check.rejectTooMany() : Optional.empty());
     return invalid.isEmpty();
   }
 
   /** Advances time by one tick of {@link StateDownload}, and requests missing data. */
   void tick() {
     // Peers can divide a tree in many ways, and each way leaves chunks behind.
-    if (download.arrived() - tidiedAt > allowedBytes() && files.removeUnlistedChunks()) {
-      tidiedAt = download.arrived();
+    if (download.progressBytes() - tidiedAt > allowedBytes() && files.removeUnlistedChunks()) {
+      tidiedAt = download.progressBytes();
     }
     AccountsRoot named = wanted.named();
-    if (++ticks % SUPPLIED_TICKS == 0 && files.has(named)) {
+    if (++ticks % SUPPLIED_TICKS == 0 && files.hasValidatedAccounts(named)) {
       valid = true;
     } else if (!wanted.budgeted()
         || download.hasOutline()
@@ -148,13 +148,13 @@ final class AccountsDownload implements StateDownload.Admission {
   }
 
   /** Validates the next stored chunk. After the last one, records that the accounts are valid. */
-  void checkNext() {
-    List<StatePart> parts = unchecked.orElseGet(() -> download.complete().orElseThrow());
+  void validateNextChunk() {
+    List<StatePart> parts = unchecked.orElseGet(() -> download.partsIfComplete().orElseThrow());
     if (parts.isEmpty()) {
-      invalid = check.end();
+      invalid = check.checkFinalCount();
       valid = invalid.isEmpty();
       if (valid) {
-        files.checked(wanted.named());
+        files.markValidated(wanted.named());
       }
       return;
     }
@@ -164,18 +164,21 @@ final class AccountsDownload implements StateDownload.Admission {
       unchecked = Optional.of(parts.subList(1, parts.size()));
       return;
     }
-    Optional<StateChunk> chunk = download.stored(parts.getFirst());
+    Optional<StateChunk> chunk = download.readChunkOrRefetch(parts.getFirst());
     if (chunk.isEmpty()) {
       unchecked = Optional.empty();
       check = newCheck();
     } else {
-      invalid = download.mismatch(parts.getFirst(), chunk.get()).or(() -> check.add(chunk.get()));
+      invalid =
+          download
+              .verifyChunkPosition(parts.getFirst(), chunk.get())
+              .or(() -> check.add(chunk.get()));
       unchecked = Optional.of(parts.subList(1, parts.size()));
     }
   }
 
   private long allowedBytes() {
-    return ProposalBudget.bytesOf(maxEntries());
+    return ProposalBudget.maxAccountBytes(maxEntries());
   }
 
   /** A receipt is as large as two accounts. The budget of a proposal has no room for receipts. */

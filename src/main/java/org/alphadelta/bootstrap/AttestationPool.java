@@ -38,11 +38,11 @@ final class AttestationPool {
       GenesisPair pair,
       SortedMap<PublicKey, SignedAttestation> attestations,
       Map<PublicKey, SignedAttestation> elsewhere) {
-    boolean governs(PublicKey key) {
+    boolean isGovernor(PublicKey key) {
       return pair.committee().role(key).equals(Optional.of(Role.GOVERNOR));
     }
 
-    Stream<SignedAttestation> seen(PublicKey governor) {
+    Stream<SignedAttestation> attestationsBy(PublicKey governor) {
       return Stream.of(attestations, elsewhere)
           .flatMap(known -> Stream.ofNullable(known.get(governor)));
     }
@@ -62,18 +62,19 @@ final class AttestationPool {
    * served. Returns the attestations that were not in memory before: first those loaded from disk,
    * then those from {@code attestations}.
    */
-  List<SignedAttestation> hold(GenesisPair pair, List<SignedAttestation> attestations) {
+  List<SignedAttestation> storePair(GenesisPair pair, List<SignedAttestation> attestations) {
     GenesisPairId id = pair.id();
     Held held = pairs.computeIfAbsent(id, key -> new Held(pair, new TreeMap<>(), new HashMap<>()));
-    List<SignedAttestation> stored = file(id).read();
+    List<SignedAttestation> stored = attestationFile(id).read();
     List<SignedAttestation> kept =
         Stream.concat(stored.stream(), attestations.stream())
-            .filter(one -> one.attestation().pair().equals(id) && add(one))
+            .filter(one -> one.attestation().pair().equals(id) && addIfValid(one))
             .toList();
     // Write only if necessary, so that a restart leaves the files of a retired pair unchanged.
     if (!Set.copyOf(stored).equals(Set.copyOf(held.attestations().values()))
-        || (!kept.isEmpty() && file(id).damage(environment.verifier()).isPresent())) {
-      write(id);
+        || (!kept.isEmpty()
+            && attestationFile(id).findDamage(environment.verifier()).isPresent())) {
+      writeAttestations(id);
     }
     return kept;
   }
@@ -81,45 +82,46 @@ final class AttestationPool {
   /** Returns whether a received attestation is relevant and unknown, and so worth verifying. */
   boolean isNew(SignedAttestation attestation) {
     Attestation attested = attestation.attestation();
-    return (pairs.containsKey(attested.pair()) || !contradictions.accuse(attested))
-        && concerned(attested).stream()
+    return (pairs.containsKey(attested.pair()) || !contradictions.hasEvidenceAgainst(attested))
+        && findAffectedPair(attested).stream()
             .anyMatch(
                 held ->
-                    held.seen(attested.governor())
+                    held.attestationsBy(attested.governor())
                         .noneMatch(one -> one.attestation().equals(attested)));
   }
 
   /**
    * Returns the held pair of an attestation's generation, if that lists its signer as a governor.
    */
-  private Optional<Held> concerned(Attestation attested) {
+  private Optional<Held> findAffectedPair(Attestation attested) {
     return pairs.entrySet().stream()
-        .filter(one -> DoubleAttestation.sameSlot(one.getKey(), attested.pair()))
+        .filter(one -> DoubleAttestation.isSameGeneration(one.getKey(), attested.pair()))
         .map(Map.Entry::getValue)
-        .filter(held -> held.governs(attested.governor()))
+        .filter(held -> held.isGovernor(attested.governor()))
         .findFirst();
   }
 
   /** Stores an attestation. Returns false if it is invalid, irrelevant or already known. */
-  boolean keep(SignedAttestation attestation) {
-    boolean added = add(attestation);
+  boolean tryStore(SignedAttestation attestation) {
+    boolean added = addIfValid(attestation);
     if (added) {
-      write(attestation.attestation().pair());
+      writeAttestations(attestation.attestation().pair());
     }
     return added;
   }
 
-  private void write(GenesisPairId id) {
-    file(id).replace(List.copyOf(Objects.requireNonNull(pairs.get(id)).attestations().values()));
+  private void writeAttestations(GenesisPairId id) {
+    attestationFile(id)
+        .replace(List.copyOf(Objects.requireNonNull(pairs.get(id)).attestations().values()));
   }
 
-  private boolean add(SignedAttestation attestation) {
+  private boolean addIfValid(SignedAttestation attestation) {
     GenesisPairId id = attestation.attestation().pair();
     Held held = pairs.get(id);
     PublicKey governor = attestation.attestation().governor();
     if (held == null
         || held.attestations().containsKey(governor)
-        || !held.governs(governor)
+        || !held.isGovernor(governor)
         || !attestation.verify(environment.verifier())) {
       return false;
     }
@@ -132,9 +134,10 @@ final class AttestationPool {
    * Returns the evidence if this attestation conflicts with an earlier attestation by the same
    * governor. Returns empty if there is already evidence against that governor.
    */
-  Optional<DoubleAttestation> contradiction(SignedAttestation attestation) {
+  Optional<DoubleAttestation> detectDoubleAttestation(SignedAttestation attestation) {
     Attestation attested = attestation.attestation();
-    Optional<Held> held = concerned(attested).filter(any -> !contradictions.accuse(attested));
+    Optional<Held> held =
+        findAffectedPair(attested).filter(any -> !contradictions.hasEvidenceAgainst(attested));
     if (held.isEmpty() || !attestation.verify(environment.verifier())) {
       return Optional.empty();
     }
@@ -142,26 +145,26 @@ final class AttestationPool {
       held.get().elsewhere().putIfAbsent(attested.governor(), attestation);
     }
     return held.get()
-        .seen(attested.governor())
+        .attestationsBy(attested.governor())
         .filter(before -> !before.attestation().equals(attested))
         .findFirst()
         .map(before -> new DoubleAttestation(before, attestation));
   }
 
   /** Replaces the double attestations that are served to peers, and returns the new ones. */
-  List<DoubleAttestation> contradicted(DoubleAttestations now) {
+  List<DoubleAttestation> updateDoubleAttestations(DoubleAttestations now) {
     List<DoubleAttestation> fresh =
         now.all().stream().filter(found -> !contradictions.all().contains(found)).toList();
     contradictions = now;
     return fresh;
   }
 
-  Set<GenesisPairId> ids() {
+  Set<GenesisPairId> pairIds() {
     return pairs.keySet();
   }
 
   /** Returns the genesis pair whose Alpha genesis has this hash. */
-  Optional<GenesisPair> ofAlpha(Hash genesis) {
+  Optional<GenesisPair> findPairByAlphaHash(Hash genesis) {
     return pairs.values().stream()
         .map(Held::pair)
         .filter(p -> p.alpha().hash().equals(genesis))
@@ -179,7 +182,8 @@ final class AttestationPool {
     return Stream.concat(kept, twice).distinct().toList();
   }
 
-  Optional<ServedGenesis> served(GenesisPairId id, List<UpgradeCertificate> certificates) {
+  Optional<ServedGenesis> findServedGenesis(
+      GenesisPairId id, List<UpgradeCertificate> certificates) {
     return Optional.ofNullable(pairs.get(id))
         .map(
             held ->
@@ -187,7 +191,7 @@ final class AttestationPool {
                     held.pair(), List.copyOf(held.attestations().values()), certificates));
   }
 
-  private AttestationFile file(GenesisPairId id) {
+  private AttestationFile attestationFile(GenesisPairId id) {
     return new AttestationFile(environment.disk(), environment.home(), id);
   }
 }

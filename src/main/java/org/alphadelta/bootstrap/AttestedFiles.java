@@ -65,33 +65,36 @@ final class AttestedFiles {
   /**
    * Ignores the headers of other pairs. Their sender may have relayed an attestation as evidence.
    */
-  void take(List<GenesisHeader> offered) {
+  void onHeaders(List<GenesisHeader> offered) {
     for (GenesisHeader header : offered) {
       if (!headers.containsKey(header.kind()) && header.hash().equals(id.hash(header.kind()))) {
         headers.put(header.kind(), header);
-        requests.add(new Cid(header.parameters()));
+        requests.startRequesting(new Cid(header.parameters()));
       }
     }
   }
 
   /** Handles a parameter file. Returns the reason to drop its sender. */
-  Optional<Rejection> take(PeerConnection from, GenesisMessage.ParametersResponse response) {
-    return requests.take(
+  Optional<Rejection> onParametersResponse(
+      PeerConnection from, GenesisMessage.ParametersResponse response) {
+    return requests.onResponse(
         from,
         response,
         content -> {
           files.put(response.cid().digest(), content);
           requests.removeIf(response.cid()::equals);
-          if (hasHeaders() && requests.files().isEmpty()) {
-            assemble();
+          if (hasHeaders() && requests.missingFiles().isEmpty()) {
+            assemblePair();
           }
         });
   }
 
-  private void assemble() {
+  private void assemblePair() {
     Optional<GenesisPair> whole =
-        genesis(ChainKind.ALPHA)
-            .flatMap(alpha -> genesis(ChainKind.DELTA).map(delta -> new GenesisPair(alpha, delta)));
+        decodeGenesis(ChainKind.ALPHA)
+            .flatMap(
+                alpha ->
+                    decodeGenesis(ChainKind.DELTA).map(delta -> new GenesisPair(alpha, delta)));
     files.clear();
     obstacle =
         (whole.isEmpty()
@@ -102,7 +105,7 @@ final class AttestedFiles {
     pair = obstacle.isEmpty() ? whole : Optional.empty();
   }
 
-  private Optional<Genesis> genesis(ChainKind kind) {
+  private Optional<Genesis> decodeGenesis(ChainKind kind) {
     GenesisHeader header = Objects.requireNonNull(headers.get(kind));
     return GenesisParameters.CODEC
         .decode(Objects.requireNonNull(files.get(header.parameters())))

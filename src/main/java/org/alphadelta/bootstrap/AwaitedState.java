@@ -35,21 +35,23 @@ final class AwaitedState {
     this.replyTo = replyTo;
   }
 
-  void forget() {
+  void resetSearch() {
 
     searched = Optional.empty();
     polled = Optional.empty();
   }
 
   /** Returns the poll that must precede the acceptance of a genesis from peers. */
-  StateFetcher.Command poll(GenesisPair pair) {
+  StateFetcher.Command prepareHistoryPoll(GenesisPair pair) {
     polled = Optional.of(pair.id());
     return new StateFetcher.Search(
-        joiner.poll(pair, joiner.start() == Start.SNAPSHOT), OptionalLong.empty(), replyTo);
+        joiner.historyPollFor(pair, joiner.start() == Start.SNAPSHOT),
+        OptionalLong.empty(),
+        replyTo);
   }
 
   /** Returns the downloads that must finish before the chains can start. */
-  List<StateFetcher.Command> missing(GenesisPair pair, GenesisSource source) {
+  List<StateFetcher.Command> planDownloads(GenesisPair pair, GenesisSource source) {
     boolean begun =
         new InheritedStores(environment.disk(), environment.home())
             .isReady(pair.id(), ChainKind.ALPHA);
@@ -57,49 +59,50 @@ final class AwaitedState {
         || new ChainDirectory(environment.disk(), environment.home(), pair.id()).isDropped()) {
       return List.of();
     }
-    if (searched.filter(pair.id()::equals).isEmpty() && asksPeers(pair, source)) {
+    if (searched.filter(pair.id()::equals).isEmpty() && shouldSeekSnapshot(pair, source)) {
       searched = Optional.of(pair.id());
-      return List.of(search(pair, source));
+      return List.of(createSnapshotSearch(pair, source));
     }
     if (joiner.start() == Start.GENESIS) {
-      files.forgetBegin(pair.id());
+      files.deleteDownloaded(pair.id());
     }
-    if (files.begin(pair.id()).isPresent()) {
+    if (files.readDownloaded(pair.id()).isPresent()) {
       return List.of();
     }
     return Stream.of(ChainKind.values())
         .flatMap(kind -> pair.of(kind).parameters().stored().stream())
         .distinct()
-        .filter(accounts -> !files.trees().has(accounts))
+        .filter(accounts -> !files.trees().hasValidatedAccounts(accounts))
         .<StateFetcher.Command>map(accounts -> new StateFetcher.Fetch(accounts, replyTo))
         .toList();
   }
 
-  private StateFetcher.Command search(GenesisPair pair, GenesisSource source) {
+  private StateFetcher.Command createSnapshotSearch(GenesisPair pair, GenesisSource source) {
     if (joiner.start() == Start.SNAPSHOT) {
-      return new StateFetcher.Search(joiner.poll(pair, true), OptionalLong.of(0), replyTo);
+      return new StateFetcher.Search(
+          joiner.historyPollFor(pair, true), OptionalLong.of(0), replyTo);
     }
     // A node with earlier chains leaves no gap by choice, because an account feed may cross it.
     boolean isNew =
-        ChainDirectory.all(environment.disk(), environment.home()).stream()
+        ChainDirectory.readAllPairs(environment.disk(), environment.home()).stream()
             .map(GenesisPair::id)
             .allMatch(pair.id()::equals);
     // A join that a restart has interrupted must not miss the snapshot because peers connect late.
     return new StateFetcher.Search(
-        joiner.poll(pair, isNew && source == GenesisSource.CACHE),
+        joiner.historyPollFor(pair, isNew && source == GenesisSource.CACHE),
         OptionalLong.of(isNew ? SnapshotSearch.WORTHWHILE_BLOCKS : SnapshotSearch.NEVER),
         replyTo);
   }
 
   /** Returns whether to ask the peers for a snapshot. */
-  private boolean asksPeers(GenesisPair pair, GenesisSource source) {
+  private boolean shouldSeekSnapshot(GenesisPair pair, GenesisSource source) {
     return switch (joiner.start()) {
       case SNAPSHOT -> true;
       case GENESIS -> false;
       case QUICKEST ->
           polled.equals(Optional.of(pair.id()))
               || (joiner.configured() > 0
-                  && (isPinnedLate(pair) || !startsWithChain(pair, source)));
+                  && (isSnapshotWorthwhileByPins(pair) || !startsWithChain(pair, source)));
     };
   }
 
@@ -108,14 +111,14 @@ final class AwaitedState {
    * need their votes.
    */
   private boolean startsWithChain(GenesisPair pair, GenesisSource source) {
-    return joiner.rule().isIn(pair.committee())
+    return joiner.rule().isValidatorIn(pair.committee())
         || (source == GenesisSource.IMPORT && joiner.rule().validator().isPresent());
   }
 
   /** Returns whether the pin file shows that the chains are old enough for a snapshot. */
-  private boolean isPinnedLate(GenesisPair pair) {
+  private boolean isSnapshotWorthwhileByPins(GenesisPair pair) {
     return Stream.of(ChainKind.values())
-            .flatMap(kind -> environment.pins().block(pair.id().chain(kind)).stream())
+            .flatMap(kind -> environment.pins().pinnedBlock(pair.id().chain(kind)).stream())
             .mapToLong(BlockPin::height)
             .sum()
         >= SnapshotSearch.WORTHWHILE_BLOCKS;

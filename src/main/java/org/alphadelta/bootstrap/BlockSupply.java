@@ -40,7 +40,7 @@ final class BlockSupply {
    * @param blocksFrom the height from which the peer has every block, or 0 if it has none
    * @param committee the newest committee that has been proven
    */
-  void claimed(PeerConnection peer, long blocksFrom, Committee committee) {
+  void recordClaim(PeerConnection peer, long blocksFrom, Committee committee) {
     boolean isConfigured = peer.standing().isConfigured();
     if (isConfigured) {
       configured.add(peer.nodeKey());
@@ -55,16 +55,17 @@ final class BlockSupply {
       long byMembers =
           ofMembers.values().stream()
               .sorted()
-              .skip(committee.tolerates())
+              .skip(committee.toleratedFaults())
               .findFirst()
               .orElse(Long.MAX_VALUE);
       lowest = Math.min(lowest, isConfigured ? Math.min(blocksFrom, byMembers) : byMembers);
-      claim.believed |= isConfigured || Quorum.oneHonest(claim.members.size(), committee.size());
+      claim.believed |=
+          isConfigured || Quorum.exceedsOneThird(claim.members.size(), committee.size());
     }
   }
 
   /** Returns the number of configured peers that have answered. */
-  int configuredAnswers() {
+  int countConfiguredAnswers() {
     return configured.size();
   }
 
@@ -79,7 +80,7 @@ final class BlockSupply {
   }
 
   /** Returns whether no peer even claims to have the first blocks. */
-  boolean isGone() {
+  boolean isPrunedEverywhere() {
     return pruned.believed && !complete.made;
   }
 }

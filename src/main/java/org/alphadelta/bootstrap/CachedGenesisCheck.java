@@ -42,11 +42,11 @@ final class CachedGenesisCheck {
   CachedGenesisCheck(NodeEnvironment environment, FollowedSuccession succession) {
     this.environment = environment;
     this.succession = succession;
-    this.cache = new GenesisCache(environment.disk(), environment.home(), this::damage);
+    this.cache = new GenesisCache(environment.disk(), environment.home(), this::findDamage);
   }
 
-  Result read(GenesisState journal) {
-    return switch (cache.read()) {
+  Result readAndVerify(GenesisState journal) {
+    return switch (cache.readOrQuarantine()) {
       case GenesisCache.Absent absent -> new Missing("no genesis is cached");
       case GenesisCache.Damaged(String reason, Path quarantined) -> {
         LogCode.GENESIS_CACHE_DAMAGED.log(
@@ -54,16 +54,17 @@ final class CachedGenesisCheck {
         yield new Damaged(reason);
       }
       case GenesisCache.Valid(CachedGenesis cached) when isRetired(cached.pair().id()) ->
-          afterNewPins(journal);
-      case GenesisCache.Valid(CachedGenesis cached) when succession.joins(cached.pair()) ->
-          usable(cached, journal);
+          recacheForNewPins(journal);
+      case GenesisCache.Valid(CachedGenesis cached)
+          when succession.isJoinedGeneration(cached.pair()) ->
+          toUsable(cached, journal);
       case GenesisCache.Valid(CachedGenesis cached) ->
           new Missing("this node joins another generation than the cached " + cached.pair().id());
     };
   }
 
-  /** A genesis that {@link #read} will not use need not be checked, and is not damaged. */
-  private Optional<Rejection> damage(CachedGenesis cached) {
+  /** A genesis that {@link #readAndVerify} will not use need not be checked, and is not damaged. */
+  private Optional<Rejection> findDamage(CachedGenesis cached) {
     GenesisPairId id = cached.pair().id();
     if (isRetired(id)) {
       return Optional.empty();
@@ -83,15 +84,15 @@ final class CachedGenesisCheck {
         : Optional.of(
             Rejection.of(
                 "too-few-attestations",
-                tally.counted().size() + " valid attestations from pinned governors",
-                pins.needed() + " for this pair, and no others"));
+                tally.validAttestations().size() + " valid attestations from pinned governors",
+                pins.attestationsNeeded() + " for this pair, and no others"));
   }
 
   private boolean isRetired(GenesisPairId pair) {
     return environment.pins().retires(pair);
   }
 
-  private static Usable usable(CachedGenesis cached, GenesisState journal) {
+  private static Usable toUsable(CachedGenesis cached, GenesisState journal) {
     boolean isImport = cached.attestations().isEmpty() && !journal.hasAccepted(cached.pair().id());
     return new Usable(
         new GenesisFetcher.Verified(
@@ -104,20 +105,20 @@ final class CachedGenesisCheck {
    * Handles a pin file that the operator replaced after an upgrade. If this node took part in the
    * upgrade, it built the pinned genesis itself, and needs no peer to go on.
    */
-  private Result afterNewPins(GenesisState journal) {
+  private Result recacheForNewPins(GenesisState journal) {
     Disk disk = environment.disk();
     HomeLayout home = environment.home();
     boolean upgraded = new ChainPointer(disk, home).read().filter(id -> !isRetired(id)).isPresent();
     Optional<CachedGenesis> own =
-        ChainDirectory.all(disk, home).stream()
-            .filter(pair -> upgraded && succession.joins(pair))
+        ChainDirectory.readAllPairs(disk, home).stream()
+            .filter(pair -> upgraded && succession.isJoinedGeneration(pair))
             .map(pair -> new CachedGenesis(pair, List.of()))
-            .filter(genesis -> damage(genesis).isEmpty())
+            .filter(genesis -> findDamage(genesis).isEmpty())
             .findFirst();
     if (own.isEmpty()) {
       return new Missing("the pin file names a later generation than the cached genesis");
     }
     cache.write(own.get());
-    return usable(own.get(), journal);
+    return toUsable(own.get(), journal);
   }
 }

@@ -43,12 +43,12 @@ final class CertificateIntake {
     this.node = node;
   }
 
-  void await(GenesisStore.AwaitUpgrade await) {
+  void startUpgradeProofSearch(GenesisStore.AwaitUpgrade await) {
     imported = Optional.of(new ImportedUpgrade(environment, await.pair(), await.replyTo()));
   }
 
-  void genesisAccepted() {
-    imported.ifPresent(ImportedUpgrade::proven);
+  void onGenesisAccepted() {
+    imported.ifPresent(ImportedUpgrade::markProven);
   }
 
   void tick(Set<PeerConnection> connections) {
@@ -56,48 +56,48 @@ final class CertificateIntake {
     writeCertificates();
   }
 
-  void received(PeerConnection.Received message, GenesisMessage.Certificates found) {
+  void onPeerCertificates(PeerConnection.Received message, GenesisMessage.Certificates found) {
     PeerConnection from = message.connection();
-    imported.ifPresent(search -> offered(search, from, found));
+    imported.ifPresent(search -> checkImportedUpgradeOffer(search, from, found));
     List<Trust.Verdict> verdicts = new ArrayList<>();
-    if (!certified(found.certificates(), verdicts::add)) {
+    if (!verifyAndStore(found.certificates(), verdicts::add)) {
       from.close(GoodbyeReason.MISBEHAVED, "an upgrade certificate is invalid");
     }
     if (verdicts.stream().anyMatch(one -> one instanceof Trust.Verdict.Invalid)) {
-      message.refused();
+      message.chargeAsInvalid();
     } else if (!found.certificates().stream().allMatch(this::isKnownUpgrade)) {
-      message.useless();
+      message.chargeAsUseless();
     }
   }
 
   /** Honest certificates of one upgrade differ in their signatures. */
   private boolean isKnownUpgrade(UpgradeCertificate offered) {
-    return certificates.proven().stream()
+    return certificates.trustedCertificates().stream()
         .anyMatch(
             known ->
                 known.activation().equals(offered.activation())
                     && known.changes().size() == offered.changes().size());
   }
 
-  void certified(List<UpgradeCertificate> found) {
-    certified(found, verdict -> {});
+  void verifyAndStore(List<UpgradeCertificate> found) {
+    verifyAndStore(found, verdict -> {});
   }
 
   /** Returns false if a certificate for a served pair is invalid, which no honest peer sends. */
-  private boolean certified(List<UpgradeCertificate> found, Consumer<Trust.Verdict> judged) {
+  private boolean verifyAndStore(List<UpgradeCertificate> found, Consumer<Trust.Verdict> judged) {
     for (UpgradeCertificate certificate : Succession.oldestFirst(found)) {
-      Trust.Verdict verdict = certificates.keep(certificate);
+      Trust.Verdict verdict = certificates.verifyAndAdd(certificate);
       judged.accept(verdict);
       switch (verdict) {
         case Trust.Verdict.New kept -> writeCertificates();
         case Trust.Verdict.RuledOut rival ->
-            certificates.contested().ifPresent(why -> node.tell(new Contested(why)));
+            certificates.contestedReason().ifPresent(why -> node.tell(new Contested(why)));
         case Trust.Verdict.Invalid(Rejection why) -> {
           LogCode.GENESIS_CERTIFICATE_INVALID.log(
               "ignoring an upgrade certificate of {}: {}",
               certificate.source().chain(),
               why.sentence());
-          if (pool.ofAlpha(certificate.source().hash()).isPresent()) {
+          if (pool.findPairByAlphaHash(certificate.source().hash()).isPresent()) {
             return false;
           }
         }
@@ -107,10 +107,10 @@ final class CertificateIntake {
     return true;
   }
 
-  private void offered(
+  private void checkImportedUpgradeOffer(
       ImportedUpgrade search, PeerConnection from, GenesisMessage.Certificates found) {
     search
-        .offered(from, found.certificates())
+        .onCertificates(from, found.certificates())
         // The first honest offers always lack support, which is no reason for a warning.
         .filter(why -> !(why instanceof ImportedUpgrade.Unsupported))
         .ifPresent(
@@ -119,23 +119,23 @@ final class CertificateIntake {
                     "ignoring the upgrade certificate from {}: {}",
                     from.address(),
                     why.sentence()));
-    if (search.vouched().isPresent()) {
+    if (search.vouchedCertificate().isPresent()) {
       imported = Optional.empty();
-      certificates.confirm(search.vouched().get());
+      certificates.addConfirmed(search.vouchedCertificate().get());
       writeCertificates();
     }
   }
 
   /** Also runs on each tick, because other actors can rule a certificate out or dispute it. */
   void writeCertificates() {
-    if (certificates.mustWrite()) {
-      certificates.write();
+    if (certificates.isWriteFailureFatal()) {
+      certificates.writePending();
     } else {
-      GenesisStore.toleratingDiskFailure(certificates::write);
+      GenesisStore.runToleratingDiskFailure(certificates::writePending);
     }
 
     if (contradiction.isEmpty()) {
-      contradiction = certificates.contradiction();
+      contradiction = certificates.describeContradiction();
       contradiction.ifPresent(reason -> node.tell(new CertificatesContradict(reason)));
     }
   }

@@ -56,7 +56,7 @@ final class ChangeSearch {
    * the pin, in bytes.
    */
   private static final long MAX_BYTES =
-      HistoryBudget.followedBytes(Runtime.getRuntime().maxMemory());
+      HistoryBudget.maxVerifiedBytes(Runtime.getRuntime().maxMemory());
 
   /** Verified changes, oldest first, and their encoded size in bytes. */
   record Proofs(ChainTrust trust, PVector<CommitteeChange> changes, long bytes) {}
@@ -101,7 +101,7 @@ final class ChangeSearch {
             : List.of();
     ChainTrust verified = new ChainTrust(chain, founders, environment.verifier());
     for (CommitteeChange change : executed) {
-      verified = verified.after(change);
+      verified = verified.withUnverifiedChange(change);
     }
     return new Proofs(verified, TreePVector.from(executed), 0);
   }
@@ -113,8 +113,8 @@ final class ChangeSearch {
 
   /** Asks a peer for what it has not shown yet, unless it owes a page. */
   void ask(PeerConnection peer) {
-    if (!poll.awaits(peer)) {
-      poll.ask(peer);
+    if (!poll.isWaitingFor(peer)) {
+      poll.sendRequest(peer);
     }
   }
 
@@ -133,7 +133,7 @@ final class ChangeSearch {
 
   /** Returns whether a peer owes a page. */
   boolean awaits(PeerConnection peer) {
-    return poll.awaits(peer);
+    return poll.isWaitingFor(peer);
   }
 
   /** Handles a page that the peer owes. Returns the reason to drop the peer. */
@@ -150,7 +150,7 @@ final class ChangeSearch {
     if (isOtherPage(page, nextPage(from))) {
       return Optional.empty();
     }
-    poll.answered(from);
+    poll.tryAcceptAnswer(from);
     // Pages have fixed boundaries, so this one may begin with changes that are verified already.
     List<CommitteeChange> added =
         page.changes().stream()
@@ -167,7 +167,7 @@ final class ChangeSearch {
     }
     return before
         .trust()
-        .follow(added)
+        .verifyChanges(added)
         .check(
             longer -> {
               Optional<Rejection> wrongSplit = page.split().flatMap(longer::checkSplit);
@@ -203,13 +203,13 @@ final class ChangeSearch {
    */
   private Optional<Rejection> submitToTrust(PeerConnection from, Proofs proofs, ChangePage page) {
     History shown = proofs.trust().history(page.split());
-    Trust now = trust.update(known -> known.shown(shown));
-    Optional<History> trusted = now.history(chain);
+    Trust now = trust.update(known -> known.withShownHistory(shown));
+    Optional<History> trusted = now.longestHistory(chain);
     if (shown.contradicts(longest.trust().history(split))) {
       saveForkProof(proofs, page.split());
     }
     if (trusted.filter(shown::contradicts).isPresent()) {
-      return now.rulesOut(shown);
+      return now.findExclusion(shown);
     }
     proofsByPeer.put(from, proofs);
     if (trusted.isPresent()) {
@@ -218,7 +218,7 @@ final class ChangeSearch {
       evictLargestIfOverLimit();
     }
     boolean wasEvicted = !proofsByPeer.containsKey(from);
-    if (!page.isLast() && now.dispute(chain).isEmpty() && !wasEvicted) {
+    if (!page.isLast() && now.findDispute(chain).isEmpty() && !wasEvicted) {
       ask(from);
     }
     return Optional.empty();
@@ -243,7 +243,7 @@ final class ChangeSearch {
     try {
       forkFile.replace(
           ForkProof.of(known, split.map(SplitProof::asChange))
-              .and(ForkProof.of(rival.changes(), rivalSplit.map(SplitProof::asChange)))
+              .merge(ForkProof.of(rival.changes(), rivalSplit.map(SplitProof::asChange)))
               .canonical());
       LogCode.GENESIS_RIVAL_HISTORY.log(
           "peers have proven two histories of {}; to name the guilty keys, run 'adn verify proof --fork {} --genesis FILE'",
@@ -268,11 +268,11 @@ final class ChangeSearch {
             .max(unconfiguredThenLargest)
             .orElseThrow();
     proofsByPeer.remove(evicted);
-    poll.answered(evicted);
+    poll.tryAcceptAnswer(evicted);
   }
 
   void closed(PeerConnection connection) {
     proofsByPeer.remove(connection);
-    poll.closed(connection);
+    poll.onPeerDisconnected(connection);
   }
 }

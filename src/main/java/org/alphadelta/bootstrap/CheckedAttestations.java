@@ -13,27 +13,27 @@ record CheckedAttestations(
     PeerConnection.Received message, SignatureChecks.Checked<SignedAttestation> result) {
 
   /** Verifies attestations from a peer's message in the background, and sends the result. */
-  static <C> void check(
+  static <C> void verifyInBackground(
       SignatureChecks checks,
       PeerConnection.Received message,
       List<SignedAttestation> claims,
       ActorRef<C> replyTo,
       Function<CheckedAttestations, C> wrap) {
     PeerConnection from = message.connection();
-    checks.check(
+    checks.verifyAsync(
         from.peerClass(),
-        from.owner(),
+        from.quotaOwnerName(),
         claims,
         SignedAttestation::verify,
         result -> replyTo.tell(wrap.apply(new CheckedAttestations(message, result))));
   }
 
-  PeerConnection from() {
+  PeerConnection sender() {
     return message.connection();
   }
 
   /** Returns the valid attestations, and then the forged one at which the check stopped, if any. */
-  List<SignedAttestation> examined() {
+  List<SignedAttestation> validAndForged() {
     return Stream.concat(result.valid().stream(), result.forged().stream()).toList();
   }
 }

@@ -37,23 +37,23 @@ final class FollowedSuccession {
    * Returns whether this node should now join another generation. That is an earlier one if a
    * certificate has been ruled out or disputed.
    */
-  boolean follow(GenesisState now) {
+  boolean updateJoinedGeneration(GenesisState now) {
     journal = now;
-    proven = durable(environment.trust().get().line());
-    Optional<GenesisPairId> before = joined.newest();
+    proven = truncateToStored(environment.trust().get().succession());
+    Optional<GenesisPairId> before = joined.newestPair();
     Optional<GenesisPairId> current =
         new ChainPointer(environment.disk(), environment.home()).read();
     Succession next =
         environment
             .followPolicy(rule, current)
-            .joined(proven, pair -> works(pair) && !hasBegunAfter(pair));
+            .upgradesToJoin(proven, pair -> performsUpgradeOf(pair) && !hasBegunAfter(pair));
     // A cluster's machine gives up its search if it has carried out the upgrade meanwhile.
     if (rule.cluster().isPresent()
         || next.certificates().size() >= joined.certificates().size()
         || !proven.certificates().containsAll(joined.certificates())) {
       joined = next;
     }
-    return !joined.newest().equals(before);
+    return !joined.newestPair().equals(before);
   }
 
   /**
@@ -61,16 +61,17 @@ final class FollowedSuccession {
    * them. A cluster's machine that was added after an upgrade needs no earlier genesis.
    */
   private boolean hasBegunAfter(GenesisPairId pair) {
-    return pairs()
+    return provenPairs()
         .filter(this::isInHome)
         .findFirst()
-        .filter(first -> first.isLaterThan(pair) && works(first))
+        .filter(first -> first.isLaterThan(pair) && performsUpgradeOf(first))
         .isPresent();
   }
 
-  private Stream<GenesisPairId> pairs() {
+  private Stream<GenesisPairId> provenPairs() {
     return Stream.concat(
-        proven.certificates().stream().map(UpgradeCertificates::source), proven.newest().stream());
+        proven.certificates().stream().map(UpgradeCertificates::source),
+        proven.newestPair().stream());
   }
 
   private boolean isInHome(GenesisPairId pair) {
@@ -78,9 +79,9 @@ final class FollowedSuccession {
   }
 
   /** After a restart, only the certificates on disk can justify the cached genesis. */
-  private Succession durable(Succession line) {
+  private Succession truncateToStored(Succession line) {
     CertificateStore files = new CertificateStore(environment.disk(), environment.home());
-    return line.first(
+    return line.prefix(
         (int)
             line.certificates().stream()
                 .map(files::path)
@@ -92,11 +93,11 @@ final class FollowedSuccession {
    * Returns why the node must stop, if a new pin file excludes an upgrade that it has followed. A
    * home accepts only one genesis of a generation, so it could never follow the true upgrade.
    */
-  Optional<String> misled(GenesisState journal) {
+  Optional<String> findRevokedUpgrade(GenesisState journal) {
     for (UpgradeCertificate followed :
-        new CertificateStore(environment.disk(), environment.home()).all()) {
+        new CertificateStore(environment.disk(), environment.home()).readAll()) {
       GenesisPairId target = UpgradeCertificates.successor(followed.terms());
-      Optional<Rejection> why = environment.trust().get().revokes(followed);
+      Optional<Rejection> why = environment.trust().get().findRevocation(followed);
       if (why.isPresent() && journal.hasAccepted(target)) {
         return Optional.of(
             "this node has joined "
@@ -113,11 +114,11 @@ final class FollowedSuccession {
    * Returns whether this node would carry out its validator's upgrade of a pair step by step. A
    * cluster's machine does so, unless it has missed an upgrade and must fetch a later genesis.
    */
-  private boolean works(GenesisPairId pair) {
+  private boolean performsUpgradeOf(GenesisPairId pair) {
     return rule.cluster().isEmpty()
         ? hasSignState(pair)
         : (isInHome(pair) || isFetched(pair))
-            && pairs().filter(one -> one.isLaterThan(pair)).noneMatch(this::isFetched);
+            && provenPairs().filter(one -> one.isLaterThan(pair)).noneMatch(this::isFetched);
   }
 
   private boolean isFetched(GenesisPairId pair) {
@@ -140,16 +141,16 @@ final class FollowedSuccession {
   }
 
   /** Returns the upgrades that lead from the pinned generation to the one that this node joins. */
-  Succession joined() {
+  Succession joinedSuccession() {
     return joined;
   }
 
-  boolean joins(GenesisPair pair) {
-    return joined.pins().areOf(pair.id());
+  boolean isJoinedGeneration(GenesisPair pair) {
+    return joined.newestPins().matchesGeneration(pair.id());
   }
 
   /** Returns the proven pins of a pair's generation, or else those of the pin file. */
   Pins pinsOf(GenesisPairId pair) {
-    return proven.until(pair).orElse(proven.first(0)).pins();
+    return proven.findPrefixTo(pair).orElse(proven.prefix(0)).newestPins();
   }
 }

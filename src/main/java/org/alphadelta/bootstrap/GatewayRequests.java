@@ -86,10 +86,12 @@ final class GatewayRequests {
     this.log = log;
   }
 
-  /** Creates the schedule of an actor, which must pass each report on to {@link #receive}. */
+  /** Creates the schedule of an actor, which must pass each report on to {@link #onReport}. */
   static GatewayRequests of(Gateways gateways, ActorRef<Report> actor) {
     return new GatewayRequests(
-        gateways.isEmpty() ? Optional.empty() : Optional.of(onThreads(gateways, actor)),
+        gateways.isEmpty()
+            ? Optional.empty()
+            : Optional.of(createThreadedSearcher(gateways, actor)),
         failure ->
             LogCode.GOVERNANCE_GATEWAY_FAILED
                 .with("gateway", failure.gateway())
@@ -100,7 +102,7 @@ final class GatewayRequests {
   /**
    * Returns a searcher that gives each search a thread. It reports {@link Ended} even on cancel.
    */
-  private static Searcher onThreads(Gateways gateways, ActorRef<Report> actor) {
+  private static Searcher createThreadedSearcher(Gateways gateways, ActorRef<Report> actor) {
     return cid -> {
       Runnable search =
           () -> {
@@ -133,7 +135,7 @@ final class GatewayRequests {
     if (missing.isEmpty()) {
       logged.clear();
     }
-    missing.forEach(cid -> schedules.putIfAbsent(cid, after(FIRST_PAUSE_TICKS)));
+    missing.forEach(cid -> schedules.putIfAbsent(cid, newSchedule(FIRST_PAUSE_TICKS)));
     schedules.entrySet().stream()
         .filter(file -> file.getValue().dueTick() <= ticks && !running.containsKey(file.getKey()))
         .sorted(Comparator.comparingLong(file -> file.getValue().dueTick()))
@@ -152,7 +154,7 @@ final class GatewayRequests {
   }
 
   /** Handles the report of a search, and returns the file if the report holds one. */
-  Optional<Gateways.Fetched> receive(Report report) {
+  Optional<Gateways.Fetched> onReport(Report report) {
     return switch (report) {
       case Failed(Gateways.Failure failure) -> {
         if (schedules.containsKey(failure.cid())
@@ -162,24 +164,24 @@ final class GatewayRequests {
         yield Optional.empty();
       }
       case Ended(Cid cid, Optional<Gateways.Fetched> file) -> {
-        ended(cid);
+        onSearchEnded(cid);
         yield file;
       }
     };
   }
 
   /** Frees the slot of a search, and schedules the next one in case the file stays missing. */
-  private void ended(Cid cid) {
+  private void onSearchEnded(Cid cid) {
     running.remove(cid);
     schedules.computeIfPresent(
-        cid, (same, last) -> after(Math.min(2 * last.pauseTicks(), LONGEST_PAUSE_TICKS)));
+        cid, (same, last) -> newSchedule(Math.min(2 * last.pauseTicks(), LONGEST_PAUSE_TICKS)));
   }
 
   void cancelAll() {
     running.values().forEach(search -> search.cancel().run());
   }
 
-  private Schedule after(int pauseTicks) {
+  private Schedule newSchedule(int pauseTicks) {
     return new Schedule(ticks + pauseTicks, pauseTicks);
   }
 }

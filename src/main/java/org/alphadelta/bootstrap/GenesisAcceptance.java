@@ -49,7 +49,7 @@ final class GenesisAcceptance {
     GenesisPairId id = genesis.pair().id();
     Optional<String> unsafe =
         journal
-            .conflict(id)
+            .findConflict(id)
             .map(Rejection::sentence)
             .or(() -> environment.keys().flatMap(keys -> ensureSignStates(id, keys, journal)));
     if (unsafe.isPresent()) {
@@ -59,8 +59,8 @@ final class GenesisAcceptance {
     return environment
         .validatorIn(founders)
         .filter(key -> founders.keys(Role.GOVERNOR).contains(key.publicKey()))
-        .map(governor -> attest(genesis, governor, journal))
-        .orElseGet(() -> cache(genesis, Optional.empty(), journal));
+        .map(governor -> attestAndAccept(genesis, governor, journal))
+        .orElseGet(() -> cacheAndAccept(genesis, Optional.empty(), journal));
   }
 
   /** Creates the signing states of a pair if it is new to this validator, or says why it cannot. */
@@ -69,15 +69,15 @@ final class GenesisAcceptance {
     var origin = new SigningOrigin(environment.disk(), environment.home(), keys.identity());
     boolean isLost = journal.hasAccepted(id) && !keys.areRemote() && !origin.hasStates(id);
     try {
-      return !isLost && origin.startNode(id, keys.areRemote())
+      return !isLost && origin.tryInitializeNodeStates(id, keys.areRemote())
           ? Optional.empty()
-          : Optional.of(origin.advice(id));
+          : Optional.of(origin.recoveryAdvice(id));
     } catch (DiskFailure failure) {
       return Optional.of("the signing state cannot be written: " + failure.getMessage());
     }
   }
 
-  private Outcome attest(Verified genesis, Signer governor, GenesisState journal) {
+  private Outcome attestAndAccept(Verified genesis, Signer governor, GenesisState journal) {
     GenesisPairId id = genesis.pair().id();
     AttestationSlot slot =
         new AttestationSlot(
@@ -89,8 +89,9 @@ final class GenesisAcceptance {
     try {
       return switch (slot.attest(genesis.pair(), governor)) {
         case AttestationSlot.Recorded(SignedAttestation own) ->
-            cache(genesis, Optional.of(own), journal);
-        case AttestationSlot.KeyMissing missing -> cache(genesis, Optional.empty(), journal);
+            cacheAndAccept(genesis, Optional.of(own), journal);
+        case AttestationSlot.KeyMissing missing ->
+            cacheAndAccept(genesis, Optional.empty(), journal);
         case AttestationSlot.Refused(SignedAttestation earlier) ->
             new Refused(
                 "this governor has already attested "
@@ -103,7 +104,8 @@ final class GenesisAcceptance {
     }
   }
 
-  private Outcome cache(Verified genesis, Optional<SignedAttestation> own, GenesisState journal) {
+  private Outcome cacheAndAccept(
+      Verified genesis, Optional<SignedAttestation> own, GenesisState journal) {
     if (genesis.source() == GenesisSource.PEERS) {
       new GenesisCache(environment.disk(), environment.home(), unread -> Optional.empty())
           .write(new CachedGenesis(genesis.pair(), genesis.attestations()));
@@ -111,7 +113,7 @@ final class GenesisAcceptance {
     List<SignedAttestation> all =
         Stream.concat(genesis.attestations().stream(), own.stream()).toList();
     return new Accepted(
-        journal.accept(genesis.pair(), genesis.attestations(), own),
+        journal.acceptanceEvents(genesis.pair(), genesis.attestations(), own),
         new Verified(genesis.pair(), all, genesis.source()));
   }
 }

@@ -142,75 +142,84 @@ final class GenesisBootstrap {
 
   Step handle(GenesisState journal, Command command) {
     return switch (command) {
-      case GenesisFetcher.Begin begin -> begin(journal);
+      case GenesisFetcher.Begin begin -> startFromCache(journal);
       case GenesisFetcher.TickDue due -> tick(journal);
-      case GenesisFetcher.Reconsider changed -> reconsider(journal);
+      case GenesisFetcher.Reconsider changed -> reselectGeneration(journal);
       case GenesisFetcher.Event(PeerConnection.Event event) -> Step.run(() -> onEvent(event));
-      case GenesisFetcher.Checked(CheckedAttestations checked) -> checked(journal, checked);
+      case GenesisFetcher.Checked(CheckedAttestations checked) ->
+          onAttestationsChecked(journal, checked);
       case GenesisFetcher.Accuse(DoubleAttestation evidence) ->
-          evidence.proves(environment.verifier()) ? accuse(journal, List.of(evidence)) : Step.NONE;
-      case GenesisFetcher.Upgraded(Optional<String> lacks) -> Step.run(() -> upgraded(lacks));
+          evidence.verify(environment.verifier())
+              ? journalEvidence(journal, List.of(evidence))
+              : Step.NONE;
+      case GenesisFetcher.Upgraded(Optional<String> lacks) ->
+          Step.run(() -> onUpgradeProofStatus(lacks));
       case GenesisFetcher.StateFetched(StateFetcher.Fetched fetched) ->
           phase instanceof Polling(Verified genesis)
                   && genesis.pair().alpha().hash().equals(fetched.root())
-              ? polled(journal, genesis)
-              : Step.run(() -> stateFetched(fetched));
-      case GenesisFetcher.FindState(GenesisPair upgraded) -> Step.run(() -> findState(upgraded));
-      case FindInheritance find -> Step.run(() -> findInheritance(find));
-      case GenesisFetcher.Inherited(InheritanceFound found) -> Step.run(() -> inherited(found));
+              ? onHistoryPolled(journal, genesis)
+              : Step.run(() -> onStateFetched(fetched));
+      case GenesisFetcher.FindState(GenesisPair upgraded) -> Step.run(() -> onFindState(upgraded));
+      case FindInheritance find -> Step.run(() -> onFindInheritance(find));
+      case GenesisFetcher.Inherited(InheritanceFound found) ->
+          Step.run(() -> onInheritanceFound(found));
     };
   }
 
-  private Step begin(GenesisState journal) {
-    Optional<String> misled = succession.misled(journal);
+  private Step startFromCache(GenesisState journal) {
+    Optional<String> misled = succession.findRevokedUpgrade(journal);
     if (misled.isPresent()) {
-      return Step.run(() -> stop(misled.get()));
+      return Step.run(() -> stopNode(misled.get()));
     }
     journal
-        .accepted(environment.pins().network(), environment.pins().generation())
-        .ifPresent(event -> environment.trust().update(known -> known.accepted(event.pair())));
-    succession.follow(journal);
-    search.begin(succession.joined());
-    accused(journal);
-    return switch (new CachedGenesisCheck(environment, succession).read(journal)) {
+        .findAcceptance(environment.pins().network(), environment.pins().generation())
+        .ifPresent(
+            event -> environment.trust().update(known -> known.withAcceptedGenesis(event.pair())));
+    succession.updateJoinedGeneration(journal);
+    search.startSearch(succession.joinedSuccession());
+    publishEvidence(journal);
+    return switch (new CachedGenesisCheck(environment, succession).readAndVerify(journal)) {
       case CachedGenesisCheck.Usable(Verified genesis) ->
-          awaitsUpgrade(genesis) ? Step.run(() -> awaitUpgrade(genesis)) : accept(journal, genesis);
-      case CachedGenesisCheck.Missing(String why) -> Step.run(() -> enter(new Searching(), why));
+          needsUpgradeProof(genesis)
+              ? Step.run(() -> requestUpgradeProof(genesis))
+              : acceptGenesis(journal, genesis);
+      case CachedGenesisCheck.Missing(String why) ->
+          Step.run(() -> enterPhaseAndDial(new Searching(), why));
       case CachedGenesisCheck.Damaged(String reason) ->
           new Step(
-              journal.quarantine(succession.joined().pins(), reason),
-              after -> enter(new Searching(), "the cache was damaged"));
+              journal.quarantineEvents(succession.joinedSuccession().newestPins(), reason),
+              after -> enterPhaseAndDial(new Searching(), "the cache was damaged"));
     };
   }
 
   /** Returns whether this is the imported genesis of an upgrade that may never take place. */
-  private boolean awaitsUpgrade(Verified genesis) {
+  private boolean needsUpgradeProof(Verified genesis) {
     return genesis.source() == GenesisSource.IMPORT
         && genesis.pair().alpha().header().predecessor().isPresent()
         && !new ChainDirectory(environment.disk(), environment.home(), genesis.pair().id())
             .exists();
   }
 
-  private void awaitUpgrade(Verified genesis) {
+  private void requestUpgradeProof(Verified genesis) {
     links.genesisStore().tell(new GenesisStore.AwaitUpgrade(genesis.pair(), context.getSelf()));
-    enter(
+    enterPhaseAndDial(
         new AwaitingUpgrade(genesis, Optional.empty()),
         "the imported genesis needs proof that its upgrade took place");
   }
 
-  private void upgraded(Optional<String> lacks) {
+  private void onUpgradeProofStatus(Optional<String> lacks) {
     if (phase instanceof AwaitingUpgrade awaiting) {
       phase = new AwaitingUpgrade(awaiting.genesis(), lacks);
-      report();
+      reportProgress();
       if (lacks.isEmpty()) {
-        poll(awaiting.genesis());
+        startHistoryPoll(awaiting.genesis());
       }
     }
   }
 
   private Step tick(GenesisState journal) {
     if (phase instanceof Accepting(Verified genesis)) {
-      return accept(journal, genesis);
+      return acceptGenesis(journal, genesis);
     }
     if (phase instanceof Unaccepted) {
       search.tick();
@@ -221,193 +230,203 @@ final class GenesisBootstrap {
 
   private void onEvent(PeerConnection.Event event) {
     switch (event) {
-      case PeerConnection.Opened(PeerConnection peer) -> search.opened(peer);
-      case PeerConnection.Closed(PeerConnection peer) -> search.closed(peer);
-      case PeerConnection.Received received -> received(received);
+      case PeerConnection.Opened(PeerConnection peer) -> search.onPeerConnected(peer);
+      case PeerConnection.Closed(PeerConnection peer) -> search.onPeerDisconnected(peer);
+      case PeerConnection.Received received -> onPeerMessage(received);
     }
   }
 
-  private void received(PeerConnection.Received received) {
+  private void onPeerMessage(PeerConnection.Received received) {
     if (phase instanceof Unaccepted
         && received.message() instanceof GenesisMessage.Attestations offer) {
-      List<SignedAttestation> news = search.news(received.connection(), offer.attestations());
+      List<SignedAttestation> news =
+          search.admitNewAttestations(received.connection(), offer.attestations());
       if (!news.isEmpty()) {
-        CheckedAttestations.check(
+        CheckedAttestations.verifyInBackground(
             environment.checks(), received, news, context.getSelf(), GenesisFetcher.Checked::new);
         return;
       }
     }
-    advance(received);
+    passToSearch(received);
   }
 
-  private Step checked(GenesisState journal, CheckedAttestations checked) {
+  private Step onAttestationsChecked(GenesisState journal, CheckedAttestations checked) {
     List<DoubleAttestation> evidence = List.of();
     if (phase instanceof Unaccepted) {
-      evidence = search.count(checked.from(), checked.examined(), environment.verifier());
-      search.attested().forEach(pair -> environment.trust().update(known -> known.attested(pair)));
+      evidence =
+          search.tallyAttestations(
+              checked.sender(), checked.validAndForged(), environment.verifier());
+      search
+          .attestedPairs()
+          .forEach(pair -> environment.trust().update(known -> known.withAttestedGenesis(pair)));
     }
-    advance(checked.message());
-    return accuse(journal, evidence);
+    passToSearch(checked.message());
+    return journalEvidence(journal, evidence);
   }
 
   /** Gives the search the headers or the file in a message, and acknowledges that message. */
-  private void advance(PeerConnection.Received received) {
+  private void passToSearch(PeerConnection.Received received) {
     if (phase instanceof Unaccepted) {
       if (received.message() instanceof GenesisMessage.Attestations offer) {
-        search.take(offer.headers());
+        search.onHeaders(offer.headers());
       } else if (received.message() instanceof GenesisMessage.ParametersResponse file) {
-        search.take(received.connection(), file);
+        search.onParametersResponse(received.connection(), file);
       }
-      report();
+      reportProgress();
       pollIfFound();
     }
-    received.done();
+    received.acknowledge();
   }
 
-  private Step accuse(GenesisState journal, List<DoubleAttestation> evidence) {
-    List<GenesisEvent> events = journal.accuse(evidence);
-    return events.isEmpty() ? Step.NONE : new Step(events, this::accused);
+  private Step journalEvidence(GenesisState journal, List<DoubleAttestation> evidence) {
+    List<GenesisEvent> events = journal.evidenceEvents(evidence);
+    return events.isEmpty() ? Step.NONE : new Step(events, this::publishEvidence);
   }
 
-  private void accused(GenesisState journal) {
+  private void publishEvidence(GenesisState journal) {
     links.node().tell(new GenesisFetcher.AttestedTwice(journal.contradictions()));
     links.genesisStore().tell(new GenesisStore.Contradicted(journal.contradictions()));
   }
 
   private void pollIfFound() {
     if (phase instanceof Searching || phase instanceof AwaitingUpgrade) {
-      search.found().ifPresent(this::poll);
+      search.verifiedGenesis().ifPresent(this::startHistoryPoll);
     }
   }
 
-  private void poll(Verified genesis) {
+  private void startHistoryPoll(Verified genesis) {
     phase = new Polling(genesis);
-    fetchState(state.poll(genesis.pair()));
+    sendToStateFetcher(state.prepareHistoryPoll(genesis.pair()));
   }
 
-  private Step polled(GenesisState journal, Verified genesis) {
+  private Step onHistoryPolled(GenesisState journal, Verified genesis) {
     phase = new Searching();
-    if (succession.follow(journal)) {
-      return Step.run(this::retarget);
+    if (succession.updateJoinedGeneration(journal)) {
+      return Step.run(this::switchGeneration);
     }
-    return environment.trust().get().dispute(genesis.pair().id()).isEmpty()
-        ? accept(journal, genesis)
+    return environment.trust().get().findDispute(genesis.pair().id()).isEmpty()
+        ? acceptGenesis(journal, genesis)
         : Step.NONE;
   }
 
-  private Step accept(GenesisState journal, Verified genesis) {
+  private Step acceptGenesis(GenesisState journal, Verified genesis) {
     phase = new Accepting(genesis);
     return switch (acceptance.accept(genesis, journal)) {
-      case GenesisAcceptance.Refused(String reason) -> Step.run(() -> stop(reason));
+      case GenesisAcceptance.Refused(String reason) -> Step.run(() -> stopNode(reason));
       case GenesisAcceptance.Postponed(String reason) -> {
         LogCode.SIGNER_AWAITED.log("cannot attest the genesis yet: {}", reason);
         timers.startTimerWithFixedDelay(new GenesisFetcher.TickDue(), TICK);
         yield Step.NONE;
       }
       case GenesisAcceptance.Accepted(List<GenesisEvent> events, Verified accepted) ->
-          new Step(events, after -> accepted(accepted));
+          new Step(events, after -> onGenesisAccepted(accepted));
     };
   }
 
-  private void accepted(Verified genesis) {
-    search.finished();
+  private void onGenesisAccepted(Verified genesis) {
+    search.stopFileRequests();
     if (genesis.source() == GenesisSource.IMPORT) {
-      environment.trust().update(known -> known.accepted(genesis.pair().id()));
+      environment.trust().update(known -> known.withAcceptedGenesis(genesis.pair().id()));
     }
-    fetchMissing(new FetchingState(genesis, genesis));
+    fetchMissingState(new FetchingState(genesis, genesis));
   }
 
-  private void findState(GenesisPair upgraded) {
+  private void onFindState(GenesisPair upgraded) {
     if (phase instanceof Done) {
       Verified genesis = new Verified(upgraded, List.of(), GenesisSource.CACHE);
-      fetchMissing(new FetchingState(genesis, new GenesisFetcher.Searched()));
+      fetchMissingState(new FetchingState(genesis, new GenesisFetcher.Searched()));
     }
   }
 
-  private void stateFetched(StateFetcher.Fetched fetched) {
+  private void onStateFetched(StateFetcher.Fetched fetched) {
     if (fetched.unusable().isPresent()) {
-      stop("the accounts of the genesis are invalid: " + fetched.unusable().get().sentence());
+      stopNode("the accounts of the genesis are invalid: " + fetched.unusable().get().sentence());
     } else if (phase instanceof FetchingState fetching) {
-      fetchMissing(fetching);
+      fetchMissingState(fetching);
     }
   }
 
-  private void fetchMissing(FetchingState next) {
+  private void fetchMissingState(FetchingState next) {
     List<StateFetcher.Command> missing =
-        state.missing(next.genesis().pair(), next.genesis().source());
+        state.planDownloads(next.genesis().pair(), next.genesis().source());
     if (missing.isEmpty()) {
       running = Optional.of(next.genesis().pair().id());
       finish(next.reply());
     } else if (!(phase instanceof FetchingState)) {
-      enter(next, "the initial state is missing");
+      enterPhaseAndDial(next, "the initial state is missing");
     }
-    missing.forEach(this::fetchState);
+    missing.forEach(this::sendToStateFetcher);
   }
 
-  private Step reconsider(GenesisState journal) {
-    if (phase instanceof Starting || phase instanceof Stopped || !succession.follow(journal)) {
+  private Step reselectGeneration(GenesisState journal) {
+    if (phase instanceof Starting
+        || phase instanceof Stopped
+        || !succession.updateJoinedGeneration(journal)) {
       return Step.NONE;
     }
     // A search for a later genesis may have begun in place of the cached one.
     return running.isEmpty()
             && phase instanceof Searching
-            && journal.newest().filter(succession.joined().pins()::areOf).isPresent()
-        ? begin(journal)
-        : Step.run(this::retarget);
+            && journal
+                .newest()
+                .filter(succession.joinedSuccession().newestPins()::matchesGeneration)
+                .isPresent()
+        ? startFromCache(journal)
+        : Step.run(this::switchGeneration);
   }
 
-  private void retarget() {
-    Succession line = succession.joined();
-    search.begin(line);
-    state.forget();
-    if (running.filter(pair -> !line.pins().retires(pair)).isPresent()) {
+  private void switchGeneration() {
+    Succession line = succession.joinedSuccession();
+    search.startSearch(line);
+    state.resetSearch();
+    if (running.filter(pair -> !line.newestPins().retires(pair)).isPresent()) {
       finish(new GenesisFetcher.Searched());
     } else {
-      fetchState(new StateFetcher.EndSearch());
-      enter(
+      sendToStateFetcher(new StateFetcher.EndSearch());
+      enterPhaseAndDial(
           new Searching(),
-          line.newest()
+          line.newestPair()
               .map(pair -> "upgrade certificates lead to " + pair)
               .orElse("an upgrade certificate is no longer trusted"));
     }
   }
 
   /** Enters a phase that needs peers. */
-  private void enter(Phase next, String why) {
+  private void enterPhaseAndDial(Phase next, String why) {
     phase = next;
-    links.node().tell(new NeedsPeers(why, succession.joined().pins()));
-    dial();
-    report();
+    links.node().tell(new NeedsPeers(why, succession.joinedSuccession().newestPins()));
+    startDialing();
+    reportProgress();
     timers.startTimerWithFixedDelay(new GenesisFetcher.TickDue(), TICK);
   }
 
   private void finish(Notification reply) {
     phase = new Done();
     timers.cancel(new GenesisFetcher.TickDue());
-    fetchState(new StateFetcher.EndSearch());
+    sendToStateFetcher(new StateFetcher.EndSearch());
     stopDialingIfIdle();
     links.node().tell(reply);
   }
 
-  private void stop(String reason) {
+  private void stopNode(String reason) {
     phase = new Stopped();
     links.node().tell(new Contradicted(reason));
   }
 
   /** A chain that waits for its accounts dials nobody, so this dials as for a genesis. */
-  private void findInheritance(FindInheritance find) {
+  private void onFindInheritance(FindInheritance find) {
     heirs.put(find.pair().id().chain(find.kind()), find.replyTo());
-    dial();
-    fetchState(
+    startDialing();
+    sendToStateFetcher(
         new StateFetcher.Inherit(new FindInheritance(find.pair(), find.kind(), inheritances)));
   }
 
-  private void inherited(InheritanceFound found) {
+  private void onInheritanceFound(InheritanceFound found) {
     heirs.removeAll(found.pair().chain(found.proof().kind())).forEach(to -> to.tell(found));
     stopDialingIfIdle();
   }
 
-  private void dial() {
+  private void startDialing() {
     var self =
         Recipient.of(Destination.GENESIS_SEARCH, context.getSelf(), GenesisFetcher.Event::new);
     links.peers().tell(new Peers.Bootstrap(Optional.of(self)));
@@ -419,17 +438,17 @@ final class GenesisBootstrap {
     }
   }
 
-  private void report() {
+  private void reportProgress() {
     GenesisFetcher.Progress progress = search.progress();
     links
         .node()
         .tell(
             phase instanceof AwaitingUpgrade awaiting
-                ? awaiting.lacks().map(progress::noting).orElse(progress)
+                ? awaiting.lacks().map(progress::withNote).orElse(progress)
                 : progress);
   }
 
-  private void fetchState(StateFetcher.Command wanted) {
+  private void sendToStateFetcher(StateFetcher.Command wanted) {
     links.genesisStore().tell(new GenesisStore.FetchState(wanted));
   }
 }

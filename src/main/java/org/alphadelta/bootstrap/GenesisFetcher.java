@@ -116,7 +116,7 @@ public final class GenesisFetcher
       List<PublicKey> unpinned,
       List<PublicKey> unattested)
       implements Notification {
-    Progress noting(String more) {
+    Progress withNote(String more) {
       return new Progress(have, needed, sentence + "; " + more, agreed, unpinned, unattested);
     }
   }
@@ -151,8 +151,8 @@ public final class GenesisFetcher
   private final GenesisBootstrap bootstrap;
 
   /** Returns this actor's initial state, to which the events of its journal stream are applied. */
-  public static Journaled<GenesisEvent, GenesisState> start() {
-    return Journaled.start(Streams.GENESIS, GenesisState.EMPTY, GenesisState::after);
+  public static Journaled<GenesisEvent, GenesisState> initialState() {
+    return Journaled.initialState(Streams.GENESIS, GenesisState.EMPTY, GenesisState::withEvent);
   }
 
   /** Where a node prefers to start chains of which it has no block. */
@@ -184,9 +184,9 @@ public final class GenesisFetcher
      * Returns the poll for a pair's history. If {@code patient}, it waits until a peer has
      * connected, unless none is configured or this validator is the only founder.
      */
-    HistorySearch.Subject poll(GenesisPair pair, boolean patient) {
+    HistorySearch.Subject historyPollFor(GenesisPair pair, boolean patient) {
       boolean alone =
-          configured == 0 || (pair.committee().size() == 1 && rule.isIn(pair.committee()));
+          configured == 0 || (pair.committee().size() == 1 && rule.isValidatorIn(pair.committee()));
       return new HistorySearch.Subject(pair, configured, patient && !alone);
     }
   }
@@ -202,13 +202,13 @@ public final class GenesisFetcher
       Joiner joiner,
       Journaling journaling,
       Links links) {
-    super(start(), journaling);
+    super(initialState(), journaling);
     this.self = context.getSelf();
     this.bootstrap = new GenesisBootstrap(context, timers, joiner, links);
   }
 
   @Override
-  protected void recovered(GenesisState state) {
+  protected void onRecovered(GenesisState state) {
     self.tell(new Begin());
   }
 

@@ -37,10 +37,10 @@ final class GenesisGossip {
     this.connections = connections;
   }
 
-  void opened(PeerConnection connection) {
+  void onPeerConnected(PeerConnection connection) {
 
-    pool.ids().forEach(id -> askAttestations(connection, id));
-    askSuccessor(connection);
+    pool.pairIds().forEach(id -> requestAttestations(connection, id));
+    requestCertificates(connection);
   }
 
   /**
@@ -51,54 +51,55 @@ final class GenesisGossip {
     if (++ticks % REPEAT_TICKS != 0) {
       return;
     }
-    for (GenesisPairId id : pool.ids()) {
-      if (pool.served(id, List.of()).orElseThrow().attestationsNeeded() > 0) {
+    for (GenesisPairId id : pool.pairIds()) {
+      if (pool.findServedGenesis(id, List.of()).orElseThrow().countMissingAttestations() > 0) {
         connections.stream()
             .filter(of -> !of.inbound() || of.peerClass() != PeerClass.UNTRUSTED)
-            .forEach(of -> askAttestations(of, id));
+            .forEach(of -> requestAttestations(of, id));
       }
     }
   }
 
   /** Gossips both halves of each double attestation that is new. */
-  void publish(DoubleAttestations evidence) {
-    for (DoubleAttestation found : pool.contradicted(evidence)) {
-      passOn(found.first(), Optional.empty());
-      passOn(found.second(), Optional.empty());
+  void gossipNewEvidence(DoubleAttestations evidence) {
+    for (DoubleAttestation found : pool.updateDoubleAttestations(evidence)) {
+      gossipAttestation(found.first(), Optional.empty());
+      gossipAttestation(found.second(), Optional.empty());
     }
   }
 
-  void hold(GenesisPair pair, List<SignedAttestation> attestations) {
-    pool.hold(pair, attestations).forEach(attestation -> passOn(attestation, Optional.empty()));
-    connections.forEach(connection -> askAttestations(connection, pair.id()));
+  void storeAndGossip(GenesisPair pair, List<SignedAttestation> attestations) {
+    pool.storePair(pair, attestations)
+        .forEach(attestation -> gossipAttestation(attestation, Optional.empty()));
+    connections.forEach(connection -> requestAttestations(connection, pair.id()));
   }
 
-  void checked(CheckedAttestations checked) {
-    PeerConnection from = checked.from();
+  void onAttestationsChecked(CheckedAttestations checked) {
+    PeerConnection from = checked.sender();
     for (SignedAttestation attestation : checked.result().valid()) {
-      if (pool.keep(attestation)) {
-        passOn(attestation, Optional.of(from));
+      if (pool.tryStore(attestation)) {
+        gossipAttestation(attestation, Optional.of(from));
       }
     }
     if (checked.result().forged().isPresent()) {
       from.close(GoodbyeReason.MISBEHAVED, "an attestation has an invalid signature");
     }
-    checked.message().done();
+    checked.message().acknowledge();
   }
 
-  void changed(GenesisPairId pair, Committee committee) {
+  void onCommitteeChanged(GenesisPairId pair, Committee committee) {
     committees.put(pair, committee);
   }
 
   /** Asks for the certificate, and for the attestations with which this node could build it. */
-  void findSuccessor(GenesisPair source) {
+  void requestUpgradeProof(GenesisPair source) {
     GenesisPairId id = source.id();
     Committee members = committees.getOrDefault(id, source.committee());
     connections.stream()
         .filter(of -> !of.inbound() || of.keyIn(members).isPresent())
         .forEach(
             of -> {
-              askAttestations(of, id);
+              requestAttestations(of, id);
               of.send(new GenesisMessage.CertificatesRequest(id.network(), id.generation()));
             });
   }
@@ -108,23 +109,23 @@ final class GenesisGossip {
    * connection is for. Only members and peers that this node dialed are asked. Otherwise anyone
    * could connect and make this node verify certificates at will.
    */
-  private void askSuccessor(PeerConnection of) {
+  private void requestCertificates(PeerConnection of) {
     of.pair()
-        .filter(pair -> !of.inbound() || members(pair).flatMap(of::keyIn).isPresent())
+        .filter(pair -> !of.inbound() || findCommittee(pair).flatMap(of::keyIn).isPresent())
         .map(pair -> new GenesisMessage.CertificatesRequest(pair.network(), pair.generation()))
         .ifPresent(of::send);
   }
 
-  private Optional<Committee> members(GenesisPairId pair) {
+  private Optional<Committee> findCommittee(GenesisPairId pair) {
     return Optional.ofNullable(committees.get(pair))
-        .or(() -> pool.ofAlpha(pair.alpha()).map(GenesisPair::committee));
+        .or(() -> pool.findPairByAlphaHash(pair.alpha()).map(GenesisPair::committee));
   }
 
-  private static void askAttestations(PeerConnection of, GenesisPairId id) {
+  private static void requestAttestations(PeerConnection of, GenesisPairId id) {
     of.send(new GenesisMessage.AttestationsRequest(id.network(), id.generation()));
   }
 
-  private void passOn(SignedAttestation attestation, Optional<PeerConnection> from) {
+  private void gossipAttestation(SignedAttestation attestation, Optional<PeerConnection> from) {
     PeerMessage gossip = new GenesisMessage.Attestations(List.of(attestation));
     connections.stream()
         .filter(s -> from.isEmpty() || !from.get().equals(s))

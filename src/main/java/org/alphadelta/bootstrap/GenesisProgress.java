@@ -15,7 +15,7 @@ final class GenesisProgress {
 
   static GenesisFetcher.Progress of(
       AttestationTally.Result result, Pins pins, List<PublicKey> unpinned) {
-    long needed = pins.needed();
+    long needed = pins.attestationsNeeded();
     return switch (result) {
       case AttestationTally.Result.Agreed agreed -> {
         int have = agreed.attestations().size();
@@ -28,21 +28,22 @@ final class GenesisProgress {
               few.needed(),
               few.answers().stream().anyMatch(one -> !pins.admits(one.pair()))
                       || few.answers().size() > 1
-                  ? differing(few, pins)
-                  : few.words(),
+                  ? describeDisagreement(few, pins)
+                  : few.describe(),
               false,
               unpinned,
-              unattested(few, pins));
-      case AttestationTally.Result.Disputed disputed -> blocked(pins, disputed.words());
+              missingGovernors(few, pins));
+      case AttestationTally.Result.Disputed disputed -> ofObstacle(pins, disputed.describe());
     };
   }
 
   /** Reports that the attestations so far lead to no genesis, although there are enough. */
-  static GenesisFetcher.Progress blocked(Pins pins, String why) {
-    return new GenesisFetcher.Progress(0, pins.needed(), why, false, List.of(), List.of());
+  static GenesisFetcher.Progress ofObstacle(Pins pins, String why) {
+    return new GenesisFetcher.Progress(
+        0, pins.attestationsNeeded(), why, false, List.of(), List.of());
   }
 
-  private static List<PublicKey> unattested(AttestationTally.Result.Short few, Pins pins) {
+  private static List<PublicKey> missingGovernors(AttestationTally.Result.Short few, Pins pins) {
     List<PublicKey> attested =
         few.answers().stream()
             .filter(one -> pins.admits(one.pair()))
@@ -56,7 +57,7 @@ final class GenesisProgress {
    * Describes a disagreement among the governors. The text lists each attested genesis pair with
    * the governors that attested it, so that the operator knows whom to contact.
    */
-  private static String differing(AttestationTally.Result.Short few, Pins pins) {
+  private static String describeDisagreement(AttestationTally.Result.Short few, Pins pins) {
     List<String> sides = new ArrayList<>();
     for (AttestationTally.Answer answer : few.answers().stream().limit(MAX_SIDES).toList()) {
       sides.add(
@@ -67,7 +68,7 @@ final class GenesisProgress {
               + answer.governors().stream().map(PublicKey::brief).toList()
               + (pins.admits(answer.pair()) ? "" : ", which is not the trusted genesis"));
     }
-    return few.words()
+    return few.describe()
         + (sides.size() > 1 ? ", governors disagree: " : ", attested: ")
         + String.join("; ", sides);
   }

@@ -49,68 +49,69 @@ final class GenesisSearch {
   }
 
   /** Restarts the search, for the genesis to which these upgrades lead. */
-  void begin(Succession to) {
+  void startSearch(Succession to) {
     line = to;
     if (!line.pinned().equals(pinned.pins())) {
       pinned = new OfferedAttestations(line.pinned());
     }
-    wanted = line.certificates().isEmpty() ? pinned : new OfferedAttestations(line.pins());
+    wanted = line.certificates().isEmpty() ? pinned : new OfferedAttestations(line.newestPins());
     files = Optional.empty();
     unpinned.clear();
-    peers.all().forEach(this::ask);
+    peers.all().forEach(this::sendRequests);
   }
 
   /** Without a pinned genesis, the certificates may start at a false one, so its rivals matter. */
-  private List<OfferedAttestations> tallied() {
+  private List<OfferedAttestations> activeTallies() {
     return line.certificates().isEmpty() || pinned.pins().genesis().isPresent()
         ? List.of(wanted)
         : List.of(pinned, wanted);
   }
 
-  void opened(PeerConnection connection) {
-    Optional<Rejection> lie = peers.add(connection);
+  void onPeerConnected(PeerConnection connection) {
+    Optional<Rejection> lie = peers.addUnlessBanned(connection);
     if (lie.isPresent()) {
       connection.close(GoodbyeReason.MISBEHAVED, lie.get().sentence());
       return;
     }
-    ask(connection);
-    files.ifPresent(some -> some.requests().opened());
+    sendRequests(connection);
+    files.ifPresent(some -> some.requests().onPeerConnected());
   }
 
   /**
    * Certificates come first, so that this node learns of an upgrade before it fetches an outdated
    * genesis. Those of known upgrades are requested too, in order to detect conflicting ones.
    */
-  private void ask(PeerConnection connection) {
+  private void sendRequests(PeerConnection connection) {
     for (int upgrades = 0; upgrades <= line.certificates().size(); upgrades++) {
-      Pins pins = line.first(upgrades).pins();
+      Pins pins = line.prefix(upgrades).newestPins();
       connection.send(new GenesisMessage.CertificatesRequest(pins.network(), pins.generation()));
     }
-    tallied().forEach(offered -> offered.ask(connection));
+    activeTallies().forEach(offered -> offered.requestAttestations(connection));
   }
 
-  void closed(PeerConnection connection) {
+  void onPeerDisconnected(PeerConnection connection) {
     peers.remove(connection);
-    pinned.closed(connection);
-    wanted.closed(connection);
-    files.ifPresent(some -> some.requests().closed(connection));
+    pinned.onPeerDisconnected(connection);
+    wanted.onPeerDisconnected(connection);
+    files.ifPresent(some -> some.requests().onPeerDisconnected(connection));
   }
 
   /** Advances time by {@link ParameterRequests#TICK_MILLIS}, and repeats overdue requests. */
   void tick() {
-    tallied().forEach(OfferedAttestations::tick);
+    activeTallies().forEach(OfferedAttestations::tick);
     files.ifPresent(some -> some.requests().tick());
   }
 
   /** Returns the attestations that are new and worth verifying. */
-  List<SignedAttestation> news(PeerConnection from, List<SignedAttestation> attestations) {
+  List<SignedAttestation> admitNewAttestations(
+      PeerConnection from, List<SignedAttestation> attestations) {
     List<SignedAttestation> news = new ArrayList<>();
     for (SignedAttestation offered : attestations) {
-      if (tallied().stream().anyMatch(tally -> tally.offer(from, offered))) {
+      if (activeTallies().stream().anyMatch(tally -> tally.tryAdmitNew(from, offered))) {
         news.add(offered);
       }
       PublicKey governor = offered.attestation().governor();
-      if (wanted.pins().areOf(offered.attestation().pair())
+      if (wanted.pins().matchesGeneration(offered.attestation().pair())
           && !wanted.pins().governors().contains(governor)
           && unpinned.size() < Committee.MAX_MEMBERS) {
         unpinned.add(governor);
@@ -123,11 +124,13 @@ final class GenesisSearch {
    * Counts a peer's attestations within its quota, and returns the double attestations that they
    * reveal. A peer that sends a forged one is banned.
    */
-  List<DoubleAttestation> count(
+  List<DoubleAttestation> tallyAttestations(
       PeerConnection from, List<SignedAttestation> attestations, SignatureVerifier verifier) {
     List<AttestationTally.Added> all = new ArrayList<>();
     for (SignedAttestation attestation : attestations) {
-      tallied().forEach(offered -> offered.count(from, attestation, verifier).ifPresent(all::add));
+      activeTallies()
+          .forEach(
+              offered -> offered.verifyAndTally(from, attestation, verifier).ifPresent(all::add));
     }
     all.stream()
         .flatMap(added -> added.rejection().stream())
@@ -137,7 +140,7 @@ final class GenesisSearch {
   }
 
   /** Takes the headers that came with some attestations, after those have been counted. */
-  void take(List<GenesisHeader> headers) {
+  void onHeaders(List<GenesisHeader> headers) {
     if (!(wanted.result() instanceof AttestationTally.Result.Agreed agreed)) {
       files = Optional.empty();
       return;
@@ -146,24 +149,26 @@ final class GenesisSearch {
     AttestedFiles some =
         files.orElseGet(() -> new AttestedFiles(agreed.pair(), wanted, peers.all()));
     files = Optional.of(some);
-    some.take(headers);
+    some.onHeaders(headers);
     if (isNew && !some.hasHeaders()) {
       // Gossip carries no headers, and those of earlier answers were not kept.
-      peers.all().forEach(wanted::ask);
+      peers.all().forEach(wanted::requestAttestations);
     }
   }
 
-  void take(PeerConnection from, GenesisMessage.ParametersResponse response) {
-    files.flatMap(some -> some.take(from, response)).ifPresent(why -> ban(from, why));
+  void onParametersResponse(PeerConnection from, GenesisMessage.ParametersResponse response) {
+    files
+        .flatMap(some -> some.onParametersResponse(from, response))
+        .ifPresent(why -> ban(from, why));
   }
 
   private void ban(PeerConnection liar, Rejection why) {
     peers.ban(liar, why);
-    closed(liar);
+    onPeerDisconnected(liar);
   }
 
   /** Returns the attested pair once it is complete and valid. */
-  Optional<GenesisFetcher.Verified> found() {
+  Optional<GenesisFetcher.Verified> verifiedGenesis() {
     return wanted.result() instanceof AttestationTally.Result.Agreed agreed
         ? files
             .flatMap(AttestedFiles::pair)
@@ -174,19 +179,19 @@ final class GenesisSearch {
   }
 
   /** Ends the requests for files, because a genesis has been accepted. */
-  void finished() {
+  void stopFileRequests() {
     files = Optional.empty();
   }
 
   GenesisFetcher.Progress progress() {
     return files
         .flatMap(AttestedFiles::obstacle)
-        .map(why -> GenesisProgress.blocked(wanted.pins(), why))
+        .map(why -> GenesisProgress.ofObstacle(wanted.pins(), why))
         .orElseGet(() -> GenesisProgress.of(wanted.result(), wanted.pins(), List.copyOf(unpinned)));
   }
 
   /** Returns the pairs of the pinned generation that enough governors attest, at most two. */
-  List<GenesisPairId> attested() {
-    return pinned.attested();
+  List<GenesisPairId> attestedPairs() {
+    return pinned.attestedPairs();
   }
 }

@@ -91,16 +91,16 @@ final class GenesisServer extends AbstractOnMessageBehavior<GenesisServer.Comman
   public Behavior<Command> onMessage(Command command) {
     switch (command) {
       case Offer now -> offer = now;
-      case Asked asked -> asked(asked);
-      case Left(PeerConnection to) -> left(to);
+      case Asked asked -> onRequest(asked);
+      case Left(PeerConnection to) -> onResponseWritten(to);
       case Gone(PeerConnection connection) ->
           Optional.ofNullable(queues.remove(connection))
-              .ifPresent(queue -> queue.forEach(asked -> asked.message().done()));
+              .ifPresent(queue -> queue.forEach(asked -> asked.message().acknowledge()));
     }
     return this;
   }
 
-  private void asked(Asked asked) {
+  private void onRequest(Asked asked) {
     Deque<Asked> queue =
         queues.computeIfAbsent(asked.message().connection(), key -> new ArrayDeque<>());
     queue.addLast(asked);
@@ -109,10 +109,10 @@ final class GenesisServer extends AbstractOnMessageBehavior<GenesisServer.Comman
     }
   }
 
-  private void left(PeerConnection to) {
+  private void onResponseWritten(PeerConnection to) {
     Deque<Asked> queue = queues.get(to);
     if (queue != null) {
-      queue.removeFirst().message().done();
+      queue.removeFirst().message().acknowledge();
       if (queue.isEmpty()) {
         queues.remove(to);
       } else {
@@ -123,37 +123,41 @@ final class GenesisServer extends AbstractOnMessageBehavior<GenesisServer.Comman
 
   private void respond(Asked asked) {
     PeerConnection to = asked.message().connection();
-    to.send(answer(asked.request()), getContext().getSelf(), new Left(to));
+    to.send(buildResponse(asked.request()), getContext().getSelf(), new Left(to));
   }
 
-  private PeerMessage answer(GenesisMessage.Request request) {
+  private PeerMessage buildResponse(GenesisMessage.Request request) {
     return switch (request) {
-      case GenesisMessage.AttestationsRequest ask -> attestations(ask);
+      case GenesisMessage.AttestationsRequest ask -> buildAttestationsResponse(ask);
       case GenesisMessage.ParametersRequest(Cid cid) ->
-          new GenesisMessage.ParametersResponse(cid, orEmpty(() -> parameters(cid)));
+          new GenesisMessage.ParametersResponse(cid, readOrEmpty(() -> readParameters(cid)));
       case GenesisMessage.CertificatesRequest ask ->
-          GenesisMessage.Certificates.fitting(
+          GenesisMessage.Certificates.truncatedToFrame(
               offer.certificates().stream().filter(ask::matches).toList());
       case StateMessage.OutlineRequest(Hash tree) ->
-          new StateMessage.OutlineResponse(tree, ofTree(tree, () -> state.encodedOutline(tree)));
+          new StateMessage.OutlineResponse(
+              tree, requestAndReadTreeFile(tree, () -> state.readEncodedOutline(tree)));
       case StateMessage.ChunkRequest(Hash tree, Hash part) ->
-          new StateMessage.ChunkResponse(tree, part, ofTree(tree, () -> state.encodedChunk(part)));
+          new StateMessage.ChunkResponse(
+              tree, part, requestAndReadTreeFile(tree, () -> state.readEncodedChunk(part)));
       case StateMessage.SnapshotRequest(GenesisPairId pair) ->
-          new StateMessage.SnapshotResponse(orEmpty(() -> snapshots.offered(pair)));
+          new StateMessage.SnapshotResponse(readOrEmpty(() -> snapshots.offered(pair)));
       case StateMessage.ChangesRequest(ChainId chain, int page) ->
           new StateMessage.ChangesResponse(
               chain,
-              orEmpty(() -> snapshots.changes().encoded(chain, page)),
-              stores.blocksFrom(chain));
+              readOrEmpty(() -> snapshots.changes().readEncodedPage(chain, page)),
+              stores.firstStoredHeight(chain));
       case StateMessage.AncestorRequest(AncestorQuery query) ->
           new StateMessage.AncestorResponse(query, stores.read(query.chain(), query::answer));
       case StateMessage.InheritanceRequest(ChainId chain) ->
-          new StateMessage.InheritanceResponse(chain, orEmpty(() -> inheritances.offered(chain)));
+          new StateMessage.InheritanceResponse(
+              chain, readOrEmpty(() -> inheritances.readEncodedProof(chain)));
     };
   }
 
   /** The true attestations come first and always fit. Evidence may be cut off. */
-  private GenesisMessage.Attestations attestations(GenesisMessage.AttestationsRequest ask) {
+  private GenesisMessage.Attestations buildAttestationsResponse(
+      GenesisMessage.AttestationsRequest ask) {
     return new GenesisMessage.Attestations(
         offer.attestations().stream()
             .filter(one -> ask.matches(one.attestation().pair()))
@@ -167,7 +171,7 @@ final class GenesisServer extends AbstractOnMessageBehavior<GenesisServer.Comman
   }
 
   /** Returns a file of a held pair from memory, or else that of a proposal from disk. */
-  private Optional<Bytes> parameters(Cid cid) {
+  private Optional<Bytes> readParameters(Cid cid) {
     return offer.pairs().stream()
         .flatMap(pair -> Stream.of(pair.alpha(), pair.delta()))
         .filter(genesis -> genesis.header().parameters().equals(cid.digest()))
@@ -181,15 +185,15 @@ final class GenesisServer extends AbstractOnMessageBehavior<GenesisServer.Comman
   }
 
   /** The first request for inherited accounts has their files written. The peer asks again. */
-  private Bytes ofTree(Hash root, Supplier<Optional<Bytes>> file) {
-    stores.requested(root);
-    return orEmpty(file);
+  private Bytes requestAndReadTreeFile(Hash root, Supplier<Optional<Bytes>> file) {
+    stores.onTreeRequested(root);
+    return readOrEmpty(file);
   }
 
   /**
    * A file that cannot be read counts as absent, so that a peer's request cannot stop this node.
    */
-  private static Bytes orEmpty(Supplier<Optional<Bytes>> content) {
+  private static Bytes readOrEmpty(Supplier<Optional<Bytes>> content) {
     try {
       return content.get().orElse(Bytes.EMPTY);
     } catch (DiskFailure failure) {

@@ -99,7 +99,7 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
      * Adds the proposals that the sender cannot know yet. A new term's journal may be far behind,
      * and catches up one pair at a time.
      */
-    Track after(Track before) {
+    Track mergeWithEarlier(Track before) {
       Set<Cid> allApproved = ImmutableSet.copyOf(Sets.union(before.approved, approved));
       return before.newest.isLaterThan(newest)
           ? new Track(before.open, allApproved, before.newest, replyTo)
@@ -284,7 +284,7 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
               }
             }));
     intake.writeCertificates();
-    publish();
+    publishChanges();
   }
 
   private <T> ActorRef<T> spawn(Behavior<T> behavior, String name) {
@@ -307,20 +307,20 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
     switch (command) {
       case Event event -> onEvent(event.event());
       case Hold hold -> {
-        trust.update(known -> known.accepted(hold.pair().id()));
-        gossip.hold(hold.pair(), hold.attestations());
-        hold.attestations().forEach(this::accuse);
-        publish();
-        intake.genesisAccepted();
-        updateFiles(() -> files.keep(hold.pair()));
+        trust.update(known -> known.withAcceptedGenesis(hold.pair().id()));
+        gossip.storeAndGossip(hold.pair(), hold.attestations());
+        hold.attestations().forEach(this::reportIfDoubleAttestation);
+        publishChanges();
+        intake.onGenesisAccepted();
+        updateFiles(() -> files.keepPermanently(hold.pair()));
       }
       case Certified certified -> {
-        intake.certified(certified.certificates());
-        publish();
+        intake.verifyAndStore(certified.certificates());
+        publishChanges();
       }
       case Refused(List<UpgradeCertificate> found) -> {
-        intake.certified(found);
-        publish();
+        intake.verifyAndStore(found);
+        publishChanges();
         refusals.release();
       }
       case CatchUp(GenesisPair pair, int configured) ->
@@ -328,33 +328,35 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
               new StateFetcher.CatchUp(
                   new HistorySearch.Subject(pair, configured, configured > 0)));
       case FindSuccessor(GenesisPairId source) ->
-          pool.ofAlpha(source.alpha()).ifPresent(gossip::findSuccessor);
-      case CommitteeChanged changed -> gossip.changed(changed.pair(), changed.committee());
+          pool.findPairByAlphaHash(source.alpha()).ifPresent(gossip::requestUpgradeProof);
+      case CommitteeChanged changed ->
+          gossip.onCommitteeChanged(changed.pair(), changed.committee());
       case Checked(CheckedAttestations checked) -> {
-        gossip.checked(checked);
-        checked.result().valid().forEach(this::accuse);
-        publish();
+        gossip.onAttestationsChecked(checked);
+        checked.result().valid().forEach(this::reportIfDoubleAttestation);
+        publishChanges();
       }
       case Contradicted known -> {
-        gossip.publish(known.evidence());
-        publish();
+        gossip.gossipNewEvidence(known.evidence());
+        publishChanges();
       }
-      case Track track -> updateFiles(() -> files.track(track));
+      case Track track -> updateFiles(() -> files.trackProposals(track));
       case Fetch fetch -> {
         watch(fetch.replyTo());
-        updateFiles(() -> files.require(fetch.cid(), fetch.replyTo()));
+        updateFiles(() -> files.markRequired(fetch.cid(), fetch.replyTo()));
       }
       case Gone(ActorRef<?> gone) -> {
         certificateFollowers.remove(gone);
-        files.forget(gone);
+        files.removeRequester(gone);
       }
-      case Keep keep -> files.keep(keep.pinned());
+      case Keep keep -> files.registerStoredFiles(keep.pinned());
       case FetchState(StateFetcher.Command wanted) -> fetcher.tell(wanted);
-      case AccountsChecked(StateFetcher.Checked result) -> updateFiles(() -> files.checked(result));
+      case AccountsChecked(StateFetcher.Checked result) ->
+          updateFiles(() -> files.onAccountsChecked(result));
       case FollowCertificates follow -> {
         watch(follow.replyTo());
         certificateFollowers.add(follow.replyTo());
-        follow.replyTo().tell(new CertificatesHeld(certificates.all()));
+        follow.replyTo().tell(new CertificatesHeld(certificates.storedCertificates()));
       }
       case Subscribe(ActorRef<GenesisFetcher.Command> to) -> {
         subscriber = Optional.of(to);
@@ -362,21 +364,23 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
       }
       case Pin late when late.deadline().hasPassed() -> late.replyTo().tell(CommandResult.TOO_LATE);
       case Pin pin -> {
-        pin.replyTo().tell(files.pin(pin.content()));
-        toleratingDiskFailure(files::update);
+        pin.replyTo().tell(files.storeOperatorFile(pin.content()));
+        runToleratingDiskFailure(files::reconcileFiles);
       }
       case Served served ->
-          served.replyTo().tell(pool.served(served.pair(), certificates.proven()));
-      case AwaitUpgrade await -> intake.await(await);
+          served
+              .replyTo()
+              .tell(pool.findServedGenesis(served.pair(), certificates.trustedCertificates()));
+      case AwaitUpgrade await -> intake.startUpgradeProofSearch(await);
       case FetchDue due -> {
         gossip.tick();
         intake.tick(connections);
-        publish();
+        publishChanges();
         updateFiles(files::tick);
-        gateways.tick(requests.files(), files::isUrgent);
+        gateways.tick(requests.missingFiles(), files::isUrgent);
       }
       case FromGateways(GatewayRequests.Report report) ->
-          gateways.receive(report).ifPresent(this::take);
+          gateways.onReport(report).ifPresent(this::onGatewayFile);
     }
     return this;
   }
@@ -390,45 +394,45 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
     switch (event) {
       case PeerConnection.Opened opened -> {
         connections.add(connection);
-        gossip.opened(connection);
+        gossip.onPeerConnected(connection);
         fetcher.tell(new StateFetcher.Opened(connection));
-        requests.opened();
+        requests.onPeerConnected();
       }
       case PeerConnection.Closed closed -> {
         connections.remove(connection);
-        requests.closed(connection);
+        requests.onPeerDisconnected(connection);
         fetcher.tell(new StateFetcher.Closed(connection));
         server.tell(new GenesisServer.Gone(connection));
       }
       case PeerConnection.Received received -> {
         if (connections.contains(connection)) {
-          received(received);
+          onPeerMessage(received);
         } else {
-          received.done(); // the connection is closed, but waits for this acknowledgement
+          received.acknowledge(); // the connection is closed, but waits for this acknowledgement
         }
       }
     }
   }
 
-  private void received(PeerConnection.Received received) {
+  private void onPeerMessage(PeerConnection.Received received) {
     if (received.message() instanceof GenesisMessage about) {
       switch (about) {
         case GenesisMessage.Request request ->
             server.tell(new GenesisServer.Asked(received, request));
         case GenesisMessage.Attestations attestations ->
-            check(received, attestations.attestations());
+            verifyNewAttestations(received, attestations.attestations());
         case GenesisMessage.ParametersResponse answer -> {
-          take(received, answer);
-          received.done();
+          onParametersResponse(received, answer);
+          received.acknowledge();
         }
         case GenesisMessage.Certificates found -> {
-          intake.received(received, found);
-          publish();
-          received.done();
+          intake.onPeerCertificates(received, found);
+          publishChanges();
+          received.acknowledge();
         }
         case StateMessage answer -> fetcher.tell(new StateFetcher.Answered(received, answer));
 
-        case GenesisMessage.Endpoints endpoints -> received.done();
+        case GenesisMessage.Endpoints endpoints -> received.acknowledge();
       }
     }
   }
@@ -437,40 +441,47 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
    * Verifies new attestations in the background. Known attestations and those from non-governors
    * are skipped.
    */
-  private void check(PeerConnection.Received received, List<SignedAttestation> attestations) {
+  private void verifyNewAttestations(
+      PeerConnection.Received received, List<SignedAttestation> attestations) {
     List<SignedAttestation> news = attestations.stream().filter(pool::isNew).toList();
     if (news.isEmpty()) {
-      received.done();
+      received.acknowledge();
     } else {
-      CheckedAttestations.check(checks, received, news, getContext().getSelf(), Checked::new);
+      CheckedAttestations.verifyInBackground(
+          checks, received, news, getContext().getSelf(), Checked::new);
     }
   }
 
-  private void take(PeerConnection.Received received, GenesisMessage.ParametersResponse answer) {
+  private void onParametersResponse(
+      PeerConnection.Received received, GenesisMessage.ParametersResponse answer) {
     PeerConnection from = received.connection();
     requests
-        .take(
+        .onResponse(
             from,
             answer,
-            file -> updateFiles(() -> files.take(answer.cid(), file, "peer " + from.address())))
+            file ->
+                updateFiles(
+                    () -> files.storeFetchedFile(answer.cid(), file, "peer " + from.address())))
         .ifPresent(
             why -> {
-              received.useless();
+              received.chargeAsUseless();
               from.close(GoodbyeReason.MISBEHAVED, why.sentence());
             });
   }
 
-  private void take(Gateways.Fetched file) {
+  private void onGatewayFile(Gateways.Fetched file) {
     if (requests.contains(file.cid())) {
       updateFiles(
-          () -> files.take(file.cid(), file.content(), "the IPFS gateway " + file.gateway()));
+          () ->
+              files.storeFetchedFile(
+                  file.cid(), file.content(), "the IPFS gateway " + file.gateway()));
     }
   }
 
   /** Records a change that concerns the files of proposals, and acts on it. */
   private void updateFiles(Runnable change) {
-    toleratingDiskFailure(change);
-    toleratingDiskFailure(files::update);
+    runToleratingDiskFailure(change);
+    runToleratingDiskFailure(files::reconcileFiles);
   }
 
   /**
@@ -478,11 +489,11 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
    * should not stop the running chains. The write is retried later. An upgrade that needs the file
    * waits until then. A failed fsync is still thrown.
    */
-  static void toleratingDiskFailure(Runnable writing) {
+  static void runToleratingDiskFailure(Runnable writing) {
     try {
       writing.run();
     } catch (DiskFailure failure) {
-      if (failure.isOfSync()) {
+      if (failure.isSyncFailure()) {
         throw failure;
       }
 
@@ -491,10 +502,10 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
   }
 
   /** Tells the other actors what has changed among the pairs, attestations and certificates. */
-  private void publish() {
-    List<UpgradeCertificate> proven = certificates.proven();
+  private void publishChanges() {
+    List<UpgradeCertificate> proven = certificates.trustedCertificates();
     Map<GenesisPairId, ServedGenesis> served =
-        Maps.toMap(pool.ids(), id -> pool.served(id, proven).orElseThrow());
+        Maps.toMap(pool.pairIds(), id -> pool.findServedGenesis(id, proven).orElseThrow());
     var offer =
         new GenesisServer.Offer(
             served.values().stream().map(ServedGenesis::pair).toList(),
@@ -505,7 +516,7 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
       server.tell(offer);
       node.tell(new Serving(served));
     }
-    List<UpgradeCertificate> held = certificates.all();
+    List<UpgradeCertificate> held = certificates.storedCertificates();
     if (!announced.equals(Optional.of(held))) {
       announced = Optional.of(held);
       peers.tell(new Peers.Explain(held));
@@ -515,8 +526,8 @@ public final class GenesisStore extends AbstractOnMessageBehavior<GenesisStore.C
     }
   }
 
-  private void accuse(SignedAttestation attestation) {
-    pool.contradiction(attestation)
+  private void reportIfDoubleAttestation(SignedAttestation attestation) {
+    pool.detectDoubleAttestation(attestation)
         .ifPresent(found -> subscriber.ifPresent(to -> to.tell(new GenesisFetcher.Accuse(found))));
   }
 }

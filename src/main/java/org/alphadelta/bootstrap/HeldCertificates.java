@@ -43,36 +43,39 @@ final class HeldCertificates {
   }
 
   /** Returns the certificates in use that are on disk. */
-  List<UpgradeCertificate> all() {
-    return proven().stream().filter(one -> !unwritten.contains(one)).toList();
+  List<UpgradeCertificate> storedCertificates() {
+    return trustedCertificates().stream().filter(one -> !unwritten.contains(one)).toList();
   }
 
   /**
    * Returns the certificates in use. An unwritten certificate is safe to use: the upgrade actor
    * journals its own copy, and peers verify every certificate that they receive.
    */
-  List<UpgradeCertificate> proven() {
+  List<UpgradeCertificate> trustedCertificates() {
     return trust.get().certificates();
   }
 
-  /** Judges a certificate. A new one is queued for {@link #write}. */
-  Trust.Verdict keep(UpgradeCertificate certificate) {
-    Trust.Verdict verdict = trust.get().judge(certificate, environment.verifier());
+  /** Judges a certificate. A new one is queued for {@link #writePending}. */
+  Trust.Verdict verifyAndAdd(UpgradeCertificate certificate) {
+    Trust.Verdict verdict = trust.get().evaluateCertificate(certificate, environment.verifier());
     if (verdict instanceof Trust.Verdict.New) {
       unwritten.add(certificate);
-      trust.update(known -> known.certified(certificate));
+      trust.update(known -> known.withVerifiedCertificate(certificate));
     }
-    return verdict instanceof Trust.Verdict.RuledOut out ? keepEvidence(certificate, out) : verdict;
+    return verdict instanceof Trust.Verdict.RuledOut out
+        ? verifyAndRecordRival(certificate, out)
+        : verdict;
   }
 
   /** Keeps a verified certificate of an upgrade that is known to have taken place. */
-  void confirm(UpgradeCertificate certificate) {
+  void addConfirmed(UpgradeCertificate certificate) {
     unwritten.add(certificate);
-    trust.update(known -> known.confirmed(certificate));
+    trust.update(known -> known.withConfirmedUpgrade(certificate));
   }
 
   /** Spends signature checks only while they can add something. */
-  private Trust.Verdict keepEvidence(UpgradeCertificate rival, Trust.Verdict.RuledOut verdict) {
+  private Trust.Verdict verifyAndRecordRival(
+      UpgradeCertificate rival, Trust.Verdict.RuledOut verdict) {
     Disk disk = environment.disk();
     boolean wanted =
         !disk.exists(evidence.path(rival))
@@ -100,7 +103,7 @@ final class HeldCertificates {
 
   private void writeEvidence(UpgradeCertificate rival, Rejection why) {
     try {
-      evidence.keep(rival);
+      evidence.save(rival);
       LogCode.GENESIS_RIVAL_CERTIFICATE.log(
           "ignoring an upgrade certificate ({}); kept as evidence in {}",
           why.sentence(),
@@ -115,19 +118,19 @@ final class HeldCertificates {
    * Returns how a valid rival differs from an upgrade that this node followed without running its
    * source chains.
    */
-  Optional<Rejection> contested() {
+  Optional<Rejection> contestedReason() {
     return contested;
   }
 
   /**
-   * Returns whether the node must stop if {@link #write} fails. It must stop if it has never
+   * Returns whether the node must stop if {@link #writePending} fails. It must stop if it has never
    * started a chain, because without the certificates it could start from an outdated genesis. It
    * must also stop if two certificates conflict.
    */
-  boolean mustWrite() {
+  boolean isWriteFailureFatal() {
     return !unwritten.isEmpty()
-        && (!environment.disk().exists(environment.home().current())
-            || trust.get().contradiction().isPresent());
+        && (!environment.disk().exists(environment.home().currentPairFile())
+            || trust.get().findContradiction().isPresent());
   }
 
   /**
@@ -135,8 +138,8 @@ final class HeldCertificates {
    *
    * @throws DiskFailure if a write fails; the next call retries it
    */
-  void write() {
-    unwritten.forEach(files::keep);
+  void writePending() {
+    unwritten.forEach(files::save);
     unwritten.clear();
     trust.update(UnaryOperator.identity());
   }
@@ -144,10 +147,10 @@ final class HeldCertificates {
   /**
    * Returns a message for the operator if two certificates conflict, and nothing rules out either.
    */
-  Optional<String> contradiction() {
+  Optional<String> describeContradiction() {
     return trust
         .get()
-        .contradiction()
+        .findContradiction()
         .map(
             both ->
                 lenientFormat(
@@ -155,6 +158,6 @@ final class HeldCertificates {
                     both.sentence(),
                     files.path(both.one()),
                     files.path(both.other()),
-                    both.blame(environment.verifier())));
+                    both.describeCulprits(environment.verifier())));
   }
 }

@@ -60,12 +60,12 @@ final class HistorySearch {
   }
 
   /** Begins a poll, unless the present one is for the same pair. */
-  void begin(Subject next) {
+  void startJoinPoll(Subject next) {
     if (poll.filter(present -> present.pair().id().equals(next.pair().id())).isEmpty()) {
       poll = Optional.of(new PollClock(next, PollClock.MIN_TICKS));
       supplies.clear();
-      update();
-      peers.forEach(this::opened);
+      updateSearches();
+      peers.forEach(this::onPeerConnected);
     }
   }
 
@@ -73,42 +73,42 @@ final class HistorySearch {
    * Begins the poll for chains that this node has just opened. Their committee may have changed
    * while it was away.
    */
-  void catchUp(Subject next) {
+  void startCatchUpPoll(Subject next) {
     if (environment.pins().retires(next.pair().id())) {
       // No answer would count, and a false own history would make honest peers look like liars.
-      environment.trust().polled(next.pair().id());
+      environment.trust().markPolled(next.pair().id());
       return;
     }
     catchUps.add(new PollClock(next, 0));
-    update();
-    peers.forEach(this::opened);
+    updateSearches();
+    peers.forEach(this::onPeerConnected);
   }
 
   boolean isCatchingUp() {
     return !catchUps.isEmpty();
   }
 
-  private Stream<PollClock> clocks() {
+  private Stream<PollClock> activePolls() {
     return Stream.concat(poll.stream(), catchUps.stream());
   }
 
   /** Ends the poll and frees its proofs. */
-  void end() {
+  void endJoinPoll() {
     poll = Optional.empty();
 
-    update();
+    updateSearches();
   }
 
   /** Starts and ends the searches of single chains, after the certificates have changed. */
-  void update() {
+  void updateSearches() {
     Map<ChainId, Committee> wanted = new LinkedHashMap<>();
     environment
         .trust()
         .get()
-        .unconfirmed()
+        .unconfirmedCertificates()
         .forEach(upgrade -> wanted.put(upgrade.source().chain(), upgrade.founders()));
     for (ChainKind kind : ChainKind.values()) {
-      clocks()
+      activePolls()
           .map(PollClock::pair)
           .forEach(pair -> wanted.put(pair.id().chain(kind), pair.committee()));
     }
@@ -122,64 +122,67 @@ final class HistorySearch {
         });
   }
 
-  void opened(PeerConnection peer) {
-    ask(peer);
-    poll.ifPresent(clock -> clock.asked(peer));
+  void onPeerConnected(PeerConnection peer) {
+    requestChanges(peer);
+    poll.ifPresent(clock -> clock.onRequestSent(peer));
     if (!peer.inbound() || peer.peerClass() != PeerClass.UNTRUSTED) {
-      catchUps.forEach(clock -> clock.asked(peer));
+      catchUps.forEach(clock -> clock.onRequestSent(peer));
     }
   }
 
   /** Asks a peer for any changes that it has not shown yet. */
-  void ask(PeerConnection peer) {
+  void requestChanges(PeerConnection peer) {
     chains.values().forEach(search -> search.ask(peer));
   }
 
-  boolean awaits(PeerConnection peer) {
+  boolean isWaitingFor(PeerConnection peer) {
     return chains.values().stream().anyMatch(search -> search.awaits(peer));
   }
 
   /** Handles a page. Returns the reason if the peer should be dropped. */
-  Optional<Rejection> take(PeerConnection from, StateMessage.ChangesResponse page) {
+  Optional<Rejection> onChangesResponse(PeerConnection from, StateMessage.ChangesResponse page) {
     ChangeSearch search = chains.get(page.chain());
     if (search == null || !search.awaits(from)) {
       return Optional.empty();
     }
     int before = search.longest().changes().size();
     Optional<Rejection> wrong = search.onPage(from, page.content());
-    clocks().forEach(clock -> clock.answered(from, search.longest().changes().size() > before));
+    activePolls()
+        .forEach(clock -> clock.onPageReceived(from, search.longest().changes().size() > before));
     poll.map(PollClock::pair)
         .filter(
             pair -> wrong.isEmpty() && pair.id().chain(page.chain().kind()).equals(page.chain()))
-        .ifPresent(pair -> noteSupply(from, page, pair.committee()));
+        .ifPresent(pair -> recordBlockSupply(from, page, pair.committee()));
     return wrong;
   }
 
-  private void noteSupply(
+  private void recordBlockSupply(
       PeerConnection from, StateMessage.ChangesResponse page, Committee founders) {
     List<CommitteeChange> changes = proofs(page.chain()).changes();
     supplies
         .computeIfAbsent(page.chain(), chain -> new BlockSupply())
-        .claimed(from, page.blocksFrom(), changes.isEmpty() ? founders : changes.getLast().next());
+        .recordClaim(
+            from, page.blocksFrom(), changes.isEmpty() ? founders : changes.getLast().next());
   }
 
   /** Returns whether the claims about either chain of the polled pair pass this test. */
-  boolean anySupply(Predicate<BlockSupply> test) {
+  boolean anySupplyMatches(Predicate<BlockSupply> test) {
     return supplies.values().stream().anyMatch(test);
   }
 
   /** Returns whether a node that starts at this block would find no peer with the next one. */
-  boolean isDeadEnd(Header block) {
+  boolean isNextBlockPruned(Header block) {
     BlockSupply supply = supplies.get(block.chain());
     return supply != null && supply.lacksBlockAfter(block.height());
   }
 
   /** Returns whether a configured peer that has not answered yet may have the pruned blocks. */
-  boolean awaitsArchive() {
-    return anySupply(
+  boolean isWaitingForArchivePeer() {
+    return anySupplyMatches(
         supply ->
             supply.isPruned()
-                && poll.filter(clock -> clock.awaitsArchive(supply.configuredAnswers()))
+                && poll.filter(
+                        clock -> clock.isWaitingForArchivePeer(supply.countConfiguredAnswers()))
                     .isPresent());
   }
 
@@ -194,11 +197,11 @@ final class HistorySearch {
    */
   boolean tick() {
     tickCatchUps();
-    if (poll.filter(clock -> clock.tick(peers, this::awaits)).isEmpty()) {
+    if (poll.filter(clock -> clock.tick(peers, this::isWaitingFor)).isEmpty()) {
       return false;
     }
-    boolean known = unknown().isEmpty();
-    if (!known && environment.trust().get().dispute().isEmpty()) {
+    boolean known = findChainWithoutHistory().isEmpty();
+    if (!known && environment.trust().get().findDispute().isEmpty()) {
       chains.values().forEach(search -> search.tick(peers));
     }
     return poll.get().isOver() && known;
@@ -206,30 +209,30 @@ final class HistorySearch {
 
   private void tickCatchUps() {
     for (PollClock clock : List.copyOf(catchUps)) {
-      clock.tick(peers, this::awaits);
+      clock.tick(peers, this::isWaitingFor);
       if (clock.isOver()) {
-        environment.trust().polled(clock.pair().id());
+        environment.trust().markPolled(clock.pair().id());
         catchUps.remove(clock);
-        update();
+        updateSearches();
       }
     }
   }
 
-  private Optional<ChainId> unknown() {
+  private Optional<ChainId> findChainWithoutHistory() {
     return poll.stream()
         .flatMap(one -> Stream.of(ChainKind.values()).map(one.pair().id()::chain))
-        .filter(chain -> environment.trust().get().history(chain).isEmpty())
+        .filter(chain -> environment.trust().get().longestHistory(chain).isEmpty())
         .findFirst();
   }
 
   /** Names what the poll still lacks, for the operator. */
-  Optional<String> missing() {
-    return unknown()
+  Optional<String> describeMissing() {
+    return findChainWithoutHistory()
         .flatMap(
             chain ->
                 environment
                     .pins()
-                    .block(chain)
+                    .pinnedBlock(chain)
                     .map(
                         pin ->
                             lenientFormat(
@@ -241,7 +244,7 @@ final class HistorySearch {
                     .map(one -> "its peers' validator changes of " + one.pair().id()));
   }
 
-  void closed(PeerConnection peer) {
+  void onPeerDisconnected(PeerConnection peer) {
 
     chains.values().forEach(search -> search.closed(peer));
   }

@@ -61,7 +61,7 @@ public final class HolderGenesis
 
   private HolderGenesis(
       Term term, FollowRule machine, TimerScheduler<Offer> timers, ActorRef<Accepted> node) {
-    super(GenesisFetcher.start(), term.journaling());
+    super(GenesisFetcher.initialState(), term.journaling());
     this.term = term;
     this.environment = term.environment();
     this.rule =
@@ -72,7 +72,7 @@ public final class HolderGenesis
   }
 
   @Override
-  protected void recovered(GenesisState state) {}
+  protected void onRecovered(GenesisState state) {}
 
   @Override
   protected Effect<HashLinked<GenesisEvent>, Journaled<GenesisEvent, GenesisState>> onCommand(
@@ -80,18 +80,18 @@ public final class HolderGenesis
     timers.cancelAll();
     timers.startSingleTimer(CERTIFICATES, offer, RETRY);
     CertificateStore files = new CertificateStore(environment.disk(), environment.home());
-    GenesisStore.toleratingDiskFailure(
+    GenesisStore.runToleratingDiskFailure(
         () -> {
-          environment.trust().get().certificates().forEach(files::keep);
+          environment.trust().get().certificates().forEach(files::save);
           timers.cancel(CERTIFICATES);
         });
     if (accepted.equals(Optional.of(offer.genesis().pair().id()))) {
       return Effect().none();
     }
     FollowedSuccession succession = new FollowedSuccession(environment, rule);
-    succession.follow(journal.state());
-    if (succession.joins(offer.genesis().pair())) {
-      return accept(journal, toCache(offer.genesis()), offer);
+    succession.updateJoinedGeneration(journal.state());
+    if (succession.isJoinedGeneration(offer.genesis().pair())) {
+      return acceptGenesis(journal, markForCachingIfNeeded(offer.genesis()), offer);
     }
     Optional<GenesisPairId> newest = journal.state().newest();
     if (newest.isPresent()) {
@@ -99,14 +99,16 @@ public final class HolderGenesis
       return Effect().none();
     }
     // The database is from before the first term, and this machine has moved on since.
-    return ChainDirectory.all(environment.disk(), environment.home()).stream()
-        .filter(succession::joins)
+    return ChainDirectory.readAllPairs(environment.disk(), environment.home()).stream()
+        .filter(succession::isJoinedGeneration)
         .findFirst()
-        .map(pair -> accept(journal, new Verified(pair, List.of(), GenesisSource.CACHE), offer))
+        .map(
+            pair ->
+                acceptGenesis(journal, new Verified(pair, List.of(), GenesisSource.CACHE), offer))
         .orElseGet(Effect()::none);
   }
 
-  private Effect<HashLinked<GenesisEvent>, Journaled<GenesisEvent, GenesisState>> accept(
+  private Effect<HashLinked<GenesisEvent>, Journaled<GenesisEvent, GenesisState>> acceptGenesis(
       Journaled<GenesisEvent, GenesisState> journal, Verified genesis, Offer offer) {
     GenesisPairId id = genesis.pair().id();
     switch (new GenesisAcceptance(environment).accept(genesis, journal.state())) {
@@ -129,11 +131,11 @@ public final class HolderGenesis
    * A validator that leaves its cluster reads only the home's own cache, so that must have the
    * genesis.
    */
-  private Verified toCache(Verified genesis) {
+  private Verified markForCachingIfNeeded(Verified genesis) {
     boolean isCached =
-        !environment.disk().exists(environment.home().follower().laterGenesisCache())
+        !environment.disk().exists(environment.home().machineLayout().laterGenesisCache())
             || (new GenesisCache(environment.disk(), environment.home(), any -> Optional.empty())
-                        .read()
+                        .readOrQuarantine()
                     instanceof GenesisCache.Valid(CachedGenesis cached)
                 && cached.pair().id().equals(genesis.pair().id()));
     return new Verified(

@@ -73,14 +73,15 @@ final class ImportedUpgrade {
             peer -> peer.keyIn(pair.committee()).isPresent() || (!proven && !peer.inbound())));
     if (!proven) {
       String lacks =
-          "the imported genesis waits for its upgrade certificate from " + members.missing();
+          "the imported genesis waits for its upgrade certificate from "
+              + members.describeMissing();
       fetcher.tell(new GenesisFetcher.Upgraded(Optional.of(lacks)));
     }
     return ++ticks < lastTick;
   }
 
   /** Notes that the node needs no further proof of the upgrade. */
-  void proven() {
+  void markProven() {
     if (!proven) {
       proven = true;
       lastTick = ticks + OFFER_TICKS;
@@ -89,17 +90,17 @@ final class ImportedUpgrade {
   }
 
   /** Returns the certificate that more than a third of the new committee offers. */
-  Optional<UpgradeCertificate> vouched() {
+  Optional<UpgradeCertificate> vouchedCertificate() {
     return vouched;
   }
 
   /** Handles a peer's response. Returns why its certificate of this upgrade does not count yet. */
-  Optional<Rejection> offered(PeerConnection from, List<UpgradeCertificate> certificates) {
-    poll.answered(from);
+  Optional<Rejection> onCertificates(PeerConnection from, List<UpgradeCertificate> certificates) {
+    poll.tryAcceptAnswer(from);
     return certificates.stream()
         .filter(this::isOfThisUpgrade)
         .findFirst()
-        .flatMap(one -> take(from, one));
+        .flatMap(one -> tallyAndVerifyOffer(from, one));
   }
 
   private boolean isOfThisUpgrade(UpgradeCertificate certificate) {
@@ -108,10 +109,11 @@ final class ImportedUpgrade {
         && certificate.founders().hash().equals(certificate.source().committee());
   }
 
-  private Optional<Rejection> take(PeerConnection from, UpgradeCertificate certificate) {
+  private Optional<Rejection> tallyAndVerifyOffer(
+      PeerConnection from, UpgradeCertificate certificate) {
     Hash history = Sha256.plain(certificate.history().canonical());
     members.add(from, history);
-    if (!members.vouchFor(history)) {
+    if (!members.isOfferedByHonestMember(history)) {
       return Optional.of(new Unsupported("At most a third of the new validators have offered it."));
     }
     if (verify(certificate) instanceof UpgradeVerdict.Refused(Rejection why)) {
@@ -119,7 +121,7 @@ final class ImportedUpgrade {
       return Optional.of(why);
     }
     vouched = Optional.of(certificate);
-    proven();
+    markProven();
     return Optional.empty();
   }
 

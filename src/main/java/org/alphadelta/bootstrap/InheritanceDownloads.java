@@ -42,9 +42,9 @@ final class InheritanceDownloads {
     this.files = new InheritanceFiles(environment.disk(), environment.home());
   }
 
-  void find(FindInheritance request) {
+  void startSearch(FindInheritance request) {
     ChainId chain = request.pair().id().chain(request.kind());
-    readOwn(
+    loadStoredProof(
         chain,
         wanted.computeIfAbsent(
             chain,
@@ -59,7 +59,7 @@ final class InheritanceDownloads {
     return wanted.values().stream().map(Wanted::search);
   }
 
-  Optional<InheritanceSearch> search(ChainId chain) {
+  Optional<InheritanceSearch> findSearch(ChainId chain) {
     return Optional.ofNullable(wanted.get(chain)).map(Wanted::search);
   }
 
@@ -68,64 +68,68 @@ final class InheritanceDownloads {
   }
 
   /** Drops the downloads, whose state may no longer match the disk. The next tick resumes them. */
-  void restart() {
+  void resetDownloads() {
     downloads.clear();
   }
 
   /** Advances time by one tick of {@link StateDownload}, and reports the finished chains. */
   void tick() {
     if (++ticks % InheritanceSearch.ASK_TICKS == 0) {
-      wanted.forEach(this::readOwn);
+      wanted.forEach(this::loadStoredProof);
     }
     searches().forEach(InheritanceSearch::tick);
     List<Hash> roots =
-        searches().flatMap(one -> one.chosen().stream()).map(Inheritance::root).distinct().toList();
+        searches()
+            .flatMap(one -> one.chosenProof().stream())
+            .map(Inheritance::root)
+            .distinct()
+            .toList();
     downloads.keySet().retainAll(roots);
     for (Hash root : roots) {
-      StateDownload download = downloads.computeIfAbsent(root, this::start);
+      StateDownload download = downloads.computeIfAbsent(root, this::startDownload);
       download.tick();
-      if (download.verify()) {
-        List.copyOf(wanted.values()).forEach(one -> finish(one, root));
+      if (download.advanceVerification()) {
+        List.copyOf(wanted.values()).forEach(one -> finishIfProven(one, root));
       }
     }
   }
 
   /** This node's own source chains may have supplied the proof and the tree in the meantime. */
-  private void readOwn(ChainId chain, Wanted one) {
-    Optional<Inheritance> stored = files.proof(chain);
+  private void loadStoredProof(ChainId chain, Wanted one) {
+    Optional<Inheritance> stored = files.readProof(chain);
     if (stored.isPresent()) {
       Hash root = stored.get().root();
-      environment.stores().requested(root);
-      boolean isNew = one.search().stored(stored.get());
+      environment.stores().onTreeRequested(root);
+      boolean isNew = one.search().tryAdoptStoredProof(stored.get());
       downloads
           .values()
-          .removeIf(download -> download.isOf(root) && (isNew || !download.hasOutline()));
+          .removeIf(download -> download.hasRoot(root) && (isNew || !download.hasOutline()));
     }
   }
 
-  private StateDownload start(Hash root) {
-    files.trees().keepInherited(root);
+  private StateDownload startDownload(Hash root) {
+    files.trees().markInherited(root);
     if (root.equals(StateTree.EMPTY.root().hash())) {
       files.trees().write(StateTree.EMPTY, () -> {});
     }
     return new StateDownload(files.trees(), root, peers, StateDownload.Admission.ALL);
   }
 
-  private void finish(Wanted one, Hash storedRoot) {
+  private void finishIfProven(Wanted one, Hash storedRoot) {
     GenesisPairId pair = one.request().pair().id();
     ChainId chain = pair.chain(one.request().kind());
     Optional<Inheritance> proof =
         one.search()
-            .chosen()
+            .chosenProof()
             .filter(chosen -> chosen.root().equals(storedRoot))
             .filter(
                 chosen ->
                     chosen instanceof Inheritance.FromSource
-                        || !environment.trust().awaitsPoll(chain));
+                        || !environment.trust().isPollPending(chain));
     if (proof.isEmpty()) {
       return;
     }
-    files.offer(chain, proof.get());
+    files.saveProof(chain, proof.get());
     wanted.remove(chain);
     if (wanted.isEmpty()) {
       downloads.clear();

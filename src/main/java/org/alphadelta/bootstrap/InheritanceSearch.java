@@ -90,73 +90,78 @@ final class InheritanceSearch {
   }
 
   /** Returns the proof from which the chain may start. */
-  Optional<Inheritance> chosen() {
+  Optional<Inheritance> chosenProof() {
     return chosen;
   }
 
   /** Names what this node lacks, for the operator. */
-  String missing() {
+  String describeMissing() {
     if (chosen.isPresent()) {
       return "a peer that serves the accounts that " + chain + " inherits";
     }
     String block = "block 1 of " + chain;
-    return checkpoint()
+    return firstTrustCheckpoint()
         .map(known -> block + ", and a proof that it precedes block " + known.height())
         .orElseGet(
             () ->
                 member
-                    ? block + ", or the same inherited accounts from " + members.missing()
+                    ? block + ", or the same inherited accounts from " + members.describeMissing()
                     : block);
   }
 
   /** Considers the proof in this node's own files. Returns whether it is new and valid. */
-  boolean stored(Inheritance proof) {
-    if (own.equals(Optional.of(proof)) || check(proof).isPresent()) {
+  boolean tryAdoptStoredProof(Inheritance proof) {
+    if (own.equals(Optional.of(proof)) || verifyProof(proof).isPresent()) {
       return false;
     }
     own = Optional.of(proof);
 
-    choose();
+    chooseProof();
     return true;
   }
 
   void tick() {
     ticks++;
-    choose();
-    askProof();
+    chooseProof();
+    requestAncestorProofs();
     if (chosen.filter(FromFirstBlock.class::isInstance).isEmpty()) {
       poll.tick(peers);
     }
   }
 
-  private void askProof() {
+  private void requestAncestorProofs() {
     ancestors
-        .due(peers, ticks * ChunkRequests.TICK_MILLIS)
+        .takeDueRequests(peers, ticks * ChunkRequests.TICK_MILLIS)
         .forEach(ask -> ask.peer().send(new StateMessage.AncestorRequest(ask.query())));
   }
 
   /** Handles an ancestor proof. Returns the reason if the peer should be dropped. */
-  Optional<Rejection> linked(PeerConnection from, StateMessage.AncestorResponse response) {
-    Optional<Rejection> wrong = ancestors.take(from, response.query(), response.proof());
-    askProof();
+  Optional<Rejection> onAncestorResponse(
+      PeerConnection from, StateMessage.AncestorResponse response) {
+    Optional<Rejection> wrong = ancestors.onResponse(from, response.query(), response.proof());
+    requestAncestorProofs();
     return wrong;
   }
 
   /** Handles a peer's proof. Returns the reason if the peer should be dropped. */
-  Optional<Rejection> offered(PeerConnection from, Bytes content) {
-    if (!poll.answered(from) || content.isEmpty()) {
+  Optional<Rejection> onOffer(PeerConnection from, Bytes content) {
+    if (!poll.tryAcceptAnswer(from) || content.isEmpty()) {
       return Optional.empty();
     }
     return switch (Inheritance.CODEC.decode(content)) {
       case Decoded.Malformed<Inheritance>(var malformed) -> Optional.of(malformed);
-      case Decoded.Ok<Inheritance>(Inheritance proof) -> take(from, proof, Sha256.plain(content));
+      case Decoded.Ok<Inheritance>(Inheritance proof) ->
+          verifyAndRecordOffer(from, proof, Sha256.plain(content));
     };
   }
 
-  private Optional<Rejection> take(PeerConnection from, Inheritance proof, Hash digest) {
+  private Optional<Rejection> verifyAndRecordOffer(
+      PeerConnection from, Inheritance proof, Hash digest) {
     Offer before = offers.get(from);
     Optional<Rejection> wrong =
-        before != null && before.digest().equals(digest) ? checkKnown(proof) : check(proof);
+        before != null && before.digest().equals(digest)
+            ? checkAgainstTrust(proof)
+            : verifyProof(proof);
     if (wrong.isEmpty()) {
       offers.put(
           from,
@@ -171,36 +176,36 @@ final class InheritanceSearch {
     return wrong;
   }
 
-  private Optional<Rejection> check(Inheritance proof) {
+  private Optional<Rejection> verifyProof(Inheritance proof) {
     if (proof.kind() != chain.kind()) {
       return Optional.of(
           Rejection.of("inheritance-other-chain", "The proof is not for " + chain + "."));
     }
-    return checkKnown(proof).or(() -> proof.check(pair, environment.verifier()));
+    return checkAgainstTrust(proof).or(() -> proof.check(pair, environment.verifier()));
   }
 
   /** Checks a proof against what this node knows now. This verifies no signature. */
-  private Optional<Rejection> checkKnown(Inheritance proof) {
+  private Optional<Rejection> checkAgainstTrust(Inheritance proof) {
     return switch (proof) {
       case FromSource source ->
-          contradictsCertificate(source)
-              .or(() -> environment.trust().get().rulesOut(source.history()));
+          checkAgainstCertificate(source)
+              .or(() -> environment.trust().get().findExclusion(source.history()));
       case FromFirstBlock first ->
-          checkpoint()
+          firstTrustCheckpoint()
               .flatMap(
                   known ->
                       ancestors
-                          .hashAt(1, known)
+                          .findOrRequestHash(1, known)
                           .filter(hash -> !hash.equals(first.header().hash()))
                           .map(hash -> AncestorProof.notAncestor(first.header(), known)));
     };
   }
 
-  private Optional<BlockId> checkpoint() {
-    return environment.trust().get().checkpoint(chain, 1);
+  private Optional<BlockId> firstTrustCheckpoint() {
+    return environment.trust().get().findTrustedBlockFrom(chain, 1);
   }
 
-  private Optional<Rejection> contradictsCertificate(FromSource source) {
+  private Optional<Rejection> checkAgainstCertificate(FromSource source) {
     return environment.trust().get().certificates().stream()
         .filter(upgrade -> UpgradeCertificates.successor(upgrade.terms()).equals(pair.id()))
         .findFirst()
@@ -212,16 +217,16 @@ final class InheritanceSearch {
                     "The proof names another activation block than the upgrade certificate."));
   }
 
-  void closed(PeerConnection connection) {
-    poll.closed(connection);
+  void onPeerDisconnected(PeerConnection connection) {
+    poll.onPeerDisconnected(connection);
     offers.remove(connection);
-    ancestors.left(connection);
+    ancestors.onPeerLeft(connection);
   }
 
   /** Judges the present choice again too, because a checkpoint or a dispute may be new. */
-  private void choose() {
+  private void chooseProof() {
     chosen =
-        environment.trust().get().dispute(chain).isPresent()
+        environment.trust().get().findDispute(chain).isPresent()
             ? Optional.empty()
             : Stream.of(
                     own.stream(),
@@ -230,17 +235,21 @@ final class InheritanceSearch {
                     offers.values().stream().flatMap(offer -> offer.firstBlock().stream()))
                 .flatMap(proofs -> proofs)
                 .sorted(Comparator.comparing(FromSource.class::isInstance))
-                .filter(proof -> isSupported(proof) && checkKnown(proof).isEmpty())
+                .filter(proof -> isSupported(proof) && checkAgainstTrust(proof).isEmpty())
                 .findFirst();
   }
 
   private boolean isSupported(Inheritance proof) {
     return switch (proof) {
       case FromFirstBlock first ->
-          checkpoint().map(known -> ancestors.hashAt(1, known).isPresent()).orElse(true);
+          firstTrustCheckpoint()
+              .map(known -> ancestors.findOrRequestHash(1, known).isPresent())
+              .orElse(true);
       case FromSource source ->
           own.equals(Optional.of(proof))
-              || (member && members.vouchFor(source.root()) && checkpoint().isEmpty());
+              || (member
+                  && members.isOfferedByHonestMember(source.root())
+                  && firstTrustCheckpoint().isEmpty());
     };
   }
 

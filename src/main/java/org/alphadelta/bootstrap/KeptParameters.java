@@ -37,10 +37,10 @@ final class KeptParameters {
     this.home = home;
     new ParameterStore(disk, home)
         .list()
-        .forEach(cid -> size(cid).ifPresent(size -> keep(cid, size)));
+        .forEach(cid -> readFileSize(cid).ifPresent(size -> track(cid, size)));
   }
 
-  void keep(Cid cid, long size) {
+  void track(Cid cid, long size) {
     sizes.put(cid, size);
   }
 
@@ -48,7 +48,7 @@ final class KeptParameters {
     return sizes.containsKey(cid);
   }
 
-  void forget(Cid cid) {
+  void untrack(Cid cid) {
     sizes.remove(cid);
   }
 
@@ -56,7 +56,7 @@ final class KeptParameters {
    * Checks the next few parameter files, round-robin, and returns those that are missing or have
    * the wrong size.
    */
-  List<Cid> nextLost() {
+  List<Cid> scanForLostFiles() {
     List<Cid> next = new ArrayList<>();
     while (next.size() < Math.min(PER_TICK, sizes.size())) {
       next.add(last.map(sizes::higherKey).orElseGet(sizes::firstKey));
@@ -73,10 +73,10 @@ final class KeptParameters {
     Long kept = sizes.get(cid);
     return kept != null
         && (!disk.exists(home.parameters(cid))
-            || size(cid).filter(now -> !now.equals(kept)).isPresent());
+            || readFileSize(cid).filter(now -> !now.equals(kept)).isPresent());
   }
 
-  private Optional<Long> size(Cid cid) {
+  private Optional<Long> readFileSize(Cid cid) {
     try (DiskFile file = disk.open(home.parameters(cid))) {
       return Optional.of(file.size());
     } catch (DiskFailure unreadable) {

@@ -41,16 +41,16 @@ final class MemberOffers {
   }
 
   /** Returns whether more than a third of the committee, and so an honest member, offers a hash. */
-  boolean vouchFor(Hash offered) {
-    return Quorum.oneHonest(count(offered), committee.size());
+  boolean isOfferedByHonestMember(Hash offered) {
+    return Quorum.exceedsOneThird(countOffers(offered), committee.size());
   }
 
-  private int count(Hash offered) {
+  private int countOffers(Hash offered) {
     return Collections.frequency(offers.values(), offered);
   }
 
   /** Says how many equal offers are needed, and which other members have made none. */
-  String missing() {
+  String describeMissing() {
     Optional<PublicKey> self = environment.validatorIn(committee).map(Signer::publicKey);
     List<String> silent =
         committee.keys().stream()
@@ -62,7 +62,7 @@ final class MemberOffers {
         "%s of the %s new validators (%s so far%s%s%s)",
         committee.size() / 3 + 1,
         committee.size(),
-        offers.values().stream().mapToInt(this::count).max().orElse(0),
+        offers.values().stream().mapToInt(this::countOffers).max().orElse(0),
         silent.isEmpty() ? "" : "; no offer from ",
         String.join(", ", silent.subList(0, named)),
         silent.size() > named ? " and " + (silent.size() - named) + " more" : "");

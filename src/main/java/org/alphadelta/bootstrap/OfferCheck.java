@@ -55,7 +55,7 @@ final class OfferCheck {
   }
 
   /** Returns whether a snapshot claims validator changes that no peer has proven yet. */
-  boolean isAhead(PairSnapshot snapshot) {
+  boolean claimsUnprovenChanges(PairSnapshot snapshot) {
     return Stream.of(ChainKind.values())
         .anyMatch(kind -> snapshot.changesNeeded(kind) > proofs(kind).changes().size());
   }
@@ -64,39 +64,39 @@ final class OfferCheck {
   Optional<Rejection> verify(PairSnapshot snapshot) {
     return snapshot
         .check(proofs(ChainKind.ALPHA).trust(), proofs(ChainKind.DELTA).trust())
-        .or(() -> show(snapshot.alpha()))
-        .or(() -> show(snapshot.delta()));
+        .or(() -> recordAndCheckHistory(snapshot.alpha()))
+        .or(() -> recordAndCheckHistory(snapshot.delta()));
   }
 
-  private Optional<Rejection> show(StateSnapshot snapshot) {
-    History claim = claim(snapshot);
+  private Optional<Rejection> recordAndCheckHistory(StateSnapshot snapshot) {
+    History claim = claimedHistory(snapshot);
     return trust
-        .update(known -> known.shown(claim))
+        .update(known -> known.withShownHistory(claim))
         .check(claim, snapshot.header())
         .filter(why -> !(why instanceof Trust.BeforeCheckpoint) && !(why instanceof Dispute));
   }
 
   /** Judges a verified snapshot by all that is known now. */
-  Verdict judge(PairSnapshot snapshot) {
-    Verdict alpha = judge(snapshot.alpha());
-    Verdict delta = judge(snapshot.delta());
+  Verdict evaluate(PairSnapshot snapshot) {
+    Verdict alpha = evaluate(snapshot.alpha());
+    Verdict delta = evaluate(snapshot.delta());
     return alpha instanceof Proven || delta instanceof Refuted ? delta : alpha;
   }
 
-  private Verdict judge(StateSnapshot snapshot) {
+  private Verdict evaluate(StateSnapshot snapshot) {
     Header header = snapshot.header();
     Trust now = trust.get();
-    Optional<Rejection> doubt = now.check(claim(snapshot), header);
+    Optional<Rejection> doubt = now.check(claimedHistory(snapshot), header);
     if (doubt.isEmpty()) {
       return new Proven();
     }
     if (!(doubt.get() instanceof Trust.BeforeCheckpoint)) {
       return new Refuted(doubt.get());
     }
-    BlockId checkpoint = now.checkpoint(header.chain(), header.height()).orElseThrow();
+    BlockId checkpoint = now.findTrustedBlockFrom(header.chain(), header.height()).orElseThrow();
     return searches
         .computeIfAbsent(header.chain(), AncestorSearch::new)
-        .hashAt(header.height(), checkpoint)
+        .findOrRequestHash(header.height(), checkpoint)
         .<Verdict>map(
             hash ->
                 hash.equals(header.hash())
@@ -110,14 +110,14 @@ final class OfferCheck {
         .orElse(new Unlinked(header));
   }
 
-  private History claim(StateSnapshot snapshot) {
+  private History claimedHistory(StateSnapshot snapshot) {
     return History.of(
         snapshot.header().chain(), changesUpTo(snapshot), snapshot.split().map(SplitProof::header));
   }
 
   /** Returns the validator changes that lead to a verified snapshot. */
   List<CommitteeChange> changesUpTo(StateSnapshot snapshot) {
-    return proofs(snapshot.header().chain().kind()).changes().subList(0, snapshot.changes());
+    return proofs(snapshot.header().chain().kind()).changes().subList(0, snapshot.countChanges());
   }
 
   private ChangeSearch.Proofs proofs(ChainKind kind) {
@@ -129,18 +129,19 @@ final class OfferCheck {
     nowMillis += ChunkRequests.TICK_MILLIS;
     for (AncestorSearch<PeerConnection> search : searches.values()) {
       search
-          .due(peers, nowMillis)
+          .takeDueRequests(peers, nowMillis)
           .forEach(ask -> ask.peer().send(new StateMessage.AncestorRequest(ask.query())));
     }
   }
 
   /** Handles an ancestor proof. Returns the reason if the peer should be dropped. */
-  Optional<Rejection> take(PeerConnection from, StateMessage.AncestorResponse response) {
+  Optional<Rejection> onAncestorResponse(
+      PeerConnection from, StateMessage.AncestorResponse response) {
     return Optional.ofNullable(searches.get(response.query().chain()))
-        .flatMap(search -> search.take(from, response.query(), response.proof()));
+        .flatMap(search -> search.onResponse(from, response.query(), response.proof()));
   }
 
-  void closed(PeerConnection peer) {
-    searches.values().forEach(search -> search.left(peer));
+  void onPeerDisconnected(PeerConnection peer) {
+    searches.values().forEach(search -> search.onPeerLeft(peer));
   }
 }

@@ -68,7 +68,7 @@ final class OfferedAttestations {
     return tally;
   }
 
-  List<GenesisPairId> attested() {
+  List<GenesisPairId> attestedPairs() {
     return List.copyOf(attested.keySet());
   }
 
@@ -77,50 +77,50 @@ final class OfferedAttestations {
     return switch (attested.size()) {
       case 0 -> tally.result();
       case 1 -> attested.sequencedValues().getFirst();
-      default -> new AttestationTally.Result.Disputed(attested());
+      default -> new AttestationTally.Result.Disputed(attestedPairs());
     };
   }
 
   /** Returns whether a peer has relayed an attestation of a pair, and so probably has its files. */
   boolean hasOffered(PeerConnection peer, GenesisPairId pair) {
-    return share(peer).values().stream().anyMatch(one -> one.pair().equals(pair));
+    return quotaOf(peer).values().stream().anyMatch(one -> one.pair().equals(pair));
   }
 
-  void ask(PeerConnection peer) {
+  void requestAttestations(PeerConnection peer) {
     open.putIfAbsent(peer, LinkedHashMultimap.create());
-    poll.ask(peer);
+    poll.sendRequest(peer);
   }
 
   void tick() {
     poll.tick(open.keySet());
   }
 
-  void closed(PeerConnection connection) {
-    poll.closed(connection);
+  void onPeerDisconnected(PeerConnection connection) {
+    poll.onPeerDisconnected(connection);
     SetMultimap<Slot, Attestation> share = open.remove(connection);
     if (share != null && !share.isEmpty()) {
       Set<Attestation> wanted = new HashSet<>(lasting.values());
       open.values().forEach(other -> wanted.addAll(other.values()));
-      tally = tally.retaining(wanted);
+      tally = tally.withOnly(wanted);
     }
   }
 
   /** Notes an offer, and returns whether it is new, within the quota and so worth verifying. */
-  boolean offer(PeerConnection from, SignedAttestation signed) {
-    return charge(share(from), signed.attestation()) && tally.isNews(signed);
+  boolean tryAdmitNew(PeerConnection from, SignedAttestation signed) {
+    return tryChargeQuota(quotaOf(from), signed.attestation()) && tally.isWorthVerifying(signed);
   }
 
   /** Verifies and counts an attestation. Returns empty if it is irrelevant or beyond the quota. */
-  Optional<AttestationTally.Added> count(
+  Optional<AttestationTally.Added> verifyAndTally(
       PeerConnection from, SignedAttestation signed, SignatureVerifier verifier) {
-    if (!charge(share(from), signed.attestation())) {
+    if (!tryChargeQuota(quotaOf(from), signed.attestation())) {
       return Optional.empty();
     }
     AttestationTally.Added added = tally.with(signed, verifier);
     if (added.rejection().isEmpty()) {
       tally = added.tally();
-      charge(lasting, signed.attestation());
-      for (Agreed agreed : tally.agreed()) {
+      tryChargeQuota(lasting, signed.attestation());
+      for (Agreed agreed : tally.agreedPairs()) {
         if (attested.size() < 2) {
           attested.put(agreed.pair(), agreed);
         }
@@ -130,8 +130,8 @@ final class OfferedAttestations {
   }
 
   /** Charges an attestation to a quota. Returns false if it is irrelevant or there is no room. */
-  private boolean charge(SetMultimap<Slot, Attestation> share, Attestation offered) {
-    if (!pins.areOf(offered.pair()) || !pins.governors().contains(offered.governor())) {
+  private boolean tryChargeQuota(SetMultimap<Slot, Attestation> share, Attestation offered) {
+    if (!pins.matchesGeneration(offered.pair()) || !pins.governors().contains(offered.governor())) {
       return false;
     }
     Set<Attestation> known = share.get(new Slot(offered.governor(), pins.admits(offered.pair())));
@@ -142,7 +142,7 @@ final class OfferedAttestations {
    * Returns the quota to charge. For a closed connection it is a copy, which a forgery cannot use
    * up.
    */
-  private SetMultimap<Slot, Attestation> share(PeerConnection from) {
+  private SetMultimap<Slot, Attestation> quotaOf(PeerConnection from) {
     return Objects.requireNonNullElseGet(open.get(from), () -> LinkedHashMultimap.create(lasting));
   }
 }

@@ -50,16 +50,16 @@ final class ParameterRequests {
     return missing.containsKey(cid);
   }
 
-  List<Cid> files() {
+  List<Cid> missingFiles() {
     return List.copyOf(missing.keySet());
   }
 
   /** Starts requesting a file, unless it is already being requested. */
-  void add(Cid cid) {
+  void startRequesting(Cid cid) {
     if (!contains(cid)) {
       Missing file = new Missing(new ChunkRequests<>(List.of(cid), preferred), ticks);
       missing.put(cid, file);
-      ask(file);
+      requestFile(file);
     }
   }
 
@@ -68,11 +68,11 @@ final class ParameterRequests {
   }
 
   /** Sends the requests for which a new peer is free. */
-  void opened() {
-    missing.values().forEach(this::ask);
+  void onPeerConnected() {
+    missing.values().forEach(this::requestFile);
   }
 
-  void closed(PeerConnection peer) {
+  void onPeerDisconnected(PeerConnection peer) {
     missing.values().forEach(file -> file.requests().forget(peer));
   }
 
@@ -80,7 +80,8 @@ final class ParameterRequests {
    * Handles a response, and returns the reason to drop its sender. {@code use} receives the file if
    * it is missing and matches its content id. The file stays missing until {@link #removeIf}.
    */
-  Optional<Rejection> take(PeerConnection from, ParametersResponse response, Consumer<Bytes> use) {
+  Optional<Rejection> onResponse(
+      PeerConnection from, ParametersResponse response, Consumer<Bytes> use) {
     Cid cid = response.cid();
     Missing file = missing.get(cid);
     if (file == null) {
@@ -88,10 +89,10 @@ final class ParameterRequests {
     }
     if (response.content().isEmpty()) {
       if (file.requests().expects(from, cid)) {
-        file.requests().lacks(from, cid);
-        ask(file);
+        file.requests().onChunkUnavailable(from, cid);
+        requestFile(file);
       }
-    } else if (cid.names(response.content())) {
+    } else if (cid.matches(response.content())) {
       use.accept(response.content());
     } else {
       return Optional.of(
@@ -111,8 +112,8 @@ final class ParameterRequests {
     }
   }
 
-  private void ask(Missing file) {
-    send(file.requests().request(List.copyOf(peers)));
+  private void requestFile(Missing file) {
+    send(file.requests().scheduleRequests(List.copyOf(peers)));
   }
 
   private static void send(List<ChunkRequests.Request<PeerConnection, Cid>> requests) {

@@ -40,7 +40,7 @@ final class Poll {
   }
 
   /** Asks a peer now, even if it owes an answer. */
-  void ask(PeerConnection peer) {
+  void sendRequest(PeerConnection peer) {
     requests.put(peer, new Request(ticks, false));
     peer.send(question.apply(peer));
   }
@@ -52,28 +52,28 @@ final class Poll {
     for (PeerConnection peer : peers) {
       Request last = requests.get(peer);
       if (last == null || ticks - last.tick() >= (last.isAnswered() ? pauseTicks : patienceTicks)) {
-        ask(peer);
+        sendRequest(peer);
       }
     }
   }
 
   /** Notes an answer, and returns whether the peer owed one. If not, it must be ignored. */
-  boolean answered(PeerConnection peer) {
-    boolean owed = awaits(peer);
+  boolean tryAcceptAnswer(PeerConnection peer) {
+    boolean owed = isWaitingFor(peer);
     requests.computeIfPresent(peer, (same, last) -> new Request(last.tick(), true));
     return owed;
   }
 
-  boolean awaits(PeerConnection peer) {
+  boolean isWaitingFor(PeerConnection peer) {
     Request last = requests.get(peer);
     return last != null && !last.isAnswered();
   }
 
-  boolean awaitsAny() {
+  boolean isWaitingForAny() {
     return requests.values().stream().anyMatch(last -> !last.isAnswered());
   }
 
-  void closed(PeerConnection peer) {
+  void onPeerDisconnected(PeerConnection peer) {
     requests.remove(peer);
   }
 }

@@ -48,7 +48,7 @@ final class PollClock {
   }
 
   /** Returns whether to wait for more than this number of configured peers before a snapshot. */
-  boolean awaitsArchive(int answered) {
+  boolean isWaitingForArchivePeer(int answered) {
     // A poll needs a peer only if the node prefers a snapshot anyway.
     return !subject.needsPeer() && answered < subject.configured() && ticks < ARCHIVE_TICKS;
   }
@@ -57,14 +57,14 @@ final class PollClock {
     return over;
   }
 
-  void asked(PeerConnection peer) {
+  void onRequestSent(PeerConnection peer) {
     if (ticks < CONNECT_TICKS) {
       awaited.put(peer, ticks);
     }
   }
 
   /** Notes a peer's page. {@code grown} says whether it has made the trusted history longer. */
-  void answered(PeerConnection peer, boolean grown) {
+  void onPageReceived(PeerConnection peer, boolean grown) {
     awaited.replace(peer, ticks);
     grownAt = grown ? ticks : grownAt;
   }

@@ -33,7 +33,7 @@ import org.alphadelta.store.genesis.ParameterStore;
  * no proposal needs them any more. These are the parameter files (the inputs from which a genesis
  * is generated) and the accounts that they name by root hash.
  *
- * <p>The other methods only record facts. {@link #update} derives from these facts what to
+ * <p>The other methods only record facts. {@link #reconcileFiles} derives from these facts what to
  * download, report and delete, so the same code runs when a proposal closes and after a restart.
  */
 final class ProposalFiles {
@@ -92,8 +92,8 @@ final class ProposalFiles {
     this.self = self;
   }
 
-  void track(GenesisStore.Track list) {
-    GenesisStore.Track next = tracked.map(list::after).orElse(list);
+  void trackProposals(GenesisStore.Track list) {
+    GenesisStore.Track next = tracked.map(list::mergeWithEarlier).orElse(list);
     if (tracked.filter(last -> last.replyTo().equals(next.replyTo())).isEmpty()) {
       obstacles = Map.of(); // a new governor knows of none
     }
@@ -103,7 +103,7 @@ final class ProposalFiles {
       if (!named.contains(cid)) {
         required.remove(cid);
         if (!files.exists(cid)) {
-          kept.forget(cid);
+          kept.untrack(cid);
         }
       }
     }
@@ -115,37 +115,38 @@ final class ProposalFiles {
   }
 
   /** Reads a file and its accounts again, and fetches whatever is missing. */
-  void require(Cid cid, ActorRef<GenesisStore.Stored> requester) {
+  void markRequired(Cid cid, ActorRef<GenesisStore.Stored> requester) {
     required.computeIfAbsent(cid, key -> new LinkedHashSet<>()).add(requester);
     Optional.ofNullable(stored.remove(cid)).flatMap(Summary::accounts).ifPresent(checked::remove);
     requests.removeIf(other -> other.equals(cid) && files.exists(cid));
   }
 
   /** Forgets an actor that has stopped. Its files are still fetched, for its successor. */
-  void forget(ActorRef<?> requester) {
+  void removeRequester(ActorRef<?> requester) {
     required.values().forEach(waiting -> waiting.remove(requester));
   }
 
   /** Registers the files that were stored before this process started, with their sizes. */
-  void keep(Map<Cid, Long> pinned) {
-    pinned.forEach(kept::keep);
+  void registerStoredFiles(Map<Cid, Long> pinned) {
+    pinned.forEach(kept::track);
     journaled.addAll(pinned.keySet());
   }
 
   /** Keeps the files of a chain pair that this node runs, even if a proposal brought them. */
-  void keep(GenesisPair pair) {
+  void keepPermanently(GenesisPair pair) {
     for (ChainKind kind : ChainKind.values()) {
-      keep(new Cid(pair.of(kind).header().parameters()), pair.of(kind).parameters().stored());
+      keepPermanently(
+          new Cid(pair.of(kind).header().parameters()), pair.of(kind).parameters().stored());
     }
   }
 
-  private void keep(Cid cid, Optional<AccountsRoot> accounts) {
+  private void keepPermanently(Cid cid, Optional<AccountsRoot> accounts) {
     accounts.ifPresent(named -> fetcher.tell(new StateFetcher.Keep(named.root())));
     permanent.add(cid);
     sweepDue = true;
   }
 
-  void checked(StateFetcher.Checked result) {
+  void onAccountsChecked(StateFetcher.Checked result) {
     checked.put(result.accounts(), result.invalid());
   }
 
@@ -153,15 +154,15 @@ final class ProposalFiles {
   void tick() {
     diskShortage = downloads.isEmpty() ? Optional.empty() : budget.checkDisk();
     requests.tick();
-    kept.nextLost().forEach(requests::add);
+    kept.scanForLostFiles().forEach(requests::startRequesting);
     // The operator may have put a missing file in place.
-    requests.files().stream().filter(files::exists).forEach(this::read);
+    requests.missingFiles().stream().filter(files::exists).forEach(this::readAndRegister);
   }
 
   /** Returns whether this validator needs a file for its own vote or upgrade. */
   boolean isUrgent(Cid cid) {
     return required.containsKey(cid)
-        || open().stream().anyMatch(one -> one.supported() && one.files().contains(cid));
+        || openProposals().stream().anyMatch(one -> one.supported() && one.files().contains(cid));
   }
 
   /**
@@ -169,11 +170,11 @@ final class ProposalFiles {
    *
    * @param source the sender, for the log
    */
-  void take(Cid cid, Bytes content, String source) {
-    if (needed().contains(cid) && !permanent.contains(cid)) {
+  void storeFetchedFile(Cid cid, Bytes content, String source) {
+    if (neededFiles().contains(cid) && !permanent.contains(cid)) {
       files.markFetched(cid);
     }
-    found(files.write(content), content);
+    registerFile(files.write(content), content);
     LogCode.GOVERNANCE_PARAMETERS_FETCHED
         .with("cid", cid)
         .with("source", source)
@@ -184,57 +185,57 @@ final class ProposalFiles {
    * Stores a parameter file that the operator supplied, and never deletes it. Returns its hash, or
    * a refusal if the file is too large.
    */
-  CommandResult pin(Bytes content) {
+  CommandResult storeOperatorFile(Bytes content) {
     if (content.length() > GenesisParameters.MAX_FILE_BYTES) {
       return new CommandResult.Refused(GenesisParameters.tooLarge(content.length()));
     }
     Cid cid = files.write(content);
-    files.keep(cid);
-    found(cid, content);
+    files.markPermanent(cid);
+    registerFile(cid, content);
     return new CommandResult.Accepted(cid.digest());
   }
 
   /** Starts and cancels downloads, notifies the waiting actors, and deletes unneeded files. */
-  void update() {
+  void reconcileFiles() {
     for (Cid cid : tracked.map(GenesisStore.Track::approved).orElse(Set.of())) {
       if (!permanent.contains(cid)) {
-        keep(cid, read(cid).flatMap(Summary::accounts));
+        keepPermanently(cid, readAndRegister(cid).flatMap(Summary::accounts));
       }
     }
-    Set<Cid> needed = needed();
+    Set<Cid> needed = neededFiles();
     stored.keySet().retainAll(needed);
     requests.removeIf(cid -> !needed.contains(cid) && !kept.contains(cid));
     for (Cid cid : needed) {
-      if (!stored.containsKey(cid) && !requests.contains(cid) && read(cid).isEmpty()) {
-        requests.add(cid);
+      if (!stored.containsKey(cid) && !requests.contains(cid) && readAndRegister(cid).isEmpty()) {
+        requests.startRequesting(cid);
       }
     }
-    checked.keySet().retainAll(accounts(needed.stream()));
-    updateAccounts();
-    report();
+    checked.keySet().retainAll(accountsNamedBy(needed.stream()));
+    updateAccountDownloads();
+    notifyWaitingActors();
     if (sweepDue && tracked.isPresent()) {
-      sweep(needed);
+      deleteUnneededFiles(needed);
       sweepDue = false;
     }
   }
 
-  private List<OpenProposal> open() {
+  private List<OpenProposal> openProposals() {
     return tracked.map(GenesisStore.Track::open).orElse(List.of());
   }
 
-  private Set<Cid> needed() {
+  private Set<Cid> neededFiles() {
     Set<Cid> needed = new LinkedHashSet<>(required.keySet());
-    open().forEach(proposal -> needed.addAll(proposal.files()));
+    openProposals().forEach(proposal -> needed.addAll(proposal.files()));
     return needed;
   }
 
-  private Optional<Summary> read(Cid cid) {
+  private Optional<Summary> readAndRegister(Cid cid) {
     return files.read(cid) instanceof ParameterStore.Found(Bytes content)
-        ? Optional.of(found(cid, content))
+        ? Optional.of(registerFile(cid, content))
         : Optional.empty();
   }
 
-  private Summary found(Cid cid, Bytes content) {
+  private Summary registerFile(Cid cid, Bytes content) {
     Summary summary =
         new Summary(
             content.length(),
@@ -243,7 +244,7 @@ final class ProposalFiles {
                 .toOptional()
                 .flatMap(GenesisParameters::stored));
     stored.put(cid, summary);
-    kept.keep(cid, content.length());
+    kept.track(cid, content.length());
     requests.removeIf(cid::equals);
     return summary;
   }
@@ -252,19 +253,19 @@ final class ProposalFiles {
     return cids.flatMap(cid -> Stream.ofNullable(stored.get(cid)));
   }
 
-  private List<AccountsRoot> accounts(Stream<Cid> cids) {
+  private List<AccountsRoot> accountsNamedBy(Stream<Cid> cids) {
     return summaries(cids).flatMap(file -> file.accounts().stream()).distinct().toList();
   }
 
   /** Tells the fetcher which accounts to download and which to keep, if that has changed. */
-  private void updateAccounts() {
+  private void updateAccountDownloads() {
     Map<AccountsRoot, Boolean> budgeted = new LinkedHashMap<>();
-    accounts(required.keySet().stream()).forEach(named -> budgeted.put(named, false));
-    for (OpenProposal proposal : open()) {
+    accountsNamedBy(required.keySet().stream()).forEach(named -> budgeted.put(named, false));
+    for (OpenProposal proposal : openProposals()) {
       boolean admitted =
-          stored.keySet().containsAll(proposal.files()) && refusal(proposal).isEmpty();
+          stored.keySet().containsAll(proposal.files()) && findDownloadRefusal(proposal).isEmpty();
       if (proposal.supported() || admitted) {
-        accounts(proposal.files().stream())
+        accountsNamedBy(proposal.files().stream())
             .forEach(named -> budgeted.merge(named, !proposal.supported(), Boolean::logicalAnd));
       }
     }
@@ -290,8 +291,8 @@ final class ProposalFiles {
   }
 
   /** Returns the reason why this node does not download a proposal's accounts, if there is one. */
-  private Optional<Rejection> refusal(OpenProposal proposal) {
-    List<AccountsRoot> accounts = accounts(proposal.files().stream());
+  private Optional<Rejection> findDownloadRefusal(OpenProposal proposal) {
+    List<AccountsRoot> accounts = accountsNamedBy(proposal.files().stream());
     Optional<Rejection> invalid =
         accounts.stream()
             .flatMap(named -> checked.getOrDefault(named, Optional.empty()).stream())
@@ -304,21 +305,21 @@ final class ProposalFiles {
     long bytes = summaries(proposal.files().stream()).mapToLong(Summary::size).sum();
     long count =
         accounts.stream()
-            .filter(named -> !state.keeps(named))
+            .filter(named -> !state.hasPermanentAccounts(named))
             .mapToLong(AccountsRoot::count)
             .reduce(0, LongMath::saturatedAdd);
     return budget.checkDownload(bytes, count);
   }
 
   /** Returns the reason why the accounts of a proposal are not stored, if its files are. */
-  private Optional<Rejection> obstacle(OpenProposal proposal) {
+  private Optional<Rejection> findObstacle(OpenProposal proposal) {
     if (!stored.keySet().containsAll(proposal.files())) {
       return Optional.empty();
     }
-    return refusal(proposal)
+    return findDownloadRefusal(proposal)
         .or(
             () ->
-                accounts(proposal.files().stream()).stream()
+                accountsNamedBy(proposal.files().stream()).stream()
                     .filter(named -> !checked.containsKey(named))
                     .findFirst()
                     .map(
@@ -328,36 +329,36 @@ final class ProposalFiles {
                                 .orElse(GovernanceRejections.accountsMissing(named.toString()))));
   }
 
-  private void report() {
+  private void notifyWaitingActors() {
     for (Cid cid : List.copyOf(required.keySet())) {
-      complete(cid)
+      findCompleteFile(cid)
           .ifPresent(
               file -> {
                 required.getOrDefault(cid, Set.of()).forEach(to -> to.tell(file));
                 required.put(cid, new LinkedHashSet<>());
               });
     }
-    tracked.map(GenesisStore.Track::replyTo).ifPresent(this::report);
+    tracked.map(GenesisStore.Track::replyTo).ifPresent(this::reportToGovernor);
   }
 
-  private void report(ActorRef<GenesisStore.Report> governor) {
+  private void reportToGovernor(ActorRef<GenesisStore.Report> governor) {
     Map<Hash, Rejection> now = new HashMap<>();
-    for (OpenProposal proposal : open()) {
-      obstacle(proposal).ifPresent(why -> now.put(proposal.id(), why));
+    for (OpenProposal proposal : openProposals()) {
+      findObstacle(proposal).ifPresent(why -> now.put(proposal.id(), why));
     }
     if (!now.equals(obstacles)) {
       obstacles = now;
       governor.tell(new GenesisStore.Obstacles(now));
     }
-    open().stream()
+    openProposals().stream()
         .flatMap(proposal -> proposal.files().stream())
-        .flatMap(cid -> complete(cid).stream())
+        .flatMap(cid -> findCompleteFile(cid).stream())
         .filter(file -> reported.add(file.cid()))
         .forEach(governor::tell);
   }
 
   /** Returns the report for a file if both the file and its accounts are stored. */
-  private Optional<GenesisStore.Stored> complete(Cid cid) {
+  private Optional<GenesisStore.Stored> findCompleteFile(Cid cid) {
     return Optional.ofNullable(stored.get(cid))
         .filter(file -> file.accounts().map(this::isValid).orElse(true))
         .map(file -> new GenesisStore.Stored(cid, file.size()));
@@ -367,14 +368,14 @@ final class ProposalFiles {
     return Optional.empty().equals(checked.get(named));
   }
 
-  private void sweep(Set<Cid> needed) {
-    for (Cid cid : files.fetched()) {
+  private void deleteUnneededFiles(Set<Cid> needed) {
+    for (Cid cid : files.listFetched()) {
       if (permanent.contains(cid)) {
-        files.keep(cid);
+        files.markPermanent(cid);
       } else if (!needed.contains(cid)) {
-        kept.forget(cid);
+        kept.untrack(cid);
         requests.removeIf(cid::equals);
-        files.discard(cid);
+        files.deleteFetched(cid);
       }
     }
   }

@@ -21,12 +21,12 @@ public record ServedGenesis(
   }
 
   /** Returns how many more attestations the certificate of an upgrade of this pair needs, or 0. */
-  public long attestationsNeeded() {
-    return Math.max(0, Pins.of(pair).needed() - attestations.size());
+  public long countMissingAttestations() {
+    return Math.max(0, Pins.of(pair).attestationsNeeded() - attestations.size());
   }
 
   /** Returns the founding governors whose attestations this node lacks, sorted by key. */
-  public List<PublicKey> unattested() {
+  public List<PublicKey> governorsWithoutAttestation() {
     SortedSet<PublicKey> missing = new TreeSet<>(Pins.of(pair).governors());
     attestations.forEach(one -> missing.remove(one.attestation().governor()));
     return List.copyOf(missing);

@@ -175,11 +175,11 @@ final class SnapshotSearch {
     }
 
     long arrivedBytes() {
-      return downloads.stream().mapToLong(StateDownload::arrived).sum();
+      return downloads.stream().mapToLong(StateDownload::progressBytes).sum();
     }
 
     int replacedOutlines() {
-      return downloads.stream().mapToInt(StateDownload::replacedOutlines).sum();
+      return downloads.stream().mapToInt(StateDownload::replacedOutlineCount).sum();
     }
   }
 
@@ -189,7 +189,7 @@ final class SnapshotSearch {
     }
 
     boolean outdates(Offer other) {
-      return snapshot.blocks() - other.snapshot.blocks() > OUTDATED_BLOCKS;
+      return snapshot.countSkippedBlocks() - other.snapshot.countSkippedBlocks() > OUTDATED_BLOCKS;
     }
   }
 
@@ -217,7 +217,7 @@ final class SnapshotSearch {
   void ask(PeerConnection peer) {
     if (!(state instanceof New) && isHeard(peer)) {
       openedAfter.putIfAbsent(peer, abandoned);
-      poll.ask(peer);
+      poll.sendRequest(peer);
     }
   }
 
@@ -234,7 +234,9 @@ final class SnapshotSearch {
    * dropped. Only one offer is read per request.
    */
   Optional<Rejection> onOffer(PeerConnection from, StateMessage.SnapshotResponse response) {
-    if (!poll.answered(from) || response.content().isEmpty() || !(state instanceof Asking asking)) {
+    if (!poll.tryAcceptAnswer(from)
+        || response.content().isEmpty()
+        || !(state instanceof Asking asking)) {
       return Optional.empty();
     }
     return switch (PairSnapshot.CODEC.decode(response.content())) {
@@ -245,13 +247,13 @@ final class SnapshotSearch {
 
   private Optional<Rejection> considerOffer(
       Asking asking, PeerConnection from, PairSnapshot snapshot) {
-    if ((snapshot.blocks() < minBlocks && !isNeeded())
-        || history.isDeadEnd(snapshot.alpha().header())
-        || history.isDeadEnd(snapshot.delta().header())) {
+    if ((snapshot.countSkippedBlocks() < minBlocks && !isNeeded())
+        || history.isNextBlockPruned(snapshot.alpha().header())
+        || history.isNextBlockPruned(snapshot.delta().header())) {
       return Optional.empty();
     }
-    if (check.isAhead(snapshot)) {
-      history.ask(from);
+    if (check.claimsUnprovenChanges(snapshot)) {
+      history.requestChanges(from);
       ahead.add(from);
       return Optional.empty();
     }
@@ -275,7 +277,7 @@ final class SnapshotSearch {
   }
 
   private boolean isNeeded() {
-    return history.anySupply(BlockSupply::isPruned);
+    return history.anySupplyMatches(BlockSupply::isPruned);
   }
 
   /**
@@ -316,7 +318,7 @@ final class SnapshotSearch {
   }
 
   private String describeMissingOffer() {
-    return history.anySupply(BlockSupply::isGone)
+    return history.anySupplyMatches(BlockSupply::isPrunedEverywhere)
         ? "a snapshot, because its peers have pruned the first blocks; add a peer that keeps all blocks, or that sets adn.state.snapshot-heights above 0"
         : "a peer's offer of a snapshot";
   }
@@ -358,7 +360,8 @@ final class SnapshotSearch {
 
   private void collectOffers(Asking asking) {
     if (waitedTicks % ASK_AGAIN_TICKS == 0) {
-      List<PeerConnection> ready = ahead.stream().filter(peer -> !history.awaits(peer)).toList();
+      List<PeerConnection> ready =
+          ahead.stream().filter(peer -> !history.isWaitingFor(peer)).toList();
       ready.forEach(ahead::remove);
       ready.forEach(this::ask);
     }
@@ -375,23 +378,26 @@ final class SnapshotSearch {
 
   /** The quickest offer may be a liar's old one, so every peer gets its time to answer. */
   private boolean isTimeToChoose(Asking asking) {
-    boolean haveAllAnswered = !poll.awaitsAny() && ahead.isEmpty();
+    boolean haveAllAnswered = !poll.isWaitingForAny() && ahead.isEmpty();
     if (asking.best().isPresent()) {
       return haveAllAnswered || waitedTicks >= OFFER_TIMEOUT_TICKS;
     }
     boolean waitsForMorePeers = minBlocks == 0 || isNeeded() || abandoned > 0;
     int timeoutTicks =
-        asking.isBehindChunks() && poll.awaitsAny() ? BEHIND_CHUNKS_TICKS : OFFER_TIMEOUT_TICKS;
+        asking.isBehindChunks() && poll.isWaitingForAny()
+            ? BEHIND_CHUNKS_TICKS
+            : OFFER_TIMEOUT_TICKS;
     return (haveAllAnswered && !waitsForMorePeers) || waitedTicks >= timeoutTicks;
   }
 
   private Attempt startAttempt(Offer offer) {
-    return new Attempt(offer, offer.snapshot().trees().map(this::reuseOrStartDownload).toList());
+    return new Attempt(
+        offer, offer.snapshot().treeRoots().map(this::reuseOrStartDownload).toList());
   }
 
   private StateDownload reuseOrStartDownload(Hash tree) {
     return earlier.stream()
-        .filter(one -> one.isOf(tree))
+        .filter(one -> one.hasRoot(tree))
         .findFirst()
         .orElseGet(
             () -> new StateDownload(files.trees(), tree, peers.all(), StateDownload.Admission.ALL));
@@ -399,7 +405,7 @@ final class SnapshotSearch {
 
   private void advanceAttempt(Attempt attempt) {
     Offer offer = attempt.offer;
-    switch (check.judge(offer.snapshot())) {
+    switch (check.evaluate(offer.snapshot())) {
       case OfferCheck.Refuted(Rejection why) -> {
         peers.ban(offer.from(), why);
         closed(offer.from());
@@ -431,7 +437,7 @@ final class SnapshotSearch {
 
   private boolean hasAllChunks() {
     return state instanceof Downloading(Attempt attempt)
-        && attempt.downloads.stream().allMatch(one -> one.complete().isPresent());
+        && attempt.downloads.stream().allMatch(one -> one.partsIfComplete().isPresent());
   }
 
   private void abandonIfStalled(Attempt attempt) {
@@ -473,8 +479,11 @@ final class SnapshotSearch {
   /** Chunks from an earlier download were only checked by file name, so this reads them all. */
   private void verifyStoredChunks(Attempt attempt) {
     for (StateDownload download : attempt.downloads) {
-      for (StatePart part : download.complete().orElseThrow()) {
-        if (download.stored(part).flatMap(chunk -> download.mismatch(part, chunk)).isPresent()) {
+      for (StatePart part : download.partsIfComplete().orElseThrow()) {
+        if (download
+            .readChunkOrRefetch(part)
+            .flatMap(chunk -> download.verifyChunkPosition(part, chunk))
+            .isPresent()) {
           abandonAttempt(attempt, attempt.hasProgressed);
           return;
         }
@@ -486,7 +495,7 @@ final class SnapshotSearch {
     for (StateSnapshot one : List.of(snapshot.alpha(), snapshot.delta())) {
       files.changes().write(one.header().chain(), check.changesUpTo(one), one.split());
     }
-    files.beginWith(pair.id(), snapshot);
+    files.saveDownloaded(pair.id(), snapshot);
     LogCode.GENESIS_SNAPSHOT_FETCHED.log(
         "starting {} from a snapshot of alpha {} and delta {}, without the earlier blocks and transfers. To get them, join with adn.ledger.all-history = true.",
         pair.id(),
@@ -502,13 +511,13 @@ final class SnapshotSearch {
 
   /** Handles an ancestor proof. Returns the reason if the peer should be dropped. */
   Optional<Rejection> onAncestorProof(PeerConnection from, StateMessage.AncestorResponse response) {
-    return check.take(from, response);
+    return check.onAncestorResponse(from, response);
   }
 
   void closed(PeerConnection connection) {
-    poll.closed(connection);
+    poll.onPeerDisconnected(connection);
     openedAfter.remove(connection);
     ahead.remove(connection);
-    check.closed(connection);
+    check.onPeerDisconnected(connection);
   }
 }

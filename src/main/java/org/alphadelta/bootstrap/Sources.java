@@ -25,7 +25,7 @@ final class Sources {
   }
 
   /** Adds a peer, or returns why it is banned. */
-  Optional<Rejection> add(PeerConnection peer) {
+  Optional<Rejection> addUnlessBanned(PeerConnection peer) {
     Optional<Rejection> lie = banned.get(peer.nodeKey());
     if (lie.isEmpty()) {
       open.add(peer);

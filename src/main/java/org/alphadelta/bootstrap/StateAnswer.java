@@ -19,7 +19,7 @@ sealed interface StateAnswer {
    */
   record Chunk(Hash part, Bytes content, Optional<Verdict> verdict) implements StateAnswer {
     /** Returns this answer with its verdict. Takes milliseconds, and may run on any thread. */
-    Chunk verified(StatePart expected) {
+    Chunk withVerdict(StatePart expected) {
       return new Chunk(part, content, Optional.of(verify(expected)));
     }
 

@@ -79,7 +79,7 @@ final class StateDownload {
     }
 
     /** Returns whether to use an outline. If not, its sender is not asked again. */
-    default boolean admits(StateOutline outline) {
+    default boolean tryAdmitOutline(StateOutline outline) {
       return true;
     }
 
@@ -88,7 +88,7 @@ final class StateDownload {
      *
      * @param treeBytes the size of the tree's stored chunks, including this one
      */
-    default boolean admits(StatePart part, StateChunk chunk, long treeBytes) {
+    default boolean tryAdmitChunk(StatePart part, StateChunk chunk, long treeBytes) {
       return true;
     }
   }
@@ -139,52 +139,59 @@ final class StateDownload {
     this.admission = admission;
     this.files = files;
     this.tree = tree;
-    this.outline = files.outline(tree).filter(admission::admits);
-    this.requests = fromStart();
+    this.outline = files.readOutline(tree).filter(admission::tryAdmitOutline);
+    this.requests = resetToRoot();
   }
 
   /** Returns the requests for the tree's outline if that is unknown, and else for its parts. */
-  private ChunkRequests<PeerConnection, Hash> fromStart() {
+  private ChunkRequests<PeerConnection, Hash> resetToRoot() {
     sections.clear();
     outline.ifPresent(
         all -> all.parts().stream().filter(StatePart::isSection).forEach(sections::add));
     return outline
-        .map(this::fetch)
+        .map(this::switchToOutline)
         .orElseGet(() -> new ChunkRequests<>(List.of(tree), peer -> false));
   }
 
   /** Turns to an outline, and returns the requests for its missing parts. */
-  private ChunkRequests<PeerConnection, Hash> fetch(StateOutline next) {
+  private ChunkRequests<PeerConnection, Hash> switchToOutline(StateOutline next) {
     current = next;
     proven.clear();
     treeBytes = storedBytes();
     parts =
-        files.missing(next).stream()
+        files.findMissingParts(next).stream()
             .collect(
-                Collectors.toMap(StatePart::file, part -> part, (one, same) -> one, HashMap::new));
+                Collectors.toMap(
+                    StatePart::fileHash, part -> part, (one, same) -> one, HashMap::new));
     return new ChunkRequests<>(parts.keySet(), peer -> false);
   }
 
   private long storedBytes() {
-    return current.parts().stream().mapToLong(files::bytes).sum();
+    return current.parts().stream().mapToLong(files::chunkFileBytes).sum();
   }
 
   /** Advances time by {@link ChunkRequests#TICK_MILLIS} and requests missing data. */
   void tick() {
-    List<PeerConnection> peers = usable();
-    if (!sections.isEmpty() && verifyCurrent()) {
-      requests = files.section(sections.remove()).map(this::fetch).orElseGet(this::fromStart);
+    List<PeerConnection> peers = usablePeers();
+    if (!sections.isEmpty() && verifyNextChunks()) {
+      requests =
+          files
+              .readSection(sections.remove())
+              .map(this::switchToOutline)
+              .orElseGet(this::resetToRoot);
     }
     if (++ticks % PERIOD_TICKS == 0) {
-      if (outline.isPresent() && complete().isEmpty() && arrived - arrivedBefore < LITTLE_BYTES) {
-        askForAnother(peers);
+      if (outline.isPresent()
+          && partsIfComplete().isEmpty()
+          && arrived - arrivedBefore < LITTLE_BYTES) {
+        requestOtherOutlines(peers);
       }
       arrivedBefore = arrived;
     }
-    ask(requests.tick(peers));
+    sendRequests(requests.tick(peers));
   }
 
-  private List<PeerConnection> usable() {
+  private List<PeerConnection> usablePeers() {
     return admission.isPaused()
         ? List.of()
         : connected.stream().filter(peer -> !excluded.contains(peer)).toList();
@@ -198,7 +205,7 @@ final class StateDownload {
    * Asks more peers for their outline (their list of the tree's chunks). No peer is asked twice
    * before all others have been asked.
    */
-  private void askForAnother(Collection<PeerConnection> peers) {
+  private void requestOtherOutlines(Collection<PeerConnection> peers) {
     if (agreeing.size() + slow.size() > MAX_REMEMBERED) {
       agreeing.clear();
       slow.clear();
@@ -221,7 +228,7 @@ final class StateDownload {
     }
   }
 
-  private void ask(List<ChunkRequests.Request<PeerConnection, Hash>> now) {
+  private void sendRequests(List<ChunkRequests.Request<PeerConnection, Hash>> now) {
     now.forEach(
         request ->
             request
@@ -232,20 +239,20 @@ final class StateDownload {
                         : new StateMessage.ChunkRequest(tree, request.piece())));
   }
 
-  boolean isOf(Hash root) {
+  boolean hasRoot(Hash root) {
     return tree.equals(root);
   }
 
   /** Returns the bytes of the chunks that this download has stored, or found intact on disk. */
-  long arrived() {
+  long progressBytes() {
     return arrived;
   }
 
-  int replacedOutlines() {
+  int replacedOutlineCount() {
     return replacedOutlines;
   }
 
-  void closed(PeerConnection connection) {
+  void onPeerDisconnected(PeerConnection connection) {
     askedForAnother.remove(connection);
     excluded.remove(connection);
     requests.forget(connection);
@@ -255,9 +262,9 @@ final class StateDownload {
    * Returns empty until all chunks are stored. Then it returns the chunks that may still need to be
    * verified, which are all of them unless the tree has sections.
    */
-  Optional<List<StatePart>> complete() {
+  Optional<List<StatePart>> partsIfComplete() {
     return outline
-        .filter(all -> requests.complete() && sections.isEmpty())
+        .filter(all -> requests.isComplete() && sections.isEmpty())
         .map(all -> current.parts());
   }
 
@@ -265,26 +272,28 @@ final class StateDownload {
    * Reads the stored chunk of a part. If its file is damaged or holds other content, deletes the
    * file, requests the chunk again and returns empty.
    */
-  Optional<StateChunk> stored(StatePart part) {
+  Optional<StateChunk> readChunkOrRefetch(StatePart part) {
     Optional<StateChunk> chunk =
-        files.chunk(part).filter(one -> mismatch(part, one).isEmpty() || one.hashesTo(part.hash()));
+        files
+            .readChunk(part)
+            .filter(one -> verifyChunkPosition(part, one).isEmpty() || one.hashesTo(part.hash()));
     if (chunk.isEmpty()) {
-      files.remove(part);
+      files.deleteChunk(part);
       treeBytes = storedBytes();
       proven.remove(part);
       parts.put(part.hash(), part);
-      requests.lost(part.hash());
+      requests.markMissing(part.hash());
     }
     return chunk;
   }
 
   /**
-   * Checks that a {@link #stored} chunk belongs where the tree has it, and returns the reason if it
-   * does not. The tree is then invalid. The check is skipped only if this download has already
-   * verified the same part. Having verified the same hash is not enough, because a forged tree can
-   * use one hash at two positions.
+   * Checks that a {@link #readChunkOrRefetch} chunk belongs where the tree has it, and returns the
+   * reason if it does not. The tree is then invalid. The check is skipped only if this download has
+   * already verified the same part. Having verified the same hash is not enough, because a forged
+   * tree can use one hash at two positions.
    */
-  Optional<Rejection> mismatch(StatePart part, StateChunk stored) {
+  Optional<Rejection> verifyChunkPosition(StatePart part, StateChunk stored) {
     if (!proven.contains(part)
         && part.check(stored) instanceof StatePart.Content.Wrong(Rejection why)) {
       return Optional.of(why);
@@ -297,12 +306,12 @@ final class StateDownload {
    * Verifies a few chunks that an earlier download has left, once no chunk is missing. Returns
    * whether the whole tree is stored and verified.
    */
-  boolean verify() {
-    return complete().isPresent() && verifyCurrent();
+  boolean advanceVerification() {
+    return partsIfComplete().isPresent() && verifyNextChunks();
   }
 
-  private boolean verifyCurrent() {
-    if (!requests.complete()) {
+  private boolean verifyNextChunks() {
+    if (!requests.isComplete()) {
       return false;
     }
     List<StatePart> unproven =
@@ -310,10 +319,12 @@ final class StateDownload {
             .filter(part -> !part.isSection() && !proven.contains(part))
             .toList();
     for (StatePart part : Iterables.limit(unproven, CHUNKS_PER_TICK)) {
-      if (stored(part).filter(chunk -> mismatch(part, chunk).isEmpty()).isEmpty()) {
+      if (readChunkOrRefetch(part)
+          .filter(chunk -> verifyChunkPosition(part, chunk).isEmpty())
+          .isEmpty()) {
         return false;
       }
-      arrived += files.bytes(part);
+      arrived += files.chunkFileBytes(part);
     }
     return unproven.size() <= CHUNKS_PER_TICK;
   }
@@ -324,7 +335,7 @@ final class StateDownload {
   }
 
   /** Returns the part with this hash, if its chunk is urgent and this peer was asked for it. */
-  Optional<StatePart> requested(PeerConnection from, Hash part) {
+  Optional<StatePart> findUrgentRequestedPart(PeerConnection from, Hash part) {
     return Optional.ofNullable(parts.get(part))
         .filter(
             known -> admission.isUrgent() && !known.isSection() && requests.expects(from, part));
@@ -334,41 +345,43 @@ final class StateDownload {
    * Handles a response and requests more data. Returns the reason if the response is invalid and
    * the peer should be dropped.
    */
-  Optional<Rejection> take(PeerConnection from, StateAnswer answer) {
+  Optional<Rejection> onResponse(PeerConnection from, StateAnswer answer) {
     Optional<Rejection> wrong =
         switch (answer) {
           case StateAnswer.Outline response when outline.isEmpty() ->
-              isWanted(from, tree, response.content())
-                  ? outline(from, response.content())
+              tryAcceptResponse(from, tree, response.content())
+                  ? onOutline(from, response.content())
                   : Optional.empty();
           case StateAnswer.Outline response ->
-              askedForAnother.remove(from) && !response.content().isEmpty() && complete().isEmpty()
-                  ? outline(from, response.content())
+              askedForAnother.remove(from)
+                      && !response.content().isEmpty()
+                      && partsIfComplete().isEmpty()
+                  ? onOutline(from, response.content())
                   : Optional.empty();
           case StateAnswer.Chunk response ->
-              outline.isPresent() && isWanted(from, response.part(), response.content())
-                  ? chunk(from, response)
+              outline.isPresent() && tryAcceptResponse(from, response.part(), response.content())
+                  ? onChunk(from, response)
                   : Optional.empty();
         };
     if (!refused && wrong.isEmpty()) {
-      ask(requests.request(usable()));
+      sendRequests(requests.scheduleRequests(usablePeers()));
     }
     return wrong;
   }
 
-  private boolean isWanted(PeerConnection from, Hash piece, Bytes content) {
+  private boolean tryAcceptResponse(PeerConnection from, Hash piece, Bytes content) {
     if (!requests.expects(from, piece)) {
       return false;
     }
     if (content.isEmpty()) {
-      requests.lacks(from, piece);
+      requests.onChunkUnavailable(from, piece);
     }
     return !content.isEmpty();
   }
 
-  private Optional<Rejection> outline(PeerConnection from, Bytes content) {
+  private Optional<Rejection> onOutline(PeerConnection from, Bytes content) {
     if (!(StateOutline.CODEC.decode(content) instanceof Decoded.Ok<StateOutline>(StateOutline all))
-        || !all.isOf(tree)) {
+        || !all.matches(tree)) {
       return Optional.of(
           Rejection.of(
               "state-wrong-outline",
@@ -379,7 +392,7 @@ final class StateDownload {
       agreeing.add(from.nodeKey());
       return Optional.empty();
     }
-    if (!admission.admits(all)) {
+    if (!admission.tryAdmitOutline(all)) {
       excluded.add(from);
       requests.forget(from);
       return Optional.empty();
@@ -392,17 +405,17 @@ final class StateDownload {
     agreeing.clear();
     agreeing.add(from.nodeKey());
     ticks = 0;
-    requests = fromStart();
+    requests = resetToRoot();
     return Optional.empty();
   }
 
-  private Optional<Rejection> chunk(PeerConnection from, StateAnswer.Chunk response) {
+  private Optional<Rejection> onChunk(PeerConnection from, StateAnswer.Chunk response) {
     StatePart part = Objects.requireNonNull(parts.get(response.part()));
     if (part.isSection()) {
       // A misfit proves nothing against its sender, because the outline's author chose the name.
-      if (part.open(response.content()).isEmpty()) {
-        requests.lacks(from, part.file());
-      } else if (requests.delivered(from, part.file())) {
+      if (part.decodeOutline(response.content()).isEmpty()) {
+        requests.onChunkUnavailable(from, part.fileHash());
+      } else if (requests.recordDelivery(from, part.fileHash())) {
         files.writeEncoded(part, response.content());
         arrived += response.content().length();
       }
@@ -411,17 +424,17 @@ final class StateDownload {
     return switch (response.verify(part)) {
       case StateAnswer.Verdict.Forged forged -> Optional.of(forged.why());
       case StateAnswer.Verdict.Genuine genuine -> {
-        if (requests.delivered(from, response.part())) {
-          store(genuine, response.content());
+        if (requests.recordDelivery(from, response.part())) {
+          storeIfAdmitted(genuine, response.content());
         }
         yield Optional.empty();
       }
     };
   }
 
-  private void store(StateAnswer.Verdict.Genuine verified, Bytes content) {
+  private void storeIfAdmitted(StateAnswer.Verdict.Genuine verified, Bytes content) {
     treeBytes += content.length();
-    refused |= !admission.admits(verified.part(), verified.chunk(), treeBytes);
+    refused |= !admission.tryAdmitChunk(verified.part(), verified.chunk(), treeBytes);
     if (!refused) {
       files.writeEncoded(verified.part(), content);
       if (verified.inPlace()) {

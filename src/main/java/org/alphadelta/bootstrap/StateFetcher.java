@@ -166,26 +166,28 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
   public Behavior<Command> onMessage(Command command) {
     try {
       handle(command);
-      settle();
+      reconcileDownloads();
     } catch (DiskFailure failure) {
       // A proposal must not stop the running chains. Without its genesis, a node cannot run at all.
-      if (failure.isOfSync() || accounts.missing().isPresent() || snapshot.isPresent()) {
+      if (failure.isSyncFailure()
+          || accounts.findMissingForGenesis().isPresent()
+          || snapshot.isPresent()) {
         throw failure;
       }
       retryLater(failure);
     }
     updateTimer();
-    report();
+    reportMissing();
     return this;
   }
 
-  private void report() {
+  private void reportMissing() {
     Optional<String> now =
         joining
-            .flatMap(any -> history.missing())
+            .flatMap(any -> history.describeMissing())
             .or(() -> snapshot.map(SnapshotSearch::describeMissing))
-            .or(() -> accounts.missing().map(named -> "a peer that serves " + named))
-            .or(() -> inheritances.searches().findFirst().map(InheritanceSearch::missing));
+            .or(() -> accounts.findMissingForGenesis().map(named -> "a peer that serves " + named))
+            .or(() -> inheritances.searches().findFirst().map(InheritanceSearch::describeMissing));
     if (!now.equals(missing)) {
       missing = now;
       node.tell(new GenesisStore.Awaiting(now));
@@ -197,54 +199,56 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
       case Fetch fetch -> accounts.addForGenesis(fetch);
       case Download download -> accounts.replaceForProposals(download);
       case Retain(Set<Hash> roots) -> sweepDue = Optional.of(roots);
-      case Keep(Hash root) -> accounts.keep(root);
-      case Answered answered -> answered(answered.message(), answered.answer());
-      case Verified verified -> verified(verified);
-      case Search wanted -> search(wanted);
-      case CatchUp(HistorySearch.Subject poll) -> history.catchUp(poll);
+      case Keep(Hash root) -> accounts.keepPermanently(root);
+      case Answered answered -> onResponse(answered.message(), answered.answer());
+      case Verified verified -> onChunkVerified(verified);
+      case Search wanted -> startSearch(wanted);
+      case CatchUp(HistorySearch.Subject poll) -> history.startCatchUpPoll(poll);
       case EndSearch end -> {
         joining = Optional.empty();
         snapshot = Optional.empty();
-        history.end();
+        history.endJoinPoll();
       }
-      case Inherit(GenesisFetcher.FindInheritance request) -> inheritances.find(request);
-      case Certified changed -> history.update();
+      case Inherit(GenesisFetcher.FindInheritance request) -> inheritances.startSearch(request);
+      case Certified changed -> history.updateSearches();
       case Opened(PeerConnection connection) -> {
-        if (peers.add(connection).isEmpty()) {
-          history.update();
-          history.opened(connection);
+        if (peers.addUnlessBanned(connection).isEmpty()) {
+          history.updateSearches();
+          history.onPeerConnected(connection);
           snapshot.ifPresent(search -> search.ask(connection));
         }
       }
-      case Closed(PeerConnection connection) -> closed(connection);
+      case Closed(PeerConnection connection) -> onPeerDisconnected(connection);
       case TickDue due -> tick();
       case RetryDue due -> {}
-      case CheckDue(Hash tree) -> accounts.checkNext(tree);
+      case CheckDue(Hash tree) -> accounts.validateNextChunk(tree);
     }
   }
 
   /** Ends the finished downloads, starts the wanted ones and deletes unneeded trees. */
-  private void settle() {
+  private void reconcileDownloads() {
     accounts.reportFinished();
     if (timers.isTimerActive(new RetryDue())) {
       return;
     }
-    accounts.advance().forEach(tree -> getContext().getSelf().tell(new CheckDue(tree)));
+    accounts
+        .scheduleDownloadsAndChecks()
+        .forEach(tree -> getContext().getSelf().tell(new CheckDue(tree)));
     sweepDue = sweepDue.filter(needed -> !snapshots.discardFetchedExcept(needed));
   }
 
   /** Drops the downloads, whose state may no longer match the disk. They resume after a pause. */
   private void retryLater(DiskFailure failure) {
-    accounts.restart();
-    inheritances.restart();
+    accounts.resetDownloads();
+    inheritances.resetDownloads();
     timers.startSingleTimer(new RetryDue(), RETRY_DELAY);
 
     LogCode.STORAGE_WRITE_FAILED.log("{}; the download will be retried", failure.getMessage());
   }
 
-  private void search(Search wanted) {
+  private void startSearch(Search wanted) {
     joining = Optional.of(wanted);
-    history.begin(wanted.poll());
+    history.startJoinPoll(wanted.poll());
     snapshot =
         wanted.minBlocks().isPresent()
             ? Optional.of(
@@ -261,8 +265,8 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
     accounts.tick();
     if (history.tick()
         && joining.isPresent()
-        && snapshot.map(one -> !history.awaitsArchive() && one.tick()).orElse(true)) {
-      searched(joining.get());
+        && snapshot.map(one -> !history.isWaitingForArchivePeer() && one.tick()).orElse(true)) {
+      finishOrRepeatSearch(joining.get());
     }
     if (!timers.isTimerActive(new RetryDue())) {
       inheritances.tick();
@@ -270,12 +274,12 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
   }
 
   /** Ends a search, or repeats it if the node has neither a snapshot nor a source of blocks. */
-  private void searched(Search search) {
+  private void finishOrRepeatSearch(Search search) {
     GenesisPairId pair = search.poll().pair().id();
     if (snapshot.isPresent()
-        && history.anySupply(BlockSupply::isGone)
-        && snapshots.begin(pair).isEmpty()) {
-      search(search);
+        && history.anySupplyMatches(BlockSupply::isPrunedEverywhere)
+        && snapshots.readDownloaded(pair).isEmpty()) {
+      startSearch(search);
       return;
     }
     search.replyTo().tell(new Fetched(pair.alpha(), Optional.empty()));
@@ -295,12 +299,12 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
     }
   }
 
-  private void closed(PeerConnection connection) {
+  private void onPeerDisconnected(PeerConnection connection) {
     peers.remove(connection);
-    history.closed(connection);
+    history.onPeerDisconnected(connection);
     snapshot.ifPresent(search -> search.closed(connection));
-    inheritances.searches().forEach(search -> search.closed(connection));
-    downloads().forEach(download -> download.closed(connection));
+    inheritances.searches().forEach(search -> search.onPeerDisconnected(connection));
+    downloads().forEach(download -> download.onPeerDisconnected(connection));
   }
 
   /**
@@ -314,21 +318,23 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
         inheritances.downloads());
   }
 
-  private void answered(PeerConnection.Received message, StateMessage answer) {
+  private void onResponse(PeerConnection.Received message, StateMessage answer) {
     PeerConnection from = message.connection();
     switch (answer) {
       case StateMessage.OutlineResponse outline ->
-          take(message, outline.tree(), new StateAnswer.Outline(outline.content()));
+          passToDownloads(message, outline.tree(), new StateAnswer.Outline(outline.content()));
       case StateMessage.ChunkResponse chunk ->
-          verify(
+          verifyChunk(
               message,
               chunk.tree(),
               new StateAnswer.Chunk(chunk.part(), chunk.content(), Optional.empty()));
       case StateMessage.SnapshotResponse offer ->
-          handle(message, () -> snapshot.flatMap(search -> search.onOffer(from, offer)));
-      case StateMessage.ChangesResponse page -> handle(message, () -> history.take(from, page));
+          processAndAcknowledge(
+              message, () -> snapshot.flatMap(search -> search.onOffer(from, offer)));
+      case StateMessage.ChangesResponse page ->
+          processAndAcknowledge(message, () -> history.onChangesResponse(from, page));
       case StateMessage.AncestorResponse proof ->
-          handle(
+          processAndAcknowledge(
               message,
               () ->
                   snapshot
@@ -336,31 +342,35 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
                       .or(
                           () ->
                               inheritances
-                                  .search(proof.query().chain())
-                                  .flatMap(search -> search.linked(from, proof))));
+                                  .findSearch(proof.query().chain())
+                                  .flatMap(search -> search.onAncestorResponse(from, proof))));
       case StateMessage.InheritanceResponse offer ->
-          handle(
+          processAndAcknowledge(
               message,
               () ->
                   inheritances
-                      .search(offer.chain())
-                      .flatMap(search -> search.offered(from, offer.content())));
-      case StateMessage request -> message.done();
+                      .findSearch(offer.chain())
+                      .flatMap(search -> search.onOffer(from, offer.content())));
+      case StateMessage request -> message.acknowledge();
     }
   }
 
   /** Verifies a requested chunk on another thread, if it is urgent and a core is free. */
-  private void verify(PeerConnection.Received message, Hash tree, StateAnswer.Chunk chunk) {
+  private void verifyChunk(PeerConnection.Received message, Hash tree, StateAnswer.Chunk chunk) {
     Optional<StatePart> part =
         downloads()
-            .filter(download -> download.isOf(tree))
-            .flatMap(download -> download.requested(message.connection(), chunk.part()).stream())
+            .filter(download -> download.hasRoot(tree))
+            .flatMap(
+                download ->
+                    download.findUrgentRequestedPart(message.connection(), chunk.part()).stream())
             .findFirst();
-    if (part.isEmpty() && message.connection().account().isPresent()) {
-      message.useless(); // untrusted peers share a budget, so a late chunk would pause them all
+    if (part.isEmpty() && message.connection().quotaKey().isPresent()) {
+      message
+          .chargeAsUseless(); // untrusted peers share a budget, so a late chunk would pause them
+                              // all
     }
     if (part.isEmpty() || chunk.content().isEmpty() || verifying >= MAX_VERIFYING) {
-      take(message, tree, chunk);
+      passToDownloads(message, tree, chunk);
       return;
     }
     verifying++;
@@ -369,7 +379,7 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
         () -> {
           StateAnswer.Chunk result = chunk;
           try {
-            result = chunk.verified(part.get());
+            result = chunk.withVerdict(part.get());
           } finally {
             // Without a verdict, this actor verifies the chunk again and meets the same failure.
             self.tell(new Verified(message, tree, result));
@@ -377,41 +387,42 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
         });
   }
 
-  private void verified(Verified verified) {
+  private void onChunkVerified(Verified verified) {
     verifying--;
     if (verified.chunk().verdict().orElse(null) instanceof StateAnswer.Verdict.Forged forged) {
       // The download has forgotten its request if the sender has closed the connection meanwhile.
-      handle(verified.message(), () -> Optional.of(forged.why()));
+      processAndAcknowledge(verified.message(), () -> Optional.of(forged.why()));
     } else {
-      take(verified.message(), verified.tree(), verified.chunk());
+      passToDownloads(verified.message(), verified.tree(), verified.chunk());
     }
   }
 
-  private void take(PeerConnection.Received message, Hash tree, StateAnswer answer) {
-    handle(
+  private void passToDownloads(PeerConnection.Received message, Hash tree, StateAnswer answer) {
+    processAndAcknowledge(
         message,
         () ->
             downloads()
-                .filter(download -> download.isOf(tree))
-                .flatMap(download -> download.take(message.connection(), answer).stream())
+                .filter(download -> download.hasRoot(tree))
+                .flatMap(download -> download.onResponse(message.connection(), answer).stream())
                 .findFirst());
   }
 
   /** Runs {@code use}, drops the sender if that returns a reason, and acknowledges the message. */
-  private void handle(PeerConnection.Received message, Supplier<Optional<Rejection>> use) {
+  private void processAndAcknowledge(
+      PeerConnection.Received message, Supplier<Optional<Rejection>> use) {
     try {
       Optional<Rejection> wrong = use.get();
       if (wrong.isPresent()) {
-        message.refused();
-        disconnect(message.connection(), wrong.get());
+        message.chargeAsInvalid();
+        banPeer(message.connection(), wrong.get());
       }
     } finally {
-      message.done();
+      message.acknowledge();
     }
   }
 
-  private void disconnect(PeerConnection from, Rejection why) {
+  private void banPeer(PeerConnection from, Rejection why) {
     peers.ban(from, why);
-    closed(from);
+    onPeerDisconnected(from);
   }
 }

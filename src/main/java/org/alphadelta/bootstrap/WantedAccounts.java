@@ -47,7 +47,7 @@ final class WantedAccounts {
   private final List<AccountsDownload.Wanted> forProposals = new ArrayList<>();
   private Optional<ActorRef<Checked>> proposalFiles = Optional.empty();
 
-  /** The trees for which a call of {@link #checkNext} is on its way. */
+  /** The trees for which a call of {@link #validateNextChunk} is on its way. */
   private final Set<Hash> checking = new HashSet<>();
 
   private final Set<Hash> permanent = new HashSet<>();
@@ -64,7 +64,7 @@ final class WantedAccounts {
 
   void addForGenesis(StateFetcher.Fetch fetch) {
     forGenesis.computeIfAbsent(fetch.accounts(), key -> new LinkedHashSet<>()).add(fetch.replyTo());
-    keep(fetch.accounts().root());
+    keepPermanently(fetch.accounts().root());
   }
 
   void replaceForProposals(StateFetcher.Download download) {
@@ -74,13 +74,13 @@ final class WantedAccounts {
     scheduleDue = true;
   }
 
-  void keep(Hash root) {
+  void keepPermanently(Hash root) {
     permanent.add(root);
     scheduleDue = true;
   }
 
   /** Returns the accounts without which this node cannot join, if it lacks any. */
-  Optional<AccountsRoot> missing() {
+  Optional<AccountsRoot> findMissingForGenesis() {
     return forGenesis.keySet().stream().findFirst();
   }
 
@@ -96,8 +96,8 @@ final class WantedAccounts {
     downloads.values().forEach(AccountsDownload::tick);
   }
 
-  /** Drops all downloads. {@link #advance} begins them again. */
-  void restart() {
+  /** Drops all downloads. {@link #scheduleDownloadsAndChecks} begins them again. */
+  void resetDownloads() {
     downloads.clear();
     scheduleDue = true;
   }
@@ -105,36 +105,39 @@ final class WantedAccounts {
   /** Removes the downloads that are over, and replies to the actors that wait for them. */
   void reportFinished() {
     for (AccountsDownload download : List.copyOf(downloads.values())) {
-      if (download.isOver()) {
-        finish(download.wanted().named(), download.invalid());
+      if (download.isFinished()) {
+        finishDownload(download.wanted().named(), download.invalidReason());
       }
     }
   }
 
-  /** Starts and cancels downloads. Returns the trees that now need a call of {@link #checkNext}. */
-  List<Hash> advance() {
+  /**
+   * Starts and cancels downloads. Returns the trees that now need a call of {@link
+   * #validateNextChunk}.
+   */
+  List<Hash> scheduleDownloadsAndChecks() {
     while (scheduleDue) {
       scheduleDue = false;
-      schedule();
+      reconcileDownloads();
     }
     List<Hash> due =
         downloads.entrySet().stream()
-            .filter(one -> one.getValue().isChecking() && !checking.contains(one.getKey()))
+            .filter(one -> one.getValue().isValidating() && !checking.contains(one.getKey()))
             .map(Map.Entry::getKey)
             .toList();
     checking.addAll(due);
     return due;
   }
 
-  void checkNext(Hash tree) {
+  void validateNextChunk(Hash tree) {
     checking.remove(tree);
     Optional.ofNullable(downloads.get(tree))
-        .filter(AccountsDownload::isChecking)
-        .ifPresent(AccountsDownload::checkNext);
+        .filter(AccountsDownload::isValidating)
+        .ifPresent(AccountsDownload::validateNextChunk);
   }
 
-  private void schedule() {
-    permanent.forEach(files::keep);
+  private void reconcileDownloads() {
+    permanent.forEach(files::markPermanent);
     Map<Hash, AccountsDownload.Wanted> first = new LinkedHashMap<>();
     Stream.concat(
             forGenesis.keySet().stream().map(named -> new AccountsDownload.Wanted(named, false)),
@@ -142,13 +145,13 @@ final class WantedAccounts {
         .forEach(one -> first.merge(one.named().root(), one, BinaryOperator.maxBy(PRIORITY)));
     downloads.entrySet().removeIf(one -> !one.getValue().wanted().equals(first.get(one.getKey())));
     first.keySet().removeAll(downloads.keySet());
-    first.values().forEach(this::start);
+    first.values().forEach(this::startDownload);
   }
 
-  private void start(AccountsDownload.Wanted wanted) {
+  private void startDownload(AccountsDownload.Wanted wanted) {
     AccountsRoot named = wanted.named();
-    if (files.has(named)) {
-      finish(named, Optional.empty());
+    if (files.hasValidatedAccounts(named)) {
+      finishDownload(named, Optional.empty());
       return;
     }
     if (!permanent.contains(named.root())) {
@@ -160,7 +163,7 @@ final class WantedAccounts {
     download.tick();
   }
 
-  private void finish(AccountsRoot named, Optional<Rejection> invalid) {
+  private void finishDownload(AccountsRoot named, Optional<Rejection> invalid) {
     downloads.remove(named.root());
     scheduleDue = true;
     Optional.ofNullable(forGenesis.remove(named))

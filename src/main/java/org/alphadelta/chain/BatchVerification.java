@@ -61,21 +61,21 @@ final class BatchVerification {
   }
 
   /** Runs one step, and remembers why it failed. Several threads may call it at once. */
-  boolean passes(CostlyCheck step, SignatureVerifier verifier) {
+  boolean runStep(CostlyCheck step, SignatureVerifier verifier) {
     Optional<Rejection> failure = step.run(verifier);
     failure.ifPresent(reason -> failures.put(step, reason));
     return failure.isEmpty();
   }
 
   /** Returns why the step after the first {@code passed} steps failed, if there is one. */
-  Optional<Rejection> failure(int passed) {
+  Optional<Rejection> findFailure(int passed) {
     return passed < steps.size()
         ? Optional.ofNullable(failures.get(steps.get(passed)))
         : Optional.empty();
   }
 
   /** Returns the transactions whose steps are all among the first {@code passed} steps. */
-  List<SignedTransaction> valid(int passed) {
+  List<SignedTransaction> validTransactions(int passed) {
     return applying.subList(0, (int) ends.stream().filter(end -> end <= passed).count());
   }
 
@@ -84,7 +84,7 @@ final class BatchVerification {
    * within the batch shares the result of its original, which may have been refused after
    * screening.
    *
-   * @param added the mempool's results for the {@link #valid} transactions
+   * @param added the mempool's results for the {@link #validTransactions} transactions
    */
   List<Check> results(int passed, List<Check> added) {
     List<Check> results = new ArrayList<>();
@@ -92,7 +92,7 @@ final class BatchVerification {
     Iterator<Check> next = added.iterator();
     for (Check check : screened) {
       if (check instanceof Check.Applies && !next.hasNext()) {
-        results.add(new Check.Refused(failure(passed).orElseThrow()));
+        results.add(new Check.Refused(findFailure(passed).orElseThrow()));
         break;
       }
       Hash id = transactions.get(results.size()).id();

@@ -140,8 +140,8 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
     super(context);
     this.timers = timers;
     this.verifier = environment.node().verifier();
-    this.clock = environment.monotonic();
-    this.own = environment::holds;
+    this.clock = environment.monotonicClock();
+    this.own = environment::holdsKey;
     this.wallClock = environment.clock();
     this.head = head;
     this.announcedHead = head;
@@ -152,10 +152,11 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
         new BlockSync<>(
             own,
             peer -> peer.peerClass() == PeerClass.UNTRUSTED,
-            BlockFetcher::owner,
+            BlockFetcher::ownerOf,
             clock.millis());
-    sync.endAtSplit(true);
-    this.announcer = new HeightAnnouncer(clock, sync, this::status, this::reportClock);
+    sync.setEndsAtSplit(true);
+    this.announcer =
+        new HeightAnnouncer(clock, sync, this::buildChainStatus, this::reportClockOffset);
     this.trust = environment.node().trust();
     this.ancestors = new AncestorSearch<>(head.chain());
     ActorRef<Command> self = context.getSelf();
@@ -171,24 +172,24 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
     switch (command) {
       case Event event -> onEvent(event.event());
       case Advanced(ChainHead newer) -> {
-        advanced(newer);
+        updateHead(newer);
         announceHead(newer);
       }
       case Keep keep -> {
-        sync.keep(keep.decided());
+        sync.bufferDecidedBlock(keep.decided());
         startPolling();
-        applyNext();
+        applyNextBatch();
       }
-      case AlphaAdvanced alpha -> applyNext();
-      case EndAtSplit(boolean ends) -> sync.endAtSplit(ends);
-      case Taken(ChainLedger.Taken result) -> taken(result.head());
-      case VerifiedEarly verified -> early.finished();
+      case AlphaAdvanced alpha -> applyNextBatch();
+      case EndAtSplit(boolean ends) -> sync.setEndsAtSplit(ends);
+      case Taken(ChainLedger.Taken result) -> onLedgerReply(result.head());
+      case VerifiedEarly verified -> early.onTaskFinished();
       case Due due -> {
         announcer.announceIfDue(announcedHead);
-        applyNext();
-        ask();
+        applyNextBatch();
+        requestBlocksIfDue();
         reportLag();
-        if (sync.peers().isEmpty() && sync.next(head).isEmpty()) {
+        if (sync.peers().isEmpty() && sync.nextBatch(head).isEmpty()) {
           timers.cancel(due);
         }
       }
@@ -214,100 +215,102 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
     PeerConnection connection = event.connection();
     switch (event) {
       case PeerConnection.Opened opened -> {
-        sync.joined(connection);
+        sync.onPeerJoined(connection);
         startPolling();
-        connection.send(status());
+        connection.send(buildChainStatus());
       }
       case PeerConnection.Closed closed -> {
-        sync.left(connection);
-        ancestors.left(connection);
-        connection.keys().forEach(memberClocks::left);
+        sync.onPeerLeft(connection);
+        ancestors.onPeerLeft(connection);
+        connection.keys().forEach(memberClocks::removeMember);
       }
       case PeerConnection.Received received -> {
-        received(received);
-        received.done();
+        onPeerMessage(received);
+        received.acknowledge();
       }
     }
   }
 
-  private static Object owner(PeerConnection peer) {
-    return peer.account()
+  private static Object ownerOf(PeerConnection peer) {
+    return peer.quotaKey()
         .filter(key -> peer.peerClass() == PeerClass.MEMBER)
         .<Object>map(key -> key)
         .orElse(peer);
   }
 
-  private PeerMessage status() {
+  private PeerMessage buildChainStatus() {
     return new PeerMessage.ChainStatus(
         head.kind(), announcedHead.height(), announcedHead.hash(), Math.max(0, wallClock.millis()));
   }
 
-  private void reportClock() {
+  private void reportClockOffset() {
     memberClocks
-        .aheadMillis(head.committee())
+        .localClockAheadMillis(head.committee())
         .ifPresent(ahead -> ledger.tell(new ChainLedger.ClockCompared(ahead)));
   }
 
-  private void compareClock(PublicKey validator, PeerMessage.ChainStatus status) {
+  private void recordMemberClock(PublicKey validator, PeerMessage.ChainStatus status) {
     // A standby must judge its clock by the same validators as its holder does.
     // That of a sole validator has only the holder.
     boolean isOwn = head.committee().size() > 1 && own.test(validator);
     if (head.kind() == ChainKind.ALPHA && status.clockMillis() > 0 && !isOwn) {
-      memberClocks.announced(validator, status.clockMillis(), wallClock.millis(), clock.millis());
+      memberClocks.recordClock(validator, status.clockMillis(), wallClock.millis(), clock.millis());
     }
   }
 
-  private void received(PeerConnection.Received received) {
+  private void onPeerMessage(PeerConnection.Received received) {
     PeerConnection connection = received.connection();
     PeerMessage message = received.message();
     if (message instanceof PeerMessage.ChainStatus status) {
-      sync.claimed(connection, status.height());
+      sync.onHeightClaimed(connection, status.height());
       // A standby machine opens no tunnels, but would reach these members once it signs.
-      connection.sentryOf().forEach(member -> heights.heard(head.chain(), member, status.height()));
+      connection
+          .guardedMembers()
+          .forEach(member -> heights.recordAnnouncedHeight(head.chain(), member, status.height()));
       connection
           .keyIn(head.committee())
           .ifPresent(
               member -> {
-                compareClock(member, status);
-                heights.heard(head.chain(), member, status.height());
+                recordMemberClock(member, status);
+                heights.recordAnnouncedHeight(head.chain(), member, status.height());
               });
       if (status.height() > head.nextHeight()) {
-        ask();
+        requestBlocksIfDue();
       }
     } else if (message instanceof PeerMessage.BlocksResponse response) {
-      if (!sync.awaits(connection) || !answered(connection, response)) {
-        received.useless();
+      if (!sync.awaits(connection) || !onBlocksResponse(connection, response)) {
+        received.chargeAsUseless();
       }
     } else if (message instanceof StateMessage.AncestorResponse response) {
       ancestors
-          .take(connection, response.query(), response.proof())
-          .ifPresent(why -> drop(connection, why));
-      applyNext();
-      ask();
+          .onResponse(connection, response.query(), response.proof())
+          .ifPresent(why -> disconnectPeer(connection, why));
+      applyNextBatch();
+      requestBlocksIfDue();
     }
   }
 
   /** Returns whether the response has blocks that this node lacks. */
-  private boolean answered(PeerConnection connection, PeerMessage.BlocksResponse response) {
+  private boolean onBlocksResponse(PeerConnection connection, PeerMessage.BlocksResponse response) {
     boolean useful = false;
     switch (response.decode()) {
       case Decoded.Malformed<List<CommittedBlock>> malformed -> {
-        sync.answered(connection, List.of(), head, clock.millis());
+        sync.onResponse(connection, List.of(), head, clock.millis());
         connection.close(GoodbyeReason.MALFORMED, malformed.rejection().sentence());
       }
       case Decoded.Ok<List<CommittedBlock>> ok -> {
-        if (ok.value().isEmpty() && sync.next(head).isEmpty()) {
+        if (ok.value().isEmpty() && sync.nextBatch(head).isEmpty()) {
           warnMissingBlock(connection);
         }
-        List<BlockBatch> buffered = sync.answered(connection, ok.value(), head, clock.millis());
+        List<BlockBatch> buffered = sync.onResponse(connection, ok.value(), head, clock.millis());
         if (connection.peerClass() != PeerClass.UNTRUSTED) {
           early.start(head, buffered);
         }
         useful = !buffered.isEmpty();
-        applyNext();
+        applyNextBatch();
       }
     }
-    ask();
+    requestBlocksIfDue();
     return useful;
   }
 
@@ -325,12 +328,12 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
     }
   }
 
-  private void ask() {
+  private void requestBlocksIfDue() {
     boolean wasAway = Math.abs(wallClock.millis() - head.timeMillis()) > AWAY_MILLIS;
-    if ((wasAway && trust.awaitsPoll(head.chain())) || !trust.get().maySync(head.chain())) {
+    if ((wasAway && trust.isPollPending(head.chain())) || !trust.get().maySync(head.chain())) {
       return;
     }
-    sync.due(head, clock.millis())
+    sync.takeDueRequest(head, clock.millis())
         .ifPresent(
             ask ->
                 ask.peer()
@@ -338,7 +341,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
   }
 
   private void reportLag() {
-    ChainTrouble.Lag now = new ChainTrouble.Lag(sync.lag(head), sync.gap(head));
+    ChainTrouble.Lag now = new ChainTrouble.Lag(sync.lagBlocks(head), sync.pruningGap(head));
     lag.set(now.blocks());
     if (!now.equals(reportedLag)) {
       reportedLag = now;
@@ -347,22 +350,22 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
   }
 
   private void reportHead() {
-    heights.stored(head.chain(), head.committee(), head.height());
-    heights.setInterval(head.chain(), head.parameters().blockIntervalMillis());
+    heights.recordStoredBlock(head.chain(), head.committee(), head.height());
+    heights.setBlockInterval(head.chain(), head.parameters().blockIntervalMillis());
   }
 
-  private void advanced(ChainHead newer) {
+  private void updateHead(ChainHead newer) {
     if (newer.height() > head.height()) {
       head = newer;
       reportHead();
-      sync.advanced(head, clock.millis());
+      sync.onHeadAdvanced(head, clock.millis());
     }
   }
 
   private void announceHead(ChainHead newer) {
     if (newer.height() > announcedHead.height()) {
       announcedHead = newer;
-      announcer.announceNew();
+      announcer.announceNewHeight();
     }
   }
 
@@ -370,71 +373,72 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
    * Handles the ledger's reply to a batch. If the ledger has applied it, sends the next one
    * immediately.
    */
-  private void taken(ChainHead newest) {
+  private void onLedgerReply(ChainHead newest) {
     // Do not compare with head. The message Advanced may have overtaken the reply.
     boolean applied = newest.height() >= applyingHeight;
     applyingHeight = 0;
-    advanced(newest);
+    updateHead(newest);
     if (applied) {
-      applyNext();
-      ask();
+      applyNextBatch();
+      requestBlocksIfDue();
     }
   }
 
   /** Passes the next batch to the ledger if it fits the checkpoints and is certified. */
-  private void applyNext() {
+  private void applyNextBatch() {
     if (applyingHeight == 0) {
-      sync.next(head).ifPresent(this::judge);
+      sync.nextBatch(head).ifPresent(this::verifyAndApply);
     }
   }
 
-  private void judge(BlockBatch batch) {
-    CheckpointGuard.Verdict verdict = CheckpointGuard.judge(trust.get(), ancestors, head, batch);
-    report(
+  private void verifyAndApply(BlockBatch batch) {
+    CheckpointGuard.Verdict verdict =
+        CheckpointGuard.checkBatch(trust.get(), ancestors, head, batch);
+    reportHoldReason(
         verdict instanceof CheckpointGuard.Held(Freshness.State why)
             ? Optional.of(why)
             : Optional.empty());
     switch (verdict) {
       case CheckpointGuard.Passed passed ->
           SyncRule.check(head, batch, verifier)
-              .ifPresentOrElse(why -> refused(batch, why), () -> apply(batch));
+              .ifPresentOrElse(why -> rejectBatch(batch, why), () -> sendToLedger(batch));
       case CheckpointGuard.Held waiting ->
           ancestors
-              .due(sync.peers(), clock.millis())
+              .takeDueRequests(sync.peers(), clock.millis())
               .forEach(ask -> ask.peer().send(new StateMessage.AncestorRequest(ask.query())));
-      case CheckpointGuard.Forged(Rejection why) -> refused(batch, why);
+      case CheckpointGuard.Forged(Rejection why) -> rejectBatch(batch, why);
       case CheckpointGuard.AgainstPin(Rejection why) ->
           ledger.tell(new ChainLedger.PinContradicted(why));
     }
   }
 
-  private void report(Optional<Freshness.State> why) {
+  private void reportHoldReason(Optional<Freshness.State> why) {
     if (!why.equals(held)) {
       held = why;
       ledger.tell(new ChainLedger.SyncHeld(head.kind(), why));
     }
   }
 
-  private void apply(BlockBatch batch) {
+  private void sendToLedger(BlockBatch batch) {
     applyingHeight = batch.height();
     ledger.tell(new ChainLedger.Take(batch, taken));
   }
 
-  private static void drop(PeerConnection peer, Rejection why) {
+  private static void disconnectPeer(PeerConnection peer, Rejection why) {
     LogCode.PEER_BAD_DATA.log(
         "{} ({}) sent invalid data: {}", peer.address(), peer.nodeKey().brief(), why.sentence());
     peer.close(GoodbyeReason.MISBEHAVED, why.sentence());
   }
 
-  private void refused(BlockBatch batch, Rejection why) {
-    SyncRule.evidence(head, batch.last().certificate(), verifier)
+  private void rejectBatch(BlockBatch batch, Rejection why) {
+    SyncRule.findDepartedSignatures(head, batch.last().certificate(), verifier)
         .forEach(found -> evidence.tell(new Consensus.EvidenceFound(head.kind(), found)));
-    sync.refused(clock.millis())
+    sync.onBatchRejected(clock.millis())
         .ifPresent(
             sender -> {
               // The rest of its response was decoded too, and is lost with it.
-              sender.charge(Cost.decodingNanos(FrameKind.BLOCKS_RESPONSE.cap()));
-              drop(sender, why);
+              sender.chargeCpu(Cost.decodingNanos(FrameKind.BLOCKS_RESPONSE.maxBytes()));
+              disconnectPeer(sender, why);
             });
   }
 }

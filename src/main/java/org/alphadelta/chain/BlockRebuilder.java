@@ -35,19 +35,19 @@ final class BlockRebuilder {
   interface Output {
     List<PublicKey> dueProposers(long height);
 
-    boolean lacks(Hash value);
+    boolean lacksBody(Hash value);
 
-    /** Searches the mempool, and later calls {@link BlockRebuilder#matched}. */
-    void match(CompactBlock compact);
+    /** Searches the mempool, and later calls {@link BlockRebuilder#onMempoolMatched}. */
+    void matchAgainstMempool(CompactBlock compact);
 
-    void askMissing(PublicKey holder, PartialBlock block);
+    void requestMissingTransactions(PublicKey holder, PartialBlock block);
 
-    void askWhole(PublicKey holder, Hash value);
+    void requestFullBlock(PublicKey holder, Hash value);
 
     /** Hands over a block that matches its header. */
-    void rebuilt(Block block);
+    void onBlockRebuilt(Block block);
 
-    void count(Rebuild result);
+    void recordRebuildMetric(Rebuild result);
   }
 
   private enum Phase {
@@ -98,14 +98,14 @@ final class BlockRebuilder {
     this.output = output;
   }
 
-  void start(long next) {
+  void startHeight(long next) {
     height = next;
     needs.clear();
     offers.removeIf(offer -> offer.height() < next);
   }
 
   /** Takes a compact block from the member with these keys, of which there is at least one. */
-  void offered(List<PublicKey> senderKeys, CompactBlock compact) {
+  void onCompactBlock(List<PublicKey> senderKeys, CompactBlock compact) {
     long named = compact.header().height();
     if (named != height && named != height + 1) {
       return;
@@ -114,82 +114,86 @@ final class BlockRebuilder {
     offers.removeIf(
         old -> old.height() == named && !Collections.disjoint(old.senderKeys(), senderKeys));
     offers.add(new Offer(value, compact, senderKeys));
-    Optional.ofNullable(needs.get(value)).ifPresent(need -> begin(value, need));
-    offers.removeIf(offer -> offer.compact().count() > MAX_UNDUE_IDS && !isDue(offer));
+    Optional.ofNullable(needs.get(value)).ifPresent(need -> startMatchingIfOffered(value, need));
+    offers.removeIf(offer -> offer.compact().count() > MAX_UNDUE_IDS && !isFromDueProposer(offer));
     offers.replaceAll(
         offer ->
-            offer.compact().attached().isEmpty() || isDue(offer) ? offer : offer.withoutAttached());
+            offer.compact().attached().isEmpty() || isFromDueProposer(offer)
+                ? offer
+                : offer.withoutAttached());
   }
 
-  private boolean isDue(Offer offer) {
+  private boolean isFromDueProposer(Offer offer) {
     return !Collections.disjoint(offer.senderKeys(), output.dueProposers(offer.height()));
   }
 
   /** The engine asks a holder for a body. */
-  void request(Hash value, PublicKey holder) {
-    needs.keySet().removeIf(old -> !output.lacks(old));
+  void requestBody(Hash value, PublicKey holder) {
+    needs.keySet().removeIf(old -> !output.lacksBody(old));
     Need need = needs.computeIfAbsent(value, key -> new Need(holder));
     need.holder = holder;
-    begin(value, need);
+    startMatchingIfOffered(value, need);
     if (need.phase != Phase.MATCHING) {
-      ask(value, need);
+      requestFromHolder(value, need);
     }
   }
 
-  private void begin(Hash value, Need need) {
+  private void startMatchingIfOffered(Hash value, Need need) {
     for (Offer offer : offers) {
       if (need.phase == Phase.UNOFFERED
           && offer.value().equals(value)
           && offer.isFromBuilderOr(need.holder)) {
         need.phase = Phase.MATCHING;
-        output.match(offer.compact());
+        output.matchAgainstMempool(offer.compact());
       }
     }
   }
 
-  private void ask(Hash value, Need need) {
+  private void requestFromHolder(Hash value, Need need) {
     if (need.partial.isPresent() && need.asked.add(need.holder)) {
-      output.askMissing(need.holder, need.partial.get());
+      output.requestMissingTransactions(need.holder, need.partial.get());
     } else {
-      output.askWhole(need.holder, value);
+      output.requestFullBlock(need.holder, value);
     }
   }
 
-  /** Takes the result of {@link Output#match}. */
-  void matched(PartialBlock partial) {
+  /** Takes the result of {@link Output#matchAgainstMempool}. */
+  void onMempoolMatched(PartialBlock partial) {
     Hash value = partial.header().hash();
     Need need = needs.get(value);
     if (need == null || need.phase != Phase.MATCHING) {
       return;
     }
-    if (partial.missing().isEmpty()) {
-      finish(need, partial, Rebuild.MEMPOOL);
+    if (partial.missingPositions().isEmpty()) {
+      finishRebuild(need, partial, Rebuild.MEMPOOL);
     } else {
       need.phase = Phase.LACKING;
       need.partial = Optional.of(partial);
-      ask(value, need);
+      requestFromHolder(value, need);
     }
   }
 
   /** Takes a member's response, if that member was asked. */
-  void supplied(List<PublicKey> senderKeys, Hash value, List<SignedTransaction> transactions) {
+  void onMissingTransactions(
+      List<PublicKey> senderKeys, Hash value, List<SignedTransaction> transactions) {
     Need need = needs.get(value);
     if (need != null && need.partial.isPresent() && !Collections.disjoint(need.asked, senderKeys)) {
-      finish(need, need.partial.get().with(transactions), Rebuild.FETCHED);
+      finishRebuild(need, need.partial.get().with(transactions), Rebuild.FETCHED);
     }
   }
 
   /** The engine has this body, however it came. */
-  void arrived(Hash value) {
+  void onBodyArrived(Hash value) {
     needs.remove(value);
   }
 
   /** Short ids can collide by chance, so a wrong result proves nothing against anybody. */
-  private void finish(Need need, PartialBlock partial, Rebuild success) {
+  private void finishRebuild(Need need, PartialBlock partial, Rebuild success) {
     need.phase = Phase.OVER;
     need.partial = Optional.empty();
-    Optional<Block> block = partial.block();
-    output.count(block.isPresent() ? success : Rebuild.FAILED);
-    block.ifPresentOrElse(output::rebuilt, () -> ask(partial.header().hash(), need));
+    Optional<Block> block = partial.tryAssemble();
+    output.recordRebuildMetric(block.isPresent() ? success : Rebuild.FAILED);
+    block.ifPresentOrElse(
+        output::onBlockRebuilt, () -> requestFromHolder(partial.header().hash(), need));
   }
 }

@@ -104,13 +104,13 @@ public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Com
   public Behavior<Command> onMessage(Command command) {
     switch (command) {
       case Event event -> onEvent(event.event());
-      case Sent sent -> sent(sent.to());
+      case Sent sent -> onResponseWritten(sent.to());
       case Announce announce -> last = Optional.of(announce.last());
-      case AnnounceDue due -> announce(requests.keySet());
+      case AnnounceDue due -> announceFinalHeight(requests.keySet());
       case ServeDue due -> {
         working = false;
-        queue.next(clock.nanos()).ifPresent(this::serve);
-        scheduleNext();
+        queue.poll(clock.nanos()).ifPresent(this::serveRequest);
+        scheduleNextResponse();
       }
     }
     return this;
@@ -121,20 +121,20 @@ public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Com
     switch (event) {
       case PeerConnection.Opened opened -> {
         requests.put(connection, new ArrayDeque<>());
-        announce(List.of(connection));
+        announceFinalHeight(List.of(connection));
       }
       case PeerConnection.Closed closed -> {
         Deque<PeerConnection.Received> dropped = requests.remove(connection);
         if (dropped != null) {
-          dropped.forEach(PeerConnection.Received::done);
+          dropped.forEach(PeerConnection.Received::acknowledge);
         }
-        queue.forget(request -> request.connection().equals(connection));
+        queue.removeIf(request -> request.connection().equals(connection));
       }
       case PeerConnection.Received received -> onRequest(received);
     }
   }
 
-  private void announce(Collection<PeerConnection> to) {
+  private void announceFinalHeight(Collection<PeerConnection> to) {
     if (last.isPresent() && !to.isEmpty()) {
       PeerConnection.broadcast(to, last.get());
       if (!timers.isTimerActive(new AnnounceDue())) {
@@ -147,7 +147,7 @@ public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Com
   private void onRequest(PeerConnection.Received request) {
     Deque<PeerConnection.Received> own = requests.get(request.connection());
     if (own == null) {
-      request.done();
+      request.acknowledge();
       return;
     }
     own.add(request);
@@ -158,14 +158,14 @@ public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Com
 
   private void enqueue(PeerConnection.Received request) {
     PeerConnection connection = request.connection();
-    queue.add(connection.peerClass(), connection.owner(), request);
-    scheduleNext();
+    queue.add(connection.peerClass(), connection.quotaOwnerName(), request);
+    scheduleNextResponse();
   }
 
-  private void sent(PeerConnection to) {
+  private void onResponseWritten(PeerConnection to) {
     Deque<PeerConnection.Received> own = requests.get(to);
     if (own != null) {
-      own.remove().done();
+      own.remove().acknowledge();
       if (!own.isEmpty()) {
         enqueue(own.getFirst());
       }
@@ -176,8 +176,8 @@ public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Com
    * Schedules the next response by sending this actor a message. Going through the mailbox lets the
    * actor queue newly arrived requests between two responses.
    */
-  private void scheduleNext() {
-    Optional<Long> pause = queue.pauseNanos(clock.nanos());
+  private void scheduleNextResponse() {
+    Optional<Long> pause = queue.delayUntilNextNanos(clock.nanos());
     if (!working && pause.isPresent()) {
       working = true;
       if (pause.get() == 0) {
@@ -194,21 +194,22 @@ public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Com
    * wait if the budget is used up. The {@link Cost} of the request has already paid for one quick
    * read of each block.
    */
-  private void serve(FairQueue.Turn<PeerConnection.Received> turn) {
+  private void serveRequest(FairQueue.Turn<PeerConnection.Received> turn) {
     long begun = clock.nanos();
     List<Bytes> blocks =
-        turn.work().message() instanceof BlocksRequest request ? answer(request) : List.of();
+        turn.work().message() instanceof BlocksRequest request ? readBlocks(request) : List.of();
     long besides = ANSWER_NANOS + BYTE_NANOS * blocks.stream().mapToLong(Bytes::length).sum();
     long now = clock.nanos();
-    long prepaid = Cost.READ.toNanos() * Math.min(turn.work().message().items(), blocks.size());
-    queue.spent(turn.from(), Math.max(0, now - begun - prepaid) + besides, now);
+    long prepaid =
+        Cost.READ.toNanos() * Math.min(turn.work().message().countItems(), blocks.size());
+    queue.charge(turn.from(), Math.max(0, now - begun - prepaid) + besides, now);
     PeerConnection connection = turn.work().connection();
     connection.send(new BlocksResponse(kind, blocks), getContext().getSelf(), new Sent(connection));
   }
 
-  private List<Bytes> answer(BlocksRequest request) {
+  private List<Bytes> readBlocks(BlocksRequest request) {
     try {
-      return store.answer(request.from(), request.count());
+      return store.readSyncResponse(request.from(), request.count());
     } catch (StoreDamage reported) {
       // The store has reported the damage, and the node is stopping.
       return List.of();

@@ -18,18 +18,18 @@ public record ChainEnvironment(NodeEnvironment node, ChainSettings settings) {
   }
 
   /** Returns the monotonic clock, for intervals. */
-  MonotonicClock monotonic() {
+  MonotonicClock monotonicClock() {
     return settings.monotonic();
   }
 
   /** Returns whether this node holds a validator key, which may be an earlier or a later one. */
-  boolean holds(PublicKey key) {
+  boolean holdsKey(PublicKey key) {
     return node.keys().filter(keys -> keys.holds(key)).isPresent();
   }
 
   /** Returns this node's key in a committee, if it has one there. */
-  Optional<PublicKey> selfIn(Committee committee) {
-    return node.keys().flatMap(keys -> keys.in(committee)).map(Signer::publicKey);
+  Optional<PublicKey> findOwnKeyIn(Committee committee) {
+    return node.keys().flatMap(keys -> keys.findSignerIn(committee)).map(Signer::publicKey);
   }
 
   /**
@@ -38,8 +38,8 @@ public record ChainEnvironment(NodeEnvironment node, ChainSettings settings) {
    */
   boolean mayVote(ChainHead head) {
     Trust trust = node.trust().get();
-    return trust.dispute(head.chain()).isEmpty()
-        && trust.checkpoint(head.chain(), head.nextHeight() + 1).isEmpty();
+    return trust.findDispute(head.chain()).isEmpty()
+        && trust.findTrustedBlockFrom(head.chain(), head.nextHeight() + 1).isEmpty();
   }
 
   /**
@@ -47,7 +47,7 @@ public record ChainEnvironment(NodeEnvironment node, ChainSettings settings) {
    */
   boolean isUnproven(ChainHead head) {
     Trust trust = node.trust().get();
-    return trust.dispute(head.chain()).isPresent()
-        || trust.checkpoint(head.chain(), head.nextHeight()).isPresent();
+    return trust.findDispute(head.chain()).isPresent()
+        || trust.findTrustedBlockFrom(head.chain(), head.nextHeight()).isPresent();
   }
 }

@@ -247,27 +247,27 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
     this.demand = environment.node().demand();
     this.verifier = environment.node().verifier();
     this.clock = environment.clock();
-    this.monotonic = environment.monotonic();
+    this.monotonic = environment.monotonicClock();
     this.metrics = environment.node().metrics();
     this.genesis = chain.genesis();
     this.head = chain.head();
     this.store = chain.store();
     this.alpha = chain.alpha();
     this.pair = pair;
-    this.selfIn = environment::selfIn;
-    this.pin = environment.node().pins().block(head.chain());
+    this.selfIn = environment::findOwnKeyIn;
+    this.pin = environment.node().pins().pinnedBlock(head.chain());
     this.trust = environment.node().trust();
     this.stores = environment.node().stores();
     this.isUnproven = environment::isUnproven;
     this.executor = new BlockExecutor(alpha, verifier);
-    this.own = new OwnSignatures(environment::holds);
-    if (isAgainstPin(pin.flatMap(pinned -> pinned.checkStore(head.chain(), store)))
-        || lacksRules()) {
+    this.own = new OwnSignatures(environment::holdsKey);
+    if (stopIfPinContradicted(pin.flatMap(pinned -> pinned.checkStore(head.chain(), store)))
+        || stopIfRulesUnknown()) {
       return; // without a head, the pair neither signs nor serves clients
     }
-    this.signed = own.newest(store, head.height());
-    recordHistory();
-    tell(List.of(), List.of(), List.of());
+    this.signed = own.readNewest(store, head.height());
+    recordHistoryInTrust();
+    publishHead(List.of(), List.of(), List.of());
   }
 
   @Override
@@ -281,26 +281,26 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
       case Validate judge -> {
         consensus = Optional.of(judge.replyTo());
         executor.admit(judge.candidate().id());
-        check(new ProposedBlock(judge.candidate(), judge.decoded()));
+        continueValidation(new ProposedBlock(judge.candidate(), judge.decoded()));
       }
-      case CheckDue(ProposedBlock block) -> check(block);
-      case Build build -> build(build);
-      case Decided decided -> decided(decided);
+      case CheckDue(ProposedBlock block) -> continueValidation(block);
+      case Build build -> buildBlock(build);
+      case Decided decided -> onDecided(decided);
       case Take(BlockBatch batch, ActorRef<Taken> replyTo) -> {
-        take(batch);
+        applyBatch(batch);
         replyTo.tell(new Taken(head));
       }
-      case CatchUp(SharedBlocks blocks) -> catchUp(blocks);
+      case CatchUp(SharedBlocks blocks) -> applySharedBlocks(blocks);
       case StopSharing(Runnable then) -> {
         shared = SharedBlocks.NONE;
         then.run();
       }
-      case AlphaAdvanced advanced -> validateHeld();
+      case AlphaAdvanced advanced -> validatePostponedBlocks();
       case ClockCompared compared -> pair.tell(compared);
       case Reported reported -> pair.tell(reported);
       case SyncHeld held -> pair.tell(held);
-      case PinContradicted(Rejection why) -> isAgainstPin(Optional.of(why));
-      case RetryDue due -> validateHeld();
+      case PinContradicted(Rejection why) -> stopIfPinContradicted(Optional.of(why));
+      case RetryDue due -> validatePostponedBlocks();
     }
   }
 
@@ -308,31 +308,31 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
    * Verifies the next few transaction signatures of a proposed block. The rest follow in later
    * actor messages, so that other work can run in between.
    */
-  private void check(ProposedBlock block) {
+  private void continueValidation(ProposedBlock block) {
     if (block.candidate().height() != head.nextHeight()
         || !executor.isAdmitted(block.candidate().id())) {
       return;
     }
-    if (block.follows(head) && block.checkSome(verifier)) {
+    if (block.extendsHead(head) && block.verifyNextSignatures(verifier)) {
       getContext().getSelf().tell(new CheckDue(block));
     } else {
-      judge(block);
+      validateProposal(block);
     }
   }
 
-  private void validateHeld() {
-    executor.held().forEach(held -> judge(new ProposedBlock(held)));
+  private void validatePostponedBlocks() {
+    executor.drainPostponed().forEach(held -> validateProposal(new ProposedBlock(held)));
   }
 
-  private void judge(ProposedBlock block) {
+  private void validateProposal(ProposedBlock block) {
     BlockExecutor.Candidate candidate = block.candidate();
     if (candidate.height() != head.nextHeight()) {
       return;
     }
-    switch (block.judge(executor, head, clock.millis())) {
-      case BlockExecutor.Verdict.Valid valid -> validated(candidate, Optional.empty());
+    switch (block.validate(executor, head, clock.millis())) {
+      case BlockExecutor.Verdict.Valid valid -> sendValidationResult(candidate, Optional.empty());
       case BlockExecutor.Verdict.Invalid invalid ->
-          validated(candidate, Optional.of(invalid.reason()));
+          sendValidationResult(candidate, Optional.of(invalid.reason()));
       case BlockExecutor.Verdict.Later later -> {
         if (!timers.isTimerActive(new RetryDue())) {
           timers.startSingleTimer(new RetryDue(), RETRY_EVERY);
@@ -341,11 +341,12 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
     }
   }
 
-  private void validated(BlockExecutor.Candidate candidate, Optional<Rejection> refusal) {
+  private void sendValidationResult(
+      BlockExecutor.Candidate candidate, Optional<Rejection> refusal) {
     consensus.ifPresent(to -> to.tell(new Validated(candidate.height(), candidate.id(), refusal)));
   }
 
-  private void build(Build build) {
+  private void buildBlock(Build build) {
     Optional<PublicKey> self = selfIn.apply(head.committee());
     if (build.height() != head.nextHeight() || self.isEmpty()) {
       return;
@@ -361,27 +362,28 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
           LogCode.CHAIN_WAITING.log(
               "{} waits for alpha height {}", head.chain(), gate.alphaHeight());
       case BuiltBlock.Refused refused ->
-          warn("cannot build a block: " + refused.rejection().sentence());
+          logBlockFailure("cannot build a block: " + refused.rejection().sentence());
     }
   }
 
-  private void decided(Decided decided) {
+  private void onDecided(Decided decided) {
     if (decided.certificate().height() != head.nextHeight()) {
       return;
     }
     // Consensus may have begun this height before the checkpoint became known.
     boolean trusted = !isUnproven.test(head);
-    Optional<LedgerStep.Applied> known = executor.known(head, decided.certificate());
+    Optional<LedgerStep.Applied> known = executor.applyCached(head, decided.certificate());
     if (trusted && known.isPresent()) {
-      advance(known.get(), List.of());
+      commitBatch(known.get(), List.of());
       return;
     }
     switch (Block.CODEC.decode(decided.body())) {
-      case Decoded.Malformed<Block> malformed -> invalid(head.nextHeight(), malformed.rejection());
+      case Decoded.Malformed<Block> malformed ->
+          reportInvalidBlock(head.nextHeight(), malformed.rejection());
       case Decoded.Ok<Block> ok -> {
         CertifiedBlock block = new CertifiedBlock(ok.value(), decided.certificate());
         if (trusted) {
-          take(BlockBatch.of(block));
+          applyBatch(BlockBatch.of(block));
         }
         if (head.height() < block.block().height()) {
           pair.tell(new Postponed(kind(), block));
@@ -390,18 +392,18 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
     }
   }
 
-  private void take(BlockBatch batch) {
+  private void applyBatch(BlockBatch batch) {
     CommitCertificate certificate = batch.last().certificate();
     if (batch.first().height() != head.nextHeight()
         || invalid.filter(certificate.value()::equals).isPresent()) {
       return;
     }
     // Verify the signatures in parallel first, so that execution finds them in the cache.
-    ProposedBlock.areSigned(batch.transactions(), verifier);
+    ProposedBlock.verifyAllSignatures(batch.transactions(), verifier);
     switch (Ledger.apply(head, batch, alpha, verifier)) {
       case LedgerStep.Applied applied -> {
-        noteVotes(certificate);
-        advance(applied, own.in(certificate));
+        recordVoteMetrics(certificate);
+        commitBatch(applied, own.findIn(certificate));
       }
       case LedgerStep.Refused refused ->
           throw new UnsafeState(
@@ -409,13 +411,13 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
       case LedgerStep.Waits waits -> {}
       case LedgerStep.Contradicted(long height, Rejection why) -> {
         invalid = Optional.of(certificate.value());
-        invalid(height, why);
+        reportInvalidBlock(height, why);
       }
     }
   }
 
   /** A peer's certificate may have votes that never reached this validator's consensus. */
-  private void noteVotes(CommitCertificate certificate) {
+  private void recordVoteMetrics(CommitCertificate certificate) {
     if (selfIn.apply(head.committee()).isPresent()) {
       RecentVotes votes = metrics.chains().recentVotes();
       certificate
@@ -425,65 +427,65 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
   }
 
   /** Shared blocks are validated like those of a peer. */
-  private void catchUp(SharedBlocks blocks) {
+  private void applySharedBlocks(SharedBlocks blocks) {
     for (long before = -1; head.height() > before; ) {
       before = head.height();
-      if (lacksRules()) {
+      if (stopIfRulesUnknown()) {
         return;
       }
       Optional<BlockBatch> next;
       try {
         next = blocks.batch(head.chain(), head.nextHeight());
       } catch (RuntimeException failure) {
-        sharingFailed(failure);
+        onSharingFailed(failure);
         return;
       }
       if (next.isPresent()
           && Ledger.apply(head, next.get(), alpha, verifier)
               instanceof LedgerStep.Applied applied) {
-        advance(applied, List.of());
+        commitBatch(applied, List.of());
       }
     }
     shared = blocks;
     // This machine may have the only copy, and must not sign on top of it and then fail.
-    store.certified(head.height()).map(BlockBatch::of).ifPresent(this::share);
+    store.certifiedBlock(head.height()).map(BlockBatch::of).ifPresent(this::shareWithCluster);
     pair.tell(new CaughtUp(kind()));
   }
 
-  private void share(BlockBatch batch) {
+  private void shareWithCluster(BlockBatch batch) {
     try {
       shared.share(head.chain(), batch);
     } catch (RuntimeException failure) {
-      sharingFailed(failure);
+      onSharingFailed(failure);
     }
   }
 
-  private void sharingFailed(RuntimeException failure) {
+  private void onSharingFailed(RuntimeException failure) {
     shared = SharedBlocks.NONE;
     pair.tell(new SharingFailed(Stop.of("ledger-" + kind().label(), failure)));
   }
 
-  private void advance(LedgerStep.Applied applied, List<SignedVote> shown) {
+  private void commitBatch(LedgerStep.Applied applied, List<SignedVote> shown) {
     BlockBatch batch = applied.batch();
     for (Block block : batch.blocks()) {
-      if (isAgainstPin(pin.flatMap(pinned -> pinned.checkBlock(block.header())))) {
+      if (stopIfPinContradicted(pin.flatMap(pinned -> pinned.checkBlock(block.header())))) {
         return;
       }
     }
     List<PublicKey> signers = LivenessTracker.signers(batch, head.committee());
-    share(batch);
-    store(applied);
-    batch.blocks().forEach(block -> stores.stored(head.chain(), block.header()));
+    shareWithCluster(batch);
+    storeBatch(applied);
+    batch.blocks().forEach(block -> stores.recordBlockTime(head.chain(), block.header()));
     if (batch.last().block().header().endsEpoch() || batch.height() == 1) {
-      recordHistory();
+      recordHistoryInTrust();
     }
-    executor.advanced(head);
-    List<SignedVote> votes = own.in(batch.last().certificate());
+    executor.onHeadAdvanced(head);
+    List<SignedVote> votes = own.findIn(batch.last().certificate());
     if (!votes.isEmpty()) {
       signed = votes;
     }
-    if (!lacksRules()) {
-      tell(batch.transactions(), shown, signers);
+    if (!stopIfRulesUnknown()) {
+      publishHead(batch.transactions(), shown, signers);
     }
   }
 
@@ -491,24 +493,27 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
    * Stops the node if this build lacks the rules of the next block, and returns whether it does.
    * The pair must not learn of such a head, or consensus would start on it.
    */
-  private boolean lacksRules() {
-    Optional<Rejection> unknown = RulesVersion.check(head.parameters().rulesVersion());
-    unknown.ifPresent(why -> pair.tell(new RulesUnknown(at(head.nextHeight(), why.sentence()))));
+  private boolean stopIfRulesUnknown() {
+    Optional<Rejection> unknown = RulesVersion.checkSupported(head.parameters().rulesVersion());
+    unknown.ifPresent(
+        why -> pair.tell(new RulesUnknown(describeAtHeight(head.nextHeight(), why.sentence()))));
     return unknown.isPresent();
   }
 
   /** Lets this chain rule out rival histories, of itself and of the upgrades that led to it. */
-  private void recordHistory() {
+  private void recordHistoryInTrust() {
     History executed = History.of(head.chain(), store);
     trust.update(
-        known -> (head.height() > 0 ? known.running(head.chain()) : known).executed(executed));
+        known ->
+            (head.height() > 0 ? known.withRunningChain(head.chain()) : known)
+                .withOwnHistory(executed));
   }
 
   /** Stops the node if its history contradicts the pin file, and returns whether it does. */
-  private boolean isAgainstPin(Optional<Rejection> rejection) {
+  private boolean stopIfPinContradicted(Optional<Rejection> rejection) {
     rejection.ifPresent(
         why ->
-            contradicted(
+            reportContradiction(
                 head.nextHeight(),
                 why.sentence()
                     + " Either the pin file is wrong, or old keys have signed this node's blocks;"
@@ -517,32 +522,33 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
     return rejection.isPresent();
   }
 
-  private void store(LedgerStep.Applied applied) {
+  private void storeBatch(LedgerStep.Applied applied) {
     ChainHead parent = head;
     long start = monotonic.nanos();
     head = applied.storeIn(store);
-    metrics.disk().synced(DiskMetrics.Store.BLOCKS, monotonic.nanos() - start);
+    metrics.disk().recordSync(DiskMetrics.Store.BLOCKS, monotonic.nanos() - start);
     BlockBatch batch = applied.batch();
     metrics
         .chains()
-        .executed(kind(), batch.last().certificate().round(), batch.transactions().size());
+        .recordBlock(kind(), batch.last().certificate().round(), batch.transactions().size());
     if (parent.height() > 0 && batch.linked().isEmpty()) {
-      metrics.chains().blockInterval(kind(), head.timeMillis() - parent.timeMillis());
+      metrics.chains().recordBlockInterval(kind(), head.timeMillis() - parent.timeMillis());
     }
   }
 
-  private void tell(
+  private void publishHead(
       List<SignedTransaction> included, List<SignedVote> shown, List<PublicKey> signers) {
     Optional<AlphaBlock> anchor =
         kind() == ChainKind.DELTA ? Optional.of(alpha.newest()) : Optional.empty();
-    pair.tell(new Advanced(kind(), view(), head.next(anchor), included, shown, signers));
+    pair.tell(
+        new Advanced(kind(), view(), head.nextBlockContext(anchor), included, shown, signers));
   }
 
   private View view() {
     return new View(genesis, head, store, signed);
   }
 
-  private void warn(String what) {
+  private void logBlockFailure(String what) {
     LogCode.CHAIN_BLOCK_FAILED.log("{} at height {}: {}", head.chain(), head.nextHeight(), what);
   }
 
@@ -550,8 +556,8 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
     return head.kind();
   }
 
-  private void invalid(long height, Rejection why) {
-    contradicted(
+  private void reportInvalidBlock(long height, Rejection why) {
+    reportContradiction(
         height,
         "this build finds a certified block invalid ("
             + why.sentence()
@@ -559,11 +565,11 @@ public final class ChainLedger extends AbstractOnMessageBehavior<ChainLedger.Com
         false);
   }
 
-  private void contradicted(long height, String reason, boolean isAgainstPin) {
-    pair.tell(new Contradicted(kind(), at(height, reason), isAgainstPin));
+  private void reportContradiction(long height, String reason, boolean isAgainstPin) {
+    pair.tell(new Contradicted(kind(), describeAtHeight(height, reason), isAgainstPin));
   }
 
-  private String at(long height, String reason) {
+  private String describeAtHeight(long height, String reason) {
     return head.chain() + " at height " + height + ": " + reason;
   }
 }

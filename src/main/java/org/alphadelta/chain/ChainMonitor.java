@@ -77,11 +77,11 @@ final class ChainMonitor {
   }
 
   /** Notes that these members have voted or proposed. */
-  void signed(Collection<PublicKey> members, long at, long millis) {
-    livenessTracker.signed(members, at, millis);
+  void recordSigners(Collection<PublicKey> members, long at, long millis) {
+    livenessTracker.recordSigners(members, at, millis);
   }
 
-  Liveness take(Sample sample) {
+  Liveness updateLiveness(Sample sample) {
     Set<PublicKey> members = Set.copyOf(sample.committee().keys());
     Stream.of(joined, heard, arrived, excused).forEach(times -> times.keySet().retainAll(members));
     if (members.isEmpty()) {
@@ -112,25 +112,25 @@ final class ChainMonitor {
       long since = joined.computeIfAbsent(member, first -> sample.millis());
       Optional<Long> last = Optional.ofNullable(heard.get(member));
       int patience = last.isPresent() ? ABSENT_AFTER : LATE_AFTER;
-      if (sample.millis() - last.orElse(since) > patience * longest(sample.round())) {
+      if (sample.millis() - last.orElse(since) > patience * messagePeriodMillis(sample.round())) {
         missing.add(new Liveness.Missing(member, last.map(at -> sample.millis() - at)));
         arrived.remove(member);
       }
     }
     long idle = sample.millis() - advanced;
-    boolean stalled = idle > overdueMillis();
+    boolean stalled = idle > stallThresholdMillis();
     return new Liveness(
         idle,
         stalled,
         sample.committee().size(),
         missing,
-        stalled ? notVoting(sample) : List.of(),
-        livenessTracker.notSigning(sample, missing));
+        stalled ? findNonVoters(sample) : List.of(),
+        livenessTracker.detectNonSigners(sample, missing));
   }
 
   /** Returns the members that have let the round wait for two periods while they were online. */
-  private List<PublicKey> notVoting(Sample sample) {
-    long due = sample.millis() - ABSENT_AFTER * longest(round);
+  private List<PublicKey> findNonVoters(Sample sample) {
+    long due = sample.millis() - ABSENT_AFTER * messagePeriodMillis(round);
     return sample.unvoted().stream()
         .filter(member -> Math.max(roundBegan, arrived.getOrDefault(member, due)) < due)
         .filter(member -> excused.getOrDefault(member, roundBegan) < due)
@@ -138,11 +138,11 @@ final class ChainMonitor {
   }
 
   /** Returns the time without a block after which the chain counts as stalled. */
-  long overdueMillis() {
-    return LATE_AFTER * longest(0);
+  long stallThresholdMillis() {
+    return LATE_AFTER * messagePeriodMillis(0);
   }
 
-  private long longest(int round) {
+  private long messagePeriodMillis(int round) {
     long pause = round == 0 ? timeouts.pauseMillis() : 0;
     return Math.max(
         pause + timeouts.millis(TimeoutKind.PROPOSE, round),

@@ -251,7 +251,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
 
   public static Behavior<Command> create(
       GenesisPair pair, FollowPolicy followPolicy, ChainEnvironment environment, PairWiring links) {
-    return Watchdog.watched(
+    return Watchdog.watchActor(
         Command.class,
         "chain-pair",
         WithTimers.setup(
@@ -273,7 +273,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
     this.id = pair.id();
     this.environment = setup.environment();
     this.links = setup.links();
-    this.advancedMillis = environment.monotonic().millis() - PairState.REST_AFTER.toMillis();
+    this.advancedMillis = environment.monotonicClock().millis() - PairState.REST_AFTER.toMillis();
     this.monitor = new PairMonitor(environment, links);
     OpenChain.Opener opener =
         new OpenChain.Opener(
@@ -290,7 +290,7 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
             DispatcherSelector.blocking());
     ActorRef<Command> self = context.getSelf();
     this.chains = new PairChains(opener, kind -> self.tell(new Loaded(kind)));
-    links.serve(pair, chains.open(), state.isClosed());
+    links.registerChains(pair, chains.runningChains(), state.isClosed());
     timers.startTimerAtFixedRate(new PollDue(), POLL_INTERVAL);
     timers.startTimerWithFixedDelay(new ReleaseDue(), RELEASE_AFTER);
     // This comes last, because an actor whose constructor fails gets no PostStop.
@@ -310,43 +310,44 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   @Override
   public Behavior<Command> onMessage(Command command) {
     switch (command) {
-      case Attach attach -> attach(attach);
-      case Detach(ActorRef<Done> replyTo) -> detach(replyTo);
-      case Released(ActorRef<?> actor) -> release.released(actor);
-      case StartDelta start -> chains.wantDelta();
-      case AccountsReady ready -> chains.load();
-      case ClosedElsewhere proven -> state = state.closedElsewhere();
-      case Loaded(ChainKind kind) -> loaded(kind);
-      case Run(ChainKind kind) -> run(kind);
+      case Attach attach -> attachTerm(attach);
+      case Detach(ActorRef<Done> replyTo) -> detachTerm(replyTo);
+      case Released(ActorRef<?> actor) -> release.onReleased(actor);
+      case StartDelta start -> chains.enableDelta();
+      case AccountsReady ready -> chains.startLoadingNext();
+      case ClosedElsewhere proven -> state = state.withClosedElsewhere();
+      case Loaded(ChainKind kind) -> onStoreLoaded(kind);
+      case Run(ChainKind kind) -> startChain(kind);
       case LeaveAlpha(long height) -> leaveAlpha(height);
       case Moved moved -> {
         followPolicy = moved.followPolicy();
-        endAtSplits();
+        updateSyncLimits();
         closeIfOver();
       }
-      case Submit submit -> chains.submit(submit, state.isResting());
-      case Broadcast broadcast -> chains.broadcast(broadcast);
-      case AskView poll -> views.answer(poll, chains.isStarted(poll.kind()));
-      case Certify certify -> views.answer(certify);
+      case Submit submit -> chains.submitDraft(submit, state.isResting());
+      case Broadcast broadcast -> chains.submitSigned(broadcast);
+      case AskView poll -> views.replyWithView(poll, chains.isStarted(poll.kind()));
+      case Certify certify -> views.replyWithCertificate(certify);
       case FromLedger ledgers -> onLedger(ledgers.notification());
       case FromConsensus from -> onConsensus(from.notification());
       case KeysChanged changed -> {
-        followKeys();
-        endAtSplits();
-        chains.open().keySet().forEach(this::driveConsensus);
+        updateCurrentKey();
+        updateSyncLimits();
+        chains.runningChains().keySet().forEach(this::driveConsensus);
       }
-      case PollDue due -> poll();
+      case PollDue due -> onPollDue();
       case ReleaseDue due -> {
-        if (rules().isLeft()) {
-          chains.open().values().forEach(chain -> chain.store().releaseIfUnused());
+        if (rules().isReplaced()) {
+          chains.runningChains().values().forEach(chain -> chain.store().releaseIfUnused());
         }
       }
-      case Polled polled -> views.get(polled.kind()).ifPresent(view -> polled(polled, view));
+      case Polled polled ->
+          views.get(polled.kind()).ifPresent(view -> onConsensusProgress(polled, view));
     }
     return this;
   }
 
-  private void attach(Attach attach) {
+  private void attachTerm(Attach attach) {
     boolean isNew = term.isEmpty();
     if (isNew) {
       ActorRef<Submission> submissions =
@@ -355,11 +356,11 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
                   Submission.class, s -> new Submit(ChainKind.ALPHA, s.payload(), s.replyTo()));
       PairReports reports = new PairReports(id, attach.links(), submissions);
       term = Optional.of(new PairTerm(attach.term(), reports, chains, views));
-      state = state.attached();
-      keepEvidence();
+      state = state.withTermAttached();
+      flushPendingEvidence();
     }
     PairTerm now =
-        attached()
+        attachedTerm()
             .filter(same -> same.term().equals(attach.term()))
             .orElseThrow(() -> new UnsafeState("two terms overlap on " + id));
     if ((attach.withDelta() && now.grantDelta()) || isNew) {
@@ -368,81 +369,85 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   }
 
   private void resumeTerm() {
-    term.orElseThrow().proceed(state);
-    mark();
-    chains.open().keySet().forEach(this::resume);
+    term.orElseThrow().advancePhases(state);
+    requestTerminalMarks();
+    chains.runningChains().keySet().forEach(this::resumeChain);
   }
 
-  private void detach(ActorRef<Done> replyTo) {
+  private void detachTerm(ActorRef<Done> replyTo) {
     if (state.isAttached() && !state.isResting()) {
       ActorRef<Command> self = getContext().getSelf();
-      for (OpenChain chain : chains.open().values()) {
-        release.await(chain);
-        chain.release(actor -> self.tell(new Released(actor)));
+      for (OpenChain chain : chains.runningChains().values()) {
+        release.expectReleaseBy(chain);
+        chain.releaseTerm(actor -> self.tell(new Released(actor)));
       }
     }
-    state = state.detached();
-    monitor.termEnded();
-    release.then(() -> term = Optional.empty());
-    release.then(() -> replyTo.tell(Done.done()));
+    state = state.withTermDetached();
+    monitor.onTermEnded();
+    release.runWhenReleased(() -> term = Optional.empty());
+    release.runWhenReleased(() -> replyTo.tell(Done.done()));
   }
 
-  private Optional<PairTerm> attached() {
+  private Optional<PairTerm> attachedTerm() {
     return state.isAttached() ? term : Optional.empty();
   }
 
-  private Optional<PairTerm> granted(ChainKind kind) {
-    return attached().filter(now -> now.isGranted(kind));
+  private Optional<PairTerm> termIfGranted(ChainKind kind) {
+    return attachedTerm().filter(now -> now.isGranted(kind));
   }
 
-  private Optional<PairTerm> ready(ChainKind kind) {
-    return attached().filter(now -> now.isReady(kind));
+  private Optional<PairTerm> termIfReady(ChainKind kind) {
+    return attachedTerm().filter(now -> now.isReady(kind));
   }
 
   /** Goes on from a chain's head, which is new or new to the term. */
-  private void resume(ChainKind kind) {
+  private void resumeChain(ChainKind kind) {
     driveConsensus(kind);
     if (kind == ChainKind.ALPHA) {
-      ready(kind).ifPresent(now -> views.get(kind).ifPresent(now.reports()::alphaAdvanced));
+      termIfReady(kind)
+          .ifPresent(now -> views.get(kind).ifPresent(now.reports()::reportGovernanceState));
     }
-    progress(kind);
+    reportProgress(kind);
   }
 
-  private void loaded(ChainKind kind) {
+  private void onStoreLoaded(ChainKind kind) {
     ActorRef<Command> self = getContext().getSelf();
     chains
-        .inheritance(kind)
+        .inheritanceProof(kind)
         .ifPresentOrElse(
-            proof -> links.node().tell(new Inherited(id, proof, self)), () -> run(kind));
+            proof -> links.node().tell(new Inherited(id, proof, self)), () -> startChain(kind));
   }
 
-  private void run(ChainKind kind) {
-    chains.run(kind);
-    attached().ifPresent(now -> now.proceed(state));
-    mark();
-    links.serve(pair, chains.open(), state.isClosed());
+  private void startChain(ChainKind kind) {
+    chains.startActors(kind);
+    attachedTerm().ifPresent(now -> now.advancePhases(state));
+    requestTerminalMarks();
+    links.registerChains(pair, chains.runningChains(), state.isClosed());
   }
 
   private void leaveAlpha(long height) {
-    state = state.leaveAlpha(height);
-    mark();
-    endAtSplits();
+    state = state.withLastAlphaHeight(height);
+    requestTerminalMarks();
+    updateSyncLimits();
     if (state.isResting() || rules().hasSplit(ChainKind.DELTA)) { // no further block may come
-      resume(ChainKind.DELTA);
+      resumeChain(ChainKind.DELTA);
     }
   }
 
-  private void endAtSplits() {
+  private void updateSyncLimits() {
     if (rules().hasSplit(ChainKind.ALPHA)) {
       BlockFetcher.Command end = new BlockFetcher.EndAtSplit(rules().endsAtSplit());
-      chains.open().values().forEach(chain -> chain.peerSide().fetcher().tell(end));
+      chains.runningChains().values().forEach(chain -> chain.peerSide().fetcher().tell(end));
     }
   }
 
-  private void mark() {
-    if (!chains.open().isEmpty()) { // a resting pair's engines must have closed their files
-      release.then(() -> attached().ifPresent(now -> now.mark(rules())));
-    } else if (state.isAttached() && state.alphaLimit().isPresent()) {
+  private void requestTerminalMarks() {
+    if (!chains
+        .runningChains()
+        .isEmpty()) { // a resting pair's engines must have closed their files
+      release.runWhenReleased(
+          () -> attachedTerm().ifPresent(now -> now.requestTerminalMarks(rules())));
+    } else if (state.isAttached() && state.alphaTerminalMark().isPresent()) {
       // Alpha may never get its accounts. If it does, it gets the limit before any height.
       links.node().tell(new AlphaMarked(id));
     }
@@ -451,33 +456,34 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
   private void onLedger(ChainLedger.Notification notification) {
     switch (notification) {
       case ChainLedger.Advanced advanced ->
-          links.relays().publish(advanced.view(), () -> advanced(advanced));
+          links.relays().publishViewAfter(advanced.view(), () -> onChainAdvanced(advanced));
       case ChainLedger.ClockCompared(long aheadMillis) -> {
-        monitor.clockCompared(aheadMillis);
-        attached().ifPresent(now -> now.reports().clock(aheadMillis));
+        monitor.onClockCompared(aheadMillis);
+        attachedTerm().ifPresent(now -> now.reports().reportClockOffset(aheadMillis));
       }
       case ChainLedger.CaughtUp(ChainKind kind) -> {
-        attached().ifPresent(now -> now.caughtUp(kind));
-        attached().ifPresent(now -> now.proceed(state));
-        resume(kind);
+        attachedTerm().ifPresent(now -> now.onCaughtUp(kind));
+        attachedTerm().ifPresent(now -> now.advancePhases(state));
+        resumeChain(kind);
       }
       case ChainLedger.SharingFailed(Stop why) -> term.ifPresent(now -> now.fail(why));
-      case ChainLedger.Reported reported -> monitor.reported(reported);
-      case ChainLedger.SyncHeld held -> monitor.syncHeld(held);
+      case ChainLedger.Reported reported -> monitor.onTroubleReport(reported);
+      case ChainLedger.SyncHeld held -> monitor.onSyncHeld(held);
       case ChainLedger.Postponed(ChainKind kind, CertifiedBlock decided) ->
           chains.get(kind).peerSide().fetcher().tell(new BlockFetcher.Keep(decided));
       case ChainLedger.Contradicted contradicted ->
-          fault(contradicted.reason(), !rules().stopsAt(contradicted), Unsafe::new);
+          stopUnlessHarmless(contradicted.reason(), !rules().isFatal(contradicted), Unsafe::new);
       case ChainLedger.RulesUnknown(String reason) ->
-          fault(reason, rules().isLeft(), RulesUnknown::new);
-      case ChainLedger.Damaged(String reason) -> fault(reason, rules().isObsolete(), Unsafe::new);
+          stopUnlessHarmless(reason, rules().isReplaced(), RulesUnknown::new);
+      case ChainLedger.Damaged(String reason) ->
+          stopUnlessHarmless(reason, rules().isObsolete(), Unsafe::new);
     }
   }
 
-  private void fault(
+  private void stopUnlessHarmless(
       String reason, boolean isHarmless, BiFunction<GenesisPairId, String, Notification> stop) {
     if (isHarmless) {
-      PairMonitor.ignored(id, reason);
+      PairMonitor.logIgnoredFault(id, reason);
     } else {
       links.node().tell(stop.apply(id, reason));
     }
@@ -490,26 +496,27 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
           Offence offence = new Offence(id.chain(found.kind()), found.evidence());
           unkept.add(new Observed<>(offence, environment.clock().millis()));
         }
-        keepEvidence();
+        flushPendingEvidence();
       }
       case Consensus.Unvoted(var kind, var gap) -> links.node().tell(new Unvoted(id, kind, gap));
-      case Consensus.Marked mark -> marked(mark.kind());
+      case Consensus.Marked mark -> onTerminalMarkWritten(mark.kind());
       case Consensus.Failed(Stop why) -> term.ifPresent(now -> now.fail(why));
-      case Consensus.SafetyStop stop -> term.ifPresent(now -> now.stopped(stop, rules()));
+      case Consensus.SafetyStop stop -> term.ifPresent(now -> now.onSafetyStop(stop, rules()));
     }
   }
 
-  private void keepEvidence() {
+  private void flushPendingEvidence() {
     if (state.isAttached()) {
-      unkept.forEach(found -> term.orElseThrow().reports().keep(found, rules().isLeft()));
+      unkept.forEach(
+          found -> term.orElseThrow().reports().reportEvidence(found, rules().isReplaced()));
       unkept.clear();
     }
   }
 
   /** Only an upgrade waits for terminal marks. A removed validator goes on as a follower. */
-  private void marked(ChainKind kind) {
+  private void onTerminalMarkWritten(ChainKind kind) {
     if (state.hasLeft() || state.isLeaving(rules().facts())) {
-      state = state.marked(kind);
+      state = state.withTerminalMark(kind);
       if (kind == ChainKind.ALPHA) {
         links.node().tell(new AlphaMarked(id));
       }
@@ -517,48 +524,49 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
     }
   }
 
-  private void advanced(ChainLedger.Advanced advanced) {
+  private void onChainAdvanced(ChainLedger.Advanced advanced) {
     ChainKind kind = advanced.kind();
     if (views.get(kind).isPresent()) {
-      advancedMillis = environment.monotonic().millis();
+      advancedMillis = environment.monotonicClock().millis();
     }
     views.update(kind, advanced.view(), getContext().getSelf());
     if (kind == ChainKind.ALPHA) {
-      followKeys();
+      updateCurrentKey();
     }
-    endAtSplits();
-    chains.get(kind).advanced(advanced);
-    boolean isRoutine = routine.advanced(advanced.view().head()) && ready(kind).isPresent();
+    updateSyncLimits();
+    chains.get(kind).notifyNewHead(advanced);
+    boolean isRoutine =
+        routine.recordAndCheckRoutine(advanced.view().head()) && termIfReady(kind).isPresent();
     if (!isRoutine || snapshotAlarm.isDue(views)) {
       for (ChainKind each : ChainKind.values()) {
         views.get(each).ifPresent(view -> snapshots.tell(new SnapshotWriter.Advanced(each, view)));
       }
     }
-    attached().ifPresent(now -> now.proceed(state));
-    monitor.advanced(advanced);
+    attachedTerm().ifPresent(now -> now.advancePhases(state));
+    monitor.onChainAdvanced(advanced);
     if (kind == ChainKind.ALPHA) {
-      chains.find(ChainKind.DELTA).ifPresent(OpenChain::alphaAdvanced);
+      chains.find(ChainKind.DELTA).ifPresent(OpenChain::notifyAlphaAdvanced);
       if (!isRoutine || unproven.contains(ChainKind.DELTA)) {
         driveConsensus(ChainKind.DELTA);
       }
       if (views.get(ChainKind.DELTA).filter(view -> view.height() == 0).isPresent()) {
-        progress(ChainKind.DELTA); // this block may have made Delta's first block due
+        reportProgress(ChainKind.DELTA); // this block may have made Delta's first block due
       }
     }
     if (isRoutine) {
       driveConsensus(kind);
       reportStatus(kind, advanced.view());
     } else {
-      resume(kind);
+      resumeChain(kind);
     }
     closeIfOver();
   }
 
-  private void followKeys() {
+  private void updateCurrentKey() {
     Optional<ValidatorKeys> ours = environment.node().keys();
     views
         .head(ChainKind.ALPHA)
-        .ifPresent(at -> ours.ifPresent(keys -> keys.follow(at.committees())));
+        .ifPresent(at -> ours.ifPresent(keys -> keys.updateCurrentKey(at.committees())));
   }
 
   private void driveConsensus(ChainKind kind) {
@@ -568,12 +576,13 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
       unproven.remove(kind);
     }
     if (!state.isResting()) {
-      ready(kind).ifPresent(now -> now.drive(kind, rules(), !unproven.contains(kind)));
+      termIfReady(kind)
+          .ifPresent(now -> now.driveConsensus(kind, rules(), !unproven.contains(kind)));
     }
   }
 
   private PairRules rules() {
-    return rules(attached());
+    return rules(attachedTerm());
   }
 
   private PairRules rules(Optional<PairTerm> working) {
@@ -583,57 +592,57 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
             views.head(ChainKind.ALPHA),
             views.head(ChainKind.DELTA),
             state.hasLeft(),
-            state.alphaLimit().isPresent());
+            state.alphaTerminalMark().isPresent());
     return new PairRules(id, state, followPolicy, lifecycle);
   }
 
-  private Committee awaited(ChainKind kind) {
-    return unproven.contains(kind) ? Committee.EMPTY : rules().awaited(kind);
+  private Committee expectedCommittee(ChainKind kind) {
+    return unproven.contains(kind) ? Committee.EMPTY : rules().expectedCommittee(kind);
   }
 
   private void closeIfOver() {
-    become(state.closeIfOver(rules().facts()));
+    applyClosingTransition(state.closeIfOver(rules().facts()));
   }
 
-  private void become(PairState next) {
+  private void applyClosingTransition(PairState next) {
     PairState before = state;
     state = next;
     if (!next.equals(before)) {
       if (!before.isResting()) {
-        links.serve(pair, chains.open(), true);
+        links.registerChains(pair, chains.runningChains(), true);
       }
       links.node().tell(new Closed(id));
-      progress(ChainKind.ALPHA);
-      progress(ChainKind.DELTA);
+      reportProgress(ChainKind.ALPHA);
+      reportProgress(ChainKind.DELTA);
     }
   }
 
   /** Stops everything but the block servers. The node keeps the last status of each chain. */
-  private void rest() {
+  private void stopAllButBlockServers() {
     timers.cancel(new PollDue());
     for (ChainKind kind : ChainKind.values()) {
       OpenChain chain = chains.get(kind);
-      chain.rest(getContext(), views.head(kind).orElseThrow());
-      release.await(chain);
-      chain.termUsers().forEach(actor -> getContext().watchWith(actor, new Released(actor)));
+      chain.switchToServingOnly(getContext(), views.head(kind).orElseThrow());
+      release.expectReleaseBy(chain);
+      chain.actorsUsingTerm().forEach(actor -> getContext().watchWith(actor, new Released(actor)));
     }
-    links.rest(id, chains.open());
-    if (state.isAttached() && ready(ChainKind.DELTA).isEmpty()) { // it was still catching up
+    links.serveBlocksOnly(id, chains.runningChains());
+    if (state.isAttached() && termIfReady(ChainKind.DELTA).isEmpty()) { // it was still catching up
       resumeTerm();
     }
   }
 
-  private void poll() {
-    Duration quiet = Duration.ofMillis(environment.monotonic().millis() - advancedMillis);
-    become(state.restIfQuiet(rules().facts(), quiet));
+  private void onPollDue() {
+    Duration quiet = Duration.ofMillis(environment.monotonicClock().millis() - advancedMillis);
+    applyClosingTransition(state.restIfQuiet(rules().facts(), quiet));
     if (state.isResting()) {
-      rest();
+      stopAllButBlockServers();
       return;
     }
-    attached().ifPresent(now -> state = now.poll(rules()));
+    attachedTerm().ifPresent(now -> state = now.runPeriodicChecks(rules()));
     List.copyOf(unproven).forEach(this::driveConsensus);
-    for (ChainKind kind : chains.open().keySet()) {
-      Replies.<Consensus.Command, Consensus.Progress, Command>pipe(
+    for (ChainKind kind : chains.runningChains().keySet()) {
+      Replies.<Consensus.Command, Consensus.Progress, Command>askAndPipeToSelf(
           getContext(),
           chains.get(kind).consensus(),
           Consensus.AskProgress::new,
@@ -642,25 +651,25 @@ public final class ChainPair extends AbstractOnMessageBehavior<ChainPair.Command
     }
   }
 
-  private void polled(Polled polled, ChainLedger.View view) {
+  private void onConsensusProgress(Polled polled, ChainLedger.View view) {
     ChainKind kind = polled.kind();
-    boolean signs = granted(kind).flatMap(now -> now.term().keys()).isPresent();
-    monitor.polled(polled.standing(), view, awaited(kind), signs);
+    boolean signs = termIfGranted(kind).flatMap(now -> now.term().keys()).isPresent();
+    monitor.onConsensusProgress(polled.standing(), view, expectedCommittee(kind), signs);
     if (kind == ChainKind.ALPHA) {
-      ready(kind).ifPresent(now -> now.reports().alphaPolled(view));
+      termIfReady(kind).ifPresent(now -> now.reports().repeatGovernanceIfDue(view));
     }
-    progress(kind);
+    reportProgress(kind);
   }
 
   private void reportStatus(ChainKind kind, ChainLedger.View view) {
-    monitor.report(view, rules(granted(kind)), awaited(kind), attached());
+    monitor.reportStatus(view, rules(termIfGranted(kind)), expectedCommittee(kind), attachedTerm());
   }
 
-  private void progress(ChainKind kind) {
+  private void reportProgress(ChainKind kind) {
     if (views.get(kind).isPresent()) {
       ChainLedger.View view = views.get(kind).get();
       reportStatus(kind, view);
-      ready(kind).ifPresent(now -> now.reports().progress(kind, view, state.hasLeft()));
+      termIfReady(kind).ifPresent(now -> now.reports().reportHead(kind, view, state.hasLeft()));
     }
   }
 }

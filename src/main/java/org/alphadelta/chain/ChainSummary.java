@@ -45,7 +45,7 @@ final class ChainSummary {
     this.sinceHeight = height;
   }
 
-  void included(int count) {
+  void addTransactions(int count) {
     transactions += count;
   }
 
@@ -53,7 +53,7 @@ final class ChainSummary {
    * Notes the chain's position, and returns a summary once a minute. A chain that this node no
    * longer runs has none, unless it has still made blocks in that minute.
    */
-  Optional<Minute> update(long nowMillis, long height, long round, Activity activity) {
+  Optional<Minute> summarizeIfDue(long nowMillis, long height, long round, Activity activity) {
     highestRound = Math.max(highestRound, round);
     if (nowMillis - sinceMillis < EVERY_MILLIS) {
       return Optional.empty();

@@ -40,7 +40,7 @@ final class ChainViews {
    * but its ledger has not sent a view yet, the request is held back. An empty reply would wrongly
    * tell the caller that the chain is not open.
    */
-  void answer(AskView request, boolean started) {
+  void replyWithView(AskView request, boolean started) {
     if (started && get(request.kind()).isEmpty() && waitingRequests.size() < MAX_WAITING_REQUESTS) {
       waitingRequests.add(request);
     } else {
@@ -48,12 +48,12 @@ final class ChainViews {
     }
   }
 
-  void answer(ChainPair.Certify ask) {
+  void replyWithCertificate(ChainPair.Certify ask) {
     Optional<UpgradeCertificate> certificate =
         get(ChainKind.ALPHA)
             .flatMap(
                 alpha ->
-                    UpgradeCertificates.ofChain(
+                    UpgradeCertificates.assembleFromChain(
                         alpha.head(), alpha.store(), ask.proposal(), ask.attestations()));
     ask.replyTo().tell(certificate);
   }

@@ -40,9 +40,10 @@ final class CheckpointGuard {
    * Judges the batch after {@code head}. It must contain each checkpoint among its heights, and its
    * last block must lead to the next one. Sets the goal of the search if that proof is missing.
    */
-  static Verdict judge(Trust trust, AncestorSearch<?> ancestors, ChainHead head, BlockBatch batch) {
-    Optional<BlockId> checkpoint = trust.checkpoint(head.chain(), head.nextHeight());
-    boolean disputed = trust.dispute(head.chain()).isPresent();
+  static Verdict checkBatch(
+      Trust trust, AncestorSearch<?> ancestors, ChainHead head, BlockBatch batch) {
+    Optional<BlockId> checkpoint = trust.findTrustedBlockFrom(head.chain(), head.nextHeight());
+    boolean disputed = trust.findDispute(head.chain()).isPresent();
     if (disputed || checkpoint.isEmpty()) {
       ancestors.clear();
       return disputed ? new Held(Freshness.State.DISPUTED) : new Passed();
@@ -53,11 +54,11 @@ final class CheckpointGuard {
     }
     while (checkpoint.isPresent()) {
       BlockId known = checkpoint.get();
-      Block block = batch.above(known.height() - 1).first();
+      Block block = batch.withoutBlocksUpTo(known.height() - 1).first();
       Optional<Hash> proven =
           block.height() == known.height()
               ? Optional.of(known.hash())
-              : ancestors.hashAt(block.height(), known);
+              : ancestors.findOrRequestHash(block.height(), known);
       if (proven.isEmpty()) {
         return new Held(Freshness.State.AWAITS_PROOF);
       }
@@ -65,21 +66,21 @@ final class CheckpointGuard {
         return new Forged(AncestorProof.notAncestor(block.header(), known));
       }
       if (!batch.first().header().previous().equals(head.hash())) {
-        return diverged(trust, head);
+        return classifyDivergence(trust, head);
       }
       checkpoint =
           trust
-              .checkpoint(head.chain(), block.height() + 1)
+              .findTrustedBlockFrom(head.chain(), block.height() + 1)
               .filter(next -> block.height() < batch.height());
     }
     return new Passed();
   }
 
   /** A pin fixes every checkpoint before it. Any later checkpoint may itself be the forgery. */
-  private static Verdict diverged(Trust trust, ChainHead head) {
+  private static Verdict classifyDivergence(Trust trust, ChainHead head) {
     return trust
         .pins()
-        .block(head.chain())
+        .pinnedBlock(head.chain())
         .filter(pin -> pin.height() > head.height())
         .<Verdict>map(
             pin ->

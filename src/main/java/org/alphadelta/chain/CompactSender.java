@@ -22,16 +22,16 @@ public final class CompactSender {
   private Set<Hash> recent = Set.of();
 
   /** Names the transactions to send in full; see {@link RecentEntries}. */
-  public void attach(Set<Hash> ids) {
+  public void setAttachedTransactions(Set<Hash> ids) {
     recent = ids;
   }
 
-  public void heightEnded() {
+  public void onHeightEnded() {
     recent = Set.of();
   }
 
   /** Returns the compact form of a block that is sent now, or empty to send it whole. */
-  public Optional<CompactBlock> abbreviate(Block block, int members) {
+  public Optional<CompactBlock> compactIfWorthwhile(Block block, int members) {
     Predicate<SignedTransaction> attached = signed -> recent.contains(signed.id());
     long saved =
         block.transactions().stream()

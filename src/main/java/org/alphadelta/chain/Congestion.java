@@ -50,25 +50,25 @@ final class Congestion {
    * A block has taken {@code included} transactions and left {@code pending}. The next block cannot
    * come within {@code pause}.
    */
-  void advanced(int included, int pending, Duration pause) {
+  void onBlockCommitted(int included, int pending, Duration pause) {
     waitingSinceMillis = clock.millis() + pause.toMillis();
     passedOver = included == 0 ? pending : Math.min(passedOver, pending);
   }
 
   /** The mempool has a client's transfer, and had none before. */
-  void firstArrived() {
+  void onFirstClientTransfer() {
     waitingSinceMillis = Math.max(clock.millis(), waitingSinceMillis);
   }
 
   /** The expired transactions have been dropped, and {@code pending} are left. */
-  void swept(int pending) {
+  void onExpiredDropped(int pending) {
     passedOver = Math.min(passedOver, pending);
   }
 
   /** Returns the pool's verdicts on a batch, with clients' transfers refused during congestion. */
-  List<Check> screen(Mempool.Batch batch, List<Check> checks, PendingTransactions pool) {
+  List<Check> refuseIfCongested(Mempool.Batch batch, List<Check> checks, PendingTransactions pool) {
     boolean overdue =
-        Mempool.isPort(batch.source())
+        Mempool.isFromHttpPort(batch.source())
             && pool.hasTransfersOfClients()
             && clock.millis() - waitingSinceMillis > CONGESTED_AFTER.toMillis();
     int waiting = overdue ? pool.credibleSize() - passedOver : 0;

@@ -200,19 +200,19 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
 
   private void handle(Command command) {
     switch (command) {
-      case Begin begin -> guarded(() -> begin(begin.opening().get()));
+      case Begin begin -> runOrFailTerm(() -> startEngine(begin.opening().get()));
       case End(Runnable then) -> {
-        end();
+        stopEngine();
         then.run();
       }
-      case Input input -> guarded(() -> engine.ifPresent(now -> now.handle(input)));
+      case Input input -> runOrFailTerm(() -> engine.ifPresent(now -> now.handle(input)));
       case Event(PeerConnection.Event event) -> onEvent(event);
       case AskProgress ask -> {
-        Set<PublicKey> heard = peers.takeSenders();
+        Set<PublicKey> heard = peers.drainSenders();
         ask.replyTo()
             .tell(
                 engine
-                    .map(now -> now.progress(heard))
+                    .map(now -> now.sampleProgress(heard))
                     .orElseGet(() -> new Progress(0, heard, List.of(), 0, Set.of())));
       }
     }
@@ -226,41 +226,41 @@ public final class Consensus extends AbstractOnMessageBehavior<Consensus.Command
     return Behaviors.unhandled();
   }
 
-  private void begin(Setup setup) {
+  private void startEngine(Setup setup) {
     engine = Optional.of(new TermEngine(getContext(), timers, setup, peers, pair));
   }
 
-  private void end() {
+  private void stopEngine() {
     Optional<TermEngine> old = engine;
     engine = Optional.empty();
     timers.cancelAll();
-    peers.awaitNobody();
-    guarded(() -> old.ifPresent(TermEngine::close));
+    peers.clearMemoryReservations();
+    runOrFailTerm(() -> old.ifPresent(TermEngine::close));
   }
 
   /** An engine's failure belongs to its term, which may only have lost a cluster's seat. */
-  private void guarded(Runnable work) {
+  private void runOrFailTerm(Runnable work) {
     try {
       work.run();
     } catch (RuntimeException failure) {
       pair.tell(new Failed(Stop.of("consensus-" + kind.label(), failure)));
-      end();
+      stopEngine();
     }
   }
 
   private void onEvent(PeerConnection.Event event) {
     switch (event) {
-      case PeerConnection.Opened opened -> peers.opened(event.connection());
-      case PeerConnection.Closed closed -> peers.closed(event.connection());
+      case PeerConnection.Opened opened -> peers.onPeerConnected(event.connection());
+      case PeerConnection.Closed closed -> peers.onPeerDisconnected(event.connection());
       case PeerConnection.Received received -> {
         if (received.message() instanceof PeerMessage.ConsensusFrame) {
-          peers.receivedFrom(event.connection());
+          peers.recordSender(event.connection());
         }
       }
     }
-    guarded(() -> engine.ifPresent(now -> now.onEvent(event)));
+    runOrFailTerm(() -> engine.ifPresent(now -> now.onEvent(event)));
     if (event instanceof PeerConnection.Received received) {
-      received.done();
+      received.acknowledge();
     }
   }
 }

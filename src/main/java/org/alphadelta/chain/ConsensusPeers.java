@@ -58,17 +58,17 @@ final class ConsensusPeers {
     this.kind = kind;
   }
 
-  void opened(PeerConnection connection) {
+  void onPeerConnected(PeerConnection connection) {
     connections.put(connection.name(), connection);
     markIfAwaited(connection);
   }
 
   /** Reserves memory for the block of a round's proposer. */
-  void awaitProposer(long height, int round, Committee committee) {
+  void reserveMemoryForProposer(long height, int round, Committee committee) {
     if ((height != awaitedHeight || round != awaitedRound) && !committee.isEmpty()) {
       awaitedHeight = height;
       awaitedRound = round;
-      await(List.of(Proposers.ROTATING.proposer(height, round, committee)));
+      setAwaitedSenders(List.of(Proposers.ROTATING.proposer(height, round, committee)));
     }
   }
 
@@ -76,39 +76,39 @@ final class ConsensusPeers {
    * Returns the connections on which to ask a member for a block, and reserves memory for its
    * answer.
    */
-  List<PeerConnection> awaitHolder(PublicKey holder) {
-    await(Stream.concat(awaited.stream().limit(1), Stream.of(holder)).toList());
+  List<PeerConnection> reserveMemoryForHolder(PublicKey holder) {
+    setAwaitedSenders(Stream.concat(awaited.stream().limit(1), Stream.of(holder)).toList());
     return connectionsOf(holder);
   }
 
-  void awaitNobody() {
+  void clearMemoryReservations() {
     awaitedHeight = 0;
-    await(List.of());
+    setAwaitedSenders(List.of());
   }
 
-  private void await(List<PublicKey> senders) {
+  private void setAwaitedSenders(List<PublicKey> senders) {
     awaited = senders;
     connections.values().forEach(this::markIfAwaited);
   }
 
   private void markIfAwaited(PeerConnection peer) {
-    peer.standing().awaited(kind, !Collections.disjoint(awaited, peer.memberKeys()));
+    peer.standing().setBlockAwaited(kind, !Collections.disjoint(awaited, peer.memberKeys()));
   }
 
-  void closed(PeerConnection connection) {
+  void onPeerDisconnected(PeerConnection connection) {
     if (connections.remove(connection.name(), connection)) {
       heard.remove(connection.name());
     }
   }
 
-  void receivedFrom(PeerConnection connection) {
+  void recordSender(PeerConnection connection) {
     if (connections.containsKey(connection.name())) {
       heard.add(connection.name());
     }
   }
 
   /** Returns the validators that have sent a message since the previous call. */
-  Set<PublicKey> takeSenders() {
+  Set<PublicKey> drainSenders() {
     Set<PublicKey> validators = new LinkedHashSet<>();
     connections.values().stream()
         .filter(connection -> heard.contains(connection.name()))
@@ -125,7 +125,7 @@ final class ConsensusPeers {
   /** Returns the connections on which a member would answer this node. */
   private List<PeerConnection> connectionsOf(PublicKey member) {
     return connections.values().stream()
-        .filter(peer -> peer.keys().contains(member) && !says(peer, Verdict.NO_MEMBER))
+        .filter(peer -> peer.keys().contains(member) && !recognizesUsAs(peer, Verdict.NO_MEMBER))
         .toList();
   }
 
@@ -136,15 +136,18 @@ final class ConsensusPeers {
    */
   void broadcast(ConsensusMessage message, Committee committee, Consensus.Bodies bodies) {
     sendToMembers(
-        of(PeerClass.MEMBER).filter(peer -> says(peer, Verdict.MEMBER)).toList(),
+        peersOfClass(PeerClass.MEMBER)
+            .filter(peer -> recognizesUsAs(peer, Verdict.MEMBER))
+            .toList(),
         message,
         committee,
         bodies);
     send(
         Streams.concat(
-                of(PeerClass.MEMBER).filter(peer -> !says(peer, Verdict.MEMBER)),
-                of(PeerClass.PINNED),
-                of(PeerClass.UNTRUSTED).limit(MAX_OBSERVERS))
+                peersOfClass(PeerClass.MEMBER)
+                    .filter(peer -> !recognizesUsAs(peer, Verdict.MEMBER)),
+                peersOfClass(PeerClass.PINNED),
+                peersOfClass(PeerClass.UNTRUSTED).limit(MAX_OBSERVERS))
             .toList(),
         message instanceof ConsensusMessage.ProposalMessage whole ? whole.withoutBody() : message);
   }
@@ -162,7 +165,7 @@ final class ConsensusPeers {
           bodies
               .held()
               .get(whole.proposal().proposal().value())
-              .flatMap(block -> bodies.sender().abbreviate(block, committee.size()));
+              .flatMap(block -> bodies.sender().compactIfWorthwhile(block, committee.size()));
       if (compact.isPresent()) {
         PeerConnection.broadcast(to, new CompactMessage.CompactBody(kind, compact.get()));
         send(to, whole.withoutBody());
@@ -178,11 +181,12 @@ final class ConsensusPeers {
    */
   void send(Collection<PeerConnection> to, ConsensusMessage message) {
     PeerConnection.broadcast(
-        to.stream().filter(peer -> !says(peer, Verdict.NO_MEMBER)).toList(), frame(message));
+        to.stream().filter(peer -> !recognizesUsAs(peer, Verdict.NO_MEMBER)).toList(),
+        toSharedFrame(message));
   }
 
-  private SharedFrame frame(ConsensusMessage message) {
-    SharedFrame frame = new SharedFrame(PeerMessage.ConsensusFrame.fitting(kind, message));
+  private SharedFrame toSharedFrame(ConsensusMessage message) {
+    SharedFrame frame = new SharedFrame(PeerMessage.ConsensusFrame.truncatedToFrame(kind, message));
     if (message instanceof ConsensusMessage.ValueResponse block) {
       var request = new ConsensusMessage.ValueRequest(block.height(), block.value());
       return new SharedFrame(
@@ -191,11 +195,11 @@ final class ConsensusPeers {
     return frame;
   }
 
-  private static boolean says(PeerConnection peer, Verdict ofThisNode) {
+  private static boolean recognizesUsAs(PeerConnection peer, Verdict ofThisNode) {
     return peer.standing().recognition().equals(Optional.of(ofThisNode));
   }
 
-  private Stream<PeerConnection> of(PeerClass peerClass) {
+  private Stream<PeerConnection> peersOfClass(PeerClass peerClass) {
     return connections.values().stream().filter(peer -> peer.peerClass() == peerClass);
   }
 }

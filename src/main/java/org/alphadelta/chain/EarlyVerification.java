@@ -20,14 +20,16 @@ final class EarlyVerification {
   private final Runnable done;
   private int running;
 
-  /** {@code done} runs on the executor after each response, and must cause {@link #finished}. */
+  /**
+   * {@code done} runs on the executor after each response, and must cause {@link #onTaskFinished}.
+   */
   EarlyVerification(SignatureVerifier verifier, Executor executor, Runnable done) {
     this.verifier = verifier;
     this.executor = executor;
     this.done = done;
   }
 
-  void finished() {
+  void onTaskFinished() {
     running--;
   }
 
@@ -58,7 +60,7 @@ final class EarlyVerification {
         continue; // after a validator change, whose committee is not known yet
       }
       if (SyncRule.checkCertified(head, one, verifier).isPresent()
-          || !ProposedBlock.areSigned(one.transactions(), verifier)) {
+          || !ProposedBlock.verifyAllSignatures(one.transactions(), verifier)) {
         return;
       }
     }

@@ -65,19 +65,19 @@ public final class EvidenceKeeper
 
     static final int MAX_TOTAL = 4_000;
 
-    boolean wants(Evidence found, boolean retired) {
+    boolean shouldStore(Evidence found, boolean retired) {
       int share = retired ? 2 : 1;
       return evidence.size() < MAX_TOTAL / share
           && offenders.getOrDefault(found.offender(), 0) < Evidence.MAX_PER_OFFENDER / share
-          && !essences.contains(found.essence());
+          && !essences.contains(found.deduplicationKey());
     }
 
-    State after(Offence offence) {
+    State withEvent(Offence offence) {
       Evidence found = offence.evidence();
       List<Evidence> all = new ArrayList<>(evidence);
       all.add(found);
       SortedSet<Bytes> known = new TreeSet<>(essences);
-      known.add(found.essence());
+      known.add(found.deduplicationKey());
       Map<PublicKey, Integer> counted = new TreeMap<>(offenders);
       counted.merge(found.offender(), 1, Integer::sum);
       return new State(List.copyOf(all), known, counted);
@@ -92,8 +92,8 @@ public final class EvidenceKeeper
    * Returns this actor's initial state, with no evidence, to which the events of its journal stream
    * are applied.
    */
-  public static Journaled<Offence, State> start(ChainKind kind) {
-    return Journaled.start(Streams.evidence(kind), State.EMPTY, State::after);
+  public static Journaled<Offence, State> initialState(ChainKind kind) {
+    return Journaled.initialState(Streams.evidence(kind), State.EMPTY, State::withEvent);
   }
 
   public static Behavior<Command> create(
@@ -109,7 +109,7 @@ public final class EvidenceKeeper
       ActorRef<Notification> node,
       SignatureVerifier verifier,
       Journaling journaling) {
-    super(start(kind), journaling);
+    super(initialState(kind), journaling);
 
     this.kind = kind;
     this.node = node;
@@ -121,34 +121,34 @@ public final class EvidenceKeeper
       Journaled<Offence, State> journal, Command command) {
     return switch (command) {
       case Keep(ChainId chain, Evidence found, boolean retired, long foundMillis) ->
-          journal.state().wants(found, retired)
+          journal.state().shouldStore(found, retired)
                   && chain.kind() == kind
-                  && found.proves(chain, verifier)
+                  && found.verify(chain, verifier)
               ? persistObserved(
                   journal,
-                  List.of(new Observed<>(new Offence(chain, bare(found)), foundMillis)),
-                  this::tell)
+                  List.of(new Observed<>(new Offence(chain, withoutPolka(found)), foundMillis)),
+                  this::publishEvidence)
               : Effect().none();
     };
   }
 
   /** Evidence is kept for ever. An attached polka proves nothing about it, and is far larger. */
-  private static Evidence bare(Evidence found) {
+  private static Evidence withoutPolka(Evidence found) {
     return found instanceof Evidence.DoubleProposal(SignedProposal first, SignedProposal second)
-        ? new Evidence.DoubleProposal(bare(first), bare(second))
+        ? new Evidence.DoubleProposal(withoutPolka(first), withoutPolka(second))
         : found;
   }
 
-  private static SignedProposal bare(SignedProposal signed) {
+  private static SignedProposal withoutPolka(SignedProposal signed) {
     return new SignedProposal(signed.proposal(), signed.signature(), Optional.empty());
   }
 
   @Override
-  protected void recovered(State state) {
-    tell(state);
+  protected void onRecovered(State state) {
+    publishEvidence(state);
   }
 
-  private void tell(State state) {
+  private void publishEvidence(State state) {
     node.tell(new Notification(kind, state.evidence()));
   }
 }

@@ -68,7 +68,7 @@ public record Freshness(State state, long ageMillis, long checkpointHeight) {
   }
 
   /** Returns the freshness of the same chain on a node that does not follow upgrades. */
-  public Freshness inArchive() {
+  public Freshness forArchiveNode() {
     return state == State.ENDED ? of(State.ARCHIVED) : this;
   }
 

@@ -37,19 +37,19 @@ final class FreshnessCheck {
   }
 
   /** Records the chain's height. Call it once a second. */
-  void sample(long height) {
+  void recordHeight(long height) {
     previousSample = lastSample;
     lastSample = height;
   }
 
   /** Judges the newest block. {@code ageMillis} is this node's clock minus its timestamp. */
-  Freshness of(long height, long ageMillis) {
+  Freshness evaluate(long height, long ageMillis) {
     return height == 0
         ? Freshness.of(State.EMPTY)
-        : new Freshness(state(height, ageMillis), ageMillis);
+        : new Freshness(classify(height, ageMillis), ageMillis);
   }
 
-  private State state(long height, long ageMillis) {
+  private State classify(long height, long ageMillis) {
     if (ageMillis > overdueMillis.getAsLong() + DELAY_MILLIS) {
       return State.OLD;
     }

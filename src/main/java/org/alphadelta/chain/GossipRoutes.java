@@ -49,35 +49,35 @@ final class GossipRoutes {
   }
 
   /** Sets whether this node's term has keys. Peers take a standby for an observer. */
-  void signs(boolean now) {
+  void setSigning(boolean now) {
     signs = now;
   }
 
-  void proposers(Committee committee) {
+  void setProposers(Committee committee) {
     proposes = committee::contains;
   }
 
   /** Returns whether a peer can get new transactions. Other peers would only send them back. */
   static boolean receivesGossip(PeerConnection peer) {
-    return peer.peerClass() != PeerClass.UNTRUSTED || !peer.sentryOf().isEmpty();
+    return peer.peerClass() != PeerClass.UNTRUSTED || !peer.guardedMembers().isEmpty();
   }
 
   /** Returns the recipients of each new transaction from this source, for the current peers. */
-  Function<SignedTransaction, List<PeerConnection>> fresh(Source source) {
-    if (isMember()) {
-      List<PeerConnection> all = ofMember(source);
+  Function<SignedTransaction, List<PeerConnection>> routeNew(Source source) {
+    if (isSeenAsMember()) {
+      List<PeerConnection> all = recipientsAsMember(source);
       return signed -> all;
     }
     if (isOtherMember(source)) {
       return signed -> List.of();
     }
-    List<PeerConnection> all = except(source, GossipRoutes::receivesGossip);
+    List<PeerConnection> all = peersExceptSource(source, GossipRoutes::receivesGossip);
     boolean isSentry = peers.stream().anyMatch(peer -> peer.isPrivatePeer() && isMember(peer));
     Map<PublicKey, List<PeerConnection>> ways =
-        ways(isSentry ? except(source, GossipRoutes::isMember) : all);
+        connectionsByProposer(isSentry ? peersExceptSource(source, GossipRoutes::isMember) : all);
     return signed ->
         signed.isTransfer() && !ways.isEmpty()
-            ? List.of(entry(signed.transaction().sender(), ways))
+            ? List.of(selectEntryPeer(signed.transaction().sender(), ways))
             : all;
   }
 
@@ -85,21 +85,21 @@ final class GossipRoutes {
    * Returns the recipients of one sender's overdue transactions, and moves the sender to its next
    * entry. Configured observers get them too, because they may know better members.
    */
-  List<PeerConnection> overdue(Source source, List<SignedTransaction> transactions) {
-    if (isMember()) {
-      return ofMember(source);
+  List<PeerConnection> rerouteOverdue(Source source, List<SignedTransaction> transactions) {
+    if (isSeenAsMember()) {
+      return recipientsAsMember(source);
     }
 
-    List<PeerConnection> all = except(source, GossipRoutes::receivesGossip);
-    Map<PublicKey, List<PeerConnection>> ways = ways(all);
+    List<PeerConnection> all = peersExceptSource(source, GossipRoutes::receivesGossip);
+    Map<PublicKey, List<PeerConnection>> ways = connectionsByProposer(all);
     if (ways.isEmpty() || !transactions.stream().allMatch(SignedTransaction::isTransfer)) {
       return all;
     }
     PublicKey sender = transactions.getFirst().transaction().sender();
     moves.put(sender, moves.get(sender).orElse(0) + 1);
-    PeerConnection entry = entry(sender, ways);
+    PeerConnection entry = selectEntryPeer(sender, ways);
     return all.stream()
-        .filter(peer -> peer.equals(entry) || (!isMember(peer) && peer.sentryOf().isEmpty()))
+        .filter(peer -> peer.equals(entry) || (!isMember(peer) && peer.guardedMembers().isEmpty()))
         .toList();
   }
 
@@ -107,7 +107,7 @@ final class GossipRoutes {
    * Returns whether some member may count this node as a member. That member would not forward this
    * node's transactions, whatever this node's own chain says about the committee.
    */
-  private boolean isMember() {
+  private boolean isSeenAsMember() {
     return signs
         && peers.stream()
             .anyMatch(
@@ -125,14 +125,14 @@ final class GossipRoutes {
   }
 
   /** Returns whether this node proposes a source's transactions, and need not pass them on. */
-  boolean endsHere(Source source) {
-    return isMember() && isOtherMember(source);
+  boolean isFinalHopFor(Source source) {
+    return isSeenAsMember() && isOtherMember(source);
   }
 
   /** Configured peers get a copy, so that a standby has the mempool when it takes over. */
-  private List<PeerConnection> ofMember(Source source) {
+  private List<PeerConnection> recipientsAsMember(Source source) {
     boolean entersHere = !isOtherMember(source);
-    return except(
+    return peersExceptSource(
         source,
         peer ->
             isMember(peer)
@@ -140,7 +140,7 @@ final class GossipRoutes {
                 : peer.peerClass() == PeerClass.PINNED && !peer.isOwnSentry());
   }
 
-  private List<PeerConnection> except(Source source, Predicate<PeerConnection> wanted) {
+  private List<PeerConnection> peersExceptSource(Source source, Predicate<PeerConnection> wanted) {
     return peers.stream()
         .filter(peer -> wanted.test(peer) && !peer.name().equals(source.name()))
         .toList();
@@ -150,12 +150,13 @@ final class GossipRoutes {
    * Returns the live connections that lead to each proposer: its own, or else those of its
    * sentries. A member counts once, so that it cannot attract more senders by naming many sentries.
    */
-  private Map<PublicKey, List<PeerConnection>> ways(List<PeerConnection> candidates) {
+  private Map<PublicKey, List<PeerConnection>> connectionsByProposer(
+      List<PeerConnection> candidates) {
     Map<PublicKey, List<PeerConnection>> ways = new HashMap<>();
     Map<PublicKey, List<PeerConnection>> direct = new HashMap<>();
     for (PeerConnection peer : candidates) {
       if (!peer.isLost()) {
-        peer.sentryOf()
+        peer.guardedMembers()
             .forEach(key -> ways.computeIfAbsent(key, first -> new ArrayList<>()).add(peer));
         peer.memberKeys().forEach(key -> direct.put(key, List.of(peer)));
       }
@@ -169,16 +170,17 @@ final class GossipRoutes {
    * Ranks the members by rendezvous hashing. All observers then agree on a sender's entry, which
    * keeps its transfers in order, and a member that comes or goes moves only its own senders.
    */
-  private PeerConnection entry(PublicKey sender, Map<PublicKey, List<PeerConnection>> ways) {
+  private PeerConnection selectEntryPeer(
+      PublicKey sender, Map<PublicKey, List<PeerConnection>> ways) {
     Map<Hash, List<PeerConnection>> ranked = new TreeMap<>();
-    ways.forEach((member, through) -> ranked.put(rank(sender, member), through));
+    ways.forEach((member, through) -> ranked.put(rendezvousHash(sender, member), through));
     int moved = moves.get(sender).orElse(0);
     List<PeerConnection> through =
         List.copyOf(ranked.values()).get(Math.floorMod(moved, ranked.size()));
     return through.get(Math.floorMod(sender.hashCode() + moved / ranked.size(), through.size()));
   }
 
-  private static Hash rank(PublicKey sender, PublicKey member) {
+  private static Hash rendezvousHash(PublicKey sender, PublicKey member) {
     return Sha256.plain(sender.bytes(), member.bytes());
   }
 }

@@ -54,53 +54,53 @@ final class GossipSender {
     this.routes = new GossipRoutes(connections.values());
   }
 
-  void opened(PeerConnection connection) {
+  void onPeerConnected(PeerConnection connection) {
     connections.put(connection.name(), connection);
   }
 
-  void closed(PeerConnection connection) {
+  void onPeerDisconnected(PeerConnection connection) {
     connections.remove(connection.name(), connection);
     unread.remove(connection);
     fresh.remove(connection);
   }
 
-  void offerWritten(PeerConnection peer) {
+  void onOfferWritten(PeerConnection peer) {
     unread.remove(peer);
   }
 
-  void intervalEnded() {
+  void onIntervalEnded() {
     collecting = false;
-    gossipFresh();
+    flushNewTransactions();
   }
 
-  void onNews(Mempool.GossipNews news) {
+  void onMempoolUpdate(Mempool.GossipNews news) {
     switch (news) {
-      case Mempool.Fresh added -> collect(added);
-      case Mempool.Proposers(Committee committee) -> routes.proposers(committee);
+      case Mempool.Fresh added -> enqueueNew(added);
+      case Mempool.Proposers(Committee committee) -> routes.setProposers(committee);
       case Mempool.RoleChanged(boolean signs, List<TransactionTracker.Offer> offers) -> {
-        routes.signs(signs);
+        routes.setSigning(signs);
         connections.values().stream()
             .filter(GossipRoutes::receivesGossip)
-            .forEach(to -> offerBacklog(to, offers));
+            .forEach(to -> sendBacklog(to, offers));
       }
       case Mempool.Backlog(String peer, List<TransactionTracker.Offer> offers) ->
-          Optional.ofNullable(connections.get(peer)).ifPresent(to -> offerBacklog(to, offers));
-      case Mempool.Overdue(List<TransactionTracker.Offer> offers) -> offerAgain(offers);
+          Optional.ofNullable(connections.get(peer)).ifPresent(to -> sendBacklog(to, offers));
+      case Mempool.Overdue(List<TransactionTracker.Offer> offers) -> resendOverdue(offers);
     }
   }
 
   /** Sends a new peer the pending transactions that it would get if they were new. */
-  private void offerBacklog(PeerConnection peer, List<TransactionTracker.Offer> offers) {
+  private void sendBacklog(PeerConnection peer, List<TransactionTracker.Offer> offers) {
     Map<Source, Function<SignedTransaction, List<PeerConnection>>> bySource = new HashMap<>();
     List<SignedTransaction> missed = new ArrayList<>();
     for (TransactionTracker.Offer offer : offers) {
-      var route = bySource.computeIfAbsent(offer.from().orElse(Mempool.PORT), routes::fresh);
+      var route = bySource.computeIfAbsent(offer.from().orElse(Mempool.PORT), routes::routeNew);
       offer.transactions().stream()
           .filter(signed -> route.apply(signed).contains(peer))
           .forEach(missed::add);
     }
     if (!missed.isEmpty()) {
-      offer(peer, missed);
+      sendUnlessBusy(peer, missed);
     }
   }
 
@@ -108,24 +108,24 @@ final class GossipSender {
    * Gossips overdue transactions. If they have no route, an untrusted peer may be the only way to
    * the committee.
    */
-  private void offerAgain(List<TransactionTracker.Offer> offers) {
-    Optional<PeerConnection> lastResort = anyUntrusted();
+  private void resendOverdue(List<TransactionTracker.Offer> offers) {
+    Optional<PeerConnection> lastResort = pickRandomUntrustedPeer();
     Map<PeerConnection, List<SignedTransaction>> byPeer = new LinkedHashMap<>();
     for (TransactionTracker.Offer offer : offers) {
       Source source = offer.from().orElse(Mempool.PORT);
-      List<PeerConnection> peers = routes.overdue(source, offer.transactions());
-      if (peers.isEmpty() && !routes.endsHere(source)) {
+      List<PeerConnection> peers = routes.rerouteOverdue(source, offer.transactions());
+      if (peers.isEmpty() && !routes.isFinalHopFor(source)) {
         peers = lastResort.filter(peer -> !peer.name().equals(source.name())).stream().toList();
       }
       for (PeerConnection peer : peers) {
         byPeer.computeIfAbsent(peer, key -> new ArrayList<>()).addAll(offer.transactions());
       }
     }
-    byPeer.forEach(this::offer);
+    byPeer.forEach(this::sendUnlessBusy);
   }
 
   /** Picks at random, because a rotation could give one sender the same peer every time. */
-  private Optional<PeerConnection> anyUntrusted() {
+  private Optional<PeerConnection> pickRandomUntrustedPeer() {
     List<PeerConnection> untrusted =
         connections.values().stream().filter(peer -> !GossipRoutes.receivesGossip(peer)).toList();
     return untrusted.isEmpty()
@@ -133,7 +133,7 @@ final class GossipSender {
         : Optional.of(untrusted.get(ThreadLocalRandom.current().nextInt(untrusted.size())));
   }
 
-  private void offer(PeerConnection peer, List<SignedTransaction> transactions) {
+  private void sendUnlessBusy(PeerConnection peer, List<SignedTransaction> transactions) {
     if (unread.add(peer)) {
       List<TransactionGossip> frames = TransactionGossip.batches(transactions);
       frames.subList(0, frames.size() - 1).forEach(peer::send);
@@ -141,8 +141,8 @@ final class GossipSender {
     }
   }
 
-  private void collect(Mempool.Fresh news) {
-    var route = routes.fresh(news.source());
+  private void enqueueNew(Mempool.Fresh news) {
+    var route = routes.routeNew(news.source());
     boolean full = false;
     for (SignedTransaction signed : news.transactions()) {
       for (PeerConnection peer : route.apply(signed)) {
@@ -153,17 +153,17 @@ final class GossipSender {
     }
     gossipInterval = news.interval();
     if (news.urgent() || full || !collecting) {
-      gossipFresh();
+      flushNewTransactions();
     }
   }
 
-  private void gossipFresh() {
+  private void flushNewTransactions() {
     if (fresh.isEmpty()) {
       return;
     }
     if (!collecting) {
       collecting = true;
-      timer.after(gossipInterval, () -> relay.tell(new GossipDue()));
+      timer.schedule(gossipInterval, () -> relay.tell(new GossipDue()));
     }
     while (!fresh.isEmpty()) {
       // Equal lists hold the same objects, so comparing them is cheaper than hashing them.

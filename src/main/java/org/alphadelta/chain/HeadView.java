@@ -49,7 +49,7 @@ public interface HeadView extends LedgerView {
   }
 
   @Override
-  default Optional<SplitProof> split() {
+  default Optional<SplitProof> splitProof() {
     return head().split().isPresent() ? store().split() : Optional.empty();
   }
 
@@ -59,7 +59,7 @@ public interface HeadView extends LedgerView {
   }
 
   @Override
-  default List<CommitteeChange> changes(long from, int most) {
+  default List<CommitteeChange> committeeChanges(long from, int most) {
     return store().changes(from, most);
   }
 
@@ -90,8 +90,8 @@ public interface HeadView extends LedgerView {
   }
 
   @Override
-  default Optional<Bytes> encoded(long height) {
-    return height > head().height() ? Optional.empty() : store().encoded(height);
+  default Optional<Bytes> encodedBlock(long height) {
+    return height > head().height() ? Optional.empty() : store().encodedBlock(height);
   }
 
   @Override
@@ -100,8 +100,8 @@ public interface HeadView extends LedgerView {
   }
 
   @Override
-  default List<Hash> completions(Bytes prefix, int limit) {
-    return store().completions(prefix, limit);
+  default List<Hash> findHashesByPrefix(Bytes prefix, int limit) {
+    return store().findHashesByPrefix(prefix, limit);
   }
 
   @Override
@@ -120,7 +120,7 @@ public interface HeadView extends LedgerView {
   }
 
   @Override
-  default Optional<AncestorProof> prove(long height, long under) {
-    return under > height() ? Optional.empty() : store().prove(height, under);
+  default Optional<AncestorProof> proveAncestor(long height, long under) {
+    return under > height() ? Optional.empty() : store().proveAncestor(height, under);
   }
 }

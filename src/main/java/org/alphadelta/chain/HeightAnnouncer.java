@@ -52,10 +52,10 @@ final class HeightAnnouncer {
    * per {@link BlockFetcher#POLL_INTERVAL}, because they learn of new blocks through consensus
    * anyway. On a fast chain, this saves a third of the frames sent to them.
    */
-  void announceNew() {
+  void announceNewHeight() {
     advancedMillis = Optional.of(clock.millis());
     if (withheld || clock.millis() - announcedMillis >= BlockFetcher.POLL_INTERVAL.toMillis()) {
-      announce();
+      announceToAll();
     } else {
       unannounced = true;
       PeerConnection.broadcast(
@@ -65,28 +65,28 @@ final class HeightAnnouncer {
 
   void announceIfDue(ChainHead head) {
     boolean repeats = clock.millis() - announcedMillis >= REPEAT_MILLIS;
-    if ((repeats || withheld) && !awaitsBlock(head)) {
-      announce();
+    if ((repeats || withheld) && !canWaitForNextBlock(head)) {
+      announceToAll();
     } else if (unannounced) {
-      announce(sync.peers().stream().filter(HeightAnnouncer::isMember).toList());
+      announceTo(sync.peers().stream().filter(HeightAnnouncer::isMember).toList());
     } else if (repeats) {
-      announce(sync.peersNotAt(head.height()));
+      announceTo(sync.peersNotAt(head.height()));
       withheld = true;
     }
   }
 
-  private boolean awaitsBlock(ChainHead head) {
+  private boolean canWaitForNextBlock(ChainHead head) {
     long interval = ChainSettings.emptyBlockInterval(head.kind(), head.parameters()).toMillis();
     return advancedMillis
-        .filter(at -> StatusPace.awaitsBlock(head.kind(), interval, clock.millis() - at))
+        .filter(at -> StatusPace.canWaitForNextBlock(head.kind(), interval, clock.millis() - at))
         .isPresent();
   }
 
-  private void announce() {
-    announce(sync.peers());
+  private void announceToAll() {
+    announceTo(sync.peers());
   }
 
-  private void announce(Collection<PeerConnection> to) {
+  private void announceTo(Collection<PeerConnection> to) {
     announcedMillis = clock.millis();
     unannounced = false;
     withheld = false;

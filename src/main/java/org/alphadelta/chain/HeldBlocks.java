@@ -28,7 +28,7 @@ final class HeldBlocks implements ValueIdCheck {
   private final SequencedMap<Hash, Held> held = new LinkedHashMap<>();
 
   /** Keeps a block that matches its header. {@code body} is its encoding. */
-  void keep(Block block, Bytes body) {
+  void add(Block block, Bytes body) {
     held.putIfAbsent(block.hash(), new Held(block, body, new HashSet<>()));
     if (held.size() > MAX_BLOCKS) {
       held.pollFirstEntry();
@@ -36,28 +36,28 @@ final class HeldBlocks implements ValueIdCheck {
   }
 
   @Override
-  public boolean names(Hash value, Bytes body) {
+  public boolean matches(Hash value, Bytes body) {
     Held known = held.get(value);
     if (known != null) {
       return known.body().equals(body);
     }
-    Optional<Block> block = Block.named(value, body);
-    block.ifPresent(named -> keep(named, body));
+    Optional<Block> block = Block.decodeIfMatches(value, body);
+    block.ifPresent(named -> add(named, body));
     return block.isPresent();
   }
 
   @Override
-  public boolean namesSpare(Hash value, Bytes body) {
-    return Block.isNamed(value, body);
+  public boolean matchesUncached(Hash value, Bytes body) {
+    return Block.matchesHash(value, body);
   }
 
   /** Returns a block that the engine has accepted, and keeps it. */
-  Optional<Block> decode(Hash value, Bytes body) {
-    return names(value, body) ? get(value) : Optional.empty();
+  Optional<Block> decodeAndCache(Hash value, Bytes body) {
+    return matches(value, body) ? get(value) : Optional.empty();
   }
 
   /** Starts a height, and keeps only the blocks of the height before it. */
-  void start(long height) {
+  void startHeight(long height) {
     held.values().removeIf(one -> one.block().height() != height - 1);
   }
 
@@ -66,7 +66,7 @@ final class HeldBlocks implements ValueIdCheck {
   }
 
   /** Returns a block's transactions at a member's first request, and none after that. */
-  List<SignedTransaction> serve(Hash value, PublicKey member) {
+  List<SignedTransaction> serveTransactionsOnce(Hash value, PublicKey member) {
     Held known = held.get(value);
     return known != null && known.served().add(member) ? known.block().transactions() : List.of();
   }

@@ -35,39 +35,40 @@ final class InheritedTrees {
   private final Set<ChainKind> passedOn = EnumSet.noneOf(ChainKind.class);
 
   /** Returns the trees that this new head makes available. */
-  List<Tree> advanced(ChainKind kind, ChainLedger.View view) {
+  List<Tree> collectNewTrees(ChainKind kind, ChainLedger.View view) {
     views.put(kind, view);
     List<Tree> found = new ArrayList<>();
-    if (view.head().origin().inherited().isPresent()
+    if (view.head().origin().inheritedRoot().isPresent()
         && view.store() instanceof LevelBlockStore store) {
       boolean hasBlock = view.height() > 0;
-      once(hasBlock ? certified : begun, kind, () -> inherited(view.head(), store), found);
+      addOnce(
+          hasBlock ? certified : begun, kind, () -> readInheritedTree(view.head(), store), found);
     }
     views.forEach(
         (one, source) -> {
-          if (source.head().split().isPresent() && hasActivated()) {
-            once(passedOn, one, () -> passedOn(one), found);
+          if (source.head().split().isPresent() && hasAlphaSplit()) {
+            addOnce(passedOn, one, () -> readTreeForSuccessor(one), found);
           }
         });
     return found;
   }
 
-  private static void once(
+  private static void addOnce(
       Set<ChainKind> done, ChainKind kind, Supplier<Optional<Tree>> tree, List<Tree> found) {
     if (done.add(kind)) {
       tree.get().ifPresent(found::add);
     }
   }
 
-  private boolean hasActivated() {
-    return alpha().filter(view -> view.head().split().isPresent()).isPresent();
+  private boolean hasAlphaSplit() {
+    return alphaView().filter(view -> view.head().split().isPresent()).isPresent();
   }
 
-  private Optional<ChainLedger.View> alpha() {
+  private Optional<ChainLedger.View> alphaView() {
     return Optional.ofNullable(views.get(ChainKind.ALPHA));
   }
 
-  private static Optional<Tree> inherited(ChainHead head, LevelBlockStore store) {
+  private static Optional<Tree> readInheritedTree(ChainHead head, LevelBlockStore store) {
     Optional<Inheritance> best =
         store.firstBlockProof().map(Inheritance.class::cast).or(store::inheritance);
     return best.flatMap(
@@ -76,11 +77,12 @@ final class InheritedTrees {
   }
 
   /** Returns empty if the upgrade inherits nothing, or if this node began after the split. */
-  private Optional<Tree> passedOn(ChainKind kind) {
-    ChainLedger.View alpha = alpha().orElseThrow();
+  private Optional<Tree> readTreeForSuccessor(ChainKind kind) {
+    ChainLedger.View alpha = alphaView().orElseThrow();
     Optional<BlockStore> delta =
         Optional.ofNullable(views.get(ChainKind.DELTA)).map(ChainLedger.View::store);
-    Optional<ProposalTerms> upgrade = alpha.state().governance().approved().map(Proposal::terms);
+    Optional<ProposalTerms> upgrade =
+        alpha.state().governance().approvedProposal().map(Proposal::terms);
     if (upgrade.isEmpty() || !upgrade.get().alphaHeader().inherits()) {
       return Optional.empty();
     }

@@ -72,7 +72,7 @@ public interface LedgerView {
   }
 
   /** Returns the proofs of at most {@code most} validator changes, after skipping {@code from}. */
-  default List<CommitteeChange> changes(long from, int most) {
+  default List<CommitteeChange> committeeChanges(long from, int most) {
     return List.of();
   }
 
@@ -82,15 +82,16 @@ public interface LedgerView {
   }
 
   /** Returns the proof that an upgrade has changed the committee, or empty if none has. */
-  default Optional<SplitProof> split() {
+  default Optional<SplitProof> splitProof() {
     return Optional.empty();
   }
 
   /**
-   * Returns the height of the {@link #split}: Alpha's activation block, or Delta's closing block.
+   * Returns the height of the {@link #splitProof}: Alpha's activation block, or Delta's closing
+   * block.
    */
   default OptionalLong splitHeight() {
-    return split().stream().mapToLong(split -> split.header().height()).findAny();
+    return splitProof().stream().mapToLong(split -> split.header().height()).findAny();
   }
 
   /**
@@ -123,12 +124,12 @@ public interface LedgerView {
   Optional<CommittedBlock> block(Hash hash);
 
   /** Returns the block at a height if it has a certificate of its own. */
-  default Optional<CertifiedBlock> certified(long height) {
-    return block(height).flatMap(CommittedBlock::certified);
+  default Optional<CertifiedBlock> certifiedBlock(long height) {
+    return block(height).flatMap(CommittedBlock::toCertified);
   }
 
   /** Returns the canonical encoding of {@link #block(long)}. */
-  default Optional<Bytes> encoded(long height) {
+  default Optional<Bytes> encodedBlock(long height) {
     return block(height).map(CommittedBlock::canonical);
   }
 
@@ -143,7 +144,7 @@ public interface LedgerView {
    * Returns the block hashes and transaction ids that may begin with these bytes, at most {@code
    * limit}. Look each up to be sure.
    */
-  default List<Hash> completions(Bytes prefix, int limit) {
+  default List<Hash> findHashesByPrefix(Bytes prefix, int limit) {
     return List.of();
   }
 
@@ -166,7 +167,7 @@ public interface LedgerView {
    * Proves the block at a height under a later block. Returns empty if the first is pruned, or the
    * second is above {@link #height}.
    */
-  default Optional<AncestorProof> prove(long height, long under) {
+  default Optional<AncestorProof> proveAncestor(long height, long under) {
     return Optional.empty();
   }
 }

@@ -42,7 +42,7 @@ public record Liveness(
   }
 
   /** Returns the number of active committee members, including this validator. */
-  public int online() {
+  public int countOnline() {
     return committee - missing.size();
   }
 }

@@ -45,7 +45,7 @@ final class LivenessTracker {
     return List.copyOf(signers);
   }
 
-  void signed(Collection<PublicKey> members, long height, long millis) {
+  void recordSigners(Collection<PublicKey> members, long height, long millis) {
     Seen now = new Seen(height, millis);
     members.forEach(member -> seen.replace(member, now));
   }
@@ -53,7 +53,7 @@ final class LivenessTracker {
   /**
    * Returns the members that do not sign. {@code missing} are those that send this node nothing.
    */
-  List<PublicKey> notSigning(ChainMonitor.Sample now, List<Liveness.Missing> missing) {
+  List<PublicKey> detectNonSigners(ChainMonitor.Sample now, List<Liveness.Missing> missing) {
     List<PublicKey> members = now.committee().keys();
     seen.keySet().retainAll(Set.copyOf(members));
     Set<PublicKey> silent =

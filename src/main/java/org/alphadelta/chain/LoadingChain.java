@@ -14,7 +14,7 @@ record LoadingChain(CompletableFuture<OpenChain.Loaded> loading) {
   }
 
   /** Returns the opened store, or throws the exception that prevented opening it. */
-  OpenChain.Loaded get() {
+  OpenChain.Loaded awaitLoaded() {
     try {
       return loading.join();
     } catch (CompletionException failed) {

@@ -35,7 +35,7 @@ final class MemberClocks {
    * @param wallMillis this machine's wall clock now
    * @param ticksMillis this machine's monotonic clock now
    */
-  void announced(PublicKey member, long announcedMillis, long wallMillis, long ticksMillis) {
+  void recordClock(PublicKey member, long announcedMillis, long wallMillis, long ticksMillis) {
     long lag = LongMath.saturatedSubtract(ticksMillis, announcedMillis);
     Sample last = samples.get(member);
     if (last != null && announcedMillis >= last.announcedMillis()) {
@@ -50,7 +50,7 @@ final class MemberClocks {
             LongMath.saturatedAdd(wallMillis - ticksMillis, lag)));
   }
 
-  void left(PublicKey member) {
+  void removeMember(PublicKey member) {
     samples.remove(member);
   }
 
@@ -60,7 +60,7 @@ final class MemberClocks {
    * while the others are connected, hide one. The result is negative for a clock that is behind,
    * and empty if no member has announced its clock.
    */
-  Optional<Long> aheadMillis(Committee committee) {
+  Optional<Long> localClockAheadMillis(Committee committee) {
     samples.keySet().removeIf(member -> !committee.contains(member));
     List<Long> sorted = samples.values().stream().map(Sample::aheadMillis).sorted().toList();
     int witnesses = Math.max(committee.size() / 3, sorted.size() / 2) + 1;

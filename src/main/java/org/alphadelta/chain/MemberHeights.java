@@ -109,13 +109,13 @@ public final class MemberHeights {
     }
 
     /** Returns whether the next round would fail without this proposer, instead of waiting. */
-    private boolean awaitsProposalOf(ValidatorKeys validator) {
-      return includes(validator)
-          && Quorum.agreement(committee.size() - 1, committee.size())
+    private boolean wouldMissProposalOf(ValidatorKeys validator) {
+      return hasMember(validator)
+          && Quorum.isConsensusQuorum(committee.size() - 1, committee.size())
           && isKeyOf(validator, Proposers.ROTATING.proposer(stored + 1, 0, committee));
     }
 
-    private boolean includes(ValidatorKeys validator) {
+    private boolean hasMember(ValidatorKeys validator) {
       return validator.keyIn(committee).isPresent();
     }
 
@@ -135,13 +135,13 @@ public final class MemberHeights {
         }
       }
       return shortest == Long.MAX_VALUE
-              || Quorum.agreement(committee.size() - silent.size(), committee.size())
+              || Quorum.isConsensusQuorum(committee.size() - silent.size(), committee.size())
           ? Optional.empty()
           : Optional.of(new Silence(silent, committee.size() - 1, shortest));
     }
 
     /** Returns identities, because a validator can have different keys on Alpha and Delta. */
-    private Stream<ValidatorId> othersHeard(ValidatorKeys validator, long sinceMillis) {
+    private Stream<ValidatorId> othersActiveSince(ValidatorKeys validator, long sinceMillis) {
       return announced.entrySet().stream()
           .filter(one -> one.getValue().atMillis() >= sinceMillis)
           .map(Map.Entry::getKey)
@@ -165,7 +165,7 @@ public final class MemberHeights {
   }
 
   /** Forgets the votes and duties of the term that has ended. */
-  public synchronized void newTerm() {
+  public synchronized void resetForNewTerm() {
     owed.clear();
     hasNewVote = false;
     for (ChainHeights chain : chains.values()) {
@@ -175,7 +175,7 @@ public final class MemberHeights {
   }
 
   /** Returns for how long this node has had a block, or 0 if that is not its newest block. */
-  synchronized long ageMillis(ChainId id, long height) {
+  synchronized long headAgeMillis(ChainId id, long height) {
     ChainHeights chain = chains.get(id);
     return chain != null && chain.stored == height ? clock.millis() - chain.storedMillis : 0;
   }
@@ -184,7 +184,7 @@ public final class MemberHeights {
    * Records that this node has stored the block at a height. {@code next} is the committee of the
    * following height.
    */
-  public synchronized void stored(ChainId id, Committee next, long height) {
+  public synchronized void recordStoredBlock(ChainId id, Committee next, long height) {
     boolean opening = !chains.containsKey(id);
     ChainHeights chain = chains.computeIfAbsent(id, unknown -> new ChainHeights());
     if (!opening && !next.equals(chain.committee)) {
@@ -208,7 +208,7 @@ public final class MemberHeights {
   }
 
   /** Records the block interval of an open chain. */
-  synchronized void setInterval(ChainId id, long blockIntervalMillis) {
+  synchronized void setBlockInterval(ChainId id, long blockIntervalMillis) {
     if (id.kind() == ChainKind.ALPHA
         && chains.keySet().stream().noneMatch(o -> o.isLaterThan(id))) {
       alphaIntervalMillis = blockIntervalMillis;
@@ -216,7 +216,7 @@ public final class MemberHeights {
   }
 
   /** Records that a chain cannot open until this node has the accounts that it inherits. */
-  public synchronized void awaits(ChainId id) {
+  public synchronized void markWaitingForAccounts(ChainId id) {
     awaited.add(id);
   }
 
@@ -226,7 +226,7 @@ public final class MemberHeights {
   }
 
   /** Records the height that a validator has announced. */
-  public synchronized void heard(ChainId id, PublicKey member, long height) {
+  public synchronized void recordAnnouncedHeight(ChainId id, PublicKey member, long height) {
     ChainHeights chain = chains.get(id);
     if (chain != null && chain.committee.contains(member)) {
       chain.announced.put(member, new Announced(height, clock.millis()));
@@ -234,7 +234,7 @@ public final class MemberHeights {
   }
 
   /** Records that this node has sent a vote of its own. A repeated vote changes nothing. */
-  synchronized void voted(ChainId id, Position position) {
+  synchronized void recordOwnVote(ChainId id, Position position) {
     ChainHeights chain = chains.get(id);
     if (chain != null && position.compareTo(chain.voted) > 0) {
       chain.voted = position;
@@ -245,14 +245,14 @@ public final class MemberHeights {
   }
 
   /** Records the height through which this node need not vote, and {@link Duty#dueMillis}. */
-  synchronized void owes(ChainId id, long excusedThrough, long dueMillis) {
+  synchronized void setVotingDuty(ChainId id, long excusedThrough, long dueMillis) {
     owed.put(id, new Owed(excusedThrough, dueMillis));
   }
 
   /** Returns this node's duties on the newest chains. Only the holder of a seat has any. */
   public synchronized Map<ChainId, Duty> duties() {
     Map<ChainId, Duty> duties = new LinkedHashMap<>();
-    newest()
+    newestChains()
         .forEach(
             (id, chain) -> {
               Owed next = owed.get(id);
@@ -264,7 +264,7 @@ public final class MemberHeights {
     return duties;
   }
 
-  public synchronized Map<ChainId, Voted> votes() {
+  public synchronized Map<ChainId, Voted> votedHeightRanges() {
     return ImmutableMap.copyOf(
         Maps.transformValues(
             Maps.filterValues(chains, chain -> chain.votes > 0),
@@ -275,7 +275,7 @@ public final class MemberHeights {
   public synchronized Map<ChainId, Long> heightsAsMember(ValidatorKeys validator) {
     return ImmutableMap.copyOf(
         Maps.transformValues(
-            Maps.filterValues(newest(), chain -> chain.includes(validator)),
+            Maps.filterValues(newestChains(), chain -> chain.hasMember(validator)),
             chain -> chain.stored));
   }
 
@@ -287,7 +287,7 @@ public final class MemberHeights {
   }
 
   /** Returns the height of each open chain. */
-  public synchronized Map<ChainId, Long> heights() {
+  public synchronized Map<ChainId, Long> storedHeights() {
     Map<ChainId, Long> heights = new LinkedHashMap<>();
     chains.forEach((id, chain) -> heights.put(id, chain.stored));
     return heights;
@@ -297,16 +297,19 @@ public final class MemberHeights {
    * Returns how many other validators have recently announced their height on the chains whose
    * committee includes {@code validator}. Returns empty if no such chain is open.
    */
-  public synchronized Optional<Integer> hears(ValidatorKeys validator) {
+  public synchronized Optional<Integer> countActiveValidators(ValidatorKeys validator) {
     List<ChainHeights> own =
-        chains.values().stream().filter(chain -> chain.includes(validator)).toList();
-    return own.isEmpty() ? Optional.empty() : Optional.of(heardOn(own, validator, SILENCE));
+        chains.values().stream().filter(chain -> chain.hasMember(validator)).toList();
+    return own.isEmpty() ? Optional.empty() : Optional.of(countActiveOn(own, validator, SILENCE));
   }
 
-  private int heardOn(List<ChainHeights> some, ValidatorKeys validator, Duration silence) {
+  private int countActiveOn(List<ChainHeights> some, ValidatorKeys validator, Duration silence) {
     long since = clock.millis() - silence.toMillis();
     return (int)
-        some.stream().flatMap(chain -> chain.othersHeard(validator, since)).distinct().count();
+        some.stream()
+            .flatMap(chain -> chain.othersActiveSince(validator, since))
+            .distinct()
+            .count();
   }
 
   /**
@@ -325,7 +328,7 @@ public final class MemberHeights {
         .anyMatch(id -> !chains.containsKey(id) && signing.containsKey(id.genesis()))) {
       return Optional.of("it waits for the accounts of the new chains");
     }
-    for (Map.Entry<ChainId, ChainHeights> newest : newest().entrySet()) {
+    for (Map.Entry<ChainId, ChainHeights> newest : newestChains().entrySet()) {
       ChainHeights chain = newest.getValue();
       long behind = signing.getOrDefault(newest.getKey().genesis(), 0L) - chain.stored;
       // The newest block may still be on its way, and the database holds it for the next signer.
@@ -333,16 +336,17 @@ public final class MemberHeights {
         return Optional.of("it is behind on " + newest.getKey().kind());
       }
     }
-    return isolation(validator);
+    return describeIsolation(validator);
   }
 
   /** Returns a sentence if this node is connected to too few validators for a quorum. */
-  public synchronized Optional<String> isolation(ValidatorKeys validator) {
-    for (Map.Entry<ChainId, ChainHeights> newest : newest().entrySet()) {
+  public synchronized Optional<String> describeIsolation(ValidatorKeys validator) {
+    for (Map.Entry<ChainId, ChainHeights> newest : newestChains().entrySet()) {
       ChainHeights chain = newest.getValue();
       Duration silence = newest.getKey().kind() == ChainKind.ALPHA ? SILENCE : DELTA_SILENCE;
-      int heard = heardOn(List.of(chain), validator, silence);
-      if (chain.includes(validator) && !Quorum.agreement(heard + 1, chain.committee.size())) {
+      int heard = countActiveOn(List.of(chain), validator, silence);
+      if (chain.hasMember(validator)
+          && !Quorum.isConsensusQuorum(heard + 1, chain.committee.size())) {
         return Optional.of(
             "it hears " + heard + " of the " + (chain.committee.size() - 1) + " other validators");
       }
@@ -355,8 +359,9 @@ public final class MemberHeights {
    * empty if none of the silent validators was ever heard there, as just after a start.
    */
   public synchronized Optional<Silence> findSilence(ValidatorKeys validator) {
-    return newest().entrySet().stream()
-        .filter(one -> one.getKey().kind() == ChainKind.ALPHA && one.getValue().includes(validator))
+    return newestChains().entrySet().stream()
+        .filter(
+            one -> one.getKey().kind() == ChainKind.ALPHA && one.getValue().hasMember(validator))
         .findFirst()
         .flatMap(alpha -> alpha.getValue().findSilence(validator, clock.millis()));
   }
@@ -381,11 +386,11 @@ public final class MemberHeights {
 
   /** Returns the committees of the next heights of the newest chains. */
   public synchronized List<Committee> committees() {
-    return newest().values().stream().map(chain -> chain.committee).toList();
+    return newestChains().values().stream().map(chain -> chain.committee).toList();
   }
 
   /** Returns the open chains that no other open chain has replaced in an upgrade. */
-  private Map<ChainId, ChainHeights> newest() {
+  private Map<ChainId, ChainHeights> newestChains() {
     Map<ChainId, ChainHeights> newest = new LinkedHashMap<>(chains);
     newest.keySet().removeIf(id -> chains.keySet().stream().anyMatch(o -> o.isLaterThan(id)));
     return newest;
@@ -400,10 +405,10 @@ public final class MemberHeights {
    * the one after the Alpha block. It skips a pause after which the validator must propose, because
    * a new signer starts its height late.
    */
-  public synchronized boolean isLull(ValidatorKeys validator) {
+  public synchronized boolean isGoodTimeForHandover(ValidatorKeys validator) {
     long now = clock.millis();
     Map<ChainId, ChainHeights> running =
-        Maps.filterValues(newest(), chain -> !chain.isStalled(now));
+        Maps.filterValues(newestChains(), chain -> !chain.isStalled(now));
     return running.values().stream()
         .max(Comparator.comparingLong(chain -> chain.storedMillis))
         .map(
@@ -412,20 +417,20 @@ public final class MemberHeights {
                     && running.entrySet().stream()
                         .allMatch(
                             chain ->
-                                leavesTime(
+                                leavesTimeForHandover(
                                     chain.getKey().kind(), chain.getValue(), last, validator)))
         .orElse(true);
   }
 
-  private static boolean leavesTime(
+  private static boolean leavesTimeForHandover(
       ChainKind kind, ChainHeights chain, ChainHeights last, ValidatorKeys validator) {
     return last.storedMillis - chain.storedMillis
             <= Objects.requireNonNull(MAX_OF_INTERVAL.get(kind)) * last.intervalMillis
-        && !chain.awaitsProposalOf(validator);
+        && !chain.wouldMissProposalOf(validator);
   }
 
   /** Replaces the action that runs when any chain has stored a block. It must not block. */
-  public synchronized void onStored(Runnable action) {
+  public synchronized void setBlockListener(Runnable action) {
     onStored = action;
   }
 }

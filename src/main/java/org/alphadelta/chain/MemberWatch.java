@@ -22,7 +22,7 @@ final class MemberWatch {
   private Optional<Basis> basis = Optional.empty();
 
   /** Takes a chain's newest head, and returns the members if they may have changed. */
-  Optional<Members> advanced(ChainHead head) {
+  Optional<Members> detectMemberChange(ChainHead head) {
     heads.put(head.kind(), head);
     ChainHead alpha = heads.get(ChainKind.ALPHA);
     if (alpha == null) {
@@ -35,8 +35,8 @@ final class MemberWatch {
             new Basis(
                 alpha.committees(),
                 delta.map(ChainHead::committees),
-                Members.incoming(alpha),
-                Members.haveGoneOn(alpha, delta)));
+                Members.findIncomingKey(alpha),
+                Members.areBothPastSplit(alpha, delta)));
     return basis.equals(before) ? Optional.empty() : Optional.of(Members.of(alpha, delta));
   }
 }

@@ -263,7 +263,7 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
       ActorRef<ChainLedger.Reported> reports) {
     super(context);
     this.environment = environment;
-    this.clock = environment.monotonic();
+    this.clock = environment.monotonicClock();
     this.timers = timers;
     this.reports = reports;
     this.timing = new ProposalTiming(clock, emptyBlockInterval);
@@ -283,18 +283,18 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   public Behavior<Command> onMessage(Command command) {
     switch (command) {
       case Screen(List<Batch> batches, ActorRef<Screened> replyTo) ->
-          replyTo.tell(new Screened(batches.stream().map(this::screen).toList()));
+          replyTo.tell(new Screened(batches.stream().map(this::runCheapChecks).toList()));
       case Add(Batch batch, Consumer<List<Check>> then) -> then.accept(add(batch));
-      case SignFor sign -> signFor(Optional.of(sign.term()));
+      case SignFor sign -> setSigningTerm(Optional.of(sign.term()));
       case StopSigning(Runnable then) -> {
         own.refuseAll();
-        signFor(Optional.empty());
+        setSigningTerm(Optional.empty());
         then.run();
       }
-      case Submit submit -> submit(submit);
-      case Gather gather -> gather(gather);
-      case Match match -> match(match);
-      case Advanced advanced -> advanced(advanced);
+      case Submit submit -> submitDraft(submit);
+      case Gather gather -> scheduleCandidates(gather);
+      case Match match -> matchCompactBlock(match);
+      case Advanced advanced -> onBlockCommitted(advanced);
       case Listen listen -> {
         listener = Optional.of(listen.listener());
         next.ifPresent(block -> listen.listener().tell(new Proposers(block.committee())));
@@ -302,36 +302,36 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
       }
       case SetEmptyBlockInterval(Duration duration) -> {
         timing.setEmptyBlockInterval(duration);
-        gathering.ifPresent(this::gather);
+        gathering.ifPresent(this::scheduleCandidates);
       }
-      case AlphaAdvanced alpha -> keepInStep();
-      case SignerDue due -> signOwn();
-      case GatherDue due -> deliver();
+      case AlphaAdvanced alpha -> alignWithAlphaBlock();
+      case SignerDue due -> signQueuedDrafts();
+      case GatherDue due -> sendCandidates();
       case Lookup(Hash id, ActorRef<Optional<TransactionFate>> replyTo) ->
           replyTo.tell(pool.flatMap(held -> held.fate(id)));
       case AskAvailable(PublicKey sender, ActorRef<Optional<Account>> replyTo) ->
-          replyTo.tell(pool.map(held -> held.available(sender)));
+          replyTo.tell(pool.map(held -> held.accountAfterPending(sender)));
       case Watch(TransactionWatch watch) ->
-          pool.ifPresentOrElse(held -> held.watch(watch), watch::end);
+          pool.ifPresentOrElse(held -> held.watch(watch), watch::endWait);
       case Unwatch(TransactionWatch watch) -> pool.ifPresent(held -> held.unwatch(watch));
-      case AskBacklog(Source peer) -> pool.ifPresent(held -> backlog(held, peer));
+      case AskBacklog(Source peer) -> pool.ifPresent(held -> sendBacklog(held, peer));
       case Leave leave -> {
         over = true;
-        pool.ifPresent(this::sweep);
+        pool.ifPresent(this::expireAndRegossip);
       }
-      case SweepDue due -> pool.ifPresent(this::sweep);
+      case SweepDue due -> pool.ifPresent(this::expireAndRegossip);
       case Retire(ChainId chain, OpenRelays relays) -> {
-        relays.retire(chain, pool.map(PendingTransactions::localDrops).orElse(List.of()));
+        relays.retireMempool(chain, pool.map(PendingTransactions::localDrops).orElse(List.of()));
         return Behaviors.stopped();
       }
     }
     return this;
   }
 
-  private void match(Match match) {
+  private void matchCompactBlock(Match match) {
     PartialBlock block =
         PartialBlock.of(match.compact(), pool.map(PendingTransactions::all).orElse(List.of()));
-    if (listener.isPresent() && !block.missing().isEmpty()) {
+    if (listener.isPresent() && !block.missingPositions().isEmpty()) {
       listener.get().tell(new Incomplete(block, match.replyTo()));
     } else {
       match.replyTo().tell(new Matched(block));
@@ -343,18 +343,18 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   }
 
   /** Returns whether this node signs for a member of the committee. A standby does not. */
-  private boolean proposes() {
-    return keys().flatMap(held -> held.in(next.orElseThrow().committee())).isPresent();
+  private boolean signsForCommitteeMember() {
+    return keys().flatMap(held -> held.findSignerIn(next.orElseThrow().committee())).isPresent();
   }
 
-  private void signFor(Optional<Term> now) {
+  private void setSigningTerm(Optional<Term> now) {
     boolean signed = keys().isPresent();
     term = now;
     pool.ifPresent(PendingTransactions::endTerm);
-    pool.ifPresent(held -> held.setProposes(proposes()));
+    pool.ifPresent(held -> held.setProposes(signsForCommitteeMember()));
     if (keys().isPresent()) {
       pool.orElseThrow().beginTerm(now.orElseThrow(), state.orElseThrow());
-      gathering.ifPresent(this::gather);
+      gathering.ifPresent(this::scheduleCandidates);
     }
     if (signed != keys().isPresent()) {
       announceRole();
@@ -362,37 +362,37 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   }
 
   private void announceRole() {
-    var offers = pool.map(Mempool::firstOffers).orElse(List.of());
+    var offers = pool.map(Mempool::backlogOffers).orElse(List.of());
     listener.ifPresent(to -> to.tell(new RoleChanged(keys().isPresent(), offers)));
   }
 
-  private static List<TransactionTracker.Offer> firstOffers(PendingTransactions held) {
-    return held.candidates().stream().limit(MAX_BACKLOG).map(held::asOffer).toList();
+  private static List<TransactionTracker.Offer> backlogOffers(PendingTransactions held) {
+    return held.selectBlockCandidates().stream().limit(MAX_BACKLOG).map(held::asOffer).toList();
   }
 
-  private void backlog(PendingTransactions held, Source peer) {
+  private void sendBacklog(PendingTransactions held, Source peer) {
     if (peer.share().validator().filter(key -> !backlogged.add(key)).isPresent()) {
       return;
     }
-    List<TransactionTracker.Offer> first = firstOffers(held);
+    List<TransactionTracker.Offer> first = backlogOffers(held);
     if (!first.isEmpty()) {
       listener.ifPresent(to -> to.tell(new Backlog(peer.name(), first)));
     }
   }
 
-  private void sweep(PendingTransactions held) {
+  private void expireAndRegossip(PendingTransactions held) {
     if (over) {
       held.dropAll(DropReasons.CHAIN_LEFT);
     }
-    held.expire();
-    held.findStuck(hasChainRoom(), minBlockInterval());
-    congestion.swept(held.credibleSize());
+    held.dropExpired();
+    held.updateStuckTransfers(hasSpareBlockCapacity(), minBlockInterval());
+    congestion.onExpiredDropped(held.credibleSize());
     backlogged.clear();
     reports.tell(
         new ChainLedger.Reported(
             next.orElseThrow().chain().kind(),
-            new ChainTrouble.PoolSwept(held.fullness().filter(this::isPassedOver))));
-    List<TransactionTracker.Offer> offers = held.offers();
+            new ChainTrouble.PoolSwept(held.fullness().filter(this::isIgnoredByProposers))));
+    List<TransactionTracker.Offer> offers = held.takeDueOffers();
     if (!offers.isEmpty()) {
       listener.ifPresent(to -> to.tell(new Overdue(offers)));
     }
@@ -401,7 +401,7 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
   /**
    * Returns whether the last block took less than a tenth of the transactions that it could have.
    */
-  private boolean isPassedOver(FullPool full) {
+  private boolean isIgnoredByProposers(FullPool full) {
     return 10 * included < Math.min(full.pending(), BlockLimits.MAX_TRANSACTIONS)
         && 10 * includedBytes < next.orElseThrow().parameters().maxBlockBytes();
   }
@@ -410,21 +410,23 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
    * Returns whether blocks come, and so many in a row had room that one was an honest proposer's.
    * Otherwise every transfer waits, and replacing old ones with new ones would help nobody.
    */
-  private boolean hasChainRoom() {
+  private boolean hasSpareBlockCapacity() {
     BlockContext block = next.orElseThrow();
-    return fullHeight < block.height() - 1 - block.committee().tolerates()
+    return fullHeight < block.height() - 1 - block.committee().toleratedFaults()
         && timing.lateness().compareTo(STALLED_AFTER) < 0;
   }
 
-  private List<Check> screen(Batch batch) {
+  private List<Check> runCheapChecks(Batch batch) {
     if (pool.isEmpty()) {
       return List.of();
     }
-    List<Check> checks = pool.get().screen(batch);
-    return proposes() ? congestion.screen(batch, checks, pool.get()) : checks;
+    List<Check> checks = pool.get().runCheapChecks(batch);
+    return signsForCommitteeMember()
+        ? congestion.refuseIfCongested(batch, checks, pool.get())
+        : checks;
   }
 
-  static boolean isPort(Source source) {
+  static boolean isFromHttpPort(Source source) {
     return source.equals(PORT) || source.equals(Source.LOCAL);
   }
 
@@ -432,7 +434,7 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
    * Converts the mempool's verdict on a transaction into the reply to the client that submitted it.
    * A transaction that the mempool already knows counts as accepted.
    */
-  static CommandResult result(SignedTransaction transaction, Check check) {
+  static CommandResult toCommandResult(SignedTransaction transaction, Check check) {
     return switch (check) {
       case Check.Applies applies -> new CommandResult.Accepted(transaction.id());
       case Check.Known known -> new CommandResult.Accepted(transaction.id());
@@ -440,20 +442,20 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
     };
   }
 
-  private void submit(Submit submit) {
+  private void submitDraft(Submit submit) {
     Optional<ValidatorKeys> keys = keys();
     if (keys.isEmpty()) {
       String why = "This node cannot sign: it has no validator key, or the chain is not open yet.";
       submit.replyTo().ifPresent(to -> to.tell(CommandResult.notReady(why)));
       return;
     }
-    if (own.submit(keys.get(), submit)) {
-      signOwn();
+    if (own.enqueueOrRefuse(keys.get(), submit)) {
+      signQueuedDrafts();
     }
   }
 
-  private void signOwn() {
-    if (own.proceed()) {
+  private void signQueuedDrafts() {
+    if (own.signQueuedDrafts()) {
       timers.startSingleTimer(new SignerDue(), Consensus.SIGNER_POLL);
     }
   }
@@ -470,29 +472,29 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
     }
 
     @Override
-    public Transaction complete(Signer sender, Draft draft) {
-      long sequence = pool.orElseThrow().available(sender.publicKey()).nextSequence();
+    public Transaction buildTransaction(Signer sender, Draft draft) {
+      long sequence = pool.orElseThrow().accountAfterPending(sender.publicKey()).nextSequence();
       return new Transaction(
           chain(), sender.publicKey(), draft.sequence().orElse(sequence), draft.payload());
     }
 
     @Override
-    public Optional<Bytes> context(Payload payload) {
+    public Optional<Bytes> signerContext(Payload payload) {
       return state.flatMap(now -> VoteContext.of(chain(), now, payload));
     }
 
     @Override
-    public Optional<SignedTransaction> last(PublicKey sender) {
-      return pool.orElseThrow().last(sender);
+    public Optional<SignedTransaction> findLastPending(PublicKey sender) {
+      return pool.orElseThrow().findLastPending(sender);
     }
 
     @Override
-    public Optional<CommandResult> add(SignedTransaction signed) {
+    public Optional<CommandResult> storeAndAdd(SignedTransaction signed) {
       PendingTransactions held = pool.orElseThrow();
       boolean clientsWaited = held.hasTransfersOfClients();
       Optional<Check> check = held.addOwn(signed);
       check.ifPresent(one -> onAdded(new Batch(List.of(signed), OWN), List.of(one), clientsWaited));
-      return check.map(one -> result(signed, one));
+      return check.map(one -> toCommandResult(signed, one));
     }
   }
 
@@ -515,10 +517,13 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
     }
     if (!fresh.isEmpty()) {
       if (!clientsWaited && held.hasTransfersOfClients()) {
-        congestion.firstArrived();
+        congestion.onFirstClientTransfer();
       }
-      announce(held.paced(fresh, batch.source()), batch.source(), held.size() == fresh.size());
-      gathering.ifPresent(this::gather);
+      gossipNewTransactions(
+          held.selectForImmediateGossip(fresh, batch.source()),
+          batch.source(),
+          held.size() == fresh.size());
+      gathering.ifPresent(this::scheduleCandidates);
     }
   }
 
@@ -527,7 +532,7 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
    * be waiting for them. That cannot be so with a minimum block interval: the relay holds them only
    * after it has just sent others, and the block that took those has started a longer pause.
    */
-  private void announce(List<SignedTransaction> fresh, Source source, boolean alone) {
+  private void gossipNewTransactions(List<SignedTransaction> fresh, Source source, boolean alone) {
     Duration pause = minBlockInterval();
     Duration interval = GossipPace.interval(pause, timing.blockTime());
     if (!source.member() || source.equals(OWN)) {
@@ -545,11 +550,11 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
         ChainSettings.minBlockIntervalMillis(block.chain().kind(), block.parameters()));
   }
 
-  private void gather(Gather gather) {
+  private void scheduleCandidates(Gather gather) {
     gathering = Optional.of(gather);
-    Duration delay = timing.delay(pool.map(PendingTransactions::size).orElse(0));
+    Duration delay = timing.remainingWait(pool.map(PendingTransactions::size).orElse(0));
     if (delay.isZero() || !gather.mayWait()) {
-      deliver();
+      sendCandidates();
     } else {
       timers.startSingleTimer(new GatherDue(), delay);
     }
@@ -561,13 +566,14 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
    * pause of nearly a whole interval, in which another machine can take over without missing a
    * vote.
    */
-  private void keepInStep() {
-    if (term.flatMap(Term::tenure).isPresent() && next.filter(timing::isOutOfStep).isPresent()) {
-      deliver();
+  private void alignWithAlphaBlock() {
+    if (term.flatMap(Term::tenure).isPresent()
+        && next.filter(timing::isOutOfStepWithAlpha).isPresent()) {
+      sendCandidates();
     }
   }
 
-  private void deliver() {
+  private void sendCandidates() {
     gathering.ifPresent(
         g ->
             g.replyTo()
@@ -575,13 +581,13 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
                     new Gathered(
                         g.height(),
                         g.round(),
-                        pool.map(PendingTransactions::candidates).orElse(List.of()),
+                        pool.map(PendingTransactions::selectBlockCandidates).orElse(List.of()),
                         recent.ids(clock.millis()))));
     gathering = Optional.empty();
     timers.cancel(new GatherDue());
   }
 
-  private void advanced(Advanced advanced) {
+  private void onBlockCommitted(Advanced advanced) {
     if (next.filter(now -> now.height() >= advanced.next().height()).isPresent()) {
       return;
     }
@@ -598,10 +604,10 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
     }
     next = Optional.of(advanced.next());
     state = Optional.of(advanced.state());
-    timing.advanced(resumed);
+    timing.onBlockCommitted(resumed);
     gathering = gathering.filter(g -> g.height() >= advanced.next().height());
     pool.ifPresentOrElse(
-        held -> held.advance(advanced.state(), advanced.next(), advanced.included()),
+        held -> held.onBlockCommitted(advanced.state(), advanced.next(), advanced.included()),
         () ->
             pool =
                 Optional.of(
@@ -617,9 +623,9 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
         || 10 * included > 9 * BlockLimits.MAX_TRANSACTIONS) {
       fullHeight = advanced.next().height() - 1;
     }
-    pool.orElseThrow().setProposes(proposes());
+    pool.orElseThrow().setProposes(signsForCommitteeMember());
     int left = pool.orElseThrow().size();
-    congestion.advanced(included, pool.orElseThrow().credibleSize(), minBlockInterval());
+    congestion.onBlockCommitted(included, pool.orElseThrow().credibleSize(), minBlockInterval());
     timing.observeLoad(included, left);
   }
 }

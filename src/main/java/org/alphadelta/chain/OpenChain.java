@@ -92,18 +92,18 @@ record OpenChain(
       ActorRef<Consensus.Notification> consensusListener,
       ActorRef<ChainLedger.Notification> ledgers) {
 
-    OpenChain alpha() {
+    OpenChain openAlpha() {
 
       Loaded loaded = load(ChainKind.ALPHA, Optional.empty());
-      return closingAtFailure(loaded.store(), () -> run(loaded));
+      return runOrCloseStore(loaded.store(), () -> startActors(loaded));
     }
 
     /** Returns whether the accounts with which a chain starts are on disk. */
     boolean hasAccounts(ChainKind kind) {
-      return !pair.of(kind).header().inherits() || stores().canOpen(pair.id(), kind);
+      return !pair.of(kind).header().inherits() || inheritedStores().canOpen(pair.id(), kind);
     }
 
-    private InheritedStores stores() {
+    private InheritedStores inheritedStores() {
       return new InheritedStores(environment.node().disk(), environment.node().home());
     }
 
@@ -119,13 +119,13 @@ record OpenChain(
     }
 
     private Loaded load(ChainKind kind, Optional<OpenChain> above) {
-      try (Underway opening = Underway.longWork("the opening of a chain")) {
+      try (Underway opening = Underway.beginLongWork("the opening of a chain")) {
         return openStore(kind, above);
       }
     }
 
     private Loaded openStore(ChainKind kind, Optional<OpenChain> above) {
-      stores().prepare(pair, kind, above.map(OpenChain::store));
+      inheritedStores().prepareDirectory(pair, kind, above.map(OpenChain::store));
       LevelBlockStore store =
           LevelBlockStore.open(
               environment.node().disk(),
@@ -133,12 +133,12 @@ record OpenChain(
               environment.settings().retention(),
               damage -> ledgers.tell(new ChainLedger.Damaged(String.valueOf(damage.getMessage()))));
       SnapshotFiles files = new SnapshotFiles(environment.node().disk(), environment.node().home());
-      ChainOrigin origin = new ChainStart(store, files).open(pair.id(), pair.of(kind));
+      ChainOrigin origin = new ChainStart(store, files).openOrInitialize(pair.id(), pair.of(kind));
       StoredAlphaView alpha =
           above
               .map(chain -> new StoredAlphaView(chain.origin(), chain.store()))
               .orElseGet(() -> new StoredAlphaView(origin, store));
-      return closingAtFailure(
+      return runOrCloseStore(
           store, () -> new Loaded(store, ChainHead.restore(origin, store), alpha));
     }
 
@@ -146,7 +146,7 @@ record OpenChain(
      * Runs {@code opening}, and closes the block store if {@code opening} throws. A store that
      * stayed open could not be reopened by this process.
      */
-    private static <T> T closingAtFailure(LevelBlockStore store, Supplier<T> opening) {
+    private static <T> T runOrCloseStore(LevelBlockStore store, Supplier<T> opening) {
       try {
         return opening.get();
       } catch (RuntimeException e) {
@@ -156,13 +156,13 @@ record OpenChain(
     }
 
     /** Starts the chain's actors. */
-    OpenChain run(Loaded loaded) {
+    OpenChain startActors(Loaded loaded) {
       ChainHead head = loaded.head();
       Genesis genesis = pair.of(head.kind());
       pruneBacklog(loaded.store(), head.chain());
-      loaded.store().indexBacklog();
+      loaded.store().startIndexing();
       Consensus.Blocks blocks =
-          blocks(new StoredChain(genesis, head, loaded.store(), loaded.alpha()));
+          spawnLedgerAndMempool(new StoredChain(genesis, head, loaded.store(), loaded.alpha()));
       OpenChain chain =
           new OpenChain(
               loaded.store(),
@@ -174,14 +174,14 @@ record OpenChain(
                   head.kind(),
                   "adn-agreement-dispatcher"),
               blocks,
-              peerSide(head, loaded.store(), blocks));
+              spawnPeerActors(head, loaded.store(), blocks));
       environment.node().stores().add(head.chain(), loaded.store());
       return chain;
     }
 
     private void pruneBacklog(LevelBlockStore store, ChainId chain) {
 
-      store.pruneBacklog(
+      store.startPruning(
           () ->
               LogCode.STORAGE_PRUNED.log(
                   "{} has deleted its old blocks and freed their disk space", chain),
@@ -190,7 +190,7 @@ record OpenChain(
                   "{} stopped deleting old blocks: {}", chain, failure.getMessage()));
     }
 
-    private Consensus.Blocks blocks(StoredChain chain) {
+    private Consensus.Blocks spawnLedgerAndMempool(StoredChain chain) {
       ChainKind kind = chain.head().kind();
       Duration emptyBlockInterval =
           ChainSettings.emptyBlockInterval(kind, chain.head().parameters());
@@ -210,7 +210,8 @@ record OpenChain(
           environment.settings().heights());
     }
 
-    private PeerSide peerSide(ChainHead head, LevelBlockStore store, Consensus.Blocks blocks) {
+    private PeerSide spawnPeerActors(
+        ChainHead head, LevelBlockStore store, Consensus.Blocks blocks) {
       ChainKind kind = head.kind();
       return new PeerSide(
           spawn(
@@ -221,7 +222,7 @@ record OpenChain(
               "adn-serving-dispatcher"),
           spawn(
               BlockServer.Command.class,
-              BlockServer.create(kind, store, environment.monotonic()),
+              BlockServer.create(kind, store, environment.monotonicClock()),
               "server",
               kind,
               "adn-serving-dispatcher"),
@@ -242,7 +243,7 @@ record OpenChain(
       String full = name + "-" + kind.label();
       ActorRef<T> actor =
           parent.spawn(
-              Watchdog.watched(type, full, behavior),
+              Watchdog.watchActor(type, full, behavior),
               full,
               DispatcherSelector.fromConfig(dispatcher));
       parent.watch(actor);
@@ -250,22 +251,23 @@ record OpenChain(
     }
 
     /** Opens a term's engine. It may be called on any thread. */
-    Consensus.Setup consensus(OpenChain open, Term term) {
+    Consensus.Setup openEngine(OpenChain open, Term term) {
       NodeEnvironment signing = term.environment();
       ChainId chain = open.origin().chain();
-      Optional<ChainChannel> signer = channel(open, signing);
+      Optional<ChainChannel> signer = openSignerChannel(open, signing);
       FileSignState state = signState(chain, signing);
-      FileConsensusLog log = log(chain.kind(), signing);
+      FileConsensusLog log = openConsensusLog(chain.kind(), signing);
       var storage = new Engine.Storage(log, state, signer.map(SignerChannel.class::cast));
       ChainMetrics metrics = environment.node().metrics().chains();
       HeldBlocks held = new HeldBlocks();
       return new Consensus.Setup(
-          new Engine(config(pair.of(chain.kind())), storage, signing.verifier(), held, term.keys()),
+          new Engine(
+              engineConfig(pair.of(chain.kind())), storage, signing.verifier(), held, term.keys()),
           signer,
           open.blocks(),
           new Consensus.Bodies(held, new CompactSender(), metrics),
-          new SignatureTally(metrics, chain, environment::holds),
-          new RoundTimer(metrics, chain.kind(), environment.monotonic()),
+          new SignatureTally(metrics, chain, environment::holdsKey),
+          new RoundTimer(metrics, chain.kind(), environment.monotonicClock()),
           term.tenure().isPresent(),
           () -> {
             try {
@@ -277,12 +279,13 @@ record OpenChain(
     }
 
     /** Writes the terminal mark of a chain on which no engine runs, if it has a signing state. */
-    void mark(OpenChain open, Term term, long height) throws IOException, SafetyViolation {
+    void writeTerminalMark(OpenChain open, Term term, long height)
+        throws IOException, SafetyViolation {
       ChainId chain = open.origin().chain();
       FileSignState state = signState(chain, term.environment());
       try {
         if (term.keys().isPresent() && state.exists()) {
-          var signer = channel(open, term.environment()).map(SignerChannel.class::cast);
+          var signer = openSignerChannel(open, term.environment()).map(SignerChannel.class::cast);
           SigningOwner.of(chain, term.keys().get(), state, signer).stopAfter(height);
         }
       } finally {
@@ -290,12 +293,12 @@ record OpenChain(
       }
     }
 
-    private Optional<ChainChannel> channel(OpenChain open, NodeEnvironment signing) {
+    private Optional<ChainChannel> openSignerChannel(OpenChain open, NodeEnvironment signing) {
       return SignerChannels.of(signing.keys())
           .map(channels -> channels.open(open.origin(), environment.node().stores()::read));
     }
 
-    private EngineConfig config(Genesis genesis) {
+    private EngineConfig engineConfig(Genesis genesis) {
       ChainId chain = genesis.header().chain();
       return new EngineConfig(
           chain,
@@ -317,11 +320,11 @@ record OpenChain(
       return new FileSignState(signing.disk(), signing.home(), chain, validator);
     }
 
-    private FileConsensusLog log(ChainKind kind, NodeEnvironment signing) {
+    private FileConsensusLog openConsensusLog(ChainKind kind, NodeEnvironment signing) {
       Path path = signing.home().consensusLog(pair.id(), kind);
       try {
         FileConsensusLog log = FileConsensusLog.open(signing.disk(), path);
-        log.torn().ifPresent(torn -> LogCode.STORAGE_RECOVERED.log(torn.sentence()));
+        log.tornTail().ifPresent(torn -> LogCode.STORAGE_RECOVERED.log(torn.sentence()));
         return log;
       } catch (IOException e) {
         throw new UncheckedIOException("Cannot read the consensus log " + path, e);
@@ -330,7 +333,7 @@ record OpenChain(
   }
 
   /** Notifies the chain's actors of a new head. */
-  void advanced(ChainLedger.Advanced now) {
+  void notifyNewHead(ChainLedger.Advanced now) {
     ChainHead head = now.view().head();
     now.own().forEach(vote -> consensus.tell(new Consensus.OwnSeen(vote)));
     mempool().tell(new Mempool.Advanced(now.view().state(), now.next(), now.included()));
@@ -341,17 +344,17 @@ record OpenChain(
   }
 
   /** Notifies Delta's actors of a new final Alpha block, which Delta blocks may now reference. */
-  void alphaAdvanced() {
+  void notifyAlphaAdvanced() {
     ledger().tell(new ChainLedger.AlphaAdvanced());
     mempool().tell(new Mempool.AlphaAdvanced());
     peerSide.fetcher().tell(new BlockFetcher.AlphaAdvanced());
   }
 
   /**
-   * Stops all actors but the block server, and the mempool, which {@link PairWiring#rest} retires.
-   * {@code head} is the chain's last block.
+   * Stops all actors but the block server, and the mempool, which {@link
+   * PairWiring#serveBlocksOnly} retires. {@code head} is the chain's last block.
    */
-  void rest(ActorContext<?> parent, ChainHead head) {
+  void switchToServingOnly(ActorContext<?> parent, ChainHead head) {
     peerSide
         .server()
         .tell(
@@ -365,18 +368,20 @@ record OpenChain(
   }
 
   /** Returns the actors that work for a term. */
-  List<ActorRef<?>> termUsers() {
+  List<ActorRef<?>> actorsUsingTerm() {
     return List.of(consensus, ledger(), mempool());
   }
 
-  /** Makes each of the {@link #termUsers} let go of the term, and then call {@code released}. */
-  void release(Consumer<ActorRef<?>> released) {
+  /**
+   * Makes each of the {@link #actorsUsingTerm} let go of the term, and then call {@code released}.
+   */
+  void releaseTerm(Consumer<ActorRef<?>> released) {
     consensus.tell(new Consensus.End(() -> released.accept(consensus)));
     ledger().tell(new ChainLedger.StopSharing(() -> released.accept(ledger())));
     mempool().tell(new Mempool.StopSigning(() -> released.accept(mempool())));
   }
 
-  Recipient<?> server() {
+  Recipient<?> blockServerRecipient() {
     return Recipient.of(
         Destination.BLOCK_SERVER,
         origin.genesis().kind(),
@@ -389,7 +394,7 @@ record OpenChain(
     ChainKind kind = origin.genesis().kind();
     return List.of(
         Recipient.of(Destination.BLOCK_FETCHER, kind, peerSide.fetcher(), BlockFetcher.Event::new),
-        server(),
+        blockServerRecipient(),
         Recipient.of(Destination.MEMPOOL, kind, peerSide.relay(), TransactionRelay.Event::new),
         Recipient.of(Destination.CONSENSUS, kind, consensus, Consensus.Event::new));
   }

@@ -42,7 +42,7 @@ public final class OpenRelays {
     return Optional.ofNullable(mempools.get(chain));
   }
 
-  void register(ChainId chain, ActorRef<Mempool.Command> mempool) {
+  void registerMempool(ChainId chain, ActorRef<Mempool.Command> mempool) {
     mempools.put(chain, mempool);
   }
 
@@ -50,15 +50,15 @@ public final class OpenRelays {
    * Returns the actor that accepts transactions for a chain. Returns empty if the chain is unknown,
    * is not open yet, or has been left by this validator.
    */
-  public Optional<ActorRef<TransactionRelay.Command>> of(ChainId chain) {
+  public Optional<ActorRef<TransactionRelay.Command>> findRelay(ChainId chain) {
     return Optional.ofNullable(relays.get(chain));
   }
 
-  void open(ChainId chain, ActorRef<TransactionRelay.Command> relay) {
+  void registerRelay(ChainId chain, ActorRef<TransactionRelay.Command> relay) {
     relays.put(chain, relay);
   }
 
-  void close(ChainId chain) {
+  void unregisterRelay(ChainId chain) {
     relays.remove(chain);
   }
 
@@ -71,20 +71,20 @@ public final class OpenRelays {
    * Publishes a view after {@code telling} the node's actors of it. Meanwhile there is none,
    * because a client must be neither ahead of an actor nor behind what an actor has announced.
    */
-  void publish(LedgerView view, Runnable telling) {
+  void publishViewAfter(LedgerView view, Runnable telling) {
     views.remove(view.chain());
     telling.run();
     views.put(view.chain(), view);
   }
 
   /** Returns why a mempool that has stopped since dropped a client's transaction. */
-  public Optional<TransactionFate> dropped(ChainKind kind, Hash transaction) {
+  public Optional<TransactionFate> findRetiredDrop(ChainKind kind, Hash transaction) {
     return Optional.ofNullable(retired.get(kind))
         .flatMap(last -> Optional.ofNullable(last.drops().get(transaction)));
   }
 
   /** Replaces a stopping mempool by its drops. Only those of the latest generation are kept. */
-  void retire(ChainId chain, List<TransactionFate> drops) {
+  void retireMempool(ChainId chain, List<TransactionFate> drops) {
     retired.merge(
         chain.kind(),
         new Retired(chain, Maps.uniqueIndex(drops, TransactionFate::id)),

@@ -64,11 +64,11 @@ final class Outbox implements AutoCloseable {
   /** Returns what earlier terms have left pending or dropped, oldest first. Call it first. */
   List<TransactionFate> read() {
     try {
-      List<TransactionFate> fates = file.read(LogCode.STORAGE_MEMPOOL_DAMAGED::log);
+      List<TransactionFate> fates = file.readAndRepair(LogCode.STORAGE_MEMPOOL_DAMAGED::log);
       fates.forEach(fate -> ids.add(fate.id()));
       return fates;
     } catch (RuntimeException failure) {
-      fail(failure);
+      failTerm(failure);
       return List.of();
     }
   }
@@ -79,19 +79,19 @@ final class Outbox implements AutoCloseable {
    * @return false if the write has failed. The transaction must then not be sent. The next term may
    *     still find it, because a database can commit a write whose confirmation is lost.
    */
-  boolean store(TransactionFate.Pending signed) {
+  boolean tryStore(TransactionFate.Pending signed) {
     ids.add(signed.id());
-    return write(() -> file.append(List.of(signed)));
+    return tryWriteAndSync(() -> file.append(List.of(signed)));
   }
 
   /** Ends the records of the validator's transactions among these changes of the mempool. */
-  void update(List<TransactionFate> changes) {
+  void recordFinalFates(List<TransactionFate> changes) {
     List<TransactionFate> ended =
         changes.stream()
             .filter(fate -> !(fate instanceof TransactionFate.Pending) && ids.contains(fate.id()))
             .toList();
     if (!ended.isEmpty()) {
-      write(file.needsCompaction() ? this::compact : () -> file.append(ended));
+      tryWriteAndSync(file.needsCompaction() ? this::compact : () -> file.append(ended));
     }
   }
 
@@ -103,19 +103,19 @@ final class Outbox implements AutoCloseable {
     kept.forEach(fate -> ids.add(fate.id()));
   }
 
-  private boolean write(Runnable change) {
+  private boolean tryWriteAndSync(Runnable change) {
     if (!hasFailed) {
       try {
         change.run();
         file.sync();
       } catch (RuntimeException failure) {
-        fail(failure);
+        failTerm(failure);
       }
     }
     return !hasFailed;
   }
 
-  private void fail(RuntimeException failure) {
+  private void failTerm(RuntimeException failure) {
     hasFailed = true;
     failed.accept(Stop.of("outbox", failure));
   }

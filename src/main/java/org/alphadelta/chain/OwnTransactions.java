@@ -23,8 +23,8 @@ import org.alphadelta.runtime.CommandResult;
  * number after the one before. A local key signs at once. The answer of a remote signer is polled,
  * so that the mempool never waits for it.
  *
- * <p>A signature leaves this class only through {@link Pool#add}, which stores it in the {@link
- * Outbox} first.
+ * <p>A signature leaves this class only through {@link Pool#storeAndAdd}, which stores it in the
+ * {@link Outbox} first.
  */
 final class OwnTransactions {
   /** The most transactions that wait for a remote signer. */
@@ -42,16 +42,16 @@ final class OwnTransactions {
     Optional<Rejection> checkNonce(PublicKey sender, Bytes nonce);
 
     /** Returns the transaction for a draft, by default with the next sequence number. */
-    Transaction complete(Signer sender, Draft draft);
+    Transaction buildTransaction(Signer sender, Draft draft);
 
     /** Returns the chain state that a remote signer needs to understand the payload. */
-    Optional<Bytes> context(Payload payload);
+    Optional<Bytes> signerContext(Payload payload);
 
     /** Returns the sender's last pending transaction. */
-    Optional<SignedTransaction> last(PublicKey sender);
+    Optional<SignedTransaction> findLastPending(PublicKey sender);
 
     /** Stores and adds a transaction. Returns empty if it is unknown whether it was stored. */
-    Optional<CommandResult> add(SignedTransaction signed);
+    Optional<CommandResult> storeAndAdd(SignedTransaction signed);
   }
 
   private record Waiting(Signer signer, Mempool.Submit submit) {}
@@ -69,7 +69,7 @@ final class OwnTransactions {
   /**
    * Queues a draft, or replies with the reason against it. Returns false if the draft is invalid.
    */
-  boolean submit(ValidatorKeys keys, Mempool.Submit submit) {
+  boolean enqueueOrRefuse(ValidatorKeys keys, Mempool.Submit submit) {
     Draft draft = submit.draft();
     Optional<Signer> signer = keys.get(draft.sender().orElse(keys.current().publicKey()));
     Optional<Rejection> refusal =
@@ -121,7 +121,7 @@ final class OwnTransactions {
   }
 
   /** Signs what it can. Returns whether transactions still wait, and another call is needed. */
-  boolean proceed() {
+  boolean signQueuedDrafts() {
     while (!waiting.isEmpty()) {
       if (!tryToFinish(waiting.getFirst())) {
         return true;
@@ -140,9 +140,9 @@ final class OwnTransactions {
       return true;
     }
     try {
-      Optional<SignedTransaction> signed = sign(first.signer(), submit.draft());
+      Optional<SignedTransaction> signed = signOrPollSigner(first.signer(), submit.draft());
       // Without a result there is no reply, and the caller's timeout reports an unknown outcome.
-      signed.flatMap(pool::add).ifPresent(result -> reply(submit, result));
+      signed.flatMap(pool::storeAndAdd).ifPresent(result -> reply(submit, result));
       return signed.isPresent();
     } catch (SignerUnavailable away) {
       reply(submit, CommandResult.notReady(String.valueOf(away.getMessage())));
@@ -157,17 +157,17 @@ final class OwnTransactions {
   }
 
   /** Returns empty until a remote signer has answered. */
-  private Optional<SignedTransaction> sign(Signer signer, Draft draft) {
+  private Optional<SignedTransaction> signOrPollSigner(Signer signer, Draft draft) {
     if (sent.isEmpty()) {
-      Optional<SignedTransaction> repeated = pendingVote(signer, draft.payload());
+      Optional<SignedTransaction> repeated = findPendingVote(signer, draft.payload());
       if (repeated.isPresent()) {
         return repeated;
       }
-      Transaction transaction = pool.complete(signer, draft);
+      Transaction transaction = pool.buildTransaction(signer, draft);
       if (!(signer instanceof RemoteSigner remote)) {
         return Optional.of(SignedTransaction.sign(transaction, signer));
       }
-      Optional<Bytes> context = pool.context(draft.payload());
+      Optional<Bytes> context = pool.signerContext(draft.payload());
       sent =
           Optional.of(new Sent(transaction, remote.request(transaction.signingBytes(), context)));
     }
@@ -176,9 +176,10 @@ final class OwnTransactions {
   }
 
   /** A vote that is repeated while it is pending gets the same bytes, and no second signature. */
-  private Optional<SignedTransaction> pendingVote(Signer sender, Payload payload) {
+  private Optional<SignedTransaction> findPendingVote(Signer sender, Payload payload) {
     return payload instanceof Payload.CastVote || payload instanceof Payload.VoteOnChange
-        ? pool.last(sender.publicKey()).filter(last -> last.transaction().payload().equals(payload))
+        ? pool.findLastPending(sender.publicKey())
+            .filter(last -> last.transaction().payload().equals(payload))
         : Optional.empty();
   }
 

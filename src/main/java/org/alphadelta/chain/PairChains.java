@@ -31,9 +31,9 @@ final class PairChains {
     this.opener = opener;
     this.loaded = loaded;
     if (!opener.pair().alpha().header().inherits()) {
-      open.put(ChainKind.ALPHA, opener.alpha());
+      open.put(ChainKind.ALPHA, opener.openAlpha());
     }
-    load();
+    startLoadingNext();
   }
 
   OpenChain.Opener opener() {
@@ -49,7 +49,7 @@ final class PairChains {
         .orElseThrow(() -> new UnsafeState(kind + " of " + opener.pair().id() + " is not open"));
   }
 
-  Map<ChainKind, OpenChain> open() {
+  Map<ChainKind, OpenChain> runningChains() {
     return Collections.unmodifiableMap(open);
   }
 
@@ -58,7 +58,7 @@ final class PairChains {
     return open.containsKey(kind) || (kind == ChainKind.ALPHA && loading.containsKey(kind));
   }
 
-  void submit(ChainPair.Submit submit, boolean isResting) {
+  void submitDraft(ChainPair.Submit submit, boolean isResting) {
     find(submit.kind())
         .filter(chain -> !isResting)
         .ifPresentOrElse(
@@ -66,31 +66,31 @@ final class PairChains {
                 chain
                     .mempool()
                     .tell(new Mempool.Submit(submit.draft(), submit.deadline(), submit.replyTo())),
-            () -> submit.replyTo().ifPresent(to -> to.tell(notOpen(submit.kind()))));
+            () -> submit.replyTo().ifPresent(to -> to.tell(notOpenResult(submit.kind()))));
   }
 
-  void broadcast(ChainPair.Broadcast signed) {
+  void submitSigned(ChainPair.Broadcast signed) {
     ChainKind kind = signed.transaction().transaction().chain().kind();
     var submit =
         new TransactionRelay.Submit(signed.transaction(), signed.isLocal(), signed.replyTo());
     find(kind)
         .ifPresentOrElse(
             chain -> chain.peerSide().relay().tell(submit),
-            () -> signed.replyTo().tell(notOpen(kind)));
+            () -> signed.replyTo().tell(notOpenResult(kind)));
   }
 
-  private static CommandResult notOpen(ChainKind kind) {
+  private static CommandResult notOpenResult(ChainKind kind) {
     return CommandResult.notReady(
         "The " + kind + " chain is not open on this node yet. Try again later.");
   }
 
-  void wantDelta() {
+  void enableDelta() {
     wanted.add(ChainKind.DELTA);
-    load();
+    startLoadingNext();
   }
 
   /** Begins to load the next chain, if it is wanted and can open. */
-  void load() {
+  void startLoadingNext() {
     Optional<OpenChain> alpha = find(ChainKind.ALPHA);
     ChainKind kind = alpha.isEmpty() ? ChainKind.ALPHA : ChainKind.DELTA;
     if (wanted.contains(kind) && !loading.containsKey(kind) && opener.hasAccounts(kind)) {
@@ -101,18 +101,18 @@ final class PairChains {
   }
 
   /** Returns the proof with which a loaded store began. Throws what kept the store from loading. */
-  Optional<Inheritance> inheritance(ChainKind kind) {
-    return store(kind).store().inheritance();
+  Optional<Inheritance> inheritanceProof(ChainKind kind) {
+    return awaitLoaded(kind).store().inheritance();
   }
 
   /** Starts the actors of a loaded chain. */
-  void run(ChainKind kind) {
-    open.put(kind, opener.run(store(kind)));
-    load();
+  void startActors(ChainKind kind) {
+    open.put(kind, opener.startActors(awaitLoaded(kind)));
+    startLoadingNext();
   }
 
-  private OpenChain.Loaded store(ChainKind kind) {
-    return Objects.requireNonNull(loading.get(kind)).get();
+  private OpenChain.Loaded awaitLoaded(ChainKind kind) {
+    return Objects.requireNonNull(loading.get(kind)).awaitLoaded();
   }
 
   /** Closes the files, and first waits for one that is still loading. */

@@ -48,18 +48,18 @@ record PairLifecycle(
    * Returns the next command for consensus: start the next height if this validator is in its
    * committee, or stop signing if it has left the chain.
    */
-  Optional<Consensus.Command> next(ChainKind kind) {
+  Optional<Consensus.Command> nextConsensusCommand(ChainKind kind) {
     if (head(kind).isEmpty()) {
       return Optional.empty();
     }
     ChainHead head = head(kind).get();
-    if (departed(Optional.of(head))) {
+    if (hasLeftInUpgrade(Optional.of(head))) {
       return Optional.of(new Consensus.StopAfter(head.split().orElseThrow()));
     }
     if (!isMember(head)) {
-      return keys.flatMap(held -> removedAfter(head, held)).map(Consensus.StopAfter::new);
+      return keys.flatMap(held -> lastHeightIfRemoved(head, held)).map(Consensus.StopAfter::new);
     }
-    return gateOpen(kind, head)
+    return canProduceBlocks(kind, head)
         ? Optional.of(new Consensus.Start(head.nextHeight(), head.committee()))
         : Optional.empty();
   }
@@ -69,20 +69,20 @@ record PairLifecycle(
    * binds all keys for ever, so there is none while the validator holds a key that can still join,
    * or if it has rotated to a key that this node has not been given yet.
    */
-  private Optional<Long> removedAfter(ChainHead head, ValidatorKeys held) {
+  private Optional<Long> lastHeightIfRemoved(ChainHead head, ValidatorKeys held) {
     List<PublicKey> all = held.all().stream().map(Signer::publicKey).toList();
-    if (!all.stream().allMatch(head::departed)) {
+    if (!all.stream().allMatch(head::hasDeparted)) {
       return Optional.empty();
     }
     PublicKey newest = all.getLast();
     return alpha
-        .flatMap(chain -> chain.state().governance().changes().ended(newest))
+        .flatMap(chain -> chain.state().governance().changes().findExitChange(newest))
         .filter(end -> !(end.change() instanceof ValidatorChange.Rotate))
-        .map(end -> head.committees().leftAfter(newest).orElseThrow());
+        .map(end -> head.committees().lastHeightOf(newest).orElseThrow());
   }
 
   /** Returns the member to which this validator has rotated, if this node lacks that key. */
-  Optional<PublicKey> missingKey() {
+  Optional<PublicKey> findMissingRotatedKey() {
     if (keys.isEmpty() || alpha.isEmpty() || isMember(alpha.get())) {
       return Optional.empty();
     }
@@ -91,10 +91,10 @@ record PairLifecycle(
         .state()
         .governance()
         .changes()
-        .ended(keys.get().current().publicKey())
+        .findExitChange(keys.get().current().publicKey())
         .map(ChangeProposal::change)
         .filter(ValidatorChange.Rotate.class::isInstance)
-        .flatMap(ValidatorChange::incoming)
+        .flatMap(ValidatorChange::incomingApplication)
         .map(Application::key)
         .filter(alpha.get().committee()::contains);
   }
@@ -108,12 +108,12 @@ record PairLifecycle(
       return Optional.empty();
     }
     Optional<ChangeProposal> scheduled = alpha.get().state().governance().changes().scheduled();
-    if (scheduled.isEmpty() && alpha.get().committees().lastChange() == 0) {
+    if (scheduled.isEmpty() && alpha.get().committees().lastChangeHeight() == 0) {
       return Optional.empty();
     }
     SortedSet<PublicKey> joining = new TreeSet<>(alpha.get().committee().keys());
     scheduled
-        .flatMap(next -> next.change().incoming())
+        .flatMap(next -> next.change().incomingApplication())
         .map(Application::key)
         .ifPresent(joining::add);
     return Optional.of(
@@ -125,7 +125,7 @@ record PairLifecycle(
    * wait until Alpha has reached height {@code delta_min_alpha_blocks}; consensus rounds started
    * earlier would only time out.
    */
-  private boolean gateOpen(ChainKind kind, ChainHead head) {
+  private boolean canProduceBlocks(ChainKind kind, ChainHead head) {
     return kind == ChainKind.ALPHA
         || head.height() > 0
         || alpha
@@ -137,9 +137,10 @@ record PairLifecycle(
    * Returns the committee from which the next block is expected. It is empty if the chain has not
    * started, has ended, or this validator has left it.
    */
-  Committee awaited(ChainKind kind) {
+  Committee expectedCommittee(ChainKind kind) {
     return head(kind)
-        .filter(head -> !closed && !departed(Optional.of(head)) && gateOpen(kind, head))
+        .filter(
+            head -> !closed && !hasLeftInUpgrade(Optional.of(head)) && canProduceBlocks(kind, head))
         .map(ChainHead::committee)
         .orElse(Committee.EMPTY);
   }
@@ -160,17 +161,17 @@ record PairLifecycle(
 
   private boolean lacksClosingBlock(ChainHead head) {
     long anchored = head.anchor().orElseThrow().height();
-    return alpha.filter(chain -> chain.committees().lastChange() > anchored).isPresent();
+    return alpha.filter(chain -> chain.committees().lastChangeHeight() > anchored).isPresent();
   }
 
   /** Returns whether this validator has left Alpha through an upgrade. */
-  boolean leavesInUpgrade() {
-    return departed(alpha);
+  boolean hasLeftAlpha() {
+    return hasLeftInUpgrade(alpha);
   }
 
   /** Returns whether this validator has left both Alpha and Delta through an upgrade. */
-  boolean over() {
-    return departed(alpha) && departed(delta);
+  boolean hasLeftBothChains() {
+    return hasLeftInUpgrade(alpha) && hasLeftInUpgrade(delta);
   }
 
   Activity activity(ChainKind kind) {
@@ -178,24 +179,24 @@ record PairLifecycle(
       return Activity.ARCHIVED;
     }
     Optional<ChainHead> head = head(kind);
-    if (head.filter(ChainHead::concluded).isPresent() || departed(head)) {
+    if (head.filter(ChainHead::hasEnded).isPresent() || hasLeftInUpgrade(head)) {
       return Activity.STOPPED;
     }
-    if (kind == ChainKind.DELTA && departed(alpha)) {
+    if (kind == ChainKind.DELTA && hasLeftInUpgrade(alpha)) {
       return Activity.CLOSING;
     }
-    if (head.filter(open -> !gateOpen(kind, open)).isPresent()) {
+    if (head.filter(open -> !canProduceBlocks(kind, open)).isPresent()) {
       return Activity.WAITING;
     }
     return head.filter(this::isMember).isPresent() ? Activity.VALIDATING : Activity.FOLLOWING;
   }
 
   boolean isMember(ChainHead head) {
-    return keys.flatMap(held -> held.in(head.committee())).isPresent();
+    return keys.flatMap(held -> held.findSignerIn(head.committee())).isPresent();
   }
 
   /** Returns whether this validator has left a chain through an upgrade. */
-  private boolean departed(Optional<ChainHead> head) {
+  private boolean hasLeftInUpgrade(Optional<ChainHead> head) {
     return (leaving && head.filter(h -> h.split().isPresent()).isPresent())
         || keys.flatMap(held -> head.filter(h -> h.leftInUpgrade(held::holds))).isPresent();
   }

@@ -50,18 +50,18 @@ final class PairMonitor {
     this.environment = environment;
   }
 
-  void clockCompared(long aheadMillis) {
+  void onClockCompared(long aheadMillis) {
     clockAheadMillis = aheadMillis;
     environment
         .settings()
         .heights()
         .setClockWrong(Math.abs(aheadMillis) > BlockExecutor.MAX_DRIFT_MILLIS);
-    comparedMillis = environment.monotonic().millis();
+    comparedMillis = environment.monotonicClock().millis();
   }
 
   /** Returns how far this machine's clock is ahead of the members' clocks, or 0 if unknown. */
   private long clockAheadMillis() {
-    return environment.monotonic().millis() - comparedMillis > MAX_COMPARISON_AGE_MILLIS
+    return environment.monotonicClock().millis() - comparedMillis > MAX_COMPARISON_AGE_MILLIS
         ? 0
         : clockAheadMillis;
   }
@@ -71,12 +71,13 @@ final class PairMonitor {
   }
 
   /** Reports a chain's status. {@code rules} has the keys that may sign on that chain. */
-  void report(ChainLedger.View view, PairRules rules, Committee awaited, Optional<PairTerm> term) {
+  void reportStatus(
+      ChainLedger.View view, PairRules rules, Committee awaited, Optional<PairTerm> term) {
     ChainHead head = view.head();
     ChainKind kind = head.kind();
     RaisedWatermarks watermarks = term.map(PairTerm::watermarks).orElse(RaisedWatermarks.NONE);
     Activity activity = rules.activity(head, watermarks);
-    position(
+    publishPosition(
         new ChainPair.Advanced(
             rules.pair(),
             kind,
@@ -85,13 +86,13 @@ final class PairMonitor {
             activity,
             votedHeights.getOrDefault(kind, 0L),
             watermarks.withheldHeight(head.chain()),
-            watermarks.bar(head.chain()),
+            watermarks.findSigningBar(head.chain()),
             rules.state().isClosed() ? Liveness.IDLE : liveness.getOrDefault(kind, Liveness.IDLE),
             freshness(view, awaited, rules.hasEnded(kind)),
             clockAheadMillis(),
             trouble(kind),
             term.filter(now -> now.isReady(kind)).isPresent()),
-        environment.monotonic().millis());
+        environment.monotonicClock().millis());
     if (term.flatMap(now -> now.term().tenure()).isPresent()) {
       reportDuty(head, activity, awaited);
     }
@@ -101,19 +102,19 @@ final class PairMonitor {
    * Sends a chain's position to the node and changed members to the peers, and logs the chain's
    * summary if it is due.
    */
-  private void position(ChainPair.Advanced now, long nowMillis) {
+  private void publishPosition(ChainPair.Advanced now, long nowMillis) {
     links.node().tell(now);
     ChainHead head = now.view().head();
     members
-        .advanced(head)
+        .detectMemberChange(head)
         .ifPresent(changed -> links.peers().tell(new Peers.Follow(now.pair(), changed)));
     summaries
         .computeIfAbsent(now.kind(), kind -> new ChainSummary(nowMillis, head.height()))
-        .update(nowMillis, head.height(), now.round(), now.activity())
+        .summarizeIfDue(nowMillis, head.height(), now.round(), now.activity())
         .ifPresent(minute -> minute.log(head.chain(), now.activity(), head.committee().size()));
   }
 
-  void termEnded() {
+  void onTermEnded() {
     votedHeights.clear();
   }
 
@@ -126,9 +127,9 @@ final class PairMonitor {
   private Freshness freshness(ChainLedger.View view, Committee awaited, boolean hasEnded) {
     ChainHead head = view.head();
     if (environment.isUnproven(head)) {
-      return unproven(head);
+      return unprovenFreshness(head);
     }
-    if (head.concluded()) {
+    if (head.hasEnded()) {
       return Freshness.of(Freshness.State.ENDED);
     }
     if (hasEnded) {
@@ -136,14 +137,15 @@ final class PairMonitor {
     }
     return awaited.isEmpty()
         ? Freshness.of(Freshness.State.CURRENT) // Delta waits for Alpha's first blocks
-        : check(view).of(head.height(), environment.clock().millis() - head.timeMillis());
+        : freshnessCheckFor(view)
+            .evaluate(head.height(), environment.clock().millis() - head.timeMillis());
   }
 
-  private Freshness unproven(ChainHead head) {
+  private Freshness unprovenFreshness(ChainHead head) {
     long ageMillis = head.height() == 0 ? 0 : environment.clock().millis() - head.timeMillis();
     Trust trust = environment.node().trust().get();
     boolean isReplaced =
-        trust.line().certificates().stream()
+        trust.succession().certificates().stream()
             .anyMatch(
                 one -> UpgradeCertificates.source(one).chain(head.kind()).equals(head.chain()));
     Freshness.State state =
@@ -151,7 +153,7 @@ final class PairMonitor {
             head.kind(),
             isReplaced ? Freshness.State.BELOW_UPGRADE : Freshness.State.BELOW_CHECKPOINT);
     return trust
-        .checkpoint(head.chain(), head.nextHeight())
+        .findTrustedBlockFrom(head.chain(), head.nextHeight())
         .map(block -> new Freshness(state, ageMillis, block.height()))
         .orElse(new Freshness(Freshness.State.DISPUTED, ageMillis));
   }
@@ -162,18 +164,18 @@ final class PairMonitor {
   private void reportDuty(ChainHead head, Activity activity, Committee awaited) {
     MemberHeights heights = environment.settings().heights();
     boolean votes = activity == Activity.VALIDATING || activity == Activity.CLOSING;
-    if (votes && environment.selfIn(awaited).isPresent()) {
+    if (votes && environment.findOwnKeyIn(awaited).isPresent()) {
       Timeouts timeouts = environment.settings().timeouts(head.kind(), head.parameters());
       long silence = timeouts.betweenVotesMillis(Math.max(0, round(head.kind())));
       long interval = ChainSettings.emptyBlockInterval(head.kind(), head.parameters()).toMillis();
-      heights.owes(head.chain(), 0, Math.max(DUE_INTERVALS * interval, silence));
+      heights.setVotingDuty(head.chain(), 0, Math.max(DUE_INTERVALS * interval, silence));
     } else {
       // A holder that may have to vote later must keep up with the chain.
       boolean keepsUp =
           activity == Activity.WAITING
               || (!awaited.isEmpty()
                   && (activity == Activity.FOLLOWING || activity == Activity.BELOW_WATERMARK));
-      heights.owes(head.chain(), keepsUp ? head.height() : Long.MAX_VALUE, 0);
+      heights.setVotingDuty(head.chain(), keepsUp ? head.height() : Long.MAX_VALUE, 0);
     }
   }
 
@@ -181,30 +183,30 @@ final class PairMonitor {
     return troubles.getOrDefault(kind, ChainTrouble.NONE);
   }
 
-  void reported(ChainLedger.Reported now) {
+  void onTroubleReport(ChainLedger.Reported now) {
     troubles.put(now.kind(), trouble(now.kind()).with(now.report()));
   }
 
   /** The keys of chains that the node has left may have leaked, so their faults only stall them. */
-  static void ignored(GenesisPairId pair, String reason) {
+  static void logIgnoredFault(GenesisPairId pair, String reason) {
     LogCode.CHAIN_OLD_FAULT.log(
         "ignoring a fault of {}, which an upgrade has replaced: {}", pair, reason);
   }
 
-  void syncHeld(ChainLedger.SyncHeld now) {
+  void onSyncHeld(ChainLedger.SyncHeld now) {
     now.why().ifPresentOrElse(why -> held.put(now.kind(), why), () -> held.remove(now.kind()));
   }
 
   /** Notes the signers of a new block, and resets the round that is shown to 0. */
-  void advanced(ChainLedger.Advanced block) {
+  void onChainAdvanced(ChainLedger.Advanced block) {
     rounds.put(block.kind(), 0);
     Optional.ofNullable(summaries.get(block.kind()))
-        .ifPresent(summary -> summary.included(block.included().size()));
-    signed(block.view(), block.signers());
+        .ifPresent(summary -> summary.addTransactions(block.included().size()));
+    recordSigners(block.view(), block.signers());
   }
 
-  private void signed(ChainLedger.View view, Collection<PublicKey> members) {
-    monitor(view).signed(members, view.height(), environment.monotonic().millis());
+  private void recordSigners(ChainLedger.View view, Collection<PublicKey> members) {
+    monitorFor(view).recordSigners(members, view.height(), environment.monotonicClock().millis());
   }
 
   /**
@@ -213,7 +215,7 @@ final class PairMonitor {
    * @param answer the consensus actor's reply; empty if the poll timed out
    * @param awaited the committee that should produce the next block; empty if no block is expected
    */
-  void polled(
+  void onConsensusProgress(
       Optional<Consensus.Progress> answer,
       ChainLedger.View view,
       Committee awaited,
@@ -222,15 +224,15 @@ final class PairMonitor {
     ChainKind kind = view.head().chain().kind();
     rounds.put(kind, progress.round());
     answer.ifPresent(now -> votedHeights.put(kind, now.votedHeight()));
-    check(view).sample(view.height());
-    signed(view, progress.voters());
+    freshnessCheckFor(view).recordHeight(view.height());
+    recordSigners(view, progress.voters());
     Set<PublicKey> heard = new LinkedHashSet<>(progress.heard());
-    environment.selfIn(awaited).filter(self -> signs).ifPresent(heard::add);
+    environment.findOwnKeyIn(awaited).filter(self -> signs).ifPresent(heard::add);
     Liveness now =
-        monitor(view)
-            .take(
+        monitorFor(view)
+            .updateLiveness(
                 new ChainMonitor.Sample(
-                    environment.monotonic().millis(),
+                    environment.monotonicClock().millis(),
                     view.height(),
                     awaited,
                     Math.max(0, progress.round()),
@@ -240,7 +242,7 @@ final class PairMonitor {
     liveness.put(kind, now);
   }
 
-  private ChainMonitor monitor(ChainLedger.View view) {
+  private ChainMonitor monitorFor(ChainLedger.View view) {
     ChainHead head = view.head();
     Timeouts timeouts = environment.settings().timeouts(head.kind(), head.parameters());
     ChainMonitor monitor =
@@ -249,9 +251,9 @@ final class PairMonitor {
     return monitor;
   }
 
-  private FreshnessCheck check(ChainLedger.View view) {
+  private FreshnessCheck freshnessCheckFor(ChainLedger.View view) {
     return checks.computeIfAbsent(
         view.head().kind(),
-        kind -> new FreshnessCheck(monitor(view)::overdueMillis, view.height()));
+        kind -> new FreshnessCheck(monitorFor(view)::stallThresholdMillis, view.height()));
   }
 }

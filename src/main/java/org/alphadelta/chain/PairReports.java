@@ -43,7 +43,7 @@ final class PairReports {
    * Sends Alpha's current governance state to the governance actors. {@link RoutineBlocks} need not
    * be sent.
    */
-  void alphaAdvanced(ChainLedger.View alpha) {
+  void reportGovernanceState(ChainLedger.View alpha) {
     polls = 0;
     links.governance().accept(snapshots.at(alpha.head(), alpha.store()), submissions);
   }
@@ -52,10 +52,10 @@ final class PairReports {
    * Called once a second. If Alpha has had no news for {@link #REPEAT_POLLS} calls, sends its
    * governance state to the governance actors again.
    */
-  void alphaPolled(ChainLedger.View alpha) {
+  void repeatGovernanceIfDue(ChainLedger.View alpha) {
     polls++;
     if (polls >= REPEAT_POLLS) {
-      alphaAdvanced(alpha);
+      reportGovernanceState(alpha);
     }
   }
 
@@ -64,29 +64,32 @@ final class PairReports {
    * upgrade ({@code closed}), the report for Delta also names the last Delta block that this
    * validator had to vote on.
    */
-  void progress(ChainKind kind, ChainLedger.View view, boolean closed) {
-    tell(new UpgradeProtocol.ChainAdvanced(pair, kind, view.height(), view.headHash()));
+  void reportHead(ChainKind kind, ChainLedger.View view, boolean closed) {
+    sendToUpgradeActor(
+        new UpgradeProtocol.ChainAdvanced(pair, kind, view.height(), view.headHash()));
     if (closed && kind == ChainKind.DELTA) {
       // The chain may be past the closing block, and may have pruned it.
       long last = view.head().split().orElse(0);
-      tell(
+      sendToUpgradeActor(
           new UpgradeProtocol.DeltaClosed(
-              pair, last, last == 0 ? pair.delta() : view.split().orElseThrow().header().hash()));
+              pair,
+              last,
+              last == 0 ? pair.delta() : view.splitProof().orElseThrow().header().hash()));
     }
   }
 
   /** Tells the upgrade actor that this validator has left a Delta that it has not even opened. */
-  void skipDelta() {
-    tell(new UpgradeProtocol.DeltaClosed(pair, 0, pair.delta()));
+  void reportDeltaSkipped() {
+    sendToUpgradeActor(new UpgradeProtocol.DeltaClosed(pair, 0, pair.delta()));
   }
 
   /** Reports how far the local clock is ahead of another validator's clock. */
-  void clock(long aheadMillis) {
-    tell(new UpgradeProtocol.ClockCompared(pair, aheadMillis));
+  void reportClockOffset(long aheadMillis) {
+    sendToUpgradeActor(new UpgradeProtocol.ClockCompared(pair, aheadMillis));
   }
 
   /** Sends evidence of misbehaviour to the actor that journals it. */
-  void keep(Observed<Offence> found, boolean retired) {
+  void reportEvidence(Observed<Offence> found, boolean retired) {
     Offence offence = found.event();
     Optional.ofNullable(links.evidence().get(offence.chain().kind()))
         .ifPresent(
@@ -97,11 +100,11 @@ final class PairReports {
   }
 
   /** Asks for an upgrade that this validator carries out without a Yes. */
-  void follow(UpgradeCertificate upgrade) {
-    tell(new UpgradeProtocol.Activate(pair, upgrade, true));
+  void followUpgrade(UpgradeCertificate upgrade) {
+    sendToUpgradeActor(new UpgradeProtocol.Activate(pair, upgrade, true));
   }
 
-  private void tell(UpgradeProtocol.Command command) {
+  private void sendToUpgradeActor(UpgradeProtocol.Command command) {
     links.upgrade().ifPresent(upgrade -> upgrade.tell(command));
   }
 }

@@ -22,28 +22,29 @@ record PairRules(
 
   private boolean holds(Fact fact) {
     return switch (fact) {
-      case REPLACED -> isLeft() && lifecycle.alpha().isPresent() && lifecycle.delta().isPresent();
+      case REPLACED ->
+          isReplaced() && lifecycle.alpha().isPresent() && lifecycle.delta().isPresent();
       case STANDS_BY -> followPolicy.keys().isPresent() && lifecycle.keys().isEmpty();
       case ALPHA_SPLIT -> hasSplit(ChainKind.ALPHA);
-      case ALPHA_DEPARTED -> lifecycle.leavesInUpgrade();
-      case BOTH_DEPARTED -> lifecycle.over();
+      case ALPHA_DEPARTED -> lifecycle.hasLeftAlpha();
+      case BOTH_DEPARTED -> lifecycle.hasLeftBothChains();
       // An archive has no other chains, and goes on dialling the peers of these.
       case DELTA_ENDED -> !followPolicy.rule().isArchive() && hasEnded(ChainKind.DELTA);
     };
   }
 
   /** Returns whether the node runs later chains. */
-  boolean isLeft() {
-    return followPolicy.of(pair) == PairStatus.LEFT;
+  boolean isReplaced() {
+    return followPolicy.statusOf(pair) == PairStatus.LEFT;
   }
 
   /** Returns whether the node runs later chains, and its validator owes these nothing. */
   boolean isObsolete() {
-    return isLeft() && !state.isLeaving(facts());
+    return isReplaced() && !state.isLeaving(facts());
   }
 
   boolean endsAtSplit() {
-    return state.alphaLimit().isPresent()
+    return state.alphaTerminalMark().isPresent()
         || lifecycle.alpha().filter(alpha -> followPolicy.endsAtSplit(pair, alpha)).isPresent();
   }
 
@@ -56,41 +57,41 @@ record PairRules(
     return hasSplit(kind) && endsAtSplit();
   }
 
-  boolean stopsAt(ChainLedger.Contradicted fault) {
+  boolean isFatal(ChainLedger.Contradicted fault) {
     return lifecycle
         .head(fault.kind())
         .filter(head -> !fault.isAgainstPin())
         .map(head -> followPolicy.stopsAtInvalidBlock(pair, head))
-        .orElse(!isLeft());
+        .orElse(!isReplaced());
   }
 
-  Optional<Consensus.Command> next(ChainKind kind) {
+  Optional<Consensus.Command> nextConsensusCommand(ChainKind kind) {
     return lifecycle
-        .next(kind)
+        .nextConsensusCommand(kind)
         .filter(next -> !(next instanceof Consensus.Start && hasEnded(kind)));
   }
 
   /** Returns the terminal mark that an upgrade demands, even if the chain has not reached it. */
-  Optional<Consensus.StopAfter> earlyLimit(ChainKind kind) {
+  Optional<Consensus.StopAfter> earlyTerminalMark(ChainKind kind) {
     return kind == ChainKind.ALPHA
-        ? state.alphaLimit()
-        : lifecycle.delta().flatMap(state::deltaLimit);
+        ? state.alphaTerminalMark()
+        : lifecycle.delta().flatMap(state::deltaTerminalMark);
   }
 
   /** Returns the terminal mark that a chain's signing state must have by now. */
-  Optional<Consensus.StopAfter> limit(ChainKind kind) {
-    return next(kind)
+  Optional<Consensus.StopAfter> requiredTerminalMark(ChainKind kind) {
+    return nextConsensusCommand(kind)
         .filter(Consensus.StopAfter.class::isInstance)
         .map(Consensus.StopAfter.class::cast)
-        .or(() -> earlyLimit(kind));
+        .or(() -> earlyTerminalMark(kind));
   }
 
   /** Chains that a certificate proves to be further on are not stalled, even if this node is. */
-  Committee awaited(ChainKind kind) {
+  Committee expectedCommittee(ChainKind kind) {
     long height = lifecycle.alpha().map(ChainHead::height).orElse(0L);
     return state.lastAlphaHeight().orElse(0L) > height || hasEnded(kind) || isObsolete()
         ? Committee.EMPTY
-        : lifecycle.awaited(kind);
+        : lifecycle.expectedCommittee(kind);
   }
 
   Activity activity(ChainHead head, RaisedWatermarks watermarks) {
@@ -98,6 +99,6 @@ record PairRules(
       return Activity.ARCHIVED;
     }
     Activity activity = hasEnded(head.kind()) ? Activity.STOPPED : lifecycle.activity(head.kind());
-    return lifecycle.isMember(head) ? watermarks.activity(activity, head) : activity;
+    return lifecycle.isMember(head) ? watermarks.adjustActivity(activity, head) : activity;
   }
 }

@@ -71,24 +71,24 @@ record PairState(Life life, Duty duty, Optional<Long> lastAlphaHeight, boolean i
     DELTA_ENDED
   }
 
-  PairState attached() {
+  PairState withTermAttached() {
     return duty instanceof Detached ? with(life, new Attached()) : this;
   }
 
-  PairState detached() {
+  PairState withTermDetached() {
     return with(life, new Detached());
   }
 
-  PairState leaveAlpha(long height) {
+  PairState withLastAlphaHeight(long height) {
     return new PairState(life, duty, Optional.of(height), isClosedElsewhere);
   }
 
-  PairState closedElsewhere() {
+  PairState withClosedElsewhere() {
     return new PairState(life, duty, lastAlphaHeight, true);
   }
 
   /** Records that an upgrade's terminal mark is in a chain's signing state. */
-  PairState marked(ChainKind kind) {
+  PairState withTerminalMark(ChainKind kind) {
     return switch (duty) {
       case Detached detached -> this;
       case Attached attached -> with(life, new Leaving(Set.of(kind)));
@@ -153,12 +153,12 @@ record PairState(Life life, Duty duty, Optional<Long> lastAlphaHeight, boolean i
     };
   }
 
-  Optional<Consensus.StopAfter> alphaLimit() {
+  Optional<Consensus.StopAfter> alphaTerminalMark() {
     return lastAlphaHeight.map(Consensus.StopAfter::new);
   }
 
   /** Returns the limit for a validator that need not wait for the closing block, if it is one. */
-  Optional<Consensus.StopAfter> deltaLimit(ChainHead delta) {
+  Optional<Consensus.StopAfter> deltaTerminalMark(ChainHead delta) {
     return isClosedElsewhere && !hasLeft() && lastAlphaHeight.isPresent()
         ? Optional.of(new Consensus.StopAfter(delta.split().orElse(delta.nextHeight())))
         : Optional.empty();

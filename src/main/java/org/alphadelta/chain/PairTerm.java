@@ -101,10 +101,10 @@ final class PairTerm {
     term.failed().accept(why);
   }
 
-  void stopped(Consensus.SafetyStop stop, PairRules rules) {
+  void onSafetyStop(Consensus.SafetyStop stop, PairRules rules) {
     if (rules.isObsolete()) {
       halted.add(stop.kind());
-      PairMonitor.ignored(rules.pair(), stop.reason());
+      PairMonitor.logIgnoredFault(rules.pair(), stop.reason());
     } else {
       PublicText why =
           stop.isOfStorage()
@@ -115,22 +115,22 @@ final class PairTerm {
   }
 
   /** Takes each chain as far through its phases as it can go now. */
-  void proceed(PairState state) {
+  void advancePhases(PairState state) {
     quietPolls = 0;
-    granted.forEach(kind -> chains.find(kind).ifPresent(chain -> proceed(kind, chain, state)));
+    granted.forEach(kind -> chains.find(kind).ifPresent(chain -> advancePhase(kind, chain, state)));
   }
 
-  private void proceed(ChainKind kind, OpenChain chain, PairState state) {
+  private void advancePhase(ChainKind kind, OpenChain chain, PairState state) {
     if (state.isResting()) {
       phases.put(kind, Phase.READY);
     } else if (phases.putIfAbsent(kind, Phase.BEGUN) == null) {
-      chain.consensus().tell(new Consensus.Begin(() -> chains.opener().consensus(chain, term)));
+      chain.consensus().tell(new Consensus.Begin(() -> chains.opener().openEngine(chain, term)));
     }
     if (phases.get(kind) != Phase.BEGUN || views.get(kind).isEmpty()) {
       return;
     }
     if (term.tenure().isEmpty()) {
-      caughtUp(kind);
+      onCaughtUp(kind);
     } else if (kind == ChainKind.ALPHA || isReady(ChainKind.ALPHA)) {
       phases.put(kind, Phase.CATCHING_UP);
       chain.ledger().tell(new ChainLedger.CatchUp(term.tenure().get().blocks()));
@@ -138,7 +138,7 @@ final class PairTerm {
   }
 
   /** Makes a chain ready. Its engine first compares the newest own vote with the signing state. */
-  void caughtUp(ChainKind kind) {
+  void onCaughtUp(ChainKind kind) {
     if (hasFailed) {
       return;
     }
@@ -153,7 +153,7 @@ final class PairTerm {
   }
 
   /** Tells a ready chain's engine what follows from the heads. */
-  void drive(ChainKind kind, PairRules rules, boolean mayVote) {
+  void driveConsensus(ChainKind kind, PairRules rules, boolean mayVote) {
     OpenChain chain = chains.get(kind);
     PairLifecycle now = rules.lifecycle();
     if (kind == ChainKind.DELTA) {
@@ -163,19 +163,19 @@ final class PairTerm {
     }
     now.membership(kind).map(Consensus.Membership::new).ifPresent(chain.consensus()::tell);
     if (mayVote) {
-      rules.next(kind).ifPresent(chain.consensus()::tell);
+      rules.nextConsensusCommand(kind).ifPresent(chain.consensus()::tell);
     }
   }
 
   /** Asks for the terminal marks that are due. {@link Consensus.Marked} confirms each. */
-  void mark(PairRules rules) {
+  void requestTerminalMarks(PairRules rules) {
     for (ChainKind kind : granted) {
       if (rules.state().isResting() || halted.contains(kind)) {
-        markWithoutEngine(kind, rules);
+        writeMarkWithoutEngine(kind, rules);
       } else if (kind == ChainKind.ALPHA || isReady(kind)) {
         chains
             .find(kind)
-            .ifPresent(chain -> rules.earlyLimit(kind).ifPresent(chain.consensus()::tell));
+            .ifPresent(chain -> rules.earlyTerminalMark(kind).ifPresent(chain.consensus()::tell));
       }
     }
   }
@@ -183,11 +183,11 @@ final class PairTerm {
   /**
    * A pair that has given up below Delta's split writes no mark there: the next start tries again.
    */
-  private void markWithoutEngine(ChainKind kind, PairRules rules) {
-    Optional<Consensus.StopAfter> limit = rules.limit(kind);
+  private void writeMarkWithoutEngine(ChainKind kind, PairRules rules) {
+    Optional<Consensus.StopAfter> limit = rules.requiredTerminalMark(kind);
     try {
       if (limit.isPresent()) {
-        chains.opener().mark(chains.get(kind), term, limit.get().height());
+        chains.opener().writeTerminalMark(chains.get(kind), term, limit.get().height());
       }
       if (limit.isPresent() || rules.state().isResting()) {
         chains.opener().consensusListener().tell(new Consensus.Marked(kind));
@@ -204,10 +204,10 @@ final class PairTerm {
   }
 
   /** Does the work that is due once a second, and returns the pair's next state. */
-  PairState poll(PairRules rules) {
+  PairState runPeriodicChecks(PairRules rules) {
     rules
         .lifecycle()
-        .missingKey()
+        .findMissingRotatedKey()
         .ifPresent(
             key ->
                 LogCode.CHAIN_SIGNING_REFUSED.log(
@@ -215,12 +215,14 @@ final class PairTerm {
                     key.brief()));
 
     if (isReady(ChainKind.DELTA)) {
-      rules.earlyLimit(ChainKind.DELTA).ifPresent(chains.get(ChainKind.DELTA).consensus()::tell);
+      rules
+          .earlyTerminalMark(ChainKind.DELTA)
+          .ifPresent(chains.get(ChainKind.DELTA).consensus()::tell);
     }
     quietPolls++;
     PairState next = rules.state();
     Trust trust = chains.opener().environment().node().trust().get();
-    for (UpgradeCertificate upgrade : trust.line().certificates()) {
+    for (UpgradeCertificate upgrade : trust.succession().certificates()) {
       if (UpgradeCertificates.source(upgrade).equals(rules.pair())) {
         next = applyFollowPolicy(upgrade, rules, next);
       }
@@ -236,21 +238,21 @@ final class PairTerm {
     FollowPolicy policy = rules.followPolicy();
     var source =
         new FollowPolicy.OpenSource(
-            watermarks.bar(rules.pair().chain(ChainKind.DELTA)),
-            watermarks.lastHeight(rules.pair().chain(ChainKind.ALPHA)),
-            rules.state().alphaLimit().isPresent(),
+            watermarks.findSigningBar(rules.pair().chain(ChainKind.DELTA)),
+            watermarks.findTerminalMark(rules.pair().chain(ChainKind.ALPHA)),
+            rules.state().alphaTerminalMark().isPresent(),
             rules.hasSplit(ChainKind.ALPHA) && !rules.endsAtSplit(),
             quietPolls >= BARRED_PATIENCE_POLLS);
     boolean skipsClosingBlock = policy.skipsClosingBlock(upgrade, source);
     if (policy.followsAfterRecovery(upgrade, source)) {
-      reports.follow(upgrade);
+      reports.followUpgrade(upgrade);
     }
     if (skipsClosingBlock && views.get(ChainKind.DELTA).isEmpty()) {
-      reports.skipDelta(); // it may never get its accounts
+      reports.reportDeltaSkipped(); // it may never get its accounts
     }
     if (policy.followsByEarlierChoice(upgrade, source)) {
-      reports.follow(upgrade);
+      reports.followUpgrade(upgrade);
     }
-    return skipsClosingBlock ? state.closedElsewhere() : state;
+    return skipsClosingBlock ? state.withClosedElsewhere() : state;
   }
 }

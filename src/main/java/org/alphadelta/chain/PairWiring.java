@@ -20,15 +20,15 @@ public record PairWiring(
    * this node has left the chains through an upgrade ({@code closed}), peers can only read blocks,
    * and no transactions are accepted.
    */
-  void serve(GenesisPair pair, Map<ChainKind, OpenChain> chains, boolean closed) {
+  void registerChains(GenesisPair pair, Map<ChainKind, OpenChain> chains, boolean closed) {
     chains.forEach(
         (kind, chain) -> {
-          relays.register(pair.id().chain(kind), chain.mempool());
+          relays.registerMempool(pair.id().chain(kind), chain.mempool());
           if (closed) {
-            relays.close(pair.id().chain(kind));
+            relays.unregisterRelay(pair.id().chain(kind));
             chain.mempool().tell(new Mempool.Leave());
           } else {
-            relays.open(pair.id().chain(kind), chain.peerSide().relay());
+            relays.registerRelay(pair.id().chain(kind), chain.peerSide().relay());
           }
         });
     peers.tell(
@@ -36,21 +36,22 @@ public record PairWiring(
             pair.id(),
             closed ? Scope.READ_ONLY : Scope.FULL,
             !closed,
-            committee(pair, chains),
+            readAlphaCommittee(pair, chains),
             chains.values().stream().flatMap(c -> c.recipients().stream()).toList()));
   }
 
   /** Leaves only the block servers to peers and clients. */
-  void rest(GenesisPairId pair, Map<ChainKind, OpenChain> chains) {
+  void serveBlocksOnly(GenesisPairId pair, Map<ChainKind, OpenChain> chains) {
     chains.forEach(
         (kind, chain) -> chain.mempool().tell(new Mempool.Retire(pair.chain(kind), relays)));
     peers.tell(
         new Peers.Rest(
-            pair, chains.values().stream().<Recipient<?>>map(OpenChain::server).toList()));
+            pair,
+            chains.values().stream().<Recipient<?>>map(OpenChain::blockServerRecipient).toList()));
   }
 
   /** Returns Alpha's committee according to its store, for the moment until it reports its head. */
-  private static Committee committee(GenesisPair pair, Map<ChainKind, OpenChain> chains) {
+  private static Committee readAlphaCommittee(GenesisPair pair, Map<ChainKind, OpenChain> chains) {
     OpenChain alpha = chains.get(ChainKind.ALPHA);
     List<CommitteeChange> changes = alpha == null ? List.of() : alpha.store().changes();
     return changes.isEmpty() ? pair.committee() : changes.getLast().next();

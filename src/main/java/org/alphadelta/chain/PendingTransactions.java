@@ -59,10 +59,10 @@ final class PendingTransactions implements AutoCloseable {
    */
   private boolean wasEvictedInTime;
 
-  /** Whether blocks had room at the last {@link #findStuck}. */
+  /** Whether blocks had room at the last {@link #updateStuckTransfers}. */
   private boolean chainHasRoom;
 
-  /** At the last {@link #findStuck}, transfers that were due by this time were late. */
+  /** At the last {@link #updateStuckTransfers}, transfers that were due by this time were late. */
   private long overdueAtMillis = Long.MIN_VALUE;
 
   private final MempoolFile file;
@@ -79,23 +79,24 @@ final class PendingTransactions implements AutoCloseable {
       ChainEnvironment environment, ChainState state, BlockContext next, Consumer<String> warning) {
     ChainSettings settings = environment.settings();
     this.verifier = environment.node().verifier();
-    this.clock = environment.monotonic();
+    this.clock = environment.monotonicClock();
     this.wallClock = environment.clock();
     this.lifetimeMillis = settings.mempoolLifetime().toMillis();
     this.chain = next.chain();
     this.kind = chain.kind();
     this.watches = new TransactionWatches(next.height() - 1);
     this.metrics = environment.node().metrics().mempool();
-    this.size = metrics.opened(kind, settings.mempoolMaxTransactions());
+    this.size = metrics.registerMempool(kind, settings.mempoolMaxTransactions());
     this.tracker = new TransactionTracker(lifetimeMillis, unsaved::add);
-    this.pool = new TransactionPool(settings.mempoolMaxTransactions(), state, next, this::dropped);
+    this.pool =
+        new TransactionPool(settings.mempoolMaxTransactions(), state, next, this::onDropped);
     this.file =
         new MempoolFile(
             environment.node().disk(),
             environment.node().home().mempool(chain),
             wallClock,
             SLACK_RECORDS);
-    restore(file.read(warning), state, environment::holds);
+    restore(file.readAndRepair(warning), state, environment::holdsKey);
   }
 
   /**
@@ -105,7 +106,8 @@ final class PendingTransactions implements AutoCloseable {
    * @param state the state after the newest block
    */
   void beginTerm(Term term, ChainState state) {
-    outbox = Optional.of(new Outbox(term, chain, wallClock, () -> tracker.local(clock.millis())));
+    outbox =
+        Optional.of(new Outbox(term, chain, wallClock, () -> tracker.localFates(clock.millis())));
     restore(outbox.get().read(), state, sender -> true);
   }
 
@@ -119,14 +121,14 @@ final class PendingTransactions implements AutoCloseable {
     for (TransactionFate fate : fates) {
       switch (fate) {
         case TransactionFate.Pending pending -> restore(pending, state, own);
-        case TransactionFate.Dropped dropped -> tracker.restored(dropped, clock.millis());
+        case TransactionFate.Dropped dropped -> tracker.restore(dropped, clock.millis());
         case TransactionFate.Included included -> {}
       }
     }
-    expire();
+    dropExpired();
   }
 
-  private void dropped(SignedTransaction signed, Rejection reason) {
+  private void onDropped(SignedTransaction signed, Rejection reason) {
     PublicKey sender = signed.transaction().sender();
     boolean fallsWithEarlier = reason.equals(DropReasons.EARLIER_DROPPED);
     if (!fallsWithEarlier) {
@@ -137,18 +139,18 @@ final class PendingTransactions implements AutoCloseable {
     // Clients' transfers that fall with another one always count. An attacker could otherwise keep
     // their quota full for free, behind a peer's transfer that it evicts and renews.
     tracker
-        .share(signed)
+        .shareOf(signed)
         .filter(
             share -> !wasEvictedInTime || (fallsWithEarlier && share.kind() == Share.Kind.CLIENTS))
-        .ifPresent(share -> unpaid.dropped(share, sender, clock.nanos()));
-    tracker.dropped(signed, reason, clock.millis());
-    metrics.dropped(kind, reason);
+        .ifPresent(share -> unpaid.chargeUnpaidTransfer(share, sender, clock.nanos()));
+    tracker.onDropped(signed, reason, clock.millis());
+    metrics.recordDropped(kind, reason);
   }
 
   /** Counts a rejection. The public port counts its own, because it has further reasons. */
-  private Check counted(Check check, Source source) {
-    if (check instanceof Check.Refused(Rejection reason) && !Mempool.isPort(source)) {
-      metrics.rejected(kind, source.isClient() ? Origin.CLIENT : Origin.PEER, reason.code());
+  private Check recordRejectionMetric(Check check, Source source) {
+    if (check instanceof Check.Refused(Rejection reason) && !Mempool.isFromHttpPort(source)) {
+      metrics.recordRejected(kind, source.isClient() ? Origin.CLIENT : Origin.PEER, reason.code());
     }
     return check;
   }
@@ -156,23 +158,23 @@ final class PendingTransactions implements AutoCloseable {
   private void restore(TransactionFate.Pending before, ChainState state, Predicate<PublicKey> own) {
     Transaction transaction = before.transaction().transaction();
     Source source =
-        own.test(transaction.sender()) ? Mempool.OWN : withRoomFor(before.transaction());
+        own.test(transaction.sender()) ? Mempool.OWN : selectSourceWithRoom(before.transaction());
     Check check = pool.add(before.transaction(), source, verifier);
     if (check instanceof Check.Applies) {
-      tracker.restored(before, source, clock.millis());
+      tracker.restore(before, source, clock.millis());
     } else if (check instanceof Check.Known) {
-      tracker.submitted(before.transaction(), true, clock.millis());
+      tracker.onSubmitted(before.transaction(), true, clock.millis());
     } else if (check instanceof Check.Refused(Rejection rejection)) {
       boolean used = transaction.sequence() < state.account(transaction.sender()).nextSequence();
       var dropped =
           new TransactionFate.Dropped(before.id(), used ? DropReasons.SEQUENCE_PASSED : rejection);
-      tracker.restored(dropped, clock.millis());
+      tracker.restore(dropped, clock.millis());
       unsaved.add(dropped);
     }
   }
 
   /** The file does not say under which quota a transaction was accepted. */
-  private Source withRoomFor(SignedTransaction signed) {
+  private Source selectSourceWithRoom(SignedTransaction signed) {
     return Stream.of(Mempool.PORT, Source.LOCAL)
         .filter(source -> pool.check(signed, source) instanceof Check.Applies)
         .findFirst()
@@ -196,7 +198,7 @@ final class PendingTransactions implements AutoCloseable {
   }
 
   /** Returns those of a source's new transactions that may be gossiped at once. */
-  List<SignedTransaction> paced(List<SignedTransaction> fresh, Source source) {
+  List<SignedTransaction> selectForImmediateGossip(List<SignedTransaction> fresh, Source source) {
     return source.isClient() || !unpaid.isInDebt(source.share(), clock.nanos())
         ? fresh
         : fresh.stream().filter(signed -> !isUnlikelyToPay(signed)).toList();
@@ -207,7 +209,7 @@ final class PendingTransactions implements AutoCloseable {
     long now = clock.nanos();
     return unpaid.hasDebts(now)
         && signed.isTransfer()
-        && tracker.share(signed).filter(share -> unpaid.isInDebt(share, now)).isPresent()
+        && tracker.shareOf(signed).filter(share -> unpaid.isInDebt(share, now)).isPresent()
         && !unpaid.hasCredit(signed.transaction().sender(), tracker.countPredecessors(signed), now);
   }
 
@@ -222,11 +224,11 @@ final class PendingTransactions implements AutoCloseable {
    *
    * @param minBlockInterval the time that any transfer may have to wait for the next block
    */
-  void findStuck(boolean hasRoom, Duration minBlockInterval) {
+  void updateStuckTransfers(boolean hasRoom, Duration minBlockInterval) {
     chainHasRoom = hasRoom;
     overdueAtMillis = clock.millis() - minBlockInterval.toMillis();
-    pool.setStuck(hasRoom ? tracker.stuck(overdueAtMillis) : List.of());
-    tracker.all().forEach(this::addStuckIfUnlikelyToPay);
+    pool.setStuck(hasRoom ? tracker.stuckSenders(overdueAtMillis) : List.of());
+    tracker.allPending().forEach(this::addStuckIfUnlikelyToPay);
   }
 
   private void addStuckIfUnlikelyToPay(SignedTransaction signed) {
@@ -235,8 +237,8 @@ final class PendingTransactions implements AutoCloseable {
     }
   }
 
-  Account available(PublicKey sender) {
-    return pool.available(sender);
+  Account accountAfterPending(PublicKey sender) {
+    return pool.accountAfterPending(sender);
   }
 
   Optional<Rejection> checkNonce(PublicKey sender, Bytes nonce) {
@@ -244,16 +246,16 @@ final class PendingTransactions implements AutoCloseable {
   }
 
   /** Runs the cheap checks. A pending transaction that a client sends again is offered again. */
-  List<Check> screen(Mempool.Batch batch) {
+  List<Check> runCheapChecks(Mempool.Batch batch) {
     List<Check> checks = new ArrayList<>(pool.check(batch.transactions(), batch.source()));
     for (int i = 0; i < checks.size(); i++) {
       checks.set(i, pool.claimIfKnown(batch.transactions().get(i), batch.source(), checks.get(i)));
-      if (counted(checks.get(i), batch.source()) instanceof Check.Known
+      if (recordRejectionMetric(checks.get(i), batch.source()) instanceof Check.Known
           && batch.source().isClient()) {
-        tracker.submitted(batch.transactions().get(i), true, clock.millis());
+        tracker.onSubmitted(batch.transactions().get(i), true, clock.millis());
       }
     }
-    save();
+    persistChanges();
     return checks;
   }
 
@@ -261,13 +263,13 @@ final class PendingTransactions implements AutoCloseable {
   List<Check> add(Mempool.Batch batch) {
     List<Check> checks = new ArrayList<>();
     batch.transactions().forEach(signed -> checks.add(add(signed, batch.source())));
-    save();
+    persistChanges();
     return checks;
   }
 
   private Check add(SignedTransaction signed, Source source) {
     if (!source.isClient() && tracker.hasJustExpired(signed, clock.millis())) {
-      return counted(new Check.Refused(DropReasons.EXPIRED), source);
+      return recordRejectionMetric(new Check.Refused(DropReasons.EXPIRED), source);
     }
     return track(signed, source, pool.addVerified(signed, source));
   }
@@ -280,36 +282,36 @@ final class PendingTransactions implements AutoCloseable {
   Optional<Check> addOwn(SignedTransaction signed) {
     Check check = pool.add(signed, Mempool.OWN, verifier);
     var record = new TransactionFate.Pending(signed.id(), signed, lifetimeMillis);
-    if (!(check instanceof Check.Refused) && !outbox.orElseThrow().store(record)) {
+    if (!(check instanceof Check.Refused) && !outbox.orElseThrow().tryStore(record)) {
       if (check instanceof Check.Applies) {
         pool.undoAdd(signed);
       }
       return Optional.empty();
     }
     track(signed, Mempool.OWN, check);
-    save();
+    persistChanges();
     return Optional.of(check);
   }
 
   private Check track(SignedTransaction signed, Source source, Check check) {
     long now = clock.millis();
     if (check instanceof Check.Applies) {
-      tracker.added(signed, source, now);
+      tracker.onAdded(signed, source, now);
       addStuckIfUnlikelyToPay(signed);
     }
     if (source.isClient() && !(check instanceof Check.Refused)) {
-      tracker.submitted(signed, check instanceof Check.Known, now);
+      tracker.onSubmitted(signed, check instanceof Check.Known, now);
     }
-    return counted(check, source);
+    return recordRejectionMetric(check, source);
   }
 
-  Optional<SignedTransaction> last(PublicKey sender) {
-    return pool.last(sender);
+  Optional<SignedTransaction> findLastPending(PublicKey sender) {
+    return pool.lastPendingOf(sender);
   }
 
-  List<SignedTransaction> candidates() {
-    List<SignedTransaction> candidates = pool.candidates();
-    save();
+  List<SignedTransaction> selectBlockCandidates() {
+    List<SignedTransaction> candidates = pool.selectCandidates();
+    persistChanges();
     return candidates;
   }
 
@@ -317,31 +319,31 @@ final class PendingTransactions implements AutoCloseable {
     return tracker.asOffer(signed);
   }
 
-  void advance(ChainState state, BlockContext next, List<SignedTransaction> included) {
+  void onBlockCommitted(ChainState state, BlockContext next, List<SignedTransaction> included) {
     watches.reportBlocks(next.height() - 1, included);
-    included.forEach(tracker::included);
-    tracker.reached(next.height() - 1);
+    included.forEach(tracker::onIncluded);
+    tracker.setHeight(next.height() - 1);
     pool.advance(state, next, included);
-    save();
+    persistChanges();
   }
 
   /** Drops the expired transactions and those that depend on them. */
-  void expire() {
-    tracker.expired(clock.millis()).forEach(signed -> pool.drop(signed, DropReasons.EXPIRED));
-    save();
+  void dropExpired() {
+    tracker.findExpired(clock.millis()).forEach(signed -> pool.drop(signed, DropReasons.EXPIRED));
+    persistChanges();
   }
 
   void dropAll(Rejection reason) {
     pool.dropAll(reason);
-    save();
+    persistChanges();
   }
 
   /**
    * Returns the transactions that are due to be offered again. If there are any, it syncs the file.
    * A sync for every transaction would cost much of the throughput, and most are in a block sooner.
    */
-  List<TransactionTracker.Offer> offers() {
-    List<TransactionTracker.Offer> offers = tracker.offers(clock.millis());
+  List<TransactionTracker.Offer> takeDueOffers() {
+    List<TransactionTracker.Offer> offers = tracker.takeDueOffers(clock.millis());
     if (!offers.isEmpty()) {
       file.sync();
     }
@@ -349,7 +351,7 @@ final class PendingTransactions implements AutoCloseable {
   }
 
   Iterable<SignedTransaction> all() {
-    return tracker.all();
+    return tracker.allPending();
   }
 
   Optional<TransactionFate> fate(Hash id) {
@@ -366,19 +368,19 @@ final class PendingTransactions implements AutoCloseable {
 
   /** Returns the dropped transactions that clients had submitted to this node. */
   List<TransactionFate> localDrops() {
-    return tracker.local(clock.millis()).stream()
+    return tracker.localFates(clock.millis()).stream()
         .filter(TransactionFate.Dropped.class::isInstance)
         .toList();
   }
 
-  private void save() {
+  private void persistChanges() {
     size.set(pool.size());
     if (unsaved.isEmpty()) {
       return;
     }
-    outbox.ifPresent(own -> own.update(unsaved));
+    outbox.ifPresent(own -> own.recordFinalFates(unsaved));
     if (file.needsCompaction()) {
-      file.replace(tracker.local(clock.millis()));
+      file.replace(tracker.localFates(clock.millis()));
     } else {
       file.append(unsaved);
     }

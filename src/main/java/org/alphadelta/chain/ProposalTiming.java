@@ -60,7 +60,7 @@ final class ProposalTiming {
   /**
    * A block has been executed. {@code resumed} is true for the stored block of a restarted node.
    */
-  void advanced(boolean resumed) {
+  void onBlockCommitted(boolean resumed) {
     blockTime = Duration.ofMillis(clock.millis() - advancedAtMillis);
     advancedAtMillis =
         clock.millis()
@@ -77,7 +77,7 @@ final class ProposalTiming {
   /**
    * Returns how much longer to wait with this many pending transactions. Zero means to build now.
    */
-  Duration delay(int waiting) {
+  Duration remainingWait(int waiting) {
     if (waiting >= Math.max(1, expected)) {
       return Duration.ZERO;
     }
@@ -93,7 +93,7 @@ final class ProposalTiming {
    * Returns whether this chain idles at its regular interval, and its last block was too long ago
    * to be in step with an Alpha block that arrives now.
    */
-  boolean isOutOfStep(BlockContext next) {
+  boolean isOutOfStepWithAlpha(BlockContext next) {
     long interval = emptyBlockInterval.toMillis();
     return next.parameters().blockIntervalMillis() == interval
         && clock.millis() - advancedAtMillis >= interval / IN_STEP_DIVISOR;

@@ -19,8 +19,8 @@ import org.alphadelta.ledger.SignedTransaction;
  */
 final class ProposedBlock {
   /**
-   * The number of transaction signatures that one call of {@link #checkSome} verifies. This takes a
-   * few milliseconds.
+   * The number of transaction signatures that one call of {@link #verifyNextSignatures} verifies.
+   * This takes a few milliseconds.
    */
   static final int STEP = 32;
 
@@ -44,7 +44,7 @@ final class ProposedBlock {
   }
 
   /** Returns whether the header follows {@code head}. If not, no signature is worth verifying. */
-  boolean follows(ChainHead head) {
+  boolean extendsHead(ChainHead head) {
     return block.filter(b -> BlockRules.checkHeader(head, b.header()).isEmpty()).isPresent();
   }
 
@@ -52,7 +52,7 @@ final class ProposedBlock {
    * Verifies the next few signatures. Returns false once all are verified or an invalid signature
    * is found. The verifier caches the results for the block's execution.
    */
-  boolean checkSome(SignatureVerifier verifier) {
+  boolean verifyNextSignatures(SignatureVerifier verifier) {
     List<SignedTransaction> transactions = block.map(Block::transactions).orElse(List.of());
     List<SignedTransaction> step = new ArrayList<>();
     while (checked < transactions.size() && step.size() < STEP) {
@@ -61,20 +61,21 @@ final class ProposedBlock {
         step.add(next);
       }
     }
-    return areSigned(step, verifier) && checked < transactions.size();
+    return verifyAllSignatures(step, verifier) && checked < transactions.size();
   }
 
   /**
    * Validates the proposed block by executing it. Reuses the block that the constructor decoded.
    */
-  BlockExecutor.Verdict judge(BlockExecutor executor, ChainHead head, long nowMillis) {
+  BlockExecutor.Verdict validate(BlockExecutor executor, ChainHead head, long nowMillis) {
     return block
-        .map(decoded -> executor.judge(candidate, decoded, head, nowMillis))
-        .orElseGet(() -> executor.judge(candidate, head, nowMillis));
+        .map(decoded -> executor.validate(candidate, decoded, head, nowMillis))
+        .orElseGet(() -> executor.validate(candidate, head, nowMillis));
   }
 
   /** Returns whether all transactions have valid signatures. Uses all CPU cores. */
-  static boolean areSigned(List<SignedTransaction> transactions, SignatureVerifier verifier) {
+  static boolean verifyAllSignatures(
+      List<SignedTransaction> transactions, SignatureVerifier verifier) {
     return SpareCores.allMatch(transactions, one -> one.verify(verifier));
   }
 }

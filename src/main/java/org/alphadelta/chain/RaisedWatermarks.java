@@ -26,7 +26,7 @@ public record RaisedWatermarks(List<SignRecord> stored, Optional<SignerChannels>
     Optional<ValidatorId> self = node.keys().map(ValidatorKeys::identity);
     List<SignRecord> stored =
         new SigningFolder(node.home())
-            .entries().stream()
+            .readEntries().stream()
                 .filter(SigningFolder.State.class::isInstance)
                 .map(entry -> ((SigningFolder.State) entry).record())
                 .filter(record -> self.equals(Optional.of(record.validator())))
@@ -35,12 +35,12 @@ public record RaisedWatermarks(List<SignRecord> stored, Optional<SignerChannels>
   }
 
   /** Returns the signing states as their owner has them. */
-  private List<SignRecord> records() {
+  private List<SignRecord> signingStates() {
     return signer.map(SignerChannels::states).orElse(stored);
   }
 
   /** Returns the terminal mark that the home had for a chain when it was opened. */
-  Optional<Long> lastHeight(ChainId chain) {
+  Optional<Long> findTerminalMark(ChainId chain) {
     return stored.stream()
         .filter(one -> one.chain().equals(chain))
         .flatMap(one -> one.lastHeight().stream())
@@ -48,7 +48,7 @@ public record RaisedWatermarks(List<SignRecord> stored, Optional<SignerChannels>
   }
 
   /** Returns why the validator never signs on a chain again. A home with a signer can stop too. */
-  public Optional<Bar> bar(ChainId chain) {
+  public Optional<Bar> findSigningBar(ChainId chain) {
     return signer
         .flatMap(remote -> remote.bar(chain))
         .or(
@@ -61,10 +61,10 @@ public record RaisedWatermarks(List<SignRecord> stored, Optional<SignerChannels>
 
   /**
    * Returns the last height at which the validator may not vote in the first round. It is 0 if
-   * there is none, as on a chain with a {@link #bar}.
+   * there is none, as on a chain with a {@link #findSigningBar}.
    */
   public long withheldHeight(ChainId chain) {
-    return records().stream()
+    return signingStates().stream()
         .filter(record -> record.isRaised() && record.bar().isEmpty())
         .filter(record -> record.chain().equals(chain))
         .map(SignRecord::watermark)
@@ -80,9 +80,9 @@ public record RaisedWatermarks(List<SignRecord> stored, Optional<SignerChannels>
   /**
    * Corrects the activity of a validator that would sign the next height but for its signing state.
    */
-  Activity activity(Activity otherwise, ChainHead head) {
+  Activity adjustActivity(Activity otherwise, ChainHead head) {
     boolean signs = otherwise == Activity.VALIDATING || otherwise == Activity.WAITING;
-    if ((signs || otherwise == Activity.CLOSING) && bar(head.chain()).isPresent()) {
+    if ((signs || otherwise == Activity.CLOSING) && findSigningBar(head.chain()).isPresent()) {
       return Activity.BARRED;
     }
     return signs && head.nextHeight() <= withheldHeight(head.chain())

@@ -22,18 +22,18 @@ public final class RecentEntries {
   private final Deque<Entry> entries = new ArrayDeque<>();
 
   public void add(List<SignedTransaction> transactions, Duration gossipInterval, long nowMillis) {
-    expire(nowMillis);
+    dropExpired(nowMillis);
     entries.add(new Entry(transactions, nowMillis + gossipInterval.toMillis() + MARGIN_MILLIS));
   }
 
   public Set<Hash> ids(long nowMillis) {
-    expire(nowMillis);
+    dropExpired(nowMillis);
     Set<Hash> ids = new HashSet<>();
     entries.forEach(entry -> entry.transactions().forEach(signed -> ids.add(signed.id())));
     return ids;
   }
 
-  private void expire(long nowMillis) {
+  private void dropExpired(long nowMillis) {
     while (!entries.isEmpty() && entries.getFirst().untilMillis() < nowMillis) {
       entries.removeFirst();
     }

@@ -27,9 +27,9 @@ public final class RoutineBlocks {
   /**
    * Takes a chain's newest head, and returns whether it is a routine block. A repeated head is not.
    */
-  public boolean advanced(ChainHead head) {
+  public boolean recordAndCheckRoutine(ChainHead head) {
     Seen last = chains.get(head.chain());
-    if (last == null || isNews(last.head(), head)) {
+    if (last == null || hasRelevantChange(last.head(), head)) {
       chains.put(head.chain(), new Seen(head, head.height()));
       return false;
     }
@@ -37,19 +37,19 @@ public final class RoutineBlocks {
     return head.height() > Math.max(last.head().height(), last.newsHeight() + AFTERMATH_BLOCKS);
   }
 
-  private static boolean isNews(ChainHead before, ChainHead head) {
+  private static boolean hasRelevantChange(ChainHead before, ChainHead head) {
     return head.split().isPresent()
         || !head.committees().equals(before.committees())
-        || (head.kind() == ChainKind.ALPHA && isNewsOnAlpha(before, head));
+        || (head.kind() == ChainKind.ALPHA && hasRelevantAlphaChange(before, head));
   }
 
   /** The height itself is news while a vote is open, and when it lets a swap start Delta. */
-  private static boolean isNewsOnAlpha(ChainHead before, ChainHead head) {
+  private static boolean hasRelevantAlphaChange(ChainHead before, ChainHead head) {
     GovernanceState state = head.state().governance();
     long gate = head.origin().genesis().deltaMinAlphaBlocks();
     return (before.height() < gate && gate <= head.height())
-        || !state.open().isEmpty()
-        || !state.changes().open().isEmpty()
+        || !state.openProposals().isEmpty()
+        || !state.changes().openChanges().isEmpty()
         || !state.equals(before.state().governance());
   }
 }

@@ -87,7 +87,7 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
   /** A head whose state the store keeps until it is released. */
   private record Held(ChainLedger.View view, BlockStore.Hold hold) {
     static Optional<Held> of(ChainLedger.View view) {
-      return view.store().hold(view.height()).map(hold -> new Held(view, hold));
+      return view.store().holdState(view.height()).map(hold -> new Held(view, hold));
     }
 
     long height() {
@@ -96,7 +96,7 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
 
     /** A joiner needs the snapshot's block, its proof and all later blocks. */
     boolean isPruned() {
-      return view.store().pruned() >= height();
+      return view.store().prunedHeight() >= height();
     }
   }
 
@@ -208,7 +208,7 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
     alarm.heights = Map.of();
     this.shutdown = CoordinatedShutdown.get(context.getSystem());
     files
-        .newest(pair)
+        .readServed(pair)
         .ifPresent(
             offered -> {
               for (ChainKind kind : ChainKind.values()) {
@@ -220,7 +220,7 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
   @Override
   public Behavior<Command> onSignal(Signal signal) {
     if (signal instanceof PreRestart || signal instanceof PostStop) {
-      replaceDue(Optional.empty());
+      replacePendingSnapshot(Optional.empty());
     }
     return this;
   }
@@ -228,8 +228,8 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
   @Override
   public Behavior<Command> onMessage(Command command) {
     return switch (command) {
-      case Advanced now -> advanced(now);
-      case InheritanceDue inheritance -> offer(inheritance);
+      case Advanced now -> onChainAdvanced(now);
+      case InheritanceDue inheritance -> writeInheritance(inheritance);
       case Written done -> {
         isWriting = false;
         yield this;
@@ -237,26 +237,26 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
     };
   }
 
-  private Behavior<Command> advanced(Advanced now) {
-    inherited.advanced(now.kind(), now.view()).forEach(this::offer);
+  private Behavior<Command> onChainAdvanced(Advanced now) {
+    inherited.collectNewTrees(now.kind(), now.view()).forEach(this::offerInheritedTree);
     ChainHead head = now.view().head();
-    offerChanges(now.view());
-    boolean possible = every > 0 && head.height() > 0 && !head.concluded();
-    boolean passed = possible && !isWriting && head.height() >= nextHeight(head.kind());
+    writeValidatorChanges(now.view());
+    boolean possible = every > 0 && head.height() > 0 && !head.hasEnded();
+    boolean passed = possible && !isWriting && head.height() >= nextSnapshotHeight(head.kind());
     switch (now.kind()) {
       case ALPHA -> {
         newestAlpha = possible ? Optional.of(now.view()) : Optional.empty();
-        if (passed && !isAwaited(head)) {
-          replaceDue(Held.of(now.view()));
+        if (passed && !shouldKeepPendingSnapshot(head)) {
+          replacePendingSnapshot(Held.of(now.view()));
         }
       }
       case DELTA -> {
         if (passed && due.isEmpty()) {
-          replaceDue(newestAlpha.flatMap(Held::of));
+          replacePendingSnapshot(newestAlpha.flatMap(Held::of));
         }
         long anchor = head.anchor().map(BlockId::height).orElse(0L);
         if (!possible) {
-          replaceDue(Optional.empty());
+          replacePendingSnapshot(Optional.empty());
         } else if (due.filter(alpha -> alpha.height() <= anchor).isPresent()) {
           Held.of(now.view()).ifPresent(this::startWriting);
         }
@@ -265,18 +265,18 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
     alarm.heights =
         due.isPresent() || !unoffered.isEmpty()
             ? Map.of()
-            : Maps.toMap(List.of(ChainKind.values()), this::nextHeight);
+            : Maps.toMap(List.of(ChainKind.values()), this::nextSnapshotHeight);
     return this;
   }
 
   /** Returns the height at which a chain makes the next snapshot due. */
-  private long nextHeight(ChainKind kind) {
+  private long nextSnapshotHeight(ChainKind kind) {
     return every > 0 && (prunes || kind == ChainKind.ALPHA)
         ? (lastHeights.getOrDefault(kind, 0L) / every + 1) * every
         : Long.MAX_VALUE;
   }
 
-  private void replaceDue(Optional<Held> next) {
+  private void replacePendingSnapshot(Optional<Held> next) {
     due.ifPresent(old -> old.hold().release());
     next.ifPresent(alpha -> lastHeights.put(ChainKind.ALPHA, alpha.height()));
     due = next;
@@ -292,7 +292,7 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
             child -> {
               try {
                 synchronized (ONE_AT_A_TIME) {
-                  write(alpha, delta);
+                  writeSnapshot(alpha, delta);
                 }
               } finally {
                 alpha.hold().release();
@@ -309,9 +309,9 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
    * Writes each validator change at once, not only with the next snapshot. A joining node then
    * learns that keys have left, and refuses the snapshots that those keys sign.
    */
-  private void offerChanges(ChainLedger.View view) {
+  private void writeValidatorChanges(ChainLedger.View view) {
     ChainHead head = view.head();
-    long last = head.committees().lastChange();
+    long last = head.committees().lastChangeHeight();
     if (offeredChanges.getOrDefault(head.kind(), 0L) == last) {
       return;
     }
@@ -326,25 +326,26 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
     }
   }
 
-  private void offer(InheritedTrees.Tree tree) {
+  private void offerInheritedTree(InheritedTrees.Tree tree) {
     ActorRef<Command> self = getContext().getSelf();
-    stores.onRequest(tree.proof().root(), () -> self.tell(new InheritanceDue(tree, true)));
-    offer(new InheritanceDue(tree, false));
+    stores.addTreeRequestListener(
+        tree.proof().root(), () -> self.tell(new InheritanceDue(tree, true)));
+    writeInheritance(new InheritanceDue(tree, false));
   }
 
   /**
    * Writes the proof of inherited accounts, and their chunks if those are requested and missing.
    */
-  private Behavior<Command> offer(InheritanceDue inheritance) {
+  private Behavior<Command> writeInheritance(InheritanceDue inheritance) {
     InheritedTrees.Tree tree = inheritance.tree();
     StateFiles trees = inheritances.trees();
     try {
-      inheritances.offer(tree.heir(), tree.proof());
+      inheritances.saveProof(tree.heir(), tree.proof());
       if (inheritance.isRequested()) {
         synchronized (ONE_AT_A_TIME) {
-          trees.keepInherited(tree.proof().root());
-          if (!trees.holds(tree.proof().root())) {
-            StateFiles.writing(
+          trees.markInherited(tree.proof().root());
+          if (!trees.hasCompleteTree(tree.proof().root())) {
+            StateFiles.runWithoutCleanup(
                 () -> trees.write(tree.accounts(), this::requireRunningAndFreeSpace));
             LogCode.STORAGE_INHERITANCE_WRITTEN.log(
                 "wrote the accounts that {} inherits", tree.heir());
@@ -367,32 +368,33 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
    * snapshot. A snapshot is written only once Delta has caught up with its Alpha height. Delta
    * always lags a little, so it might never catch up if that height were raised every time.
    */
-  private boolean isAwaited(ChainHead alpha) {
+  private boolean shouldKeepPendingSnapshot(ChainHead alpha) {
     return due.filter(earlier -> alpha.height() - earlier.height() < ANCHOR_LAG).isPresent();
   }
 
   /** Runs in the child, so it touches none of this actor's variables. */
-  private void write(Held alpha, Held delta) {
+  private void writeSnapshot(Held alpha, Held delta) {
     try {
-      PairSnapshot snapshot = new PairSnapshot(snapshot(alpha.view()), snapshot(delta.view()));
-      files.prepare(pair, snapshot);
-      StateFiles.writing(
+      PairSnapshot snapshot =
+          new PairSnapshot(buildSnapshot(alpha.view()), buildSnapshot(delta.view()));
+      files.markUnfinished(pair, snapshot);
+      StateFiles.runWithoutCleanup(
           () -> {
-            write(alpha.view().state());
-            write(delta.view().state());
+            writeStateTrees(alpha.view().state());
+            writeStateTrees(delta.view().state());
             if (alpha.isPruned() || delta.isPruned()) {
               throw new Abandoned(PublicText.of(PRUNED));
             }
-            files.offer(pair, snapshot);
+            files.replaceServed(pair, snapshot);
           });
-      report(Optional.empty());
+      reportOutcome(Optional.empty());
       LogCode.STORAGE_SNAPSHOT_WRITTEN.log(
           "snapshot written: alpha {}, delta {}", alpha.height(), delta.height());
     } catch (Abandoned
         | IllegalArgumentException
         | IllegalStateException
         | DiskFailure unfinished) {
-      report(
+      reportOutcome(
           Optional.of(
               switch (unfinished) {
                 case Abandoned abandoned -> abandoned.reason;
@@ -401,7 +403,7 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
               }));
       LogCode.STORAGE_SNAPSHOT_SKIPPED.log(
           "skipped the snapshot at alpha height {}: {}", alpha.height(), unfinished.getMessage());
-      files.giveUp(
+      files.deleteUnfinishedTrees(
           pair,
           Stream.of(alpha, delta)
               .flatMap(held -> held.view().state().trees().stream())
@@ -410,15 +412,15 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
     }
   }
 
-  private void report(Optional<PublicText> failure) {
+  private void reportOutcome(Optional<PublicText> failure) {
     reports.tell(
         new ChainLedger.Reported(
             ChainKind.ALPHA, new ChainTrouble.SnapshotEnded(failure.map(PublicText::toString))));
   }
 
-  private static StateSnapshot snapshot(ChainLedger.View view) {
+  private static StateSnapshot buildSnapshot(ChainLedger.View view) {
     CertifiedBlock block =
-        view.certified(view.height()).orElseThrow(() -> new Abandoned(PublicText.of(PRUNED)));
+        view.certifiedBlock(view.height()).orElseThrow(() -> new Abandoned(PublicText.of(PRUNED)));
     Optional<SplitProof> split =
         view.head().split().isEmpty() ? Optional.empty() : view.store().split();
     if (split.isPresent() != view.head().split().isPresent()) {
@@ -427,7 +429,7 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
     return StateSnapshot.of(block, view.state(), split, view.head().ancestors());
   }
 
-  private void write(ChainState state) {
+  private void writeStateTrees(ChainState state) {
     state.trees().forEach(tree -> files.trees().write(tree, this::requireRunningAndFreeSpace));
   }
 
@@ -439,7 +441,7 @@ final class SnapshotWriter extends AbstractOnMessageBehavior<SnapshotWriter.Comm
     if (shutdown.getShutdownReason().isPresent()) {
       throw new Abandoned(PublicText.of("the node is stopping"));
     }
-    Optional<String> full = room.warning();
+    Optional<String> full = room.findLowSpaceWarning();
     if (full.isPresent()) {
       throw new Abandoned(
           PublicText.of("the disk has too little free space").withDetails(full.get()));

@@ -107,68 +107,73 @@ final class TermEngine {
     this.matched = context.messageAdapter(Mempool.Matched.class, Matched::new);
     this.answers = context.messageAdapter(ChainLedger.Answer.class, Answered::new);
     ActorRef<Command> self = context.getSelf();
-    signer.ifPresent(channel -> channel.onAnswer(() -> self.tell(new SignerDue())));
+    signer.ifPresent(channel -> channel.setReplyListener(() -> self.tell(new SignerDue())));
     engine.sendOwnThrough(this::perform);
   }
 
   void handle(Consensus.Input input) {
     switch (input) {
-      case Start start -> start(start);
-      case StopAfter stop -> run(new EngineInput.StopAfter(stop.height()));
-      case OwnSeen seen -> run(new EngineInput.SeeOwn(seen.vote()));
-      case Settled settled -> settled(settled.height());
+      case Start start -> startHeight(start);
+      case StopAfter stop -> runEngine(new EngineInput.StopAfter(stop.height()));
+      case OwnSeen seen -> runEngine(new EngineInput.SeeOwn(seen.vote()));
+      case Settled settled -> onHeightCommitted(settled.height());
       case Gathered(Mempool.Gathered(long height, int round, var candidates, var recent)) -> {
-        bodies.sender().attach(recent);
+        bodies.sender().setAttachedTransactions(recent);
         blocks.ledger().tell(new ChainLedger.Build(height, round, candidates, answers));
       }
-      case Matched(Mempool.Matched(PartialBlock block)) -> rebuilder.matched(block);
-      case Answered(ChainLedger.Answer answer) -> onAnswer(answer);
-      case Membership membership -> run(membership.keys());
-      case SignerDue due -> run(new EngineInput.AskSigner());
-      case Elapsed elapsed -> run(new EngineInput.Elapse(elapsed.timeout()));
+      case Matched(Mempool.Matched(PartialBlock block)) -> rebuilder.onMempoolMatched(block);
+      case Answered(ChainLedger.Answer answer) -> onLedgerAnswer(answer);
+      case Membership membership -> runEngine(membership.keys());
+      case SignerDue due -> runEngine(new EngineInput.AskSigner());
+      case Elapsed elapsed -> runEngine(new EngineInput.Elapse(elapsed.timeout()));
     }
   }
 
   void close() {
-    signer.ifPresent(channel -> channel.onAnswer(() -> {})); // the channel outlives the term
+    signer.ifPresent(
+        channel -> channel.setReplyListener(() -> {})); // the channel outlives the term
     closeFiles.run();
   }
 
-  Progress progress(Set<PublicKey> validators) {
+  Progress sampleProgress(Set<PublicKey> validators) {
     signatures.tick();
     int round = engine.view().map(v -> v.round().orElse(v.exchanging() ? -1 : 0)).orElse(0);
     return new Progress(
-        round, validators, engine.awaitedVoters(), signatures.ownHeight(), signatures.takeVoters());
+        round,
+        validators,
+        engine.awaitedVoters(),
+        signatures.lastOwnVoteHeight(),
+        signatures.takeVoters());
   }
 
-  private void start(Start start) {
+  private void startHeight(Start start) {
     if (start.height() > working) {
       firstHeight = working == 0 ? start.height() : firstHeight;
       working = start.height();
       committee = start.committee();
-      bodies.sender().heightEnded();
-      bodies.held().start(working);
-      rebuilder.start(working);
-      signatures.started(working, start.committee());
-      run(
+      bodies.sender().onHeightEnded();
+      bodies.held().startHeight(working);
+      rebuilder.startHeight(working);
+      signatures.onHeightStarted(working, start.committee());
+      runEngine(
           new EngineInput.StartHeight(
               start.height(), start.committee(), blocks.heights().nowMillis()));
     }
   }
 
-  private void onAnswer(ChainLedger.Answer answer) {
+  private void onLedgerAnswer(ChainLedger.Answer answer) {
     switch (answer) {
       case ChainLedger.Built built -> {
-        bodies.held().keep(built.block(), built.body());
-        run(
+        bodies.held().add(built.block(), built.body());
+        runEngine(
             new EngineInput.ValueBuilt(
                 built.height(), built.round(), built.block().hash(), built.body()));
       }
-      case ChainLedger.Validated validated -> validated(validated);
+      case ChainLedger.Validated validated -> onBlockValidated(validated);
     }
   }
 
-  private void validated(ChainLedger.Validated validated) {
+  private void onBlockValidated(ChainLedger.Validated validated) {
     validated
         .refusal()
         .ifPresent(
@@ -179,26 +184,28 @@ final class TermEngine {
                     validated.height(),
                     validated.id().brief(),
                     reason.sentence()));
-    run(new EngineInput.ValueValidated(validated.height(), validated.id(), validated.refusal()));
+    runEngine(
+        new EngineInput.ValueValidated(validated.height(), validated.id(), validated.refusal()));
   }
 
-  private void settled(long height) {
-    engine.gaps().ifPresent(gaps -> gaps.settled(height));
+  private void onHeightCommitted(long height) {
+    engine.voteGaps().ifPresent(gaps -> gaps.onHeightFinished(height));
     if (working > 0 && height >= working) {
-      signatures.settled(working);
-      run(new EngineInput.HeightSynced(height));
+      signatures.onBlockExecuted(working);
+      runEngine(new EngineInput.HeightSynced(height));
     }
   }
 
   void onEvent(PeerConnection.Event event) {
     PeerConnection connection = event.connection();
     switch (event) {
-      case PeerConnection.Opened opened -> run(new EngineInput.MeetPeer(peer(connection)));
-      case PeerConnection.Closed closed -> run(new EngineInput.ForgetPeer(connection.name()));
+      case PeerConnection.Opened opened ->
+          runEngine(new EngineInput.MeetPeer(toPeerIdentity(connection)));
+      case PeerConnection.Closed closed -> runEngine(new EngineInput.ForgetPeer(connection.name()));
       case PeerConnection.Received received -> {
         if (received.message() instanceof PeerMessage.ConsensusFrame frame) {
-          connection.memberKeys().forEach(sender -> signatures.sent(sender, frame.message()));
-          run(new EngineInput.Receive(peer(connection), frame.message()));
+          connection.memberKeys().forEach(sender -> signatures.onMessage(sender, frame.message()));
+          runEngine(new EngineInput.Receive(toPeerIdentity(connection), frame.message()));
         } else if (received.message() instanceof CompactMessage message) {
           onCompact(connection, message);
         }
@@ -212,11 +219,13 @@ final class TermEngine {
       return;
     }
     switch (message) {
-      case CompactMessage.CompactBody body -> rebuilder.offered(keys, body.block());
+      case CompactMessage.CompactBody body -> rebuilder.onCompactBlock(keys, body.block());
       case CompactMessage.MissingRequest request ->
-          from.send(request.answer(bodies.held().serve(request.value(), keys.getFirst())));
+          from.send(
+              request.answer(
+                  bodies.held().serveTransactionsOnce(request.value(), keys.getFirst())));
       case CompactMessage.MissingResponse response ->
-          rebuilder.supplied(keys, response.value(), response.transactions());
+          rebuilder.onMissingTransactions(keys, response.value(), response.transactions());
     }
   }
 
@@ -229,68 +238,74 @@ final class TermEngine {
     }
 
     @Override
-    public boolean lacks(Hash value) {
-      return engine.lacks(value);
+    public boolean lacksBody(Hash value) {
+      return engine.needsBody(value);
     }
 
     @Override
-    public void match(CompactBlock compact) {
+    public void matchAgainstMempool(CompactBlock compact) {
       blocks.mempool().tell(new Mempool.Match(compact, matched));
     }
 
     @Override
-    public void askMissing(PublicKey holder, PartialBlock block) {
+    public void requestMissingTransactions(PublicKey holder, PartialBlock block) {
       PeerConnection.broadcast(
-          peers.awaitHolder(holder), CompactMessage.MissingRequest.of(kind, block));
+          peers.reserveMemoryForHolder(holder), CompactMessage.MissingRequest.of(kind, block));
     }
 
     @Override
-    public void askWhole(PublicKey holder, Hash value) {
-      peers.send(peers.awaitHolder(holder), new ConsensusMessage.ValueRequest(working, value));
+    public void requestFullBlock(PublicKey holder, Hash value) {
+      peers.send(
+          peers.reserveMemoryForHolder(holder), new ConsensusMessage.ValueRequest(working, value));
     }
 
     @Override
-    public void rebuilt(Block block) {
-      if (!engine.lacks(block.hash())) {
+    public void onBlockRebuilt(Block block) {
+      if (!engine.needsBody(block.hash())) {
         return;
       }
       Bytes body = block.canonical();
-      bodies.held().keep(block, body);
-      run(
+      bodies.held().add(block, body);
+      runEngine(
           new EngineInput.Receive(
               NO_PEER, new ConsensusMessage.ValueResponse(working, block.hash(), body)));
     }
 
     @Override
-    public void count(ChainMetrics.Rebuild result) {
-      bodies.metrics().rebuilt(kind, result);
+    public void recordRebuildMetric(ChainMetrics.Rebuild result) {
+      bodies.metrics().recordRebuild(kind, result);
     }
   }
 
   /** Names a peer by the key that it has at the current height, if it has one there. */
-  private PeerIdentity peer(PeerConnection connection) {
+  private PeerIdentity toPeerIdentity(PeerConnection connection) {
     return new PeerIdentity(
         connection.name(),
-        connection.keyIn(committee).or(connection::member).or(connection.standing()::departedKey));
+        connection
+            .keyIn(committee)
+            .or(connection::firstMemberKey)
+            .or(connection.standing()::departedKey));
   }
 
-  private void run(EngineInput input) {
+  private void runEngine(EngineInput input) {
     List<Effect> effects = engine.handle(input);
-    engine.gaps().ifPresent(this::report); // before a safety stop, which withdraws a gap
+    engine
+        .voteGaps()
+        .ifPresent(this::reportVoteGaps); // before a safety stop, which withdraws a gap
     effects.forEach(this::perform);
-    engine.view().ifPresent(this::follow);
+    engine.view().ifPresent(this::onEngineView);
     if (engine.awaitsSigner() && !timers.isTimerActive(new SignerDue())) {
       timers.startSingleTimer(new SignerDue(), Consensus.SIGNER_POLL);
     }
   }
 
-  private void report(VoteGaps gaps) {
+  private void reportVoteGaps(VoteGaps gaps) {
     for (var gap = gaps.poll(); gap.isPresent(); gap = gaps.poll()) {
       pair.tell(new Consensus.Unvoted(kind, gap.get()));
     }
   }
 
-  private void follow(Engine.View view) {
+  private void onEngineView(Engine.View view) {
     if (takingOver && engine.canVote()) {
       takingOver = false;
       LogCode.SEAT_CAN_VOTE
@@ -298,22 +313,22 @@ final class TermEngine {
           .log("this machine can vote on Alpha from height {}", view.height());
     }
     rounds.update(view);
-    peers.awaitProposer(view.height(), view.round().orElse(0), committee);
+    peers.reserveMemoryForProposer(view.height(), view.round().orElse(0), committee);
   }
 
   private void perform(Effect effect) {
     switch (effect) {
       case Effect.Broadcast broadcast -> {
         peers.broadcast(broadcast.message(), committee, bodies);
-        signatures.broadcast(broadcast.message());
+        signatures.onOwnBroadcast(broadcast.message());
         if (broadcast.message() instanceof ConsensusMessage.VoteMessage(SignedVote own)) {
-          blocks.heights().voted(engine.chain(), new OwnMessage.OfVote(own).position());
+          blocks.heights().recordOwnVote(engine.chain(), new OwnMessage.OfVote(own).position());
         }
       }
       case Effect.Send send ->
           peers.find(send.to()).ifPresent(to -> peers.send(List.of(to), send.message()));
       case Effect.RequestBody request ->
-          rebuilder.request(request.message().value(), request.holder());
+          rebuilder.requestBody(request.message().value(), request.holder());
       case Effect.Schedule schedule ->
           timers.startSingleTimer(
               schedule.timeout(),
@@ -323,13 +338,13 @@ final class TermEngine {
           blocks
               .mempool()
               .tell(new Mempool.Gather(build.height(), build.round(), build.mayWait(), gathered));
-      case Effect.ValidateBlock judge -> validate(judge);
+      case Effect.ValidateBlock judge -> requestValidation(judge);
       case Effect.Decided decided -> {
         timers.cancelAll();
-        signer.ifPresent(channel -> channel.decided(decided.certificate()));
+        signer.ifPresent(channel -> channel.onDecided(decided.certificate()));
         blocks.ledger().tell(new ChainLedger.Decided(decided.body(), decided.certificate()));
-        signatures.decided(decided.certificate());
-        engine.gaps().ifPresent(gaps -> gaps.decided(working));
+        signatures.onDecided(decided.certificate());
+        engine.voteGaps().ifPresent(gaps -> gaps.onDecided(working));
       }
       case Effect.Marked marked -> pair.tell(new Marked(kind));
       case Effect.EvidenceFound found -> pair.tell(new EvidenceFound(kind, found.evidence()));
@@ -355,19 +370,19 @@ final class TermEngine {
     Timeout timeout = schedule.timeout();
     long waited =
         timeout.kind() == TimeoutKind.PAUSE && timeout.height() == firstHeight
-            ? blocks.heights().ageMillis(engine.chain(), timeout.height() - 1)
+            ? blocks.heights().headAgeMillis(engine.chain(), timeout.height() - 1)
             : 0;
     return Math.max(0, schedule.millis() - waited);
   }
 
-  private void validate(Effect.ValidateBlock block) {
-    rebuilder.arrived(block.value());
+  private void requestValidation(Effect.ValidateBlock block) {
+    rebuilder.onBodyArrived(block.value());
     var candidate =
         new BlockExecutor.Candidate(block.height(), block.value(), block.body(), block.fresh());
     blocks
         .ledger()
         .tell(
             new ChainLedger.Validate(
-                candidate, bodies.held().decode(block.value(), block.body()), answers));
+                candidate, bodies.held().decodeAndCache(block.value(), block.body()), answers));
   }
 }

@@ -11,12 +11,12 @@ final class TermRelease {
   private final Set<ActorRef<?>> awaited = new HashSet<>();
   private final List<Runnable> waiting = new ArrayList<>();
 
-  void await(OpenChain chain) {
-    awaited.addAll(chain.termUsers());
+  void expectReleaseBy(OpenChain chain) {
+    awaited.addAll(chain.actorsUsingTerm());
   }
 
   /** Records that an actor has answered or stopped. */
-  void released(ActorRef<?> actor) {
+  void onReleased(ActorRef<?> actor) {
     awaited.remove(actor);
     while (awaited.isEmpty() && !waiting.isEmpty()) {
       waiting.removeFirst().run();
@@ -24,7 +24,7 @@ final class TermRelease {
   }
 
   /** Runs an action as soon as no actor is awaited. */
-  void then(Runnable action) {
+  void runWhenReleased(Runnable action) {
     if (awaited.isEmpty()) {
       action.run();
     } else {

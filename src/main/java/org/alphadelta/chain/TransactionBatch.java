@@ -31,36 +31,36 @@ sealed interface TransactionBatch {
    * and one per first sender for transactions from the HTTP port. Batches in the same queue are
    * handled one at a time.
    */
-  String queue();
+  String queueName();
 
   Source source();
 
   /** Returns the name under which the batch takes turns at the signature checks. */
   default String owner() {
-    return queue();
+    return queueName();
   }
 
   /** Returns the source of a peer's transactions. A new node key gives the peer no new share. */
   static Source sourceOf(PeerConnection peer) {
     boolean member = peer.peerClass() == PeerClass.MEMBER;
     boolean ownMachine = !member && (peer.isOwnSentry() || peer.isPrivatePeer());
-    Optional<PublicKey> validator = ownMachine ? Optional.empty() : peer.account();
+    Optional<PublicKey> validator = ownMachine ? Optional.empty() : peer.quotaKey();
     Share share;
     if (validator.isPresent()) {
       share = new Share(Share.Kind.VALIDATOR, validator.get());
     } else if (ownMachine || peer.peerClass() != PeerClass.UNTRUSTED) {
       share = new Share(Share.Kind.CONFIGURED, peer.nodeKey());
     } else {
-      share = new Share(Share.Kind.UNTRUSTED, peer.standing().range().map(AddressRange::network));
+      share = new Share(Share.Kind.UNTRUSTED, peer.standing().range().map(AddressRange::subnet));
     }
     return new Source(peer.name(), member, share);
   }
 
-  PeerClass from();
+  PeerClass senderClass();
 
   /** Returns whether the batch holds only transfers, from a member or a local client. */
   default boolean mayUseAllCores() {
-    return (from() == PeerClass.MEMBER || source().equals(Source.LOCAL))
+    return (senderClass() == PeerClass.MEMBER || source().equals(Source.LOCAL))
         && transactions().stream().allMatch(SignedTransaction::isTransfer);
   }
 
@@ -68,10 +68,10 @@ sealed interface TransactionBatch {
    * Tells the submitter whether the mempool accepted each transaction. {@code results} is empty if
    * the chain is not open.
    */
-  void answer(Supplier<List<Check>> results);
+  void sendResults(Supplier<List<Check>> results);
 
   /** Called by the {@link TransactionRelay} when it has finished with this batch. */
-  void done();
+  void acknowledge();
 
   /** Transactions that a peer gossiped, in one or more messages on one connection. */
   record Gossiped(List<PeerConnection.Received> messages, List<SignedTransaction> transactions)
@@ -80,7 +80,7 @@ sealed interface TransactionBatch {
      * Returns this batch followed by {@code next}, or empty if they came on different connections
      * or together hold more transactions than one message may.
      */
-    Optional<Gossiped> joinedWith(Gossiped next) {
+    Optional<Gossiped> tryMerge(Gossiped next) {
       if (!connection().equals(next.connection())
           || transactions.size() + next.transactions.size() > Limits.MAX_GOSSIPED_TRANSACTIONS) {
         return Optional.empty();
@@ -100,7 +100,7 @@ sealed interface TransactionBatch {
     }
 
     @Override
-    public String queue() {
+    public String queueName() {
       return connection().name();
     }
 
@@ -111,28 +111,28 @@ sealed interface TransactionBatch {
 
     @Override
     public String owner() {
-      return connection().owner();
+      return connection().quotaOwnerName();
     }
 
     @Override
-    public PeerClass from() {
+    public PeerClass senderClass() {
       return connection().peerClass();
     }
 
     @Override
-    public void answer(Supplier<List<Check>> results) {}
+    public void sendResults(Supplier<List<Check>> results) {}
 
     /**
      * Disconnects the peer that gossiped a transaction that is invalid in every chain state. Honest
      * nodes verify transactions before they forward them.
      */
-    void invalid(Rejection reason) {
+    void disconnectSender(Rejection reason) {
       connection().close(GoodbyeReason.MISBEHAVED, reason.sentence());
     }
 
     @Override
-    public void done() {
-      messages.forEach(PeerConnection.Received::done);
+    public void acknowledge() {
+      messages.forEach(PeerConnection.Received::acknowledge);
     }
   }
 
@@ -142,7 +142,7 @@ sealed interface TransactionBatch {
       implements TransactionBatch {
 
     @Override
-    public String queue() {
+    public String queueName() {
       return (isLocal ? "local " : "port ") + transactions.getFirst().transaction().sender().hex();
     }
 
@@ -156,12 +156,12 @@ sealed interface TransactionBatch {
      * the operator configured, so that untrusted peers and clients cannot delay them.
      */
     @Override
-    public PeerClass from() {
+    public PeerClass senderClass() {
       return isLocal ? PeerClass.PINNED : PeerClass.UNTRUSTED;
     }
 
     @Override
-    public void answer(Supplier<List<Check>> results) {
+    public void sendResults(Supplier<List<Check>> results) {
       List<Check> checks = results.get();
       reply.accept(
           checks.isEmpty()
@@ -169,11 +169,11 @@ sealed interface TransactionBatch {
                   CommandResult.notReady(
                       "The chain is not open on this node yet. Try again later."))
               : IntStream.range(0, checks.size())
-                  .mapToObj(i -> Mempool.result(transactions.get(i), checks.get(i)))
+                  .mapToObj(i -> Mempool.toCommandResult(transactions.get(i), checks.get(i)))
                   .toList());
     }
 
     @Override
-    public void done() {}
+    public void acknowledge() {}
   }
 }

@@ -94,7 +94,7 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
             CompletableFuture.delayedExecutor(delay.toNanos(), TimeUnit.NANOSECONDS, Runnable::run)
                 .execute(task);
 
-    void after(Duration delay, Runnable task);
+    void schedule(Duration delay, Runnable task);
   }
 
   private final ChainId chain;
@@ -139,19 +139,19 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
   public Behavior<Command> onMessage(Command command) {
     switch (command) {
       case Submit(SignedTransaction transaction, boolean isLocal, var replyTo) ->
-          take(
+          enqueueBatch(
               new TransactionBatch.Submitted(
                   List.of(transaction), isLocal, results -> replyTo.tell(results.getFirst())));
       case SubmitBatch(List<SignedTransaction> transactions, boolean isLocal, var replyTo) ->
-          take(new TransactionBatch.Submitted(transactions, isLocal, replyTo::tell));
+          enqueueBatch(new TransactionBatch.Submitted(transactions, isLocal, replyTo::tell));
       case Event event -> onEvent(event.event());
-      case Screened(Mempool.Screened result) -> screened(result.checks());
-      case Handled(TransactionBatch batch) -> done(batch);
-      case News(Mempool.GossipNews news) -> sender.onNews(news);
+      case Screened(Mempool.Screened result) -> onScreened(result.checks());
+      case Handled(TransactionBatch batch) -> finishBatch(batch);
+      case News(Mempool.GossipNews news) -> sender.onMempoolUpdate(news);
       case News(Mempool.Incomplete(PartialBlock block, var replyTo)) ->
           replyTo.tell(new Mempool.Matched(block.with(queuedFromMembers())));
-      case Offered(PeerConnection peer) -> sender.offerWritten(peer);
-      case GossipDue gossipDue -> sender.intervalEnded();
+      case Offered(PeerConnection peer) -> sender.onOfferWritten(peer);
+      case GossipDue gossipDue -> sender.onIntervalEnded();
     }
     return this;
   }
@@ -163,7 +163,7 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
   private List<SignedTransaction> queuedFromMembers() {
     return queues.values().stream()
         .flatMap(Deque::stream)
-        .filter(batch -> batch.from() == PeerClass.MEMBER)
+        .filter(batch -> batch.senderClass() == PeerClass.MEMBER)
         .flatMap(batch -> batch.transactions().stream())
         .limit(BlockLimits.MAX_TRANSACTIONS)
         .toList();
@@ -173,18 +173,19 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
     PeerConnection connection = event.connection();
     switch (event) {
       case PeerConnection.Opened opened -> {
-        sender.opened(connection);
+        sender.onPeerConnected(connection);
         if (GossipRoutes.receivesGossip(connection)) {
           mempool.tell(new Mempool.AskBacklog(TransactionBatch.sourceOf(connection)));
         }
       }
       case PeerConnection.Closed closed -> {
-        sender.closed(connection);
-        Optional.ofNullable(queues.get(connection.name())).ifPresent(TransactionRelay::keepFirst);
+        sender.onPeerDisconnected(connection);
+        Optional.ofNullable(queues.get(connection.name()))
+            .ifPresent(TransactionRelay::dropAllButFirst);
       }
       case PeerConnection.Received received -> {
         if (received.message() instanceof TransactionGossip gossip) {
-          gossiped(
+          onGossip(
               new TransactionBatch.Gossiped(
                   List.of(received),
                   gossip.transactions().stream()
@@ -196,30 +197,30 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
   }
 
   /** Queues a peer's transactions, unless one of them could never be valid on this chain. */
-  private void gossiped(TransactionBatch batch) {
+  private void onGossip(TransactionBatch batch) {
     for (SignedTransaction signed : batch.transactions()) {
       Optional<Rejection> misdirected = TransactionRules.checkChain(signed.transaction(), chain);
       if (misdirected.isPresent()) {
-        invalid(batch, misdirected.get());
-        batch.done();
+        rejectInvalidGossip(batch, misdirected.get());
+        batch.acknowledge();
         return;
       }
     }
-    take(batch);
+    enqueueBatch(batch);
   }
 
   /** Reports a gossiped transaction that can never be valid. It may be called on any thread. */
-  private void invalid(TransactionBatch batch, Rejection reason) {
+  private void rejectInvalidGossip(TransactionBatch batch, Rejection reason) {
     if (batch instanceof TransactionBatch.Gossiped gossiped) {
-      metrics.rejected(chain.kind(), MempoolMetrics.Origin.PEER, reason.code());
-      gossiped.invalid(reason);
+      metrics.recordRejected(chain.kind(), MempoolMetrics.Origin.PEER, reason.code());
+      gossiped.disconnectSender(reason);
     }
   }
 
   /** Drops the queued batches of a disconnected peer, except the batch that is in progress. */
-  private static void keepFirst(Deque<TransactionBatch> queue) {
+  private static void dropAllButFirst(Deque<TransactionBatch> queue) {
     while (queue.size() > 1) {
-      queue.removeLast().done();
+      queue.removeLast().acknowledge();
     }
   }
 
@@ -227,16 +228,16 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
    * Queues a batch. Gossip that waits behind the batch in progress is joined, so a busy node takes
    * fewer and larger batches through the three steps.
    */
-  private void take(TransactionBatch batch) {
+  private void enqueueBatch(TransactionBatch batch) {
     Deque<TransactionBatch> queue =
-        queues.computeIfAbsent(batch.queue(), key -> new ArrayDeque<>());
+        queues.computeIfAbsent(batch.queueName(), key -> new ArrayDeque<>());
     if (queue.isEmpty()) {
       queue.add(batch);
-      screen(batch);
+      queueForScreening(batch);
     } else if (queue.size() > 1
         && queue.getLast() instanceof TransactionBatch.Gossiped waiting
         && batch instanceof TransactionBatch.Gossiped next) {
-      Optional<TransactionBatch.Gossiped> joined = waiting.joinedWith(next);
+      Optional<TransactionBatch.Gossiped> joined = waiting.tryMerge(next);
       joined.ifPresent(both -> queue.removeLast());
       queue.add(joined.orElse(next));
     } else {
@@ -244,9 +245,9 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
     }
   }
 
-  private void screen(TransactionBatch batch) {
+  private void queueForScreening(TransactionBatch batch) {
     due.add(batch);
-    ask();
+    requestScreening();
   }
 
   /**
@@ -254,7 +255,7 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
    * request holds about as many transactions as one gossip message. Does nothing while an earlier
    * request is unanswered.
    */
-  private void ask() {
+  private void requestScreening() {
     if (!asked.isEmpty() || due.isEmpty()) {
       return;
     }
@@ -269,28 +270,29 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
     mempool.tell(new Mempool.Screen(batches, screened));
   }
 
-  private void screened(List<List<Check>> results) {
+  private void onScreened(List<List<Check>> results) {
     for (int i = 0; i < asked.size(); i++) {
-      screened(asked.get(i), results.get(i));
+      startVerification(asked.get(i), results.get(i));
     }
     asked.clear();
-    ask();
+    requestScreening();
   }
 
-  private void screened(TransactionBatch batch, List<Check> results) {
+  private void startVerification(TransactionBatch batch, List<Check> results) {
     BatchVerification verification = new BatchVerification(batch, results);
     if (verification.steps().isEmpty()) {
-      batch.answer(() -> verification.results(0, List.of()));
-      done(batch);
+      batch.sendResults(() -> verification.results(0, List.of()));
+      finishBatch(batch);
       return;
     }
     ActorRef<Command> self = getContext().getSelf();
     Consumer<SignatureChecks.Checked<CostlyCheck>> then =
-        result -> add(batch, verification, result.valid().size(), self);
+        result -> addValidToMempool(batch, verification, result.valid().size(), self);
     if (batch.mayUseAllCores()) {
-      checks.checkOnAllCores(batch.owner(), verification.steps(), verification::passes, then);
+      checks.verifyOnAllCores(batch.owner(), verification.steps(), verification::runStep, then);
     } else {
-      checks.check(batch.from(), batch.owner(), verification.steps(), verification::passes, then);
+      checks.verifyAsync(
+          batch.senderClass(), batch.owner(), verification.steps(), verification::runStep, then);
     }
   }
 
@@ -298,15 +300,15 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
    * Passes the valid transactions to the mempool. This may run on a signature verification thread
    * instead of in the actor, which saves a thread switch.
    */
-  private void add(
+  private void addValidToMempool(
       TransactionBatch batch, BatchVerification verification, int passed, ActorRef<Command> self) {
-    verification.failure(passed).ifPresent(reason -> invalid(batch, reason));
+    verification.findFailure(passed).ifPresent(reason -> rejectInvalidGossip(batch, reason));
     Consumer<List<Check>> finish =
         added -> {
           self.tell(new Handled(batch));
-          batch.answer(() -> verification.results(passed, added));
+          batch.sendResults(() -> verification.results(passed, added));
         };
-    List<SignedTransaction> valid = verification.valid(passed);
+    List<SignedTransaction> valid = verification.validTransactions(passed);
     if (valid.isEmpty()) {
       finish.accept(List.of());
     } else {
@@ -315,15 +317,15 @@ public final class TransactionRelay extends AbstractOnMessageBehavior<Transactio
   }
 
   /** Finishes a batch of transactions and starts the next queued batch from the same sender. */
-  private void done(TransactionBatch batch) {
-    batch.done();
-    Deque<TransactionBatch> queue = queues.get(batch.queue());
+  private void finishBatch(TransactionBatch batch) {
+    batch.acknowledge();
+    Deque<TransactionBatch> queue = queues.get(batch.queueName());
     if (queue != null) {
       queue.remove();
       if (queue.isEmpty()) {
-        queues.remove(batch.queue());
+        queues.remove(batch.queueName());
       } else {
-        screen(queue.getFirst());
+        queueForScreening(queue.getFirst());
       }
     }
   }

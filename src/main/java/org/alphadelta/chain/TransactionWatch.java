@@ -49,12 +49,12 @@ public final class TransactionWatch {
   public void recordExit(Hash id, Exit exit) {
     exits.put(id, exit);
     if (isComplete()) {
-      end();
+      endWait();
     }
   }
 
   /** Returns empty while the transaction is not known to have left the mempool. */
-  public Optional<Exit> exit(Hash id) {
+  public Optional<Exit> findExit(Hash id) {
     return Optional.ofNullable(exits.get(id));
   }
 
@@ -63,7 +63,7 @@ public final class TransactionWatch {
   }
 
   /** Ends the wait, even if transactions are pending. */
-  public void end() {
+  public void endWait() {
     ended.countDown();
   }
 

@@ -68,7 +68,7 @@ final class TransactionWatches {
   }
 
   void endAll() {
-    byId.values().forEach(watches -> watches.forEach(TransactionWatch::end));
+    byId.values().forEach(watches -> watches.forEach(TransactionWatch::endWait));
     byId.clear();
   }
 

@@ -47,7 +47,7 @@ final class UnpaidGossip {
 
   private long lastDebtEndsNanos = Long.MIN_VALUE;
 
-  void dropped(Share share, PublicKey sender, long nowNanos) {
+  void chargeUnpaidTransfer(Share share, PublicKey sender, long nowNanos) {
     defaulters.putLast(sender, nowNanos);
     if (defaulters.size() > MAX_DEFAULTERS) {
       defaulters.pollFirstEntry();

@@ -23,19 +23,20 @@ final class VoteContext {
   static Optional<Bytes> of(ChainId chain, ChainState state, Payload payload) {
     Optional<Transaction> submission = Optional.empty();
     if (payload instanceof Payload.CastVote vote) {
-      submission = state.governance().proposal(vote.proposal()).map(one -> submission(chain, one));
+      submission =
+          state.governance().proposal(vote.proposal()).map(one -> rebuildSubmission(chain, one));
     } else if (payload instanceof Payload.VoteOnChange vote) {
       submission =
           state
               .governance()
               .changes()
               .get(vote.change())
-              .flatMap(one -> submission(chain, state, one));
+              .flatMap(one -> rebuildSubmission(chain, state, one));
     }
     return submission.map(Transaction::canonical);
   }
 
-  private static Transaction submission(ChainId chain, Proposal proposal) {
+  private static Transaction rebuildSubmission(ChainId chain, Proposal proposal) {
     return new Transaction(
         chain,
         proposal.proposer(),
@@ -43,7 +44,7 @@ final class VoteContext {
         new Payload.SubmitProposal(proposal.terms()));
   }
 
-  private static Optional<Transaction> submission(
+  private static Optional<Transaction> rebuildSubmission(
       ChainId chain, ChainState state, ChangeProposal proposal) {
     long next = state.account(proposal.proposer()).nextSequence();
     return LongStream.iterate(next - 1, sequence -> sequence >= 0, sequence -> sequence - 1)

@@ -71,21 +71,21 @@ public abstract class AdnCommand extends HelpOptions implements Callable<Integer
   }
 
   /** Replaces the source of {@link #names}, which is asked once, and only if a name is needed. */
-  protected final void findNamesWith(Supplier<ValidatorNames> source) {
+  protected final void setNameSource(Supplier<ValidatorNames> source) {
     nameSource = source;
   }
 
-  private String shown(String line) {
+  private String formatForOutput(String line) {
     boolean isNamed =
         format == OutputFormat.TEXT
             && !getClass().isAnnotationPresent(ShowsAddresses.class)
             && ValidatorNames.hasAddress(line);
-    return Printable.line(isNamed ? names().in(line) : line);
+    return Printable.line(isNamed ? names().nameAddressesIn(line) : line);
   }
 
   /** Writes a note or a warning to standard error. */
-  protected final void say(String line) {
-    shell().say(line);
+  protected final void printNote(String line) {
+    shell().printNote(line);
   }
 
   /** Prints {@code line} under {@code -o text}, or {@code json} under {@code -o json}. */
@@ -103,8 +103,8 @@ public abstract class AdnCommand extends HelpOptions implements Callable<Integer
    * @return false if standard output is closed, so that the caller can stop
    */
   protected final boolean printLine(String line) {
-    progress().beforeOutput();
-    shell().out().println(shown(line));
+    progress().eraseBeforeOutput();
+    shell().out().println(formatForOutput(line));
     return !shell().out().checkError();
   }
 
@@ -120,12 +120,12 @@ public abstract class AdnCommand extends HelpOptions implements Callable<Integer
         switch (format) {
           case TEXT -> lines;
           case JSON ->
-              (json instanceof JsonNode tree ? tree : Json.tree(json))
+              (json instanceof JsonNode tree ? tree : Json.toTree(json))
                   .toPrettyString()
                   .lines()
                   .toList();
         };
-    shown.forEach(line -> shell().out().println(shown(line)));
+    shown.forEach(line -> shell().out().println(formatForOutput(line)));
     shell().out().flush();
   }
 }

@@ -53,18 +53,18 @@ public record CliContext(
   }
 
   @Override
-  public boolean runs(NetworkId network) {
-    return build.kind().runs(network);
+  public boolean canRun(NetworkId network) {
+    return build.kind().canRun(network);
   }
 
   /** Fails with exit code 11 if this build cannot run the network. */
   public void requireBuildRuns(NetworkId network) {
-    if (!build.kind().runs(network)) {
+    if (!build.kind().canRun(network)) {
       throw new OperatorError(
           ExitCode.WRONG_BUILD,
           lenientFormat(
               "refused by this build (%s): it runs %s, but not %s. Use a build for %s.",
-              build.kind(), build.kind().networks(), network, network));
+              build.kind(), build.kind().describeNetworks(), network, network));
     }
   }
 }

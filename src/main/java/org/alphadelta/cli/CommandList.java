@@ -74,7 +74,7 @@ final class CommandList {
   private CommandList() {}
 
   /** Returns the summaries, by name, of the tools' commands that belong to this group. */
-  static Map<String, String> tools(CommandSpec group) {
+  static Map<String, String> toolSummaries(CommandSpec group) {
     return TOOLS.getOrDefault(group.qualifiedName(), Map.of());
   }
 
@@ -82,7 +82,7 @@ final class CommandList {
     CommandSpec group = help.commandSpec();
     Map<String, String> summaries = new LinkedHashMap<>();
     help.subcommands().forEach((name, below) -> summaries.put(name, summary(below.commandSpec())));
-    summaries.putAll(tools(group));
+    summaries.putAll(toolSummaries(group));
     int indent = 4 + summaries.keySet().stream().mapToInt(String::length).max().orElse(0);
     Map<String, String> jobs =
         JOBS.getOrDefault(
@@ -94,7 +94,7 @@ final class CommandList {
           for (String name : Splitter.on(' ').split(names)) {
             String summary = summaries.get(name);
             if (summary != null) { // the mainnet build has no 'upgrade'
-              text.append(row(name, summary, indent, group.usageMessage().width()));
+              text.append(formatRow(name, summary, indent, group.usageMessage().width()));
             }
           }
         });
@@ -108,7 +108,7 @@ final class CommandList {
         .replaceFirst("\\. .*", ".");
   }
 
-  private static String row(String name, String summary, int indent, int width) {
+  private static String formatRow(String name, String summary, int indent, int width) {
     StringBuilder text = new StringBuilder(Strings.padEnd("  " + name, indent - 1, ' '));
     for (String word : Splitter.on(' ').split(summary)) {
       if (text.length() - text.lastIndexOf("\n") + word.length() > width) {

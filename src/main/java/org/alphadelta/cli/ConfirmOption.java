@@ -18,6 +18,6 @@ public final class ConfirmOption {
    * code 6 if the user declines or there is no terminal.
    */
   public void require(Shell shell, String whatWillHappen) {
-    shell.confirm(whatWillHappen, yes);
+    shell.requireConfirmation(whatWillHappen, yes);
   }
 }

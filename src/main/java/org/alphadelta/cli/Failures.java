@@ -33,7 +33,9 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
   @Override
   public int handleParseException(ParameterException mistake, String[] args) {
     return report(
-        OperatorError.usage(UsageErrors.line(mistake)), mistake.getCommandLine(), List.of(args));
+        OperatorError.usage(UsageErrors.describe(mistake)),
+        mistake.getCommandLine(),
+        List.of(args));
   }
 
   @Override
@@ -60,14 +62,14 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
     OperatorError problem = OperatorErrors.of(failure);
     problem.lines().forEach(line -> err.println(PREFIX + Printable.line(line)));
     if (problem.exitCode() == ExitCode.FAILURE && !(failure instanceof OperatorError)) {
-      trace(failure, err);
+      printStackTrace(failure, err);
     }
     err.flush();
     return problem.exitCode();
   }
 
   /** Prints a stack trace in the JDK's format, but escapes control characters in the messages. */
-  private static void trace(Throwable failure, PrintWriter err) {
+  private static void printStackTrace(Throwable failure, PrintWriter err) {
     String begin = "";
     for (Throwable at = failure; at != null; at = at.getCause()) {
       err.println(begin + Printable.line(at.toString()));

@@ -18,7 +18,7 @@ public final class HelpSections {
   /**
    * Moves the examples, which each command declares as its picocli footer, to the top of the help.
    */
-  public static void arrange(CommandLine command) {
+  public static void installLayout(CommandLine command) {
     List<String> keys = new ArrayList<>(command.getHelpSectionKeys());
     List<String> footer =
         List.of(UsageMessageSpec.SECTION_KEY_FOOTER_HEADING, UsageMessageSpec.SECTION_KEY_FOOTER);
@@ -34,7 +34,7 @@ public final class HelpSections {
             "Examples:\n" + String.join("\n", help.commandSpec().usageMessage().footer()) + "\n\n");
     sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING, help -> "");
     sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandList::render);
-    sections.replaceAll((key, section) -> help -> render(section, help));
+    sections.replaceAll((key, section) -> help -> renderInRootLocale(section, help));
     command.setHelpSectionMap(sections);
   }
 
@@ -42,7 +42,8 @@ public final class HelpSections {
    * Renders a section in the root locale. picocli sorts options by upper-casing them in the default
    * locale, which changes their order in Turkish.
    */
-  private static String render(CommandLine.IHelpSectionRenderer section, CommandLine.Help help) {
+  private static String renderInRootLocale(
+      CommandLine.IHelpSectionRenderer section, CommandLine.Help help) {
     Locale before = Locale.getDefault();
     Locale.setDefault(Locale.ROOT);
     try {

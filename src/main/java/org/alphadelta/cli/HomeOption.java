@@ -22,7 +22,7 @@ public final class HomeOption {
    * Returns the node home directory given by {@code --home}. Fails with exit code 2 if {@code adn
    * init} has not created a home there.
    */
-  public HomeLayout existing() {
-    return HomeFiles.existing(home);
+  public HomeLayout requireHome() {
+    return HomeFiles.requireHome(home);
   }
 }

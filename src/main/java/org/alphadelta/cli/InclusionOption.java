@@ -22,17 +22,17 @@ public final class InclusionOption {
   private int timeout = 60;
 
   /** Returns whether the user wants the command to wait for a block. */
-  public boolean isWanted() {
+  public boolean shouldWait() {
     return wait;
   }
 
   /** Starts the time of {@code --timeout}. */
-  public Deadline start() {
+  public Deadline startDeadline() {
     return new Deadline(timeout);
   }
 
   /** Says why a transaction was dropped, and whether that is final. */
-  public static String explain(DropJson drop) {
+  public static String describeDrop(DropJson drop) {
     return "dropped (" + drop.reason() + "). " + drop.detail() + " " + drop.note();
   }
 }

@@ -18,7 +18,7 @@ public final class JsonShape {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     Json.keys(shape).forEach(json::putNull);
     for (Object part : parts) {
-      json.setAll((ObjectNode) Json.tree(part));
+      json.setAll((ObjectNode) Json.toTree(part));
     }
     return json;
   }

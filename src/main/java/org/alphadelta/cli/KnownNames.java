@@ -19,22 +19,24 @@ public final class KnownNames {
   }
 
   static ValidatorNames of(CommandSpec command) {
-    Optional<HomeLayout> home = path(command, "--home").map(HomeLayout::new);
+    Optional<HomeLayout> home = findPathOption(command, "--home").map(HomeLayout::new);
     if (home.isPresent()) {
-      return NameLookup.stored(home.get());
+      return NameLookup.readFromHome(home.get());
     }
     // A command that verifies its answer must not believe the node about whose key it shows.
-    return path(command, "--pins").isPresent() ? ValidatorNames.NONE : reported(command);
+    return findPathOption(command, "--pins").isPresent()
+        ? ValidatorNames.NONE
+        : fetchFromNode(command);
   }
 
-  private static Optional<Path> path(CommandSpec command, String name) {
+  private static Optional<Path> findPathOption(CommandSpec command, String name) {
     OptionSpec option = command.findOption(name);
     Object value = option == null ? null : option.getValue();
     Object given = value instanceof Optional<?> optional ? optional.orElse(null) : value;
     return given instanceof Path path ? Optional.of(path) : Optional.empty();
   }
 
-  private static ValidatorNames reported(CommandSpec command) {
+  private static ValidatorNames fetchFromNode(CommandSpec command) {
     return command.mixins().values().stream()
         .map(CommandSpec::userObject)
         .filter(Node.class::isInstance)

@@ -20,7 +20,7 @@ public final class MinHeightOption {
   }
 
   /** Fails with exit code 3 if a proven height is too low. {@code source} supplied the proof. */
-  public void require(long height, Object source) {
+  public void requireReached(long height, Object source) {
 
     if (height < least) {
       throw OperatorError.no(

@@ -39,7 +39,7 @@ public final class NodeOption implements KnownNames.Node {
   }
 
   public Optional<Path> home() {
-    requireOne();
+    requireNodeOrHome();
     return home;
   }
 
@@ -49,12 +49,12 @@ public final class NodeOption implements KnownNames.Node {
   }
 
   /** Returns a client for the public port of the selected node. */
-  public NodeHttpClient publicPort(CliContext context) throws ConfigException, IOException {
-    requireOne();
+  public NodeHttpClient publicClient(CliContext context) throws ConfigException, IOException {
+    requireNodeOrHome();
     if (node.isPresent()) {
       return NodeHttpClient.at(node.get());
     }
-    return publicPort(home.orElseThrow(), context);
+    return publicClient(home.orElseThrow(), context);
   }
 
   /**
@@ -64,59 +64,61 @@ public final class NodeOption implements KnownNames.Node {
    * precedence over the configuration, because the node may have taken its port from an environment
    * variable or from the operating system.
    */
-  public static NodeHttpClient publicPort(Path home, CliContext context)
+  public static NodeHttpClient publicClient(Path home, CliContext context)
       throws ConfigException, IOException {
     if (AdminAccess.isGuest(home, context.shell())) {
-      return AdminAccess.publicPort(home, context.shell());
+      return AdminAccess.discoverPublicClient(home, context.shell());
     }
-    HomeLayout existing = HomeFiles.existing(home);
-    NodeConfig config = HomeFiles.config(existing, context);
+    HomeLayout existing = HomeFiles.requireHome(home);
+    NodeConfig config = HomeFiles.loadConfig(existing, context);
     int port = config.rest().port();
-    if (port == 0 || Files.isReadable(existing.admin()) || Files.notExists(existing.admin())) {
+    if (port == 0
+        || Files.isReadable(existing.adminFile())
+        || Files.notExists(existing.adminFile())) {
       Optional<NodeHttpClient> running =
-          AdminFile.ofRunning(existing).flatMap(AdminFile::publicPort);
+          AdminFile.readIfRunning(existing).flatMap(AdminFile::publicClient);
       if (running.isPresent()) {
         return running.get();
       }
-      if (AdminFile.of(existing).isEmpty()) {
+      if (AdminFile.readIfPresent(existing).isEmpty()) {
         // Whatever answers on the configured port is another home's node.
-        throw AdminFile.notRunning(existing);
+        throw AdminFile.notRunningError(existing);
       }
     }
     if (port < 1) {
-      throw AdminFile.notRunning(existing);
+      throw AdminFile.notRunningError(existing);
     }
-    return NodeHttpClient.at(config.rest().local(port));
+    return NodeHttpClient.at(config.rest().localUrl(port));
   }
 
   /**
    * Returns a client for the node's admin port if {@code --home} was given, or for its public port
    * if {@code --node} was given.
    */
-  public NodeHttpClient adminOrPublic(Shell shell) throws IOException {
-    requireOne();
+  public NodeHttpClient adminOrPublicClient(Shell shell) throws IOException {
+    requireNodeOrHome();
     return home.isPresent()
-        ? AdminAccess.node(home.get(), shell)
+        ? AdminAccess.adminClient(home.get(), shell)
         : NodeHttpClient.at(node.orElseThrow());
   }
 
   @Override
   public ValidatorNames names() {
-    return node.map(NodeHttpClient::at).map(NameLookup::reported).orElse(ValidatorNames.NONE);
+    return node.map(NodeHttpClient::at).map(NameLookup::fetchFromNode).orElse(ValidatorNames.NONE);
   }
 
   /** Fails with exit code 2 unless exactly one of {@code --node} and {@code --home} is given. */
-  private void requireOne() {
+  private void requireNodeOrHome() {
     if (node.isPresent() == home.isPresent()) {
       throw OperatorError.usage("Give exactly one of --node and --home.");
     }
   }
 
   /** Returns a client for the public port of a home's node, or empty if the node is stopped. */
-  public static Optional<NodeHttpClient> ifRunning(HomeLayout home, CliContext context)
+  public static Optional<NodeHttpClient> findRunningNode(HomeLayout home, CliContext context)
       throws ConfigException, IOException {
-    return HomeLock.heldBy(home).isPresent()
-        ? Optional.of(publicPort(home.root(), context))
+    return HomeLock.findHolder(home).isPresent()
+        ? Optional.of(publicClient(home.root(), context))
         : Optional.empty();
   }
 }

@@ -31,7 +31,7 @@ public final class OldNames {
   public static List<String> replaceOld(List<String> words, Shell shell) {
     for (Renaming one : ALL) {
       if (startsWith(words, one.old())) {
-        shell.say(
+        shell.printNote(
             "note: 'adn "
                 + String.join(" ", one.old())
                 + "' is now 'adn "

@@ -43,7 +43,7 @@ public final class ProgressLine implements ProgressDisplay, AutoCloseable {
 
   /** Shows a count followed by its label, if there is a terminal. */
   @Override
-  public void count(long number, String what) {
+  public void showCount(long number, String what) {
     if (isWatched) {
       show(() -> number + " " + what);
     }
@@ -54,16 +54,20 @@ public final class ProgressLine implements ProgressDisplay, AutoCloseable {
    * work that has nothing to count. Call {@link #erase} before asking a question.
    */
   @Override
-  public synchronized void busy(String activity) {
+  public synchronized void showActivity(String activity) {
     erase();
     if (isWatched) {
-      Thread thread = Thread.ofPlatform().daemon().name("progress").unstarted(() -> tick(activity));
+      Thread thread =
+          Thread.ofPlatform()
+              .daemon()
+              .name("progress")
+              .unstarted(() -> refreshUntilErased(activity));
       timer = Optional.of(thread);
       thread.start();
     }
   }
 
-  private void tick(String activity) {
+  private void refreshUntilErased(String activity) {
     long began = clock.nanos();
     try {
       do {
@@ -90,7 +94,7 @@ public final class ProgressLine implements ProgressDisplay, AutoCloseable {
   }
 
   /** Erases the progress line if the command's output goes to the same terminal. */
-  void beforeOutput() {
+  void eraseBeforeOutput() {
     if (shell.terminal().isPresent()) {
       erase();
     }

@@ -31,13 +31,13 @@ public final class RationaleOptions {
       throw OperatorError.usage("--reason needs --title.");
     }
     try {
-      return title.map(text -> new Rationale(tidy(text), tidy(reason)));
+      return title.map(text -> new Rationale(collapseWhitespace(text), collapseWhitespace(reason)));
     } catch (IllegalArgumentException e) {
       throw OperatorError.usage("Change the text: " + e.getMessage() + ".");
     }
   }
 
-  private static String tidy(String text) {
+  private static String collapseWhitespace(String text) {
     return CharMatcher.whitespace().trimAndCollapseFrom(text, ' ');
   }
 }

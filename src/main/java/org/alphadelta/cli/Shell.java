@@ -52,7 +52,7 @@ public record Shell(
    * Returns whether output may be coloured, which requires a terminal and no {@code NO_COLOR}
    * variable.
    */
-  public boolean colours() {
+  public boolean supportsColour() {
     return terminal.isPresent() && !isDumb() && environment.getOrDefault("NO_COLOR", "").isEmpty();
   }
 
@@ -63,7 +63,7 @@ public record Shell(
 
   /** Prints a message to stderr as one line, with control characters escaped. */
   @Override
-  public void say(String line) {
+  public void printNote(String line) {
     err.println(Printable.line(line));
     err.flush();
   }
@@ -73,8 +73,8 @@ public record Shell(
    *
    * @throws OperatorError with exit code 6 if the user declines or there is no terminal
    */
-  void confirm(String whatWillHappen, boolean yes) {
-    say("warning: " + whatWillHappen);
+  void requireConfirmation(String whatWillHappen, boolean yes) {
+    printNote("warning: " + whatWillHappen);
     if (yes) {
       return;
     }
@@ -96,7 +96,7 @@ public record Shell(
         input -> {
           err.print(question + " ");
           err.flush();
-          return answer(input);
+          return readAnswer(input);
         });
   }
 
@@ -112,7 +112,7 @@ public record Shell(
     return Optional.of(answer == null ? "" : new String(answer));
   }
 
-  private static String answer(BufferedReader terminal) {
+  private static String readAnswer(BufferedReader terminal) {
     try {
       String line = terminal.readLine();
       return line == null ? "" : line.strip().toLowerCase(Locale.ROOT);

@@ -82,7 +82,7 @@ public final class StandardOutput {
       result.writeTo(unclosed);
     }
     if (System.out.checkError()) {
-      throw cut(shell.out());
+      throw truncatedOutputError(shell.out());
     }
   }
 
@@ -95,16 +95,16 @@ public final class StandardOutput {
    * this says so on {@code err}, and a success becomes exit code 12. A reader that has closed its
    * pipe, such as {@code head}, wants no more output, so that is no error.
    */
-  public static int checked(int exitCode, PrintWriter out, PrintWriter err) {
+  public static int exitCodeAfterOutputCheck(int exitCode, PrintWriter out, PrintWriter err) {
     if (!out.checkError() || isPipe(out)) {
       return exitCode;
     }
-    int failure = Failures.report(cut(out), err);
+    int failure = Failures.report(truncatedOutputError(out), err);
     return exitCode == ExitCode.DONE ? failure : exitCode;
   }
 
   /** Returns the error for a write to {@code out} that has failed. */
-  public static OperatorError cut(PrintWriter out) {
+  public static OperatorError truncatedOutputError(PrintWriter out) {
     return isPipe(out)
         ? new OperatorError(
             ExitCode.FAILURE, "The output is incomplete, because it was closed. Do not use it.")

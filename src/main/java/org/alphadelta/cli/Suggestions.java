@@ -32,13 +32,13 @@ final class Suggestions {
   /** Returns a sentence, without its full stop, for a word that is no command of the group. */
   static Optional<String> suggestCommand(CommandSpec group, String typed) {
     List<String> known = new ArrayList<>(group.subcommands().keySet());
-    known.addAll(CommandList.tools(group).keySet());
+    known.addAll(CommandList.toolSummaries(group).keySet());
     String prefix = group.qualifiedName() + " ";
     return explainSynonym(prefix + typed)
         .or(
             () ->
                 findNear(typed, known)
-                    .filter(name -> !mayBeFinal(group, name))
+                    .filter(name -> !mayBeIrreversible(group, name))
                     .map(name -> "The nearest command is '" + prefix + name + "'"));
   }
 
@@ -50,7 +50,7 @@ final class Suggestions {
             .toList();
     return NearestKey.of(
         typed,
-        longer.isEmpty() ? known.stream().filter(name -> isSlip(typed, name)).toList() : longer);
+        longer.isEmpty() ? known.stream().filter(name -> isTypo(typed, name)).toList() : longer);
   }
 
   private static Optional<String> explainSynonym(String line) {
@@ -72,14 +72,14 @@ final class Suggestions {
         });
   }
 
-  private static boolean mayBeFinal(CommandSpec group, String name) {
+  private static boolean mayBeIrreversible(CommandSpec group, String name) {
     return FINAL_WITHOUT_ASKING.contains(group.qualifiedName() + " " + name)
         || (group.subcommands().get(name) instanceof CommandLine command
             && command.getCommandSpec().findOption("--yes") != null);
   }
 
   /** A slip is one wrong letter in four, or two letters that have changed places. */
-  private static boolean isSlip(String typed, String name) {
+  private static boolean isTypo(String typed, String name) {
     int distance = NearestKey.distance(typed, name);
     return distance <= Math.max(1, typed.length() / LETTERS_PER_SLIP)
         || (distance == 2

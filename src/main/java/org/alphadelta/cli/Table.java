@@ -31,13 +31,13 @@ public final class Table {
   }
 
   /** Adds a row if there is a value. */
-  public Table optional(String label, Optional<?> value) {
+  public Table rowIfPresent(String label, Optional<?> value) {
     return rows(label, value.stream().toList());
   }
 
   /** Adds a row for each scalar field of a record or a JSON object: its key and its value. */
-  public Table fields(Object json) {
-    Json.tree(json).properties().stream()
+  public Table rowsFromFields(Object json) {
+    Json.toTree(json).properties().stream()
         .filter(field -> field.getValue().isValueNode() && !field.getValue().isNull())
         .forEach(field -> row(field.getKey(), field.getValue().asText()));
     return this;
@@ -46,7 +46,7 @@ public final class Table {
   public List<String> lines() {
     int columns = rows.stream().mapToInt(List::size).max().orElse(0);
     int[] widths = IntStream.range(0, columns).map(this::width).toArray();
-    return rows.stream().map(row -> line(row, widths)).toList();
+    return rows.stream().map(row -> formatRow(row, widths)).toList();
   }
 
   private int width(int column) {
@@ -57,7 +57,7 @@ public final class Table {
         .orElse(0);
   }
 
-  private static String line(List<String> row, int[] widths) {
+  private static String formatRow(List<String> row, int[] widths) {
     StringBuilder line = new StringBuilder();
     for (int column = 0; column < row.size(); column++) {
       line.append(Strings.padEnd(row.get(column), widths[column] + GAP, ' '));

@@ -13,7 +13,7 @@ public final class TimeInput {
   private TimeInput() {}
 
   /** Reads an option's value. Throws picocli's {@link TypeConversionException} if it is no time. */
-  public static Duration ofOption(String text) {
+  public static Duration parseDuration(String text) {
     return DurationInput.parse(text)
         .orElseThrow(
             () ->
@@ -29,7 +29,7 @@ public final class TimeInput {
       return Ints.saturatedCast(
           text.matches("0|-[0-9]{1,18}")
               ? Digits.toLong(text)
-              : Math.ceilDiv(ofOption(text).toMillis(), 1000));
+              : Math.ceilDiv(parseDuration(text).toMillis(), 1000));
     }
   }
 

@@ -16,15 +16,17 @@ final class UsageErrors {
 
   private UsageErrors() {}
 
-  static String line(ParameterException mistake) {
+  static String describe(ParameterException mistake) {
     CommandSpec command = mistake.getCommandLine().getCommandSpec();
     List<String> unmatched = mistake.getCommandLine().getUnmatchedArguments();
     String first = unmatched.isEmpty() ? "" : unmatched.getFirst();
     String what;
     if (first.matches("--?[A-Za-z].*")) {
-      what = unknownOption(command, first.replaceFirst("=.*", "")); // the value may be a secret
+      what =
+          describeUnknownOption(
+              command, first.replaceFirst("=.*", "")); // the value may be a secret
     } else if (!unmatched.isEmpty() && !command.subcommands().isEmpty()) {
-      what = unknownCommand(command, first);
+      what = describeUnknownCommand(command, first);
     } else if (!unmatched.isEmpty() && command.findOption("--phrase-file") != null) {
       what =
           "Too many arguments. A phrase belongs in --phrase-file, because other users can see arguments";
@@ -49,7 +51,7 @@ final class UsageErrors {
         + " --help)";
   }
 
-  private static String unknownOption(CommandSpec command, String typed) {
+  private static String describeUnknownOption(CommandSpec command, String typed) {
     List<String> known = command.options().stream().map(OptionSpec::longestName).toList();
     if (typed.equals("--node") && known.contains("--home")) {
       return "Unknown option '--node'. This command works only on the node's own machine, with --home";
@@ -62,8 +64,8 @@ final class UsageErrors {
             .orElse("");
   }
 
-  private static String unknownCommand(CommandSpec group, String typed) {
-    if (CommandList.tools(group).containsKey(typed)) {
+  private static String describeUnknownCommand(CommandSpec group, String typed) {
+    if (CommandList.toolSummaries(group).containsKey(typed)) {
       return "The command '" + typed + "' needs adn-tools.jar, which is not in use here";
     }
     return "Unknown command '"

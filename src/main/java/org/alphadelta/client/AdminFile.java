@@ -59,15 +59,15 @@ public record AdminFile(
    * Returns empty if the file is missing or was copied from another home, or if the node's process
    * has exited.
    */
-  public static Optional<AdminFile> ofRunning(HomeLayout home) throws IOException {
-    return of(home).filter(admin -> ProcessHandle.of(admin.pid()).isPresent());
+  public static Optional<AdminFile> readIfRunning(HomeLayout home) throws IOException {
+    return readIfPresent(home).filter(admin -> ProcessHandle.of(admin.pid()).isPresent());
   }
 
-  /** Like {@link #ofRunning}, but also for a process that has exited or is in a container. */
-  public static Optional<AdminFile> of(HomeLayout home) throws IOException {
+  /** Like {@link #readIfRunning}, but also for a process that has exited or is in a container. */
+  public static Optional<AdminFile> readIfPresent(HomeLayout home) throws IOException {
     try {
-      AdminFile admin = read(home.admin());
-      FolderId here = homeOf(home.admin());
+      AdminFile admin = read(home.adminFile());
+      FolderId here = homeOf(home.adminFile());
       return admin.home.stream().allMatch(here::isSame) ? Optional.of(admin) : Optional.empty();
     } catch (NoSuchFileException stopped) {
       return Optional.empty();
@@ -78,17 +78,17 @@ public record AdminFile(
    * Returns a client for the admin port of the node that runs in the directory {@code home}. Fails
    * with exit code 5 if the node is not running.
    */
-  public static NodeHttpClient node(HomeLayout home) throws IOException {
-    AdminFile admin = ofRunning(home).orElseThrow(() -> notRunning(home));
-    return NodeHttpClient.admin(admin.port(), admin.token());
+  public static NodeHttpClient adminClient(HomeLayout home) throws IOException {
+    AdminFile admin = readIfRunning(home).orElseThrow(() -> notRunningError(home));
+    return NodeHttpClient.forAdminPort(admin.port(), admin.token());
   }
 
   /** Returns a client for the public port, which accepts only the node's own certificate. */
-  public Optional<NodeHttpClient> publicPort() {
-    return rest.map(url -> NodeHttpClient.local(URI.create(url), certificate));
+  public Optional<NodeHttpClient> publicClient() {
+    return rest.map(url -> NodeHttpClient.withPinnedCertificate(URI.create(url), certificate));
   }
 
-  public static OperatorError notRunning(HomeLayout home) {
+  public static OperatorError notRunningError(HomeLayout home) {
     return new OperatorError(
         ExitCode.UNREACHABLE,
         lenientFormat(
@@ -97,7 +97,7 @@ public record AdminFile(
   }
 
   private static FolderId homeOf(Path file) throws IOException {
-    return FolderId.around(Objects.requireNonNull(file.getParent()));
+    return FolderId.ofParent(Objects.requireNonNull(file.getParent()));
   }
 
   private static AdminFile read(Path file) throws IOException {

@@ -33,31 +33,31 @@ public record ChainReader(NodeHttpClient node, ChainId id) {
     return path("/program/" + at.program() + "/mapping/" + at.mapping() + "/" + at.key());
   }
 
-  public StateKey account(PublicKey owner) {
+  public StateKey accountKey(PublicKey owner) {
     return new StateKey(
         Mappings.program(id.kind()), Mappings.ACCOUNT, new Address(id.network(), owner).toString());
   }
 
   /** Returns the node's word on an account after its transactions in the mempool. */
-  public AccountJson available(PublicKey owner) {
+  public AccountJson fetchPendingAccount(PublicKey owner) {
     return node.get(
         path("/" + id.kind() + "/mempool/account/" + new Address(id.network(), owner)),
         AccountJson.class);
   }
 
   /** Returns the node's word on a transaction, or empty if it has no record. */
-  public Optional<TransactionStatusJson> status(Hash transaction) {
+  public Optional<TransactionStatusJson> fetchStatus(Hash transaction) {
     return node.find(
         path("/" + id.kind() + "/transaction/" + transaction), TransactionStatusJson.class);
   }
 
   /**
-   * Like {@link #status}, but also empty if the node's index cannot tell. It is for callers that
-   * prove the outcome, and conclude nothing from an empty result.
+   * Like {@link #fetchStatus}, but also empty if the node's index cannot tell. It is for callers
+   * that prove the outcome, and conclude nothing from an empty result.
    */
-  public Optional<TransactionStatusJson> hint(Hash transaction) {
+  public Optional<TransactionStatusJson> fetchStatusIfIndexed(Hash transaction) {
     try {
-      return status(transaction);
+      return fetchStatus(transaction);
     } catch (OperatorError failure) {
       if (NodeHttpClient.isIndexUnavailable(failure)) {
         return Optional.empty();
@@ -71,87 +71,90 @@ public record ChainReader(NodeHttpClient node, ChainId id) {
    *
    * @throws OperatorError with exit code 4 if the node lacks it, or 3 if it sends another
    */
-  public CommittedBlock block(long height) {
-    return find(height).orElseThrow(() -> lacks("block " + height));
+  public CommittedBlock fetchBlock(long height) {
+    return findBlock(height).orElseThrow(() -> missingDataError("block " + height));
   }
 
-  /** Like {@link #block}, but returns empty if the node lacks it. */
-  public Optional<CommittedBlock> find(long height) {
+  /** Like {@link #fetchBlock}, but returns empty if the node lacks it. */
+  public Optional<CommittedBlock> findBlock(long height) {
     return node.findBytes(path("/" + id.kind() + "/block/" + height) + "&canonical=true")
-        .map(bytes -> checked(bytes, height));
+        .map(bytes -> decodeAndCheckBlock(bytes, height));
   }
 
-  private CommittedBlock checked(Bytes bytes, long height) {
+  private CommittedBlock decodeAndCheckBlock(Bytes bytes, long height) {
 
-    CommittedBlock committed = RemoteGenesis.decoded(bytes, CommittedBlock.CODEC);
+    CommittedBlock committed = RemoteGenesis.decode(bytes, CommittedBlock.CODEC);
     if (committed.block().height() != height || !committed.block().matchesHeader()) {
-      throw lie("wrong-block", "The answer is not block " + height + " with its transactions.");
+      throw falseAnswerError(
+          "wrong-block", "The answer is not block " + height + " with its transactions.");
     }
     return committed;
   }
 
-  /** Returns the header that {@code child} names as its parent. Fails like {@link #block}. */
-  public Header parent(Header child) {
-    Header parent = block(child.height() - 1).block().header();
+  /** Returns the header that {@code child} names as its parent. Fails like {@link #fetchBlock}. */
+  public Header fetchParent(Header child) {
+    Header parent = fetchBlock(child.height() - 1).block().header();
     if (!parent.hash().equals(child.previous())) {
-      throw lie(AncestorProof.notAncestor(parent, BlockId.of(child)));
+      throw falseAnswerError(AncestorProof.notAncestor(parent, BlockId.of(child)));
     }
     return parent;
   }
 
-  /** Proves that a header is a trusted block, or precedes it. Fails like {@link #block}. */
+  /** Proves that a header is a trusted block, or precedes it. Fails like {@link #fetchBlock}. */
   void requireAncestor(Header header, BlockId known) {
     BlockId proven = known;
     if (header.height() < known.height()) {
       String route = "/" + id.kind() + "/block/" + header.height() + "/proof";
       JsonNode json =
           node.find(path(route) + "&under=" + known.height())
-              .orElseThrow(() -> lacks("a proof of block " + header.height()));
-      AncestorProof proof = ProvenEntry.canonical(json, AncestorProof.CODEC, node);
+              .orElseThrow(() -> missingDataError("a proof of block " + header.height()));
+      AncestorProof proof = ProvenEntry.decodeCanonicalField(json, AncestorProof.CODEC, node);
       Optional<Rejection> wrong = proof.check(known);
       if (wrong.isPresent()) {
-        throw lie(wrong.get());
+        throw falseAnswerError(wrong.get());
       }
       proven = proof.ancestor();
     }
     if (!proven.equals(BlockId.of(header))) {
-      throw lie(AncestorProof.notAncestor(header, known));
+      throw falseAnswerError(AncestorProof.notAncestor(header, known));
     }
   }
 
   /**
    * Returns a value of the state after a block, proven against its header. Fails like {@link
-   * #block}.
+   * #fetchBlock}.
    */
-  public Optional<Bytes> value(StateKey at, Header after) {
-    return value(at, after.height(), after.stateRoot());
+  public Optional<Bytes> fetchProvenValue(StateKey at, Header after) {
+    return fetchProvenValue(at, after.height(), after.stateRoot());
   }
 
   /** A node proves the state of its genesis only while that is the latest. */
-  Optional<Bytes> value(StateKey at, long height, Hash stateRoot) {
+  Optional<Bytes> fetchProvenValue(StateKey at, long height, Hash stateRoot) {
     JsonNode entry =
         node.find(path(at) + "&proof=true" + (height > 0 ? "&height=" + height : ""))
             .filter(found -> height > 0 || found.path("height").asLong() == 0)
-            .orElseThrow(() -> lacks("the state at height " + height));
-    StateProof proof = ProvenEntry.canonical(entry.path("proof"), StateProof.CODEC, node);
+            .orElseThrow(() -> missingDataError("the state at height " + height));
+    StateProof proof =
+        ProvenEntry.decodeCanonicalField(entry.path("proof"), StateProof.CODEC, node);
     if (!proof.at().equals(at) || !proof.verify(stateRoot)) {
-      throw lie("wrong-proof", "The answer does not prove " + at + " at height " + height + ".");
+      throw falseAnswerError(
+          "wrong-proof", "The answer does not prove " + at + " at height " + height + ".");
     }
     return proof.value();
   }
 
   /** Returns the error, with exit code 4, for data that this node does not have. */
-  public OperatorError lacks(String data) {
+  public OperatorError missingDataError(String data) {
     return OperatorError.cannotTell(
         lenientFormat("%s does not have %s of %s. Ask a node that does.", node, data, id));
   }
 
   /** Returns the error, with exit code 3, for a false answer. */
-  public OperatorError lie(String code, String sentence) {
+  public OperatorError falseAnswerError(String code, String sentence) {
     return OperatorError.no(node + ": " + code + ": " + sentence + " Try another node.");
   }
 
-  private OperatorError lie(Rejection why) {
+  private OperatorError falseAnswerError(Rejection why) {
     return OperatorError.no(node + ": " + why.sentence() + " Try another node.");
   }
 }

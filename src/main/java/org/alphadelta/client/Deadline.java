@@ -36,7 +36,7 @@ public final class Deadline {
   }
 
   /** Sleeps until the next poll. Returns false at once if the time is over. */
-  public boolean pause() throws InterruptedException {
+  public boolean awaitNextPoll() throws InterruptedException {
     if (hasPassed()) {
       return false;
     }
@@ -45,29 +45,29 @@ public final class Deadline {
   }
 
   /** Makes a request. A failure gives an empty result, because the node may restart or catch up. */
-  public <T> Optional<T> attempt(Supplier<Optional<T>> request) {
+  public <T> Optional<T> tryRequest(Supplier<Optional<T>> request) {
     try {
       return request.get();
     } catch (OperatorError failure) {
-      note(failure);
+      recordFailure(failure);
       return Optional.empty();
     }
   }
 
-  /** Keeps the newest failure for the message of {@link #exceeded}. */
-  public void note(OperatorError failure) {
+  /** Keeps the newest failure for the message of {@link #timeoutError}. */
+  public void recordFailure(OperatorError failure) {
     trouble = " The last problem was: " + failure.lines().getFirst();
   }
 
   /** Returns the error, with exit code 4, that ends a wait. */
-  public OperatorError exceeded(String awaited, String advice) {
+  public OperatorError timeoutError(String awaited, String advice) {
     return OperatorError.cannotTell(
         lenientFormat(
             "Gave up waiting for %s after %s s.%s %s", awaited, seconds, trouble, advice));
   }
 
   /** Fails with exit code 4 if a walk that has read so many blocks may not read another. */
-  public void requireTime(long blocksRead) {
+  public void requireTimeLeft(long blocksRead) {
     if (blocksRead >= FREE_BLOCKS && hasPassed()) {
       throw OperatorError.cannotTell(
           "The proof needs more than the "

@@ -31,7 +31,7 @@ public final class EventReader implements AutoCloseable {
    */
   public Message next() throws IOException {
     Message message = new Message("", "", "");
-    for (String line = line(); !line.isEmpty(); line = line()) {
+    for (String line = readLine(); !line.isEmpty(); line = readLine()) {
       int colon = line.indexOf(':');
       String value = line.substring(colon + 1).strip();
       message =
@@ -45,8 +45,8 @@ public final class EventReader implements AutoCloseable {
     return message;
   }
 
-  private String line() throws IOException {
-    return body.inTime(
+  private String readLine() throws IOException {
+    return body.readWithTimeout(
         () -> {
           ByteArrayOutputStream line = new ByteArrayOutputStream();
           for (int next = buffered.read(); next != '\n'; next = buffered.read()) {

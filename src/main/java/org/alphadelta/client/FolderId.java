@@ -15,7 +15,7 @@ import java.util.Optional;
  */
 public record FolderId(Optional<String> inode, String path) {
   /** Returns the identity of the folder that holds a file or another folder. */
-  public static FolderId around(Path entry) throws IOException {
+  public static FolderId ofParent(Path entry) throws IOException {
     Path folder = entry.resolveSibling(".").toRealPath();
     return new FolderId(
         Optional.ofNullable(Files.readAttributes(folder, BasicFileAttributes.class).fileKey())

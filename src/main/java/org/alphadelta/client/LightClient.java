@@ -48,7 +48,7 @@ public final class LightClient {
   /** The rejection code for a block whose chain lacks a change that the other chain has made. */
   public static final String BEHIND = "chain-behind";
 
-  /** Bounds {@link #settled} for a node that reveals its changes one by one. */
+  /** Bounds {@link #repeatUntilStable} for a node that reveals its changes one by one. */
   private static final int MAX_ROUNDS = 5;
 
   private final GenesisPair pair;
@@ -64,8 +64,8 @@ public final class LightClient {
   LightClient(GenesisPair pair, Trust trust, SignatureVerifier verifier) {
     this.pair = pair;
     this.verifier = verifier;
-    this.trust = trust.attested(pair.id());
-    trust.certificates().forEach(this::remember);
+    this.trust = trust.withAttestedGenesis(pair.id());
+    trust.certificates().forEach(this::recordEpochEnds);
   }
 
   /** Trusts a genesis, and the blocks in {@code pins}, which must be of its generation. */
@@ -77,7 +77,7 @@ public final class LightClient {
   }
 
   /** Returns a client for the chains that an upgrade replaced by this client's chains. */
-  public LightClient earlier(GenesisPair predecessor) {
+  public LightClient forPredecessor(GenesisPair predecessor) {
     return trust.pins().retires(predecessor.id())
         ? of(predecessor, Optional.empty())
         : new LightClient(predecessor, trust, verifier);
@@ -87,26 +87,30 @@ public final class LightClient {
    * Returns the verified certificates that lead from the pin file to {@link #pair}, oldest first.
    */
   public List<UpgradeCertificate> upgrades() {
-    return trust.line().until(pair.id()).map(Succession::certificates).orElse(List.of());
+    return trust
+        .succession()
+        .findPrefixTo(pair.id())
+        .map(Succession::certificates)
+        .orElse(List.of());
   }
 
   /**
    * Returns the verified certificate of the upgrade that has split {@link #pair}, if one was shown.
    */
-  public Optional<UpgradeCertificate> upgradedBy() {
-    return trust.line().certificates().stream()
+  public Optional<UpgradeCertificate> findOutgoingUpgrade() {
+    return trust.succession().certificates().stream()
         .filter(certificate -> UpgradeCertificates.source(certificate).equals(pair.id()))
         .findFirst();
   }
 
   /** Returns a client for a later pair, or empty unless the shown certificates lead to it. */
-  Optional<LightClient> later(GenesisPair successor) {
+  Optional<LightClient> forSuccessor(GenesisPair successor) {
     boolean follows =
         GenesisPairId.BY_SUCCESSION.compare(pair.id(), successor.id()) < 0
             && trust
-                .line()
-                .until(successor.id())
-                .flatMap(Succession::newest)
+                .succession()
+                .findPrefixTo(successor.id())
+                .flatMap(Succession::newestPair)
                 .equals(Optional.of(successor.id()));
     return follows ? Optional.of(new LightClient(successor, trust, verifier)) : Optional.empty();
   }
@@ -116,8 +120,8 @@ public final class LightClient {
    * that height. A later one could be the work of keys that have left, or of the validators that
    * remained after the split.
    */
-  public Optional<BlockId> checkpoint(ChainId chain, long height) {
-    return trust.checkpoint(chain, height);
+  public Optional<BlockId> findTrustedBlockFrom(ChainId chain, long height) {
+    return trust.findTrustedBlockFrom(chain, height);
   }
 
   public GenesisPair pair() {
@@ -125,14 +129,14 @@ public final class LightClient {
   }
 
   /** Returns the verifier of signatures for a chain before its first validator change. */
-  public ChainTrust founded(ChainKind kind) {
+  public ChainTrust trustAtGenesis(ChainKind kind) {
     return new ChainTrust(pair.id().chain(kind), pair.committee(), verifier);
   }
 
   /** Verifies upgrade certificates in any order, and adds the valid ones. */
-  public void show(List<UpgradeCertificate> certificates) {
+  public void addCertificates(List<UpgradeCertificate> certificates) {
     trust = trust.withCertificates(certificates, verifier);
-    trust.certificates().forEach(this::remember);
+    trust.certificates().forEach(this::recordEpochEnds);
   }
 
   /**
@@ -140,22 +144,24 @@ public final class LightClient {
    *
    * @param last a certified header, which counts if it ends the newest epoch of {@code claim}
    */
-  public void show(ChainTrust claim, Optional<Header> last) {
+  public void addHistory(ChainTrust claim, Optional<Header> last) {
     History followed = claim.history(Optional.empty());
     History whole = last.map(followed::with).orElse(followed);
-    trust = trust.shown(whole);
-    remember(whole, claim.committees().successors().values().stream(), last);
+    trust = trust.withShownHistory(whole);
+    recordEpochEnds(whole, claim.committees().successors().values().stream(), last);
   }
 
-  private void remember(UpgradeCertificate certificate) {
-    remember(
+  private void recordEpochEnds(UpgradeCertificate certificate) {
+    recordEpochEnds(
         certificate.history(),
         certificate.changes().stream().map(CommitteeChange::next),
         Optional.of(certificate.activation()));
   }
 
-  private void remember(History history, Stream<Committee> successors, Optional<Header> last) {
-    if (history.epoch() > ends(history.chain()).size() && trust.rulesOut(history).isEmpty()) {
+  private void recordEpochEnds(
+      History history, Stream<Committee> successors, Optional<Header> last) {
+    if (history.epoch() > epochEnds(history.chain()).size()
+        && trust.findExclusion(history).isEmpty()) {
       Stream<CommitteeEpochEnd> all =
           Stream.concat(
               successors.map(next -> new CommitteeEpochEnd(next.hash(), false)),
@@ -167,26 +173,26 @@ public final class LightClient {
     }
   }
 
-  private List<CommitteeEpochEnd> ends(ChainId chain) {
+  private List<CommitteeEpochEnd> epochEnds(ChainId chain) {
     return ends.getOrDefault(chain, List.of());
   }
 
   /** Checks that nothing that was shown contradicts anything else. Returns empty on success. */
   public Optional<Rejection> checkUndisputed() {
-    List<CommitteeEpochEnd> alpha = ends(pair.id().chain(ChainKind.ALPHA));
-    List<CommitteeEpochEnd> delta = ends(pair.id().chain(ChainKind.DELTA));
+    List<CommitteeEpochEnd> alpha = epochEnds(pair.id().chain(ChainKind.ALPHA));
+    List<CommitteeEpochEnd> delta = epochEnds(pair.id().chain(ChainKind.DELTA));
     return trust
-        .dispute(pair.id())
+        .findDispute(pair.id())
         .map(Rejection.class::cast)
         .or(
             () ->
                 IntStream.range(0, Math.min(alpha.size(), delta.size()))
                     .filter(epoch -> !alpha.get(epoch).equals(delta.get(epoch)))
-                    .mapToObj(epoch -> rivals(epoch, alpha.get(epoch), delta.get(epoch)))
+                    .mapToObj(epoch -> conflictRejection(epoch, alpha.get(epoch), delta.get(epoch)))
                     .findFirst());
   }
 
-  private Rejection rivals(int epoch, CommitteeEpochEnd alpha, CommitteeEpochEnd delta) {
+  private Rejection conflictRejection(int epoch, CommitteeEpochEnd alpha, CommitteeEpochEnd delta) {
     return Rejection.of(
         Dispute.CODE,
         lenientFormat(
@@ -199,7 +205,10 @@ public final class LightClient {
     return checkUndisputed().or(() -> trust.check(claim, header));
   }
 
-  /** Like {@link #check}, for a caller that proves the header under its {@link #checkpoint}. */
+  /**
+   * Like {@link #check}, for a caller that proves the header under its {@link
+   * #findTrustedBlockFrom}.
+   */
   public Optional<Rejection> checkAncestor(History claim, Header header) {
     return check(claim, header).filter(why -> !(why instanceof Trust.BeforeCheckpoint));
   }
@@ -210,14 +219,14 @@ public final class LightClient {
         .or(
             () ->
                 trust
-                    .checkpoint(chain, 1)
+                    .findTrustedBlockFrom(chain, 1)
                     .map(
                         block ->
                             new Trust.BeforeCheckpoint(
                                 lenientFormat(
                                     "The genesis of %s comes before block %s, which is pinned or changes the committee.",
                                     chain, block.height()))))
-        .or(() -> trust.rulesOut(History.of(chain)));
+        .or(() -> trust.findExclusion(History.of(chain)));
   }
 
   /**
@@ -225,8 +234,8 @@ public final class LightClient {
    */
   public Optional<Rejection> checkCaughtUp(ChainKind kind) {
     ChainKind other = kind == ChainKind.ALPHA ? ChainKind.DELTA : ChainKind.ALPHA;
-    int made = ends(pair.id().chain(kind)).size();
-    int known = ends(pair.id().chain(other)).size();
+    int made = epochEnds(pair.id().chain(kind)).size();
+    int known = epochEnds(pair.id().chain(other)).size();
     return made >= known
         ? Optional.empty()
         : Optional.of(
@@ -234,9 +243,9 @@ public final class LightClient {
                 BEHIND,
                 lenientFormat(
                     "The committee has changed %s on %s, but only %s on %s. Keys that have left may have signed its blocks.",
-                    Quantities.counted(known, "time"),
+                    Quantities.formatCount(known, "time"),
                     other,
-                    Quantities.counted(made, "time"),
+                    Quantities.formatCount(made, "time"),
                     kind)));
   }
 
@@ -246,7 +255,7 @@ public final class LightClient {
    *
    * @throws OperatorError with exit code 4 if the history keeps growing
    */
-  public <T> T settled(Supplier<T> requests) {
+  public <T> T repeatUntilStable(Supplier<T> requests) {
     for (int round = 0; round < MAX_ROUNDS; round++) {
       KnownHistories before = trust.known();
       T result = requests.get();
@@ -259,14 +268,14 @@ public final class LightClient {
   }
 
   /** Turns a rejection into an error that names the node or file and says what to do. */
-  public static void require(Optional<? extends Rejection> rejection, Object source) {
+  public static void throwIfRejected(Optional<? extends Rejection> rejection, Object source) {
     if (rejection.isPresent()) {
-      throw failure(rejection.get(), source);
+      throw toError(rejection.get(), source);
     }
   }
 
   /** The exit code is 4 if a later or fuller answer may prove the same, and 3 otherwise. */
-  public static OperatorError failure(Rejection rejection, Object source) {
+  public static OperatorError toError(Rejection rejection, Object source) {
     String advice =
         switch (rejection.code()) {
           case ChainTrust.SPLIT_UNKNOWN ->

@@ -92,21 +92,21 @@ public final class NodeHttpClient {
     Optional<SSLContext> tls =
         Optional.ofNullable(System.getenv(AUTHORITIES))
             .filter(file -> !file.isEmpty() && "https".equals(url.getScheme()))
-            .map(file -> PemTls.trusting(new PemTls.Source(AUTHORITIES, Path.of(file))));
+            .map(file -> PemTls.clientTrusting(new PemTls.Source(AUTHORITIES, Path.of(file))));
     return new NodeHttpClient(url, Optional.empty(), tls);
   }
 
   /**
    * Returns a client for a public port, which accepts only the certificate with this SHA-256 hash.
    */
-  public static NodeHttpClient local(URI url, Optional<Hash> certificate) {
+  public static NodeHttpClient withPinnedCertificate(URI url, Optional<Hash> certificate) {
     return certificate.isEmpty()
         ? at(url)
-        : new NodeHttpClient(url, Optional.empty(), certificate.map(PemTls::pinned));
+        : new NodeHttpClient(url, Optional.empty(), certificate.map(PemTls::clientPinnedTo));
   }
 
   /** Returns a client for a node's admin port on loopback. */
-  public static NodeHttpClient admin(int port, String token) {
+  public static NodeHttpClient forAdminPort(int port, String token) {
     return new NodeHttpClient(
         URI.create("http://127.0.0.1:" + port), Optional.of(token), Optional.empty());
   }
@@ -116,48 +116,53 @@ public final class NodeHttpClient {
    * URL-encoded.
    */
   public JsonNode get(String path) {
-    return json(exchange(request(path).GET().build()));
+    return parseJson(sendExpectingSuccess(newRequest(path).GET().build()));
   }
 
   /** Sends a GET request like {@link #get}, but returns empty for status 404. */
   public Optional<JsonNode> find(String path) {
-    Response response = send(request(path).GET().build());
-    return response.status() == 404 ? Optional.empty() : Optional.of(json(checked(response)));
+    Response response = send(newRequest(path).GET().build());
+    return response.status() == 404
+        ? Optional.empty()
+        : Optional.of(parseJson(requireSuccess(response)));
   }
 
   /** Like {@link #find(String)}, for a response that is not JSON. */
   public Optional<Bytes> findBytes(String path) {
-    Response response = send(request(path).setHeader("Accept", "*/*").GET().build());
-    return response.status() == 404 ? Optional.empty() : Optional.of(checked(response).body());
+    Response response = send(newRequest(path).setHeader("Accept", "*/*").GET().build());
+    return response.status() == 404
+        ? Optional.empty()
+        : Optional.of(requireSuccess(response).body());
   }
 
   /**
    * Sends a GET request and reads the response. Fails with exit code 3 if it is not a {@code type}.
    */
   public <T> T get(String path, Class<T> type) {
-    return read(get(path), type);
+    return decodeJson(get(path), type);
   }
 
   /** Like {@link #get(String, Class)}, for a caller that will not wait long. */
   public <T> T get(String path, Class<T> type, Duration timeout) {
-    return read(json(exchange(request(path).timeout(timeout).GET().build())), type);
+    return decodeJson(
+        parseJson(sendExpectingSuccess(newRequest(path).timeout(timeout).GET().build())), type);
   }
 
   /** Like {@link #get(String, Class)}, but returns empty for status 404. */
   public <T> Optional<T> find(String path, Class<T> type) {
-    return find(path).map(json -> read(json, type));
+    return find(path).map(json -> decodeJson(json, type));
   }
 
   /**
    * Posts a request to the node and returns the id of the transaction or proposal that it accepted.
    */
   public Hash submit(String path, Object request) {
-    return read(post(path, request), AcceptedJson.class).id();
+    return decodeJson(post(path, request), AcceptedJson.class).id();
   }
 
   /** Posts without a body, for a caller that will not wait long. */
-  public void announce(String path, Duration timeout) {
-    exchange(request(path).timeout(timeout).POST(BodyPublishers.noBody()).build());
+  public void postEmpty(String path, Duration timeout) {
+    sendExpectingSuccess(newRequest(path).timeout(timeout).POST(BodyPublishers.noBody()).build());
   }
 
   public JsonNode post(String path, Object body) {
@@ -166,11 +171,11 @@ public final class NodeHttpClient {
 
   /** Posts a body and reads the response. Fails with exit code 3 if it is not a {@code type}. */
   public <T> T post(String path, String contentType, Bytes body, Class<T> type) {
-    return read(post(path, contentType, body), type);
+    return decodeJson(post(path, contentType, body), type);
   }
 
   public JsonNode post(String path, String contentType, Bytes body) {
-    return json(exchange(buildPost(path, contentType, body).build()));
+    return parseJson(sendExpectingSuccess(buildPost(path, contentType, body).build()));
   }
 
   /**
@@ -178,11 +183,12 @@ public final class NodeHttpClient {
    * many seconds. A node may decline, as those up to 0.3.0 always do.
    */
   public void postAndWait(String path, String contentType, Bytes body, long seconds) {
-    exchange(buildPost(path, contentType, body).header("Prefer", "wait=" + seconds).build());
+    sendExpectingSuccess(
+        buildPost(path, contentType, body).header("Prefer", "wait=" + seconds).build());
   }
 
   private HttpRequest.Builder buildPost(String path, String contentType, Bytes body) {
-    return request(path)
+    return newRequest(path)
         .header("Content-Type", contentType)
         .POST(BodyPublishers.ofByteArray(body.toArray()));
   }
@@ -190,19 +196,19 @@ public final class NodeHttpClient {
   /**
    * Opens a stream of server-sent events, which continues after {@code lastId} unless that is "".
    */
-  public EventReader events(String path, String lastId) {
-    HttpRequest.Builder request = request(path).setHeader("Accept", EVENT_STREAM);
+  public EventReader openEventStream(String path, String lastId) {
+    HttpRequest.Builder request = newRequest(path).setHeader("Accept", EVENT_STREAM);
     if (!lastId.isEmpty()) {
       request.header("Last-Event-ID", lastId);
     }
     HttpRequest get = request.GET().build();
-    HttpResponse<InputStream> response = open(get);
+    HttpResponse<InputStream> response = sendStreaming(get);
     if (response.statusCode() == 200
         && response.headers().firstValue("Content-Type").orElse("").startsWith(EVENT_STREAM)) {
       return new EventReader(response.body(), LONGEST_SILENCE);
     }
-    checked(whole(get, response));
-    throw unreachable(
+    requireSuccess(readResponse(get, response));
+    throw unreachableError(
         "the response is not an event stream. Check that this is the HTTP port of an adn node.");
   }
 
@@ -213,14 +219,14 @@ public final class NodeHttpClient {
     client.shutdownNow();
   }
 
-  private HttpRequest.Builder request(String path) {
+  private HttpRequest.Builder newRequest(String path) {
     URI target;
     try {
       // A proxy may serve the node below a path of its own.
       target = base.resolve(base.getRawPath().replaceFirst("/+$", "") + path);
     } catch (IllegalArgumentException e) {
       // Part of the path came from an earlier response of this node.
-      throw unreachable("the node sent a name that is not valid in a URL: '" + path + "'.");
+      throw unreachableError("the node sent a name that is not valid in a URL: '" + path + "'.");
     }
     HttpRequest.Builder builder =
         HttpRequest.newBuilder(target)
@@ -230,50 +236,50 @@ public final class NodeHttpClient {
     return builder;
   }
 
-  private Response exchange(HttpRequest request) {
-    return checked(send(request));
+  private Response sendExpectingSuccess(HttpRequest request) {
+    return requireSuccess(send(request));
   }
 
   private Response send(HttpRequest request) {
-    Response response = whole(request, open(request));
-    if (isOrder(request)
+    Response response = readResponse(request, sendStreaming(request));
+    if (isAdminPost(request)
         && response.status() == 503
-        && problem(response).startsWith("node-silent:")) {
-      throw outcomeUnknown();
+        && describeProblem(response).startsWith("node-silent:")) {
+      throw outcomeUnknownError();
     }
     return response;
   }
 
-  private Response whole(HttpRequest request, HttpResponse<InputStream> response) {
+  private Response readResponse(HttpRequest request, HttpResponse<InputStream> response) {
     try (TimedBody body = new TimedBody(response.body(), RESPONSE_TIMEOUT)) {
       byte[] content = body.readAll(MAX_RESPONSE_BYTES);
       if (content.length > MAX_RESPONSE_BYTES) {
-        throw unreachable(
+        throw unreachableError(
             "the response is larger than the limit of " + MAX_RESPONSE_BYTES + " bytes.");
       }
       return new Response(response.statusCode(), Bytes.of(content));
     } catch (IOException e) {
-      throw unanswered(request, e);
+      throw noResponseError(request, e);
     }
   }
 
-  private HttpResponse<InputStream> open(HttpRequest request) {
+  private HttpResponse<InputStream> sendStreaming(HttpRequest request) {
     try {
       return client.send(request, BodyHandlers.ofInputStream());
     } catch (IOException e) {
-      throw unanswered(request, e);
+      throw noResponseError(request, e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw unreachable("the request was interrupted.");
+      throw unreachableError("the request was interrupted.");
     }
   }
 
-  private Response checked(Response response) {
+  private Response requireSuccess(Response response) {
     int status = response.status();
     if (status >= 200 && status < 300) {
       return response;
     }
-    String detail = problem(response);
+    String detail = describeProblem(response);
     // Unlike other 503s, "not-ready" is the node's verdict that it has done nothing. Releases up to
     // 0.3.0 send it with status 422.
     if ((status == 403 && token.isPresent()) || detail.startsWith("not-ready:")) {
@@ -286,7 +292,7 @@ public final class NodeHttpClient {
     }
     throw switch (status) {
       case 401, 403 ->
-          unreachable(
+          unreachableError(
               token.isPresent()
                   ? "the server rejected the admin token. Check that it is the one in run/admin.json, and that no other process uses this port."
                   : "the server wants a token. Give the node's public port (adn.rest.port), not its admin port.");
@@ -323,7 +329,7 @@ public final class NodeHttpClient {
   }
 
   /** Formats an RFC 9457 problem document as one line. */
-  private static String problem(Response response) {
+  private static String describeProblem(Response response) {
     try {
       ProblemJson problem = Json.read(response.body().utf8(), ProblemJson.class);
       String hint = problem.hint().map(text -> " (" + text + ")").orElse("");
@@ -334,17 +340,17 @@ public final class NodeHttpClient {
     }
   }
 
-  private JsonNode json(Response response) {
+  private JsonNode parseJson(Response response) {
     try {
       return Json.parse(response.body().utf8());
     } catch (Json.MalformedException e) {
-      throw unreachable(
+      throw unreachableError(
           "the response is not JSON. Check that this is the HTTP port of an adn node.");
     }
   }
 
   /** Converts a response of this node. Fails with exit code 3 if it is not a {@code type}. */
-  <T> T read(JsonNode json, Class<T> type) {
+  <T> T decodeJson(JsonNode json, Class<T> type) {
     try {
       return Json.read(json, type);
     } catch (Json.MalformedException e) {
@@ -357,26 +363,28 @@ public final class NodeHttpClient {
   }
 
   /** Returns whether a request makes the node act, so that repeating it may act twice. */
-  private boolean isOrder(HttpRequest request) {
+  private boolean isAdminPost(HttpRequest request) {
     return token.isPresent() && request.method().equals("POST");
   }
 
-  private OperatorError unanswered(HttpRequest request, IOException failure) {
+  private OperatorError noResponseError(HttpRequest request, IOException failure) {
     boolean isUnsent =
         failure instanceof ConnectException || failure instanceof HttpConnectTimeoutException;
-    return isOrder(request) && !isUnsent ? outcomeUnknown() : unreachable(advice(failure));
+    return isAdminPost(request) && !isUnsent
+        ? outcomeUnknownError()
+        : unreachableError(describeWithAdvice(failure));
   }
 
-  private static OperatorError outcomeUnknown() {
+  private static OperatorError outcomeUnknownError() {
     return OperatorError.cannotTell(
         "outcome-unknown: The node has not answered, but the request may have been carried out. Check the chain before you repeat it.");
   }
 
-  private OperatorError unreachable(String reason) {
+  private OperatorError unreachableError(String reason) {
     return new OperatorError(ExitCode.UNREACHABLE, "node unreachable at " + base + ": " + reason);
   }
 
-  private static String advice(IOException failure) {
+  private static String describeWithAdvice(IOException failure) {
     List<Throwable> causes = Throwables.getCausalChain(failure);
     if (causes.stream().anyMatch(CertificateException.class::isInstance)) {
       return "its certificate is not accepted ("
@@ -385,13 +393,13 @@ public final class NodeHttpClient {
           + AUTHORITIES
           + " to its PEM file.";
     }
-    return reason(failure)
+    return describeFailure(failure)
         + (failure instanceof ConnectException || failure instanceof HttpTimeoutException
             ? ". Check the address, and that the node is running."
             : ". Check the address, and whether it needs http:// or https://.");
   }
 
-  private static String reason(IOException failure) {
+  private static String describeFailure(IOException failure) {
     return switch (failure) {
       case HttpTimeoutException timeout -> "the request timed out";
       case ConnectException refused -> "the connection failed";

@@ -33,7 +33,7 @@ public final class NodeLink {
   }
 
   /** Makes a request once. If the node was unreachable last time, it is looked up again first. */
-  public <T> T ask(Function<NodeHttpClient, T> request) {
+  public <T> T sendRequest(Function<NodeHttpClient, T> request) {
     try {
       if (isLost) {
         NodeHttpClient next = dialer.dial();

@@ -30,12 +30,12 @@ public record ProvenChain(
   }
 
   /** Returns the parameters of the block after the newest one. */
-  public ChainParameters prices() {
-    return prices(head.height() + 1);
+  public ChainParameters nextParameters() {
+    return parametersAt(head.height() + 1);
   }
 
   /** Returns the parameters of a block, up to the one after the newest. */
-  public ChainParameters prices(long height) {
+  public ChainParameters parametersAt(long height) {
     return head.trust()
         .committees()
         .at(height)
@@ -60,23 +60,23 @@ public record ProvenChain(
   }
 
   /** Returns the owner's account at {@link #height}. */
-  public Account account() {
+  public Account proveAccount() {
     Optional<Bytes> value =
         height() == head.height()
             ? head.proof().value()
-            : reader.value(head.proof().at(), split().orElseThrow());
-    return value.map(bytes -> RemoteGenesis.decoded(bytes, Account.CODEC)).orElse(Account.EMPTY);
+            : reader.fetchProvenValue(head.proof().at(), split().orElseThrow());
+    return value.map(bytes -> RemoteGenesis.decode(bytes, Account.CODEC)).orElse(Account.EMPTY);
   }
 
   /** Returns a sender's receipt at {@link #height}. Only the genesis of a relaunch has any. */
-  public Optional<Receipt> receipt(PublicKey sender, Bytes nonce) {
-    StateKey at = Mappings.receipt(id().network(), id().kind(), sender, nonce);
+  public Optional<Receipt> proveReceipt(PublicKey sender, Bytes nonce) {
+    StateKey at = Mappings.receiptStateKey(id().network(), id().kind(), sender, nonce);
     Genesis genesis = client.pair().of(id().kind());
     Optional<Bytes> value =
-        head.header().isEmpty() && genesis.parameters().restart().isPresent()
-            ? reader.value(at, 0, genesis.header().stateRoot())
-            : split().or(head::header).flatMap(last -> reader.value(at, last));
-    return value.map(bytes -> RemoteGenesis.decoded(bytes, Receipt.CODEC));
+        head.header().isEmpty() && genesis.parameters().relaunch().isPresent()
+            ? reader.fetchProvenValue(at, 0, genesis.header().stateRoot())
+            : split().or(head::header).flatMap(last -> reader.fetchProvenValue(at, last));
+    return value.map(bytes -> RemoteGenesis.decode(bytes, Receipt.CODEC));
   }
 
   /**
@@ -84,21 +84,21 @@ public record ProvenChain(
    * change or the split, this needs one {@link AncestorProof} (rule 6 of docs/background/trust.md).
    * So does a block without a certificate, which is proven under the head.
    */
-  public CommittedBlock block(long height) {
+  public CommittedBlock proveBlock(long height) {
     if (height > head.height()) {
-      throw reader.lacks("block " + height);
+      throw reader.missingDataError("block " + height);
     }
-    CommittedBlock committed = reader.block(height);
+    CommittedBlock committed = reader.fetchBlock(height);
     Header header = committed.block().header();
     Optional<CommitCertificate> certificate = committed.certificate();
-    LightClient.require(
+    LightClient.throwIfRejected(
         certificate.isPresent()
             ? head.trust().checkHeader(header, certificate.get(), head.split())
             : head.trust().checkFits(header, head.split()),
         reader.node());
-    LightClient.require(client.checkAncestor(head.history(), header), reader.node());
+    LightClient.throwIfRejected(client.checkAncestor(head.history(), header), reader.node());
     client
-        .checkpoint(id(), height)
+        .findTrustedBlockFrom(id(), height)
         .or(() -> head.header().map(BlockId::of).filter(newest -> certificate.isEmpty()))
         .ifPresent(known -> reader.requireAncestor(header, known));
     return committed;

@@ -55,12 +55,12 @@ public final class ProvenChains {
     return running.client().pair();
   }
 
-  public ChainId running(ChainKind kind) {
+  public ChainId runningChain(ChainKind kind) {
     return pair().id().chain(kind);
   }
 
-  public boolean runs(ChainId chain) {
-    return running(chain.kind()).equals(chain);
+  public boolean isRunning(ChainId chain) {
+    return runningChain(chain.kind()).equals(chain);
   }
 
   public ChainReader reader(ChainId chain) {
@@ -72,22 +72,22 @@ public final class ProvenChains {
    * pair.
    */
   public void refresh() {
-    PairJson now = link.ask(node -> node.get("/network/genesis/hash", PairJson.class));
+    PairJson now = link.sendRequest(node -> node.get("/network/genesis/hash", PairJson.class));
     if (!running.node().equals(node())) {
       running = new RemoteProofs(node(), running.client());
       earlier.clear();
     }
     if (!now.equals(PairJson.of(pair().id()))) {
-      GenesisPair next = RemoteGenesis.pair(node());
+      GenesisPair next = RemoteGenesis.fetchPair(node());
       Optional<String> relaunch = WrongPins.explainRelaunch(next, Pins.of(pair()));
       if (relaunch.isPresent()) {
         throw OperatorError.no(node() + ": " + relaunch.get());
       }
-      running.client().show(RemoteGenesis.upgrades(node()));
+      running.client().addCertificates(RemoteGenesis.fetchUpgradeCertificates(node()));
       LightClient client =
           running
               .client()
-              .later(next)
+              .forSuccessor(next)
               .orElseThrow(
                   () ->
                       OperatorError.no(
@@ -109,34 +109,35 @@ public final class ProvenChains {
   /** Like {@link #prove(ChainId)}, and proves an account too. */
   public ProvenChain prove(ChainId chain, PublicKey owner) {
     RemoteProofs proofs =
-        runs(chain)
+        isRunning(chain)
             ? running
-            : earlier.computeIfAbsent(chain.genesis(), hash -> running.earlier(earlierPair(chain)));
+            : earlier.computeIfAbsent(
+                chain.genesis(), hash -> running.forPredecessor(fetchEarlierPair(chain)));
     ChainReader reader = reader(chain);
-    return new ProvenChain(reader, proofs.client(), owner, proofs.prove(reader.account(owner)));
+    return new ProvenChain(reader, proofs.client(), owner, proofs.prove(reader.accountKey(owner)));
   }
 
-  private GenesisPair earlierPair(ChainId chain) {
+  private GenesisPair fetchEarlierPair(ChainId chain) {
     if (pins.filter(known -> known.retires(chain)).isPresent()) {
       throw OperatorError.cannotTell(
           "The pin file is newer than "
               + chain
               + ", and proves nothing about it. Use a pin file of that generation.");
     }
-    return RemoteGenesis.earlier(node(), chain.network(), chain.generation())
+    return RemoteGenesis.fetchEarlierPair(node(), chain.network(), chain.generation())
         .filter(pair -> pair.id().chain(chain.kind()).equals(chain))
-        .filter(pair -> lineage().contains(pair.alpha().header()))
-        .orElseThrow(() -> reader(chain).lacks("the blocks"));
+        .filter(pair -> fetchLineage().contains(pair.alpha().header()))
+        .orElseThrow(() -> reader(chain).missingDataError("the blocks"));
   }
 
   /**
    * Returns the running Alpha's genesis and then its predecessors, as far as the node shows them.
    * Hashes link them.
    */
-  public List<GenesisHeader> lineage() {
+  public List<GenesisHeader> fetchLineage() {
     List<GenesisHeader> line = new ArrayList<>(List.of(pair().alpha().header()));
     for (UpgradeCertificate upgrade :
-        Succession.oldestFirst(RemoteGenesis.upgrades(node())).reversed()) {
+        Succession.oldestFirst(RemoteGenesis.fetchUpgradeCertificates(node())).reversed()) {
       if (line.getLast().predecessor().equals(Optional.of(upgrade.source().hash()))) {
         line.add(upgrade.source());
       }
@@ -145,19 +146,19 @@ public final class ProvenChains {
   }
 
   /** Returns whether a chain is of an earlier generation than the running one. */
-  public boolean succeeds(ChainId chain) {
+  public boolean isSuccessorOf(ChainId chain) {
     return chain.network() == pair().id().network()
         ? chain.generation() < pair().id().generation()
-        : lineage().stream().anyMatch(genesis -> isOf(genesis, chain));
+        : fetchLineage().stream().anyMatch(genesis -> isSameGeneration(genesis, chain));
   }
 
   /**
    * Returns whether every upgrade from a chain to the running one is known to have kept the
    * accounts.
    */
-  public boolean inherits(ChainId chain) {
-    return lineage().stream()
-        .filter(genesis -> isOf(genesis, chain) || !genesis.inherits())
+  public boolean inheritsAccountsFrom(ChainId chain) {
+    return fetchLineage().stream()
+        .filter(genesis -> isSameGeneration(genesis, chain) || !genesis.inherits())
         .limit(1)
         .anyMatch(genesis -> isInPair(chain, genesis));
   }
@@ -165,7 +166,7 @@ public final class ProvenChains {
   /** Two networks can have the same name, so only a genesis hash shows that a chain is ours. */
   private boolean isInPair(ChainId chain, GenesisHeader alpha) {
     return chain.equals(alpha.chain())
-        || RemoteGenesis.upgrades(node()).stream()
+        || RemoteGenesis.fetchUpgradeCertificates(node()).stream()
             .flatMap(upgrade -> upgrade.attestations().stream())
             .map(signed -> signed.attestation().pair())
             .anyMatch(
@@ -173,7 +174,7 @@ public final class ProvenChains {
                     pair.alpha().equals(alpha.hash()) && pair.chain(chain.kind()).equals(chain));
   }
 
-  private static boolean isOf(GenesisHeader alpha, ChainId chain) {
+  private static boolean isSameGeneration(GenesisHeader alpha, ChainId chain) {
     return alpha.network() == chain.network() && alpha.generation() == chain.generation();
   }
 }

@@ -45,38 +45,39 @@ public record ProvenEntry(
     StateEntryJson<StateValueJson> json) {
 
   /** Returns the chain that an entry is about. */
-  public static ChainKind kind(JsonNode entry, Object source) {
-    return kind(canonical(entry.path("proof"), StateProof.CODEC, source).at());
+  public static ChainKind chainKindOf(JsonNode entry, Object source) {
+    return chainKindOf(decodeCanonicalField(entry.path("proof"), StateProof.CODEC, source).at());
   }
 
-  static ChainKind kind(StateKey at) {
+  static ChainKind chainKindOf(StateKey at) {
     return at.program().equals(Mappings.program(ChainKind.DELTA))
         ? ChainKind.DELTA
         : ChainKind.ALPHA;
   }
 
   /** Decodes the split that comes with an entry, without verifying it. */
-  public static Optional<SplitProof> statedSplit(JsonNode entry, Object source) {
+  public static Optional<SplitProof> decodeClaimedSplit(JsonNode entry, Object source) {
     return Optional.of(entry.path("proof").path("split"))
         .filter(hex -> !hex.isMissingNode())
-        .map(hex -> decoded(hex, SplitProof.CODEC, source));
+        .map(hex -> decodeHex(hex, SplitProof.CODEC, source));
   }
 
   /** Returns how many validator changes a node says that an entry's proof needs. */
-  public static int statedChanges(JsonNode entry) {
+  public static int claimedChangeCount(JsonNode entry) {
     return entry.path("proof").path("changes").asInt(0);
   }
 
   /** Decodes a page of validator changes. Fails with exit code 3 if it is malformed. */
-  public static List<CommitteeChange> changes(JsonNode page, Object source) {
+  public static List<CommitteeChange> decodeChanges(JsonNode page, Object source) {
     return Streams.stream(page.path("changes"))
-        .map(hex -> decoded(hex, CommitteeChange.CODEC, source))
+        .map(hex -> decodeHex(hex, CommitteeChange.CODEC, source))
         .toList();
   }
 
   /** Follows further validator changes. Fails with exit code 3 if one is not proven. */
-  public static ChainTrust follow(ChainTrust trust, List<CommitteeChange> next, Object source) {
-    return trust.follow(next).orThrow(why -> LightClient.failure(why, source));
+  public static ChainTrust verifyChanges(
+      ChainTrust trust, List<CommitteeChange> next, Object source) {
+    return trust.verifyChanges(next).orThrow(why -> LightClient.toError(why, source));
   }
 
   /**
@@ -94,26 +95,27 @@ public record ProvenEntry(
       JsonNode entry,
       Optional<JsonNode> block,
       Object source) {
-    ProvenEntry signed = signed(client, trust, entry, block, source);
-    LightClient.require(signed.checkCurrent(client), source);
+    ProvenEntry signed = verifySignaturesAndHashes(client, trust, entry, block, source);
+    LightClient.throwIfRejected(signed.checkCurrent(client), source);
     return signed;
   }
 
   /** Verifies signatures and hashes only. The caller must {@link #check} who the signers are. */
-  static ProvenEntry signed(
+  static ProvenEntry verifySignaturesAndHashes(
       LightClient client,
       ChainTrust trust,
       JsonNode entry,
       Optional<JsonNode> block,
       Object source) {
-    StateProof proof = canonical(entry.path("proof"), StateProof.CODEC, source);
+    StateProof proof = decodeCanonicalField(entry.path("proof"), StateProof.CODEC, source);
     GenesisHeader genesis = client.pair().of(trust.chain().kind()).header();
-    Optional<SplitProof> split = block.flatMap(one -> statedSplit(entry, source));
-    Optional<Header> header = block.map(one -> certified(one, trust, proof, split, source));
+    Optional<SplitProof> split = block.flatMap(one -> decodeClaimedSplit(entry, source));
+    Optional<Header> header =
+        block.map(one -> verifyCertifiedHeader(one, trust, proof, split, source));
     header.ifPresent(
         one ->
-            client.show(
-                signers(trust, one, split), split.map(SplitProof::header).or(() -> header)));
+            client.addHistory(
+                trustAtHeader(trust, one, split), split.map(SplitProof::header).or(() -> header)));
     if (header.isEmpty() && genesis.inherits()) {
       throw OperatorError.cannotTell(
           lenientFormat(
@@ -132,7 +134,7 @@ public record ProvenEntry(
     try {
       int changes = (int) trust.changes().keySet().stream().filter(at -> at <= height).count();
       var version = new StateApi.Version(trust.chain(), height, hash, root, split, changes);
-      return new ProvenEntry(trust, proof, header, split, version.entry(proof, true));
+      return new ProvenEntry(trust, proof, header, split, version.toEntryJson(proof, true));
     } catch (IllegalArgumentException e) {
       throw OperatorError.no(
           lenientFormat(
@@ -141,29 +143,32 @@ public record ProvenEntry(
     }
   }
 
-  private static Header certified(
+  private static Header verifyCertifiedHeader(
       JsonNode block,
       ChainTrust trust,
       StateProof proof,
       Optional<SplitProof> split,
       Object source) {
-    Header header = canonical(block.path("header"), Header.CODEC, source);
-    var certificate = canonical(block.path("certificate"), CommitCertificate.CODEC, source);
-    ChainTrust signers = signers(trust, header, split);
-    LightClient.require(signers.checkState(header, certificate, proof.mappings(), split), source);
+    Header header = decodeCanonicalField(block.path("header"), Header.CODEC, source);
+    var certificate =
+        decodeCanonicalField(block.path("certificate"), CommitCertificate.CODEC, source);
+    ChainTrust signers = trustAtHeader(trust, header, split);
+    LightClient.throwIfRejected(
+        signers.checkState(header, certificate, proof.mappings(), split), source);
     return header;
   }
 
   /**
    * Leaves out the changes that a block does not claim to follow, so that a rival is recognized.
    */
-  private static ChainTrust signers(ChainTrust trust, Header header, Optional<SplitProof> split) {
-    return trust.first(split.map(SplitProof::header).orElse(header).epoch());
+  private static ChainTrust trustAtHeader(
+      ChainTrust trust, Header header, Optional<SplitProof> split) {
+    return trust.withFirstChanges(split.map(SplitProof::header).orElse(header).epoch());
   }
 
   History history() {
     return header
-        .map(one -> signers(trust, one, split).history(split).with(one))
+        .map(one -> trustAtHeader(trust, one, split).history(split).with(one))
         .orElseGet(() -> History.of(trust.chain()));
   }
 
@@ -193,7 +198,7 @@ public record ProvenEntry(
   }
 
   /** Returns a pin of this entry's block. */
-  public BlockPin pin() {
+  public BlockPin toBlockPin() {
     return BlockPin.of(
         history(), height(), header.map(Header::hash).orElse(trust.chain().genesis()));
   }
@@ -202,11 +207,12 @@ public record ProvenEntry(
    * Decodes the field {@code canonical} of a JSON object. Fails with exit code 3 if it is missing
    * or malformed.
    */
-  public static <T extends Canonical> T canonical(JsonNode json, Codec<T> codec, Object source) {
-    return decoded(json.path("canonical"), codec, source);
+  public static <T extends Canonical> T decodeCanonicalField(
+      JsonNode json, Codec<T> codec, Object source) {
+    return decodeHex(json.path("canonical"), codec, source);
   }
 
-  private static <T extends Canonical> T decoded(JsonNode hex, Codec<T> codec, Object source) {
+  private static <T extends Canonical> T decodeHex(JsonNode hex, Codec<T> codec, Object source) {
     try {
       return codec.decode(Bytes.ofHex(hex.asText(""))).orThrow();
     } catch (IllegalArgumentException e) {

@@ -64,29 +64,29 @@ public final class RemoteGenesis {
    * Fetches the genesis blocks of the Alpha and Delta chains that the node runs. Fails with exit
    * code 3 if the blocks are inconsistent.
    */
-  public static GenesisPair pair(NodeHttpClient node) {
+  public static GenesisPair fetchPair(NodeHttpClient node) {
     GenesisPairJson json = node.get("/network/genesis", GenesisPairJson.class);
     if (json.alpha().canonical().isEmpty() || json.delta().canonical().isEmpty()) {
       // The JSON leaves out the bytes of a genesis that lists many accounts.
-      return checked(node, node.findBytes(CANONICAL_PATH).orElse(Bytes.EMPTY));
+      return decodeValidPair(node, node.findBytes(CANONICAL_PATH).orElse(Bytes.EMPTY));
     }
     GenesisPair pair =
         new GenesisPair(
-            decoded(json.alpha().canonical().get(), Genesis.CODEC),
-            decoded(json.delta().canonical().get(), Genesis.CODEC));
+            decode(json.alpha().canonical().get(), Genesis.CODEC),
+            decode(json.delta().canonical().get(), Genesis.CODEC));
     OperatorError.requireValid(node, GenesisGenerator.check(pair));
     return pair;
   }
 
   /** Fetches the genesis blocks of chains from before an upgrade, if the node stores them. */
-  public static Optional<GenesisPair> earlier(
+  public static Optional<GenesisPair> fetchEarlierPair(
       NodeHttpClient node, NetworkId network, int generation) {
     return node.findBytes(CANONICAL_PATH + "&network=" + network + "&generation=" + generation)
-        .map(bytes -> checked(node, bytes));
+        .map(bytes -> decodeValidPair(node, bytes));
   }
 
-  private static GenesisPair checked(NodeHttpClient node, Bytes bytes) {
-    GenesisPair pair = decoded(bytes, GenesisPair.CODEC);
+  private static GenesisPair decodeValidPair(NodeHttpClient node, Bytes bytes) {
+    GenesisPair pair = decode(bytes, GenesisPair.CODEC);
     OperatorError.requireValid(node, GenesisGenerator.check(pair));
     return pair;
   }
@@ -97,12 +97,13 @@ public final class RemoteGenesis {
    * unless enough of those governors have signed the genesis hashes. If the file is of an earlier
    * generation, the node's upgrade certificates must lead from it to this genesis.
    */
-  public static GenesisPair pair(NodeHttpClient node, Optional<Path> pins, Consumer<String> warn)
+  public static GenesisPair fetchPair(
+      NodeHttpClient node, Optional<Path> pins, Consumer<String> warn)
       throws IOException, ConfigException {
     if (pins.isPresent()) {
-      return verified(node, pins.get()).pair();
+      return verifyFromPins(node, pins.get()).pair();
     }
-    GenesisPair pair = pair(node);
+    GenesisPair pair = fetchPair(node);
     warn.accept(UNVERIFIED);
     return pair;
   }
@@ -111,29 +112,30 @@ public final class RemoteGenesis {
    * Verifies the node's genesis from a pin file, and returns a client that knows the pins and the
    * node's upgrade certificates. Fails with exit code 3 if the genesis is unproven or disputed.
    */
-  public static LightClient verified(NodeHttpClient node, Path pins) throws ConfigException {
-    return verified(node, pins, true, Own.NONE);
+  public static LightClient verifyFromPins(NodeHttpClient node, Path pins) throws ConfigException {
+    return verifyFromPins(node, pins, true, Own.NONE);
   }
 
-  private static LightClient verified(
+  private static LightClient verifyFromPins(
       NodeHttpClient node, Path pins, boolean needsAttestations, Own own) throws ConfigException {
-    GenesisPair pair = pair(node);
+    GenesisPair pair = fetchPair(node);
     Trust trust =
         Trust.of(
             PinFile.read(pins),
             new KnownHistories(own.histories(), List.of()),
-            Stream.concat(own.certificates().stream(), upgrades(node).stream()).toList(),
+            Stream.concat(own.certificates().stream(), fetchUpgradeCertificates(node).stream())
+                .toList(),
             Ed25519.verifier());
-    return verified(
+    return verifyFromPins(
         node,
         pair,
         trust,
         pins,
         governors -> needsAttestations || governors.genesis().isEmpty(),
         () ->
-            Json.list(
+            Json.mapList(
                 node.get(CERTIFICATE_PATH, GenesisCertificateJson.class).attestations(),
-                json -> decoded(json.canonical(), SignedAttestation.CODEC)));
+                json -> decode(json.canonical(), SignedAttestation.CODEC)));
   }
 
   /**
@@ -145,47 +147,47 @@ public final class RemoteGenesis {
    * @param needsAttestations tests the pins of the pair's generation. It must hold if they name no
    *     genesis.
    */
-  public static LightClient verified(
+  public static LightClient verifyFromPins(
       Object node,
       GenesisPair pair,
       Trust trust,
       Path pins,
       Predicate<Pins> needsAttestations,
       Supplier<List<SignedAttestation>> attestations) {
-    LightClient.require(trust.dispute(), node);
+    LightClient.throwIfRejected(trust.findDispute(), node);
     WrongPins.requireNoRelaunch(node, pair, trust.pins(), pins);
-    Pins governors = governors(node, pair.id(), trust);
+    Pins governors = derivePins(node, pair.id(), trust);
     WrongPins.requireMatch(node, pair, governors, pins);
     if (needsAttestations.test(governors)) {
       requireAttested(node, pair, governors, attestations.get());
     }
     LightClient client = new LightClient(pair, trust, new VerifiedSignatures(Ed25519.verifier()));
-    LightClient.require(client.checkUndisputed(), node);
+    LightClient.throwIfRejected(client.checkUndisputed(), node);
     return client;
   }
 
   /**
-   * Like {@link #verified}, but needs no attestations if the pin file or a certificate names the
-   * genesis hashes. This is for a governor whose own attestation may be the missing one.
+   * Like {@link #verifyFromPins}, but needs no attestations if the pin file or a certificate names
+   * the genesis hashes. This is for a governor whose own attestation may be the missing one.
    */
-  public static LightClient certified(NodeHttpClient node, Path pins, Own own)
+  public static LightClient verifyByHashOrAttestations(NodeHttpClient node, Path pins, Own own)
       throws ConfigException {
-    return verified(node, pins, false, own);
+    return verifyFromPins(node, pins, false, own);
   }
 
   /** Returns a client that trusts a genesis and knows the node's upgrade certificates. */
-  public static LightClient trusting(NodeHttpClient node, GenesisPair pair) {
+  public static LightClient createTrustingClient(NodeHttpClient node, GenesisPair pair) {
     LightClient client = LightClient.of(pair, Optional.empty());
-    client.show(upgrades(node));
+    client.addCertificates(fetchUpgradeCertificates(node));
     return client;
   }
 
   /** Fetches the node's upgrade certificates, without verifying them. */
-  public static List<UpgradeCertificate> upgrades(NodeHttpClient node) {
+  public static List<UpgradeCertificate> fetchUpgradeCertificates(NodeHttpClient node) {
     return node.find(CERTIFICATE_PATH, GenesisCertificateJson.class).stream()
         .flatMap(json -> json.upgrades().stream())
         .limit(2L * Succession.MAX_UPGRADES)
-        .map(json -> decoded(json.canonical(), UpgradeCertificate.CODEC))
+        .map(json -> decode(json.canonical(), UpgradeCertificate.CODEC))
         .toList();
   }
 
@@ -193,11 +195,11 @@ public final class RemoteGenesis {
    * Follows the node's upgrade certificates to the pins, with genesis hashes, of a pair's
    * generation.
    */
-  private static Pins governors(Object node, GenesisPairId pair, Trust trust) {
+  private static Pins derivePins(Object node, GenesisPairId pair, Trust trust) {
     return trust
-        .line()
-        .until(pair)
-        .map(Succession::pins)
+        .succession()
+        .findPrefixTo(pair)
+        .map(Succession::newestPins)
         .orElseThrow(
             () ->
                 OperatorError.no(
@@ -215,8 +217,8 @@ public final class RemoteGenesis {
         switch (tally.result()) {
           case AttestationTally.Result.Agreed agreed when agreed.pair().equals(pair.id()) -> "";
           case AttestationTally.Result.Agreed agreed -> "they attest " + agreed.pair();
-          case AttestationTally.Result.Short tooFew -> "attestations: " + tooFew.words();
-          case AttestationTally.Result.Disputed disputed -> disputed.words();
+          case AttestationTally.Result.Short tooFew -> "attestations: " + tooFew.describe();
+          case AttestationTally.Result.Disputed disputed -> disputed.describe();
         };
     if (!found.isEmpty()) {
       throw OperatorError.no(
@@ -228,7 +230,7 @@ public final class RemoteGenesis {
   }
 
   /** Decodes canonical bytes from a node. Fails with exit code 3 if they are malformed. */
-  public static <T extends Canonical> T decoded(Bytes bytes, Codec<T> codec) {
+  public static <T extends Canonical> T decode(Bytes bytes, Codec<T> codec) {
     return codec
         .decode(bytes)
         .orThrow(

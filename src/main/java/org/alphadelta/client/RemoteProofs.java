@@ -58,21 +58,21 @@ public final class RemoteProofs {
   }
 
   /**
-   * Starts from a pin file as {@link RemoteGenesis#certified} does, or else from the node's own
-   * genesis.
+   * Starts from a pin file as {@link RemoteGenesis#verifyByHashOrAttestations} does, or else from
+   * the node's own genesis.
    */
   public static RemoteProofs of(NodeHttpClient node, Optional<Path> pins) throws ConfigException {
     return new RemoteProofs(
         node,
         pins.isPresent()
-            ? RemoteGenesis.certified(node, pins.get(), RemoteGenesis.Own.NONE)
-            : RemoteGenesis.trusting(node, RemoteGenesis.pair(node)));
+            ? RemoteGenesis.verifyByHashOrAttestations(node, pins.get(), RemoteGenesis.Own.NONE)
+            : RemoteGenesis.createTrustingClient(node, RemoteGenesis.fetchPair(node)));
   }
 
   /** Asks about the chains that the node ran before an upgrade. */
-  public RemoteProofs earlier(GenesisPair predecessor) {
-    LightClient earlier = client.earlier(predecessor);
-    earlier.show(RemoteGenesis.upgrades(node));
+  public RemoteProofs forPredecessor(GenesisPair predecessor) {
+    LightClient earlier = client.forPredecessor(predecessor);
+    earlier.addCertificates(RemoteGenesis.fetchUpgradeCertificates(node));
     return new RemoteProofs(node, earlier, false);
   }
 
@@ -89,15 +89,15 @@ public final class RemoteProofs {
    * exit code 3 if the node proves another key. Blocks for up to ten seconds during a change.
    */
   public ProvenEntry prove(StateKey at) {
-    return await(at, entry -> entry.checkCurrent(client));
+    return fetchUntilAccepted(at, entry -> entry.checkCurrent(client));
   }
 
   /**
    * Proves the newest header and the changes that lead to it, which come with the proof of any
    * account.
    */
-  public ProvenEntry head(ChainKind kind) {
-    return prove(account(kind, client.pair().committee().keys().getFirst()));
+  public ProvenEntry proveHead(ChainKind kind) {
+    return prove(accountKey(kind, client.pair().committee().keys().getFirst()));
   }
 
   /**
@@ -105,11 +105,11 @@ public final class RemoteProofs {
    * the other chain.
    */
   public ProvenEntry proveEvenIfBehind(ChainKind kind, PublicKey owner) {
-    return await(account(kind, owner), entry -> entry.check(client));
+    return fetchUntilAccepted(accountKey(kind, owner), entry -> entry.check(client));
   }
 
-  public StateKey account(ChainKind kind, PublicKey owner) {
-    return new ChainReader(node, client.pair().id().chain(kind)).account(owner);
+  public StateKey accountKey(ChainKind kind, PublicKey owner) {
+    return new ChainReader(node, client.pair().id().chain(kind)).accountKey(owner);
   }
 
   /**
@@ -131,25 +131,26 @@ public final class RemoteProofs {
         client.pair().of(kind).header().inherits()
             && get(kind.label() + "/height/latest").path("height").asLong() == 0;
     if (awaits) {
-      LightClient.require(client.checkGenesis(client.pair().id().chain(kind)), node);
+      LightClient.throwIfRejected(client.checkGenesis(client.pair().id().chain(kind)), node);
     }
     return awaits;
   }
 
-  private ProvenEntry await(StateKey at, Function<ProvenEntry, Optional<Rejection>> check) {
-    ProvenEntry entry = fetch(at);
+  private ProvenEntry fetchUntilAccepted(
+      StateKey at, Function<ProvenEntry, Optional<Rejection>> check) {
+    ProvenEntry entry = fetchSignedEntry(at);
     MonotonicClock clock = MonotonicClock.system();
     long began = clock.millis();
     while (clock.millis() - began
-        < check.apply(entry).map(RemoteProofs::patienceMillis).orElse(0L)) {
+        < check.apply(entry).map(RemoteProofs::retryWindowMillis).orElse(0L)) {
       Uninterruptibles.sleepUninterruptibly(PAUSE);
-      entry = fetch(at);
+      entry = fetchSignedEntry(at);
     }
-    LightClient.require(check.apply(entry), node);
+    LightClient.throwIfRejected(check.apply(entry), node);
     return entry;
   }
 
-  private static long patienceMillis(Rejection rejection) {
+  private static long retryWindowMillis(Rejection rejection) {
     return switch (rejection.code()) {
       case Trust.BEFORE_CHECKPOINT -> RACE_MILLIS;
       case LightClient.BEHIND -> CATCH_UP_MILLIS;
@@ -157,9 +158,9 @@ public final class RemoteProofs {
     };
   }
 
-  private ProvenEntry fetch(StateKey at) {
+  private ProvenEntry fetchSignedEntry(StateKey at) {
     record Stated(long height) {}
-    ChainKind kind = ProvenEntry.kind(at);
+    ChainKind kind = ProvenEntry.chainKindOf(at);
     JsonNode entry =
         get(
             "program/"
@@ -169,27 +170,27 @@ public final class RemoteProofs {
                 + "/"
                 + at.key()
                 + "?proof=true");
-    long height = node.read(entry, Stated.class).height();
+    long height = node.decodeJson(entry, Stated.class).height();
     Optional<JsonNode> block =
         height == 0 ? Optional.empty() : Optional.of(get(kind.label() + "/block/" + height));
-    ChainTrust claim = follow(kind, ProvenEntry.statedChanges(entry));
-    ProvenEntry signed = ProvenEntry.signed(client, claim, entry, block, node);
+    ChainTrust claim = fetchAndVerifyChanges(kind, ProvenEntry.claimedChangeCount(entry));
+    ProvenEntry signed = ProvenEntry.verifySignaturesAndHashes(client, claim, entry, block, node);
     signed.requireKey(at, node);
     return signed;
   }
 
   /** The last page may hold more changes than were asked for. They count too. */
-  private ChainTrust follow(ChainKind kind, int wanted) {
-    ChainTrust claim = followed.computeIfAbsent(kind, client::founded);
+  private ChainTrust fetchAndVerifyChanges(ChainKind kind, int wanted) {
+    ChainTrust claim = followed.computeIfAbsent(kind, client::trustAtGenesis);
     while (claim.changes().size() < Math.min(wanted, History.MAX_CHANGES)) {
       List<CommitteeChange> page =
-          ProvenEntry.changes(
+          ProvenEntry.decodeChanges(
               get(kind.label() + "/committee-changes?from=" + claim.changes().size()), node);
       if (page.isEmpty()) {
         throw OperatorError.no(node + " withholds validator changes. Try another node.");
       }
-      claim = ProvenEntry.follow(claim, page, node);
-      client.show(claim, Optional.empty());
+      claim = ProvenEntry.verifyChanges(claim, page, node);
+      client.addHistory(claim, Optional.empty());
       followed.put(kind, claim);
       page.forEach(change -> changes.put(change.header().hash(), change));
     }

@@ -21,7 +21,7 @@ record TimedBody(InputStream body, Duration timeout) implements AutoCloseable {
   }
 
   /** Runs a read of the body. Throws an {@link HttpTimeoutException} if it is late. */
-  <T> T inTime(Read<T> read) throws IOException {
+  <T> T readWithTimeout(Read<T> read) throws IOException {
     CompletableFuture<Boolean> isLate = new CompletableFuture<>();
     var unused =
         isLate
@@ -46,7 +46,7 @@ record TimedBody(InputStream body, Duration timeout) implements AutoCloseable {
     ByteArrayOutputStream all = new ByteArrayOutputStream();
     byte[] part;
     do {
-      part = inTime(() -> body.readNBytes(PART_BYTES));
+      part = readWithTimeout(() -> body.readNBytes(PART_BYTES));
       all.writeBytes(part);
     } while (part.length == PART_BYTES && all.size() <= maxBytes);
     return all.toByteArray();

@@ -25,7 +25,7 @@ public final class Watch {
    * Polls a node until a response satisfies {@code last}. A response is printed only if it differs
    * from the previous one in the part that {@code watched} extracts.
    */
-  public static <T> void until(
+  public static <T> void pollUntil(
       Predicate<T> last, Request<T> request, Function<T, List<?>> watched, Consumer<T> print)
       throws IOException, InterruptedException {
     List<?> shown = List.of();
@@ -40,12 +40,13 @@ public final class Watch {
         return;
       }
       Thread.sleep(INTERVAL);
-      json = patiently(request);
+      json = retryWhileNotReady(request);
     }
   }
 
   /** Outlasts the moment in which an upgrade has closed the old chains and not opened the new. */
-  private static <T> T patiently(Request<T> request) throws IOException, InterruptedException {
+  private static <T> T retryWhileNotReady(Request<T> request)
+      throws IOException, InterruptedException {
     for (int failures = 0; ; failures++) {
       try {
         return request.send();

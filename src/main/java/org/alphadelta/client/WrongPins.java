@@ -58,7 +58,7 @@ public final class WrongPins {
   public static Optional<String> explainRelaunch(GenesisPair pair, Pins pins) {
     return pair.alpha()
         .parameters()
-        .restart()
+        .relaunch()
         .filter(old -> pins.admits(old.chain()) && !pins.retires(old.chain()))
         .map(
             old ->
@@ -104,12 +104,13 @@ public final class WrongPins {
             file,
             Sets.intersection(governors, pins.governors()).size(),
             governors.size(),
-            listed("Not pinned", Sets.difference(governors, pins.governors()), pins),
-            listed("Pinned, but not governors", Sets.difference(pins.governors(), governors), pins),
+            formatKeys("Not pinned", Sets.difference(governors, pins.governors()), pins),
+            formatKeys(
+                "Pinned, but not governors", Sets.difference(pins.governors(), governors), pins),
             ADVICE));
   }
 
-  private static String listed(String title, Set<PublicKey> keys, Pins pins) {
+  private static String formatKeys(String title, Set<PublicKey> keys, Pins pins) {
     String more = keys.size() > MAX_LISTED ? " and " + (keys.size() - MAX_LISTED) + " more" : "";
     return keys.isEmpty()
         ? ""

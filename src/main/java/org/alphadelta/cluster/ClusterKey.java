@@ -45,18 +45,18 @@ public final class ClusterKey {
    * database has no key yet, registers this machine's key, generating it first if necessary.
    * Otherwise checks that this machine has the registered key.
    */
-  public static void ensure(NodeConfig config, Database database, SecureRandom random)
+  public static void registerOrVerify(NodeConfig config, Database database, SecureRandom random)
       throws KeyFileException {
     HomeLayout home = config.home();
-    try (Connection session = database.watch()) {
-      Seat seat = Database.seat(session);
+    try (Connection session = database.openSession()) {
+      Seat seat = Database.readSeat(session);
       boolean isNew =
           (seat.clusterKey().isEmpty() || seat.validator().isEmpty())
               && !Files.exists(home.clusterKey());
       KeyPair key = isNew ? KeyPair.generate(random) : read(config);
       PublicKey own = key.publicKey();
       if (seat.validator().isEmpty()) {
-        database.register(database.machine());
+        database.registerMachine(database.machine());
       }
       Sql.execute(
           session,
@@ -66,9 +66,9 @@ public final class ClusterKey {
       if (isNew) {
         KeyFile.write(home.clusterKey(), key, Passphrase.read(config.passphraseFile()), random);
       }
-      require(Database.seat(session), home, own);
+      requireRegistered(Database.readSeat(session), home, own);
     } catch (SQLException e) {
-      throw database.failure(e);
+      throw database.toOperatorError(e);
     }
   }
 
@@ -76,9 +76,9 @@ public final class ClusterKey {
    * Fails with exit code 2 if this machine's cluster key, {@code own}, differs from the key that
    * the validator's machines have registered in the database.
    */
-  static void require(Seat seat, HomeLayout home, PublicKey own) throws SQLException {
+  static void requireRegistered(Seat seat, HomeLayout home, PublicKey own) throws SQLException {
     if (!seat.clusterKey().equals(own.hex())) {
-      throw DatabaseFailures.unsuitable(
+      throw DatabaseFailures.unsuitableError(
           lenientFormat(
               "%s holds key %s, but the other machines use %s. Copy the file from one of them.",
               home.clusterKey(), own.hex(), seat.clusterKey()));
@@ -86,7 +86,7 @@ public final class ClusterKey {
   }
 
   /** Like {@link #read}, for commands that may not need the key. Any failure has exit code 2. */
-  public static Supplier<KeyPair> reader(NodeConfig config) {
+  public static Supplier<KeyPair> lazyReader(NodeConfig config) {
     return () -> {
       try {
         return read(config);

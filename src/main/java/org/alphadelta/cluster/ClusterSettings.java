@@ -47,7 +47,7 @@ public record ClusterSettings(
    * @throws OperatorError with exit code 2 if a required key is missing
    */
   public static ClusterSettings of(NodeConfig config) {
-    return of(config, authority(config.home()));
+    return of(config, authorityFile(config.home()));
   }
 
   public static ClusterSettings of(NodeConfig config, Path authority) {
@@ -83,7 +83,7 @@ public record ClusterSettings(
         config.hasRemoteSigner());
   }
 
-  public static Path authority(HomeLayout home) {
+  public static Path authorityFile(HomeLayout home) {
     return home.configDirectory().resolve("database-ca.pem");
   }
 
@@ -92,9 +92,9 @@ public record ClusterSettings(
    *
    * @throws OperatorError with exit code 2 if this machine's address cannot be dialed
    */
-  public static MembershipSettings membership(Settings settings) {
+  public static MembershipSettings membershipSettings(Settings settings) {
     String host = settings.get(ClusterKeys.HOST);
-    if (resolved(host).isAnyLocalAddress()) {
+    if (resolveHost(host).isAnyLocalAddress()) {
       throw OperatorError.usage(
           ClusterKeys.HOST.key(), host, "an address that the other machines can dial");
     }
@@ -102,7 +102,7 @@ public record ClusterSettings(
         host, settings.get(ClusterKeys.PORT), settings.get(ClusterKeys.ADVERTISED_PORT));
   }
 
-  private static InetAddress resolved(String host) {
+  private static InetAddress resolveHost(String host) {
     try {
       return InetAddress.getByName(host);
     } catch (UnknownHostException e) {

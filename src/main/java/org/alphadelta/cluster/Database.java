@@ -89,16 +89,16 @@ public final class Database {
    * @throws OperatorError with exit code 2 if the database belongs to a different validator
    */
   public static Database ofValidator(NodeConfig config) {
-    Database database = new Database(ClusterSettings.of(config), ClusterKey.reader(config));
-    try (Connection connection = database.watch()) {
-      Seat seen = seat(connection);
-      Optional<ValidatorId> own = config.home().validatorKeyFiles().identity();
+    Database database = new Database(ClusterSettings.of(config), ClusterKey.lazyReader(config));
+    try (Connection connection = database.openSession()) {
+      Seat seen = readSeat(connection);
+      Optional<ValidatorId> own = config.home().validatorKeyFiles().readIdentity();
       if (own.isPresent()) {
-        database.requireNoOther(seen, own.get().hex());
+        database.requireNoOtherValidator(seen, own.get().hex());
       }
       return database;
     } catch (SQLException e) {
-      throw database.failure(e);
+      throw database.toOperatorError(e);
     }
   }
 
@@ -130,24 +130,24 @@ public final class Database {
    * been moved out of it. An unreachable database is not an error here, because it may come back.
    */
   public void requireUsable(HomeLayout home, MachinePoller.Identity keys) {
-    try (Connection connection = watch()) {
-      Seat seen = seat(connection);
-      requireOwn(seen, keys.validator().hex());
-      ClusterKey.require(seen, home, keys.cluster());
-      for (String twin : SeatPoll.at(connection).twins(machine(), keys.node())) {
-        if (silent(connection, twin).isEmpty()) {
-          throw sameNodeKey(home, twin);
+    try (Connection connection = openSession()) {
+      Seat seen = readSeat(connection);
+      requireActiveValidator(seen, keys.validator().hex());
+      ClusterKey.requireRegistered(seen, home, keys.cluster());
+      for (String twin : SeatPoll.read(connection).othersWithNodeKey(machine(), keys.node())) {
+        if (watchForSilence(connection, twin).isEmpty()) {
+          throw sameNodeKeyError(home, twin);
         }
       }
     } catch (SQLException e) {
-      OperatorError failure = failure(e);
+      OperatorError failure = toOperatorError(e);
       if (failure.exitCode() != ExitCode.UNREACHABLE) {
         throw failure;
       }
     }
   }
 
-  static OperatorError sameNodeKey(HomeLayout home, String twin) {
+  static OperatorError sameNodeKeyError(HomeLayout home, String twin) {
     return OperatorError.usage(
         lenientFormat(
             "%s is also the node key of machine %s. Each machine needs its own; 'adn init' creates one.",
@@ -155,21 +155,21 @@ public final class Database {
   }
 
   /** Watches a machine for up to three seconds, and returns its row if it does not run. */
-  private static Optional<MachineRow> silent(Connection connection, String name)
+  private static Optional<MachineRow> watchForSilence(Connection connection, String name)
       throws SQLException {
     Heartbeats heartbeats = new Heartbeats(MonotonicClock.system());
     return heartbeats
-        .sample(connection, name::equals)
-        .machine(name)
-        .filter(any -> !heartbeats.runs(name));
+        .pollUntilKnown(connection, name::equals)
+        .findMachine(name)
+        .filter(any -> !heartbeats.mayBeRunning(name));
   }
 
   /**
    * Converts a database failure to an error for the operator. The exit code is 2 if the
    * configuration is wrong, for example the password, and 5 if the database is unreachable.
    */
-  public OperatorError failure(SQLException e) {
-    return DatabaseFailures.of(settings, e);
+  public OperatorError toOperatorError(SQLException e) {
+    return DatabaseFailures.toOperatorError(settings, e);
   }
 
   /** Returns why this machine cannot use the database, for its status. */
@@ -181,12 +181,12 @@ public final class Database {
    * Opens a database session for a machine that does not hold the seat (the right to sign). The
    * session cannot write the validator's files or journal.
    */
-  public Connection watch() throws SQLException {
+  public Connection openSession() throws SQLException {
     return sessions.open();
   }
 
   /** Opens the session for the next claim in the background, unless there is one. Never fails. */
-  public void prepare() {
+  public void prepareSpareSession() {
     if (spare.get() == null && isPreparing.compareAndSet(false, true)) {
       Thread.ofPlatform().daemon().name("spare-session").start(this::openSpare);
     }
@@ -194,7 +194,7 @@ public final class Database {
 
   private void openSpare() {
     try {
-      replaceSpare(warmedUp(watch()));
+      replaceSpare(warmUpSession(openSession()));
     } catch (SQLException | SeatLost e) {
       // The claim logs in by itself, and reports its failure.
     } finally {
@@ -203,18 +203,18 @@ public final class Database {
   }
 
   /** A new server process is slow until it has read the catalogs for a takeover's statements. */
-  private Connection warmedUp(Connection session) throws SQLException {
+  private Connection warmUpSession(Connection session) throws SQLException {
     try {
-      Sessions.missingPrivilege(session);
+      Sessions.findMissingPrivilege(session);
       endSessions(session, -1);
-      Sql.texts(session, "EXPLAIN " + CLAIM, "", "", "", -1, -1, "{}", "");
-      Sql.texts(session, "SELECT server_id() || server_timeline() FROM decided LIMIT 1");
-      HeldSeat reader = new HeldSeat(session, SeatPoll.at(session).seat(), macs());
+      Sql.queryStrings(session, "EXPLAIN " + CLAIM, "", "", "", -1, -1, "{}", "");
+      Sql.queryStrings(session, "SELECT server_id() || server_timeline() FROM decided LIMIT 1");
+      HeldSeat reader = new HeldSeat(session, SeatPoll.read(session).seat(), macs());
       new SharedStore(reader).readDiffering(Map.of());
-      new SharedJournal(reader).ends();
+      new SharedJournal(reader).readEnds();
       return session;
     } catch (SQLException | RuntimeException e) {
-      close(session);
+      closeQuietly(session);
       throw e;
     }
   }
@@ -225,32 +225,32 @@ public final class Database {
   }
 
   private void replaceSpare(@Nullable Connection next) {
-    Optional.ofNullable(spare.getAndSet(next)).ifPresent(Database::close);
+    Optional.ofNullable(spare.getAndSet(next)).ifPresent(Database::closeQuietly);
   }
 
-  private Connection spareOrNew() throws SQLException {
+  private Connection takeSpareOrOpen() throws SQLException {
     Connection idle = spare.getAndSet(null);
     if (idle != null) {
       if (sessions.isStillUsable(idle)) {
         return idle;
       }
-      close(idle);
+      closeQuietly(idle);
     }
-    return watch();
+    return openSession();
   }
 
   /**
    * Opens a read-only session for the validator's files and journal, without taking the seat (the
    * right to sign).
    */
-  HeldSeat reader() throws SQLException {
+  HeldSeat openReader() throws SQLException {
     RowMacs key = macs();
-    Connection connection = watch();
-    return new HeldSeat(connection, seat(connection), key);
+    Connection connection = openSession();
+    return new HeldSeat(connection, readSeat(connection), key);
   }
 
   /** Closes a session and ignores any failure. */
-  static void close(Connection session) {
+  static void closeQuietly(Connection session) {
     try {
       session.close();
     } catch (SQLException e) {
@@ -265,71 +265,72 @@ public final class Database {
    * @throws SQLException if the database is unusable or another machine took the seat first
    * @throws OperatorError with exit code 10 if the validator has been moved out of the database
    */
-  public HeldSeat take(ValidatorId validator, SeatPoll seen) throws SQLException {
-    return take(validator, seen, Optional.empty());
+  public HeldSeat takeSeat(ValidatorId validator, SeatPoll seen) throws SQLException {
+    return takeSeat(validator, seen, Optional.empty());
   }
 
   /** Takes the seat in order to sign, and records the takeover. */
-  public HeldSeat take(ValidatorId validator, SeatWatch.Free claim) throws SQLException {
-    return take(validator, claim.look(), Optional.of(claim));
+  public HeldSeat takeSeat(ValidatorId validator, SeatWatch.Free claim) throws SQLException {
+    return takeSeat(validator, claim.look(), Optional.of(claim));
   }
 
-  private HeldSeat take(ValidatorId validator, SeatPoll seen, Optional<SeatWatch.Free> claim)
+  private HeldSeat takeSeat(ValidatorId validator, SeatPoll seen, Optional<SeatWatch.Free> claim)
       throws SQLException {
     long epoch = seen.seat().epoch();
     var unused = macs(); // a command that cannot read the key must not disturb the holder
 
-    Connection connection = spareOrNew();
+    Connection connection = takeSpareOrOpen();
     try {
       String query = "SELECT " + Seat.COLUMNS + " FROM seat WHERE server_id() = ?";
-      List<Seat> now = Sql.rows(connection, query, Seat::of, seen.server());
+      List<Seat> now = Sql.queryRows(connection, query, Seat::of, seen.server());
       if (now.isEmpty()) {
         throw new SQLException("the database server has changed since the last poll");
       }
-      requireOwn(now.getFirst(), validator.hex());
-      Optional<String> missing = Sessions.missingPrivilege(connection);
+      requireActiveValidator(now.getFirst(), validator.hex());
+      Optional<String> missing = Sessions.findMissingPrivilege(connection);
       if (missing.isPresent()) {
-        throw DatabaseFailures.unsuitable(missing.get());
+        throw DatabaseFailures.unsuitableError(missing.get());
       }
       endSessions(connection, epoch);
-      return hold(connection, raise(connection, epoch, validator.hex(), machine(), claim));
+      return bindSessionToSeat(
+          connection, assignSeat(connection, epoch, validator.hex(), machine(), claim));
     } catch (SQLException | RuntimeException e) {
-      close(connection);
+      closeQuietly(connection);
       throw e;
     }
   }
 
   /** Makes the session that has won the seat its holder. It never serves another epoch. */
-  private HeldSeat hold(Connection connection, Seat taken) throws SQLException {
+  private HeldSeat bindSessionToSeat(Connection connection, Seat taken) throws SQLException {
     try {
-      Sessions.prove(connection, taken);
+      Sessions.bindToSeat(connection, taken);
     } catch (SQLException e) {
-      abandon(taken);
+      markAbandoned(taken);
       throw e;
     }
     HeldSeat held = new HeldSeat(connection, taken, macs());
-    held.lost().thenRun(() -> abandon(taken));
+    held.whenLost().thenRun(() -> markAbandoned(taken));
     return held;
   }
 
   /** Records that no process of this machine uses a seat any more. */
-  void abandon(Seat seat) {
-    abandoned = seat.claim();
+  void markAbandoned(Seat seat) {
+    abandoned = seat.fencingToken();
   }
 
   /**
    * Ends the session of a seat that this machine has lost. After a timeout, the server may keep it
    * open, and all machines would take this one for a live holder.
    */
-  void endAbandoned(Connection connection, SeatPoll poll) throws SQLException {
-    if (poll.connected() && poll.seat().claim().equals(abandoned)) {
+  void endAbandonedSession(Connection connection, SeatPoll poll) throws SQLException {
+    if (poll.connected() && poll.seat().fencingToken().equals(abandoned)) {
       endSessions(connection, poll.seat().epoch());
     }
   }
 
-  public Overview overview() throws SQLException {
-    try (Connection connection = watch()) {
-      return Overview.of(connection, new Heartbeats(MonotonicClock.system()));
+  public Overview readOverview() throws SQLException {
+    try (Connection connection = openSession()) {
+      return Overview.read(connection, new Heartbeats(MonotonicClock.system()));
     }
   }
 
@@ -338,57 +339,61 @@ public final class Database {
    * local files show that the database has lost data, first marks the database as rolled back,
    * which pauses signing. While signing is paused, reports this machine's last signatures.
    */
-  public SeatPoll look(HomeLayout home) throws SQLException {
-    try (Connection connection = watch()) {
-      SeatPoll look = inspect(connection, home, "");
+  public SeatPoll pollAndDetectRollback(HomeLayout home) throws SQLException {
+    try (Connection connection = openSession()) {
+      SeatPoll look = detectRollbackAndReport(connection, home, "");
       if (!look.seat().doubt().exists()) {
         return look;
       }
       // A killed process has kept the machine's name, so report in its place.
       Optional<String> killed =
-          silent(connection, machine()).map(MachineRow::process).filter(id -> !id.isEmpty());
-      return killed.isPresent() ? inspect(connection, home, killed.get()) : look;
+          watchForSilence(connection, machine())
+              .map(MachineRow::process)
+              .filter(id -> !id.isEmpty());
+      return killed.isPresent() ? detectRollbackAndReport(connection, home, killed.get()) : look;
     }
   }
 
-  private SeatPoll inspect(Connection connection, HomeLayout home, String process)
+  private SeatPoll detectRollbackAndReport(Connection connection, HomeLayout home, String process)
       throws SQLException {
-    return watchOf(home)
-        .inspect(new MachineSession(connection, machine(), process), failsOverSynchronously());
+    return createSeatWatch(home)
+        .detectRollbackAndReport(
+            new MachineSession(connection, machine(), process), failsOverSynchronously());
   }
 
   /**
    * Pauses signing until the machines have reported their last signatures, and reports those of
    * this machine. Earlier reports no longer count.
    */
-  public SeatPoll pause(HomeLayout home, String reason) throws SQLException {
-    try (Connection connection = watch()) {
+  public SeatPoll pauseSigning(HomeLayout home, String reason) throws SQLException {
+    try (Connection connection = openSession()) {
       MachineSession session = new MachineSession(connection, machine(), "");
-      watchOf(home).pause(session, session.look(), reason);
+      createSeatWatch(home).pauseSigning(session, session.pollSeat(), reason);
     }
-    return look(home);
+    return pollAndDetectRollback(home);
   }
 
   /**
-   * Like {@link #look}, but also pauses signing on a server that has not been checked for lost
-   * writes. A command must call this before it relies on the signatures in the database.
+   * Like {@link #pollAndDetectRollback}, but also pauses signing on a server that has not been
+   * checked for lost writes. A command must call this before it relies on the signatures in the
+   * database.
    */
-  public SeatPoll lookOrPause(HomeLayout home) throws SQLException {
-    SeatPoll look = look(home);
+  public SeatPoll pollAndPauseIfUnchecked(HomeLayout home) throws SQLException {
+    SeatPoll look = pollAndDetectRollback(home);
     return look.isChecked() || look.seat().doubt().exists()
         ? look
-        : pause(home, SeatWatch.UNWITNESSED);
+        : pauseSigning(home, SeatWatch.UNWITNESSED);
   }
 
-  private SeatWatch watchOf(HomeLayout home) {
+  private SeatWatch createSeatWatch(HomeLayout home) {
     return new SeatWatch(this, new FileDisk(), home, MonotonicClock.system(), line -> {});
   }
 
   /** Fails unless the database holds a validator that has not been moved out of it. */
   public void requireInUse() throws SQLException {
-    try (Connection connection = watch()) {
-      Seat seen = seat(connection);
-      requireOwn(seen, seen.validator());
+    try (Connection connection = openSession()) {
+      Seat seen = readSeat(connection);
+      requireActiveValidator(seen, seen.validator());
     }
   }
 
@@ -396,16 +401,16 @@ public final class Database {
    * Adds a machine to the list of machines, so that every later backup names it. Returns false if
    * the name was already listed.
    */
-  boolean register(String machine) throws SQLException {
-    try (Connection connection = watch()) {
-      return SigningRecovery.name(connection, List.of(machine)) > 0;
+  boolean registerMachine(String machine) throws SQLException {
+    try (Connection connection = openSession()) {
+      return SigningRecovery.registerMachines(connection, List.of(machine)) > 0;
     }
   }
 
   /** Reads the seat without comparing the database with a home. */
-  public SeatPoll poll() throws SQLException {
-    try (Connection connection = watch()) {
-      return SeatPoll.at(connection);
+  public SeatPoll pollSeat() throws SQLException {
+    try (Connection connection = openSession()) {
+      return SeatPoll.read(connection);
     }
   }
 
@@ -417,7 +422,7 @@ public final class Database {
    * @param epoch the seat's change counter, as the caller last read it
    * @throws SQLException if the seat has changed hands since that read
    */
-  public void offer(long epoch, String machine) throws SQLException {
+  public void offerSeat(long epoch, String machine) throws SQLException {
     changeSeat(OFFER, machine, epoch);
   }
 
@@ -428,10 +433,10 @@ public final class Database {
    * @throws SQLException also if the database belongs to a different validator
    */
   public boolean hasValidator(ValidatorId validator) throws SQLException {
-    try (Connection connection = watch()) {
-      Seat seen = seat(connection);
+    try (Connection connection = openSession()) {
+      Seat seen = readSeat(connection);
       if (!seen.validator().isEmpty()) {
-        requireOwn(seen, validator.hex());
+        requireActiveValidator(seen, validator.hex());
       }
       return !seen.validator().isEmpty();
     }
@@ -439,8 +444,8 @@ public final class Database {
 
   /** Fails with exit code 2 if the database already stores a validator's data. */
   void requireEmpty() throws SQLException {
-    try (Connection connection = watch()) {
-      requireEmpty(seat(connection));
+    try (Connection connection = openSession()) {
+      requireEmpty(readSeat(connection));
     }
   }
 
@@ -458,36 +463,37 @@ public final class Database {
    *
    * @throws OperatorError if the database already stores a validator's data
    */
-  void fill(ValidatorId validator, Consumer<HeldSeat> filling) throws SQLException {
-    try (Connection connection = watch()) {
-      Seat seen = seat(connection);
+  void importValidator(ValidatorId validator, Consumer<HeldSeat> filling) throws SQLException {
+    try (Connection connection = openSession()) {
+      Seat seen = readSeat(connection);
       requireEmpty(seen);
-      Seat taken = raise(connection, seen.epoch(), "", settings.machine(), Optional.empty());
-      try (HeldSeat seat = hold(connection, taken)) {
+      Seat taken = assignSeat(connection, seen.epoch(), "", settings.machine(), Optional.empty());
+      try (HeldSeat seat = bindSessionToSeat(connection, taken)) {
         // The session is idle while the local files are read.
         seat.execute("SET idle_in_transaction_session_timeout = '60s'");
         seat.execute("BEGIN");
         filling.accept(seat);
-        seat.run(session -> raise(session, taken.epoch(), validator.hex(), "", Optional.empty()));
+        seat.run(
+            session -> assignSeat(session, taken.epoch(), validator.hex(), "", Optional.empty()));
         seat.execute("COMMIT");
       }
     }
   }
 
-  void requireOwn(Seat seen, String validator) throws SQLException {
-    requireNoOther(seen, validator);
+  void requireActiveValidator(Seat seen, String validator) throws SQLException {
+    requireNoOtherValidator(seen, validator);
     seen.requireNotHalted();
     if (seen.validator().isEmpty()) {
-      throw DatabaseFailures.unsuitable(
+      throw DatabaseFailures.unsuitableError(
           "database "
               + settings.database()
               + " holds no validator. Restore it from a backup, or run 'adn cluster init' if the cluster is new.");
     }
   }
 
-  void requireNoOther(Seat seen, String validator) throws SQLException {
+  void requireNoOtherValidator(Seat seen, String validator) throws SQLException {
     if (!seen.validator().isEmpty() && !seen.validator().equals(validator)) {
-      throw DatabaseFailures.unsuitable(
+      throw DatabaseFailures.unsuitableError(
           lenientFormat(
               "database %s: found validator %s, expected %s",
               settings.database(), seen.validator(), validator));
@@ -497,7 +503,7 @@ public final class Database {
   /**
    * Marks the database as rolled back. No machine may sign until the lost signatures are recovered.
    */
-  static void doubt(Connection connection, Seat seen, long epoch, String reason)
+  static void markRolledBack(Connection connection, Seat seen, long epoch, String reason)
       throws SQLException {
     Sql.execute(
         connection,
@@ -513,9 +519,9 @@ public final class Database {
    * Returns the last signatures that each of the validator's machines has reported since a database
    * rollback was detected. They show which signatures the database has lost.
    */
-  public SigningRecovery recollection() throws SQLException {
-    try (Connection connection = watch()) {
-      return SigningRecovery.of(connection);
+  public SigningRecovery readRecovery() throws SQLException {
+    try (Connection connection = openSession()) {
+      return SigningRecovery.read(connection);
     }
   }
 
@@ -524,26 +530,27 @@ public final class Database {
    * not reported their last signatures. It records the operator's confirmation that those machines
    * signed nothing newer than what is known.
    */
-  public void complete(Seat seen) throws SQLException {
+  public void waiveMissingReports(Seat seen) throws SQLException {
     changeSeat(
         "UPDATE seat SET epoch = epoch + 1, complete = true, server = server_id() WHERE epoch = ?",
         seen.epoch());
   }
 
   private void changeSeat(String update, Object... values) throws SQLException {
-    try (Connection connection = watch()) {
+    try (Connection connection = openSession()) {
       if (Sql.execute(connection, update, values) == 0) {
         throw new SQLException("another machine has taken the seat in the meantime");
       }
     }
   }
 
-  public static Seat seat(Connection connection) throws SQLException {
-    return Sql.rows(connection, "SELECT " + Seat.COLUMNS + " FROM seat", Seat::of).stream()
+  public static Seat readSeat(Connection connection) throws SQLException {
+    return Sql.queryRows(connection, "SELECT " + Seat.COLUMNS + " FROM seat", Seat::of).stream()
         .findFirst()
         .orElseThrow(
             () ->
-                DatabaseFailures.unsuitable("the table adn.seat is empty. Restore the database."));
+                DatabaseFailures.unsuitableError(
+                    "the table adn.seat is empty. Restore the database."));
   }
 
   /**
@@ -560,7 +567,7 @@ public final class Database {
    * seat's epoch counter. This is a compare-and-set: it fails if the counter no longer equals
    * {@code epoch}.
    */
-  private static Seat raise(
+  private static Seat assignSeat(
       Connection connection,
       long epoch,
       String validator,
@@ -576,10 +583,10 @@ public final class Database {
     if (claim.isPresent()) {
       // A machine that is behind will catch up as the holder, so it tries the highest known
       // heights.
-      values.add(MachineRow.json(claim.get().look().highest(MachineRow::heights)));
+      values.add(MachineRow.toJson(claim.get().look().highestPerChain(MachineRow::heights)));
       values.add(claim.get().reason());
     }
-    return Sql.rows(connection, claim.isPresent() ? CLAIM : RAISE, Seat::of, values.toArray())
+    return Sql.queryRows(connection, claim.isPresent() ? CLAIM : RAISE, Seat::of, values.toArray())
         .stream()
         .findFirst()
         .orElseThrow(

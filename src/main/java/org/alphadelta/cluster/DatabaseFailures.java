@@ -36,9 +36,12 @@ final class DatabaseFailures {
 
   private DatabaseFailures() {}
 
-  /** Returns why a machine cannot use its database. The details are the message of {@link #of}. */
+  /**
+   * Returns why a machine cannot use its database. The details are the message of {@link
+   * #toOperatorError}.
+   */
   static PublicText describeOutage(ClusterSettings settings, SQLException failure) {
-    OperatorError error = of(settings, failure);
+    OperatorError error = toOperatorError(settings, failure);
     return kindOfOutage(failure, error).withDetails(error);
   }
 
@@ -91,14 +94,16 @@ final class DatabaseFailures {
         : PublicText.of("the database did not confirm a statement").withDetails(said);
   }
 
-  /** Like {@link #unsuitable}, for a schema of another version. A newer one gives exit code 11. */
-  static SQLException otherSchema(ClusterSettings settings, int found) {
+  /**
+   * Like {@link #unsuitableError}, for a schema of another version. A newer one gives exit code 11.
+   */
+  static SQLException wrongSchemaError(ClusterSettings settings, int found) {
     String versions =
         lenientFormat(
             "schema of database %s: found version %s, expected version %s",
             settings.database(), found, Schema.VERSION);
     return found < Schema.VERSION
-        ? unsuitable(versions + ". Stop all machines, and run 'adn cluster schema'.")
+        ? unsuitableError(versions + ". Stop all machines, and run 'adn cluster schema'.")
         : new SQLException(
             versions + ". A newer version of adn has migrated it. Use that version.", NEWER);
   }
@@ -107,7 +112,7 @@ final class DatabaseFailures {
    * Returns the failure for a database that must be corrected before this machine can use it. A
    * command prints {@code message} and exits with code 2. A running machine waits.
    */
-  static SQLException unsuitable(String message) {
+  static SQLException unsuitableError(String message) {
     return new SQLException(message, UNSUITABLE);
   }
 
@@ -115,7 +120,7 @@ final class DatabaseFailures {
    * Converts a database failure to a one-line error for the operator. The exit code is 2 if the
    * configuration is wrong, 11 if the schema is too new, and 5 if the database is unreachable.
    */
-  static OperatorError of(ClusterSettings settings, SQLException failure) {
+  static OperatorError toOperatorError(ClusterSettings settings, SQLException failure) {
     String database = settings.database();
     String message = String.valueOf(failure.getMessage()).lines().findFirst().orElse("");
     if (UNSAFE.equals(failure.getSQLState())) {
@@ -127,7 +132,7 @@ final class DatabaseFailures {
     if (UNSUITABLE.equals(failure.getSQLState()) || STALLED.equals(failure.getSQLState())) {
       return OperatorError.usage(message);
     }
-    return advice(failure, message)
+    return findAdvice(failure, message)
         .map(
             advice ->
                 OperatorError.usage(
@@ -135,10 +140,11 @@ final class DatabaseFailures {
         .orElseGet(
             () ->
                 new OperatorError(
-                    ExitCode.UNREACHABLE, outage(failure, message, settings.servers().size())));
+                    ExitCode.UNREACHABLE,
+                    formatOutage(failure, message, settings.servers().size())));
   }
 
-  private static String outage(SQLException failure, String message, int servers) {
+  private static String formatOutage(SQLException failure, String message, int servers) {
     String state = failure.getSQLState();
     if (servers > 1 && "08001".equals(state)) {
       // The driver reports only the last server that it has tried.
@@ -156,12 +162,12 @@ final class DatabaseFailures {
         : "the database refuses: " + message;
   }
 
-  private static Optional<String> advice(SQLException failure, String message) {
+  private static Optional<String> findAdvice(SQLException failure, String message) {
     if (message.contains("unsupported startup parameter")) {
       return Optional.of("Connect directly to PostgreSQL, not through a connection pooler.");
     }
     // The driver uses the same SQLSTATE for certificate errors and for a lost connection.
-    if (isOfCertificate(failure) || message.contains("HostnameVerifier")) {
+    if (isCertificateFailure(failure) || message.contains("HostnameVerifier")) {
       return Optional.of(
           "The server needs a certificate for this host that is signed by the "
               + "configured authority.");
@@ -172,8 +178,9 @@ final class DatabaseFailures {
         .map(any -> "Check the database name, user, password and TLS settings.");
   }
 
-  private static boolean isOfCertificate(Throwable failure) {
+  private static boolean isCertificateFailure(Throwable failure) {
     Throwable cause = failure.getCause();
-    return failure instanceof GeneralSecurityException || (cause != null && isOfCertificate(cause));
+    return failure instanceof GeneralSecurityException
+        || (cause != null && isCertificateFailure(cause));
   }
 }

@@ -19,8 +19,8 @@ public final class DatabaseRecords {
   private DatabaseRecords() {}
 
   /** Returns the journal of the validator. It stays readable until the process exits. */
-  public static RecordSource journal(NodeConfig config) {
-    HeldSeat reader = reader(config);
+  public static RecordSource openJournal(NodeConfig config) {
+    HeldSeat reader = openReader(config);
     return new SharedJournal(new Reading(reader), reader.macs());
   }
 
@@ -31,9 +31,9 @@ public final class DatabaseRecords {
    */
   private record Reading(HeldSeat reader) implements SharedJournal.Session {
     @Override
-    public <T> List<T> rows(String sql, Sql.Row<T> read, Object... values) {
+    public <T> List<T> queryRows(String sql, Sql.Row<T> read, Object... values) {
       try {
-        return reader.rows(sql, read, values);
+        return reader.queryRows(sql, read, values);
       } catch (SeatLost ended) {
         throw new OperatorError(
             ExitCode.UNREACHABLE, "database unreachable: " + ended.getMessage());
@@ -45,8 +45,8 @@ public final class DatabaseRecords {
    * Copies the validator's {@code signing/} files from the database into the directory layout
    * {@code to}, so that a command can read them as ordinary files.
    */
-  public static void copySigning(NodeConfig config, HomeLayout to) {
-    try (HeldSeat reader = reader(config)) {
+  public static void copySigningFiles(NodeConfig config, HomeLayout to) {
+    try (HeldSeat reader = openReader(config)) {
       new SharedStore(reader)
           .readDiffering(Map.of())
           .forEach(
@@ -60,12 +60,12 @@ public final class DatabaseRecords {
     }
   }
 
-  private static HeldSeat reader(NodeConfig config) {
+  private static HeldSeat openReader(NodeConfig config) {
     Database database = Database.ofValidator(config);
     try {
-      return database.reader();
+      return database.openReader();
     } catch (SQLException e) {
-      throw database.failure(e);
+      throw database.toOperatorError(e);
     }
   }
 }

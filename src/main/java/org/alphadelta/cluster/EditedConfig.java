@@ -51,36 +51,36 @@ public final class EditedConfig {
    * Returns the text with these keys set. Existing keys are replaced in place, and new ones are
    * appended.
    */
-  public static String with(String text, Map<String, String> values) {
+  public static String withValues(String text, Map<String, String> values) {
     Map<String, String> missing = new LinkedHashMap<>(values);
     List<String> lines = new ArrayList<>();
     int openLists = 0;
     for (String line : text.lines().toList()) {
-      String key = key(line);
+      String key = parseKey(line);
       if (openLists == 0 && !values.containsKey(key)) {
         lines.add(line);
         continue;
       }
       if (missing.containsKey(key)) {
-        lines.add(line(key, missing.remove(key)));
+        lines.add(formatLine(key, missing.remove(key)));
       }
       // A replaced list may go on for several lines.
       String code = line.split("#|//", 2)[0];
       openLists += CharMatcher.is('[').countIn(code) - CharMatcher.is(']').countIn(code);
       openLists = Math.max(0, openLists);
     }
-    missing.forEach((key, value) -> lines.add(line(key, value)));
+    missing.forEach((key, value) -> lines.add(formatLine(key, value)));
     return String.join("\n", lines) + "\n";
   }
 
   /** Returns the text with a key commented out, so that its default applies. */
-  static String without(String text, String unset) {
+  static String commentOutKey(String text, String unset) {
     return text.lines()
-        .map(line -> key(line).equals(unset) && !line.startsWith("#") ? "#" + line : line)
+        .map(line -> parseKey(line).equals(unset) && !line.startsWith("#") ? "#" + line : line)
         .reduce("", (before, line) -> before + line + "\n");
   }
 
-  private static String line(String key, String value) {
+  private static String formatLine(String key, String value) {
     return key + " = " + ConfigUtil.quoteString(value);
   }
 
@@ -89,7 +89,7 @@ public final class EditedConfig {
    * as in {@code #key = value}. Returns the empty string for other lines. A line that starts with
    * "# " (with a space) is an explanatory comment.
    */
-  private static String key(String line) {
+  private static String parseKey(String line) {
     int end = line.indexOf('=');
     return end < 0 || line.startsWith("# ")
         ? ""

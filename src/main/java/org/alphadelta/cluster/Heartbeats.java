@@ -14,7 +14,7 @@ import org.alphadelta.core.MonotonicClock;
 /**
  * Tells from successive polls which machines run, and whether the seat (the right to sign) is
  * vacant. It times their counters on this process's monotonic clock. One thread observes, and any
- * thread may ask {@link #runs}.
+ * thread may ask {@link #mayBeRunning}.
  */
 public final class Heartbeats {
   /**
@@ -52,8 +52,8 @@ public final class Heartbeats {
     polledAt = polled;
     serverAt = server.equals(poll.server()) ? serverAt : now;
     server = poll.server();
-    claimAt = claim.equals(poll.seat().claim()) ? claimAt : now;
-    claim = poll.seat().claim();
+    claimAt = claim.equals(poll.seat().fencingToken()) ? claimAt : now;
+    claim = poll.seat().fencingToken();
     Map<String, Last> next = new TreeMap<>();
     for (MachineRow row : poll.machines()) {
       boolean stopped = row.process().isEmpty();
@@ -72,11 +72,13 @@ public final class Heartbeats {
    * For commands: polls until each wanted machine is known to run or to be down, for up to three
    * seconds.
    */
-  SeatPoll sample(Connection open, Predicate<String> wanted) throws SQLException {
+  SeatPoll pollUntilKnown(Connection open, Predicate<String> wanted) throws SQLException {
     while (true) {
-      SeatPoll poll = SeatPoll.at(open);
+      SeatPoll poll = SeatPoll.read(open);
       observe(poll);
-      if (machines.keySet().stream().filter(wanted).allMatch(name -> beats(name) || !runs(name))) {
+      if (machines.keySet().stream()
+          .filter(wanted)
+          .allMatch(name -> hasRecentHeartbeat(name) || !mayBeRunning(name))) {
         return poll;
       }
       Uninterruptibles.sleepUninterruptibly(SAMPLE_INTERVAL);
@@ -93,23 +95,23 @@ public final class Heartbeats {
   /**
    * Returns whether a machine may be running: it has not stopped, and has not been found silent.
    */
-  boolean runs(String name) {
+  boolean mayBeRunning(String name) {
     Last last = machines.get(name);
     return last != null && !last.stopped() && watchedMillis - last.atMillis() < SILENCE_MILLIS;
   }
 
   /** Returns whether a machine has been seen to send a heartbeat lately. */
-  boolean beats(String name) {
+  boolean hasRecentHeartbeat(String name) {
     Last last = machines.get(name);
-    return last != null && last.risen() && runs(name);
+    return last != null && last.risen() && mayBeRunning(name);
   }
 
   /** Returns whether the last takeover is over, so that other work no longer delays it. */
-  boolean isSettled() {
+  boolean isTakeoverFinished() {
     return watchedMillis - claimAt >= MAX_STEP_MILLIS;
   }
 
-  List<String> silentFor(Duration time) {
+  List<String> machinesSilentFor(Duration time) {
     return machines.entrySet().stream()
         .filter(one -> watchedMillis - one.getValue().atMillis() >= time.toMillis())
         .map(Map.Entry::getKey)
@@ -117,10 +119,10 @@ public final class Heartbeats {
   }
 
   /** Observes a poll, and returns why the seat is vacant for machine {@code name}, if it is. */
-  Optional<String> vacancy(SeatPoll poll, String name) {
+  Optional<String> observeAndFindVacancy(SeatPoll poll, String name) {
     observe(poll);
     String holder = poll.seat().holder();
-    if (awaitsChecks(poll)) {
+    if (hasPendingRollbackChecks(poll)) {
       return Optional.empty();
     } else if (holder.isEmpty() && poll.offered().isEmpty()) {
       return Optional.of(
@@ -138,7 +140,7 @@ public final class Heartbeats {
           poll.isChecked()
               ? "the session of " + holder + " had ended"
               : "the database had restarted or failed over");
-    } else if (!runs(holder)) {
+    } else if (!mayBeRunning(holder)) {
       return Optional.of(holder + " was silent");
     }
     // TakeoverRule judges only holders that sign. This one may hang in a recovery.
@@ -148,7 +150,7 @@ public final class Heartbeats {
   }
 
   /** A machine that knows of lost writes gets time to say so. It does that before its heartbeat. */
-  private boolean awaitsChecks(SeatPoll poll) {
+  private boolean hasPendingRollbackChecks(SeatPoll poll) {
     return !poll.isChecked()
         && watchedMillis - serverAt < SILENCE_MILLIS
         && poll.machines().stream()

@@ -43,7 +43,7 @@ public final class HeldSeat implements AutoCloseable {
    * statement or any number of reads.
    */
   interface Work<T> {
-    T on(Connection connection) throws SQLException;
+    T runOn(Connection connection) throws SQLException;
   }
 
   RowMacs macs() {
@@ -51,8 +51,8 @@ public final class HeldSeat implements AutoCloseable {
   }
 
   /** Closes this session because a row has failed its check. Returns the exception to throw. */
-  SeatLost loseToForgery(String row) {
-    return lose(RowMacs.FORGERY.withDetails(row + " " + RowMacs.FAILS));
+  SeatLost closeOnForgery(String row) {
+    return closeAsLost(RowMacs.FORGERY.withDetails(row + " " + RowMacs.FAILS));
   }
 
   public Seat seat() {
@@ -60,7 +60,7 @@ public final class HeldSeat implements AutoCloseable {
   }
 
   /** Returns a stage that completes with the reason when the seat (the right to sign) is lost. */
-  public CompletionStage<PublicText> lost() {
+  public CompletionStage<PublicText> whenLost() {
     return lost.copy();
   }
 
@@ -76,22 +76,22 @@ public final class HeldSeat implements AutoCloseable {
    * @throws SeatLost if this call or an earlier call has failed
    */
   <T> T run(Work<T> work) {
-    try (Underway waiting = Underway.remote()) {
-      return runAlone(work);
+    try (Underway waiting = Underway.beginRemoteCall()) {
+      return runSynchronized(work);
     }
   }
 
-  private synchronized <T> T runAlone(Work<T> work) {
+  private synchronized <T> T runSynchronized(Work<T> work) {
     if (closed) {
       throw new SeatLost(lost.getNow(PublicText.of("this machine has released it")));
     }
     try {
-      T result = work.on(connection);
+      T result = work.runOn(connection);
       Replication.requireConfirmed(connection.getWarnings());
       connection.clearWarnings();
       return result;
     } catch (SQLException e) {
-      throw lose(DatabaseFailures.describeLoss(e));
+      throw closeAsLost(DatabaseFailures.describeLoss(e));
     }
   }
 
@@ -101,15 +101,15 @@ public final class HeldSeat implements AutoCloseable {
   }
 
   /** Runs one query like {@link #run}. */
-  <T> List<T> rows(String sql, Sql.Row<T> read, Object... values) {
-    return run(session -> Sql.rows(session, sql, read, values));
+  <T> List<T> queryRows(String sql, Sql.Row<T> read, Object... values) {
+    return run(session -> Sql.queryRows(session, sql, read, values));
   }
 
   /**
    * Closes this database session after a failure, so that this machine can no longer sign until it
    * takes the seat (the right to sign) again. Returns the exception for the caller to throw.
    */
-  public SeatLost lose(PublicText why) {
+  public SeatLost closeAsLost(PublicText why) {
     PublicText reason = why.withDetails(why.detailed().lines().findFirst().orElse(""));
     close();
     lost.complete(reason);
@@ -120,55 +120,55 @@ public final class HeldSeat implements AutoCloseable {
    * Verifies that this machine still holds the seat (the right to sign). Returns whether the
    * operator has asked to move it to another machine.
    */
-  public boolean check() {
+  public boolean pollMoveRequest() {
     String query =
         "SELECT epoch || ':' || token = current_setting('adn.seat'), epoch, holder,"
             + " EXISTS (SELECT FROM machine WHERE follows = epoch) FROM seat";
-    return run(session -> Sql.row(session, query, HeldSeat::isWanted));
+    return run(session -> Sql.queryRow(session, query, HeldSeat::readMoveRequest));
   }
 
-  /** Asks the database like {@link #check}, but does not throw. */
+  /** Asks the database like {@link #pollMoveRequest}, but does not throw. */
   public boolean isHeld() {
     try {
-      check();
+      pollMoveRequest();
       return true;
     } catch (SeatLost gone) {
       return false;
     }
   }
 
-  private static boolean isWanted(ResultSet row) throws SQLException {
+  private static boolean readMoveRequest(ResultSet row) throws SQLException {
     if (!row.getBoolean(1)) {
       throw new SQLException(
           "the seat is at epoch "
               + row.getLong(2)
               + " and held by "
-              + Sql.printable(row.getString(3)),
+              + Sql.toPrintable(row.getString(3)),
           DatabaseFailures.FENCED);
     }
     return row.getBoolean(4);
   }
 
   /** Returns the validator's other running machines. */
-  public List<SeatHandoff.Standby> standbys(Predicate<String> runs) {
-    return rows(
+  public List<SeatHandoff.Standby> readStandbys(Predicate<String> runs) {
+    return queryRows(
             "SELECT name, (follows = epoch) IS TRUE, trouble = '' FROM machine, seat"
                 + " WHERE name <> holder AND process <> '' ORDER BY name",
             row ->
                 new SeatHandoff.Standby(
-                    Sql.printable(row.getString(1)), row.getBoolean(2), row.getBoolean(3)))
+                    Sql.toPrintable(row.getString(1)), row.getBoolean(2), row.getBoolean(3)))
         .stream()
         .filter(standby -> runs.test(standby.name()))
         .toList();
   }
 
   /** Releases the seat (the right to sign for the validator). Any machine may then take it. */
-  public void giveUp() {
-    giveUpTo(SeatHandoff.ANY);
+  public void release() {
+    releaseTo(SeatHandoff.ANY);
   }
 
   /** Releases the seat, and reserves it for {@code machine} for a few seconds. */
-  public void giveUpTo(String machine) {
+  public void releaseTo(String machine) {
     execute(Database.OFFER, machine, seat.epoch());
   }
 
@@ -177,23 +177,23 @@ public final class HeldSeat implements AutoCloseable {
    * machines. This machine also gives up the seat (the right to sign). Returns the exception for
    * the caller to throw.
    */
-  SeatLost doubt(String reason) {
+  SeatLost markRolledBack(String reason) {
     run(
         session -> {
           // The rollback may have removed this machine's row too. Restore it, so that recovery
           // waits for this machine's report.
-          SigningRecovery.name(session, List.of(seat.holder()));
-          Database.doubt(session, seat, seat.epoch(), reason);
+          SigningRecovery.registerMachines(session, List.of(seat.holder()));
+          Database.markRolledBack(session, seat, seat.epoch(), reason);
           return true;
         });
-    return lose(PublicText.of("the database has lost a signature").withDetails(reason));
+    return closeAsLost(PublicText.of("the database has lost a signature").withDetails(reason));
   }
 
   /**
    * Ends a rollback recovery, so that signing can resume, and releases the seat (the right to
    * sign). Call this once the database has all signatures again.
    */
-  void trust() {
+  void finishRecovery() {
     execute(
         "UPDATE seat SET epoch = epoch + 1, holder = '', doubt = '', complete = false,"
             + " trusted = epoch + 1 WHERE epoch = ?",
@@ -206,11 +206,11 @@ public final class HeldSeat implements AutoCloseable {
    *
    * @throws SeatLost if the seat has changed hands, so that another machine may have signed
    */
-  void halt(String reason) {
+  void haltPermanently(String reason) {
     String update =
         "UPDATE seat SET epoch = epoch + 1, holder = '', halted = ? WHERE epoch = ? AND token = ?";
     if (execute(update, reason, seat.epoch(), seat.token()) == 0) {
-      throw lose(
+      throw closeAsLost(
           PublicText.of(
               "the seat has changed hands after epoch %s", PublicText.number(seat.epoch())));
     }
@@ -219,6 +219,6 @@ public final class HeldSeat implements AutoCloseable {
   @Override
   public synchronized void close() {
     closed = true;
-    Database.close(connection);
+    Database.closeQuietly(connection);
   }
 }

@@ -66,13 +66,13 @@ public final class JournalCopier implements AutoCloseable {
   }
 
   /** Copies from the running node. Returns the journal for that node to show. */
-  public JournalView follow(JournalView own) {
+  public JournalView copyFromRunningNode(JournalView own) {
     original =
         () ->
             new Original(
                 own.ends().values(),
                 (stream, from) ->
-                    own.records(stream, from, Timeline.PAGE)
+                    own.readRecords(stream, from, Timeline.PAGE)
                         .toCompletableFuture()
                         .orTimeout(READ_SECONDS, TimeUnit.SECONDS)
                         .join());
@@ -80,25 +80,25 @@ public final class JournalCopier implements AutoCloseable {
   }
 
   /** Copies the stopped node's last records from the files in this directory. */
-  public void finish(Path journal) {
-    original = Suppliers.memoize(() -> read(JournalFiles.open(journal)));
+  public void copyFromFiles(Path journal) {
+    original = Suppliers.memoize(() -> readOriginal(JournalFiles.open(journal)));
   }
 
-  private static Original read(RecordSource files) {
+  private static Original readOriginal(RecordSource files) {
     List<HashChain> ends = new ArrayList<>();
     for (String stream : files.streams()) {
-      long last = files.last(stream);
+      long last = files.readLastSequence(stream);
       if (last > 0) {
         files
-            .link(new EventId(stream, last))
+            .findRecordHash(new EventId(stream, last))
             .ifPresent(link -> ends.add(new HashChain(stream, last, link)));
       }
     }
     return new Original(
         ends,
         (stream, from) ->
-            files.page(stream, from, Timeline.PAGE).stream()
-                .flatMap(entry -> entry.readable().stream())
+            files.readPage(stream, from, Timeline.PAGE).stream()
+                .flatMap(entry -> entry.asRecord().stream())
                 .toList());
   }
 
@@ -107,7 +107,7 @@ public final class JournalCopier implements AutoCloseable {
     for (boolean isLast = false; !isLast; ) {
       isLast = Uninterruptibles.awaitUninterruptibly(closing, JournalTail.POLL_INTERVAL);
       try {
-        poll();
+        copyNewRecords();
         failures = 0;
       } catch (RuntimeException e) {
         isCopied = false;
@@ -121,7 +121,7 @@ public final class JournalCopier implements AutoCloseable {
     }
   }
 
-  void poll() {
+  void copyNewRecords() {
     if (!shared.isAvailable()) {
       isCopied = false;
       return;
@@ -133,7 +133,7 @@ public final class JournalCopier implements AutoCloseable {
             .filter(end -> Streams.isKeptByMachines(end.stream()))
             .sorted(Comparator.comparing(end -> Streams.isAudit(end.stream())))
             .toList();
-    ends.forEach(end -> copy(own, end));
+    ends.forEach(end -> copyNextPage(own, end));
     isCopied =
         mismatches.isEmpty()
             && ends.stream().allMatch(end -> endOfCopy(end.stream()).sequence() >= end.sequence());
@@ -144,19 +144,19 @@ public final class JournalCopier implements AutoCloseable {
     return shared.ends().getOrDefault(name, HashChain.start(name));
   }
 
-  private void copy(Original own, HashChain end) {
+  private void copyNextPage(Original own, HashChain end) {
     HashChain copied = endOfCopy(end.stream());
     String name = copied.stream();
     if (copied.link().equals(end.link())) {
       mismatches.remove(name);
       return;
     }
-    List<JournalRecord> page = page(own, end.stream(), copied.sequence() + 1);
+    List<JournalRecord> page = readLinkedPage(own, end.stream(), copied.sequence() + 1);
     if (page.isEmpty() || !page.getFirst().previous().equals(copied.link())) {
       if (mismatches.merge(name, 1, Integer::sum) < POLLS_BEFORE_REPLACING) {
         return;
       }
-      page = page(own, end.stream(), 1);
+      page = readLinkedPage(own, end.stream(), 1);
     }
     mismatches.remove(name);
     if (!page.isEmpty()) {
@@ -164,7 +164,7 @@ public final class JournalCopier implements AutoCloseable {
     }
   }
 
-  private static List<JournalRecord> page(Original own, String stream, long from) {
+  private static List<JournalRecord> readLinkedPage(Original own, String stream, long from) {
     List<JournalRecord> page = own.pages().apply(stream, from);
     HashChain.requireLinked(stream, from, page);
     return page;

@@ -73,7 +73,7 @@ public final class JournalTail implements JournalView, AutoCloseable {
   public JournalTail(
       Database database, ValidatorId validator, EventCodecs codecs, List<Journaled<?, ?>> actors) {
     this.database = database;
-    this.tables = new SharedJournal(this::rows, database.macs());
+    this.tables = new SharedJournal(this::queryRows, database.macs());
     this.validator = validator;
     this.replay = new TrialReplay(codecs, actors);
   }
@@ -94,18 +94,18 @@ public final class JournalTail implements JournalView, AutoCloseable {
    * Returns why this machine could not replay the journal, from memory. An outage is no such
    * reason.
    */
-  public Optional<String> unreadable() {
+  public Optional<String> whyUnreadable() {
     return isRefused
         ? Optional.of("the database refuses to read the journal; see the database's log")
-        : replay.obstacle().or(files::forged);
+        : replay.findObstacle().or(files::forged);
   }
 
   /**
    * Returns a sentence about a file or a record in the database that no machine of the validator
    * wrote.
    */
-  public Optional<String> forgery() {
-    return replay.forgery().or(files::forged).or(files::stray);
+  public Optional<String> describeForgery() {
+    return replay.findForgery().or(files::forged).or(files::stray);
   }
 
   /** Runs an action once, when the database first shows a file with a valid MAC. */
@@ -120,24 +120,25 @@ public final class JournalTail implements JournalView, AutoCloseable {
    */
   public void requireReadable(HeldSeat seat) {
     // The term reads old records again, and may find one that has changed since this view read it.
-    seat.lost()
+    seat.whenLost()
         .thenAccept(
             why -> {
               if (RowMacs.isForgery(why)) {
-                replay.forget();
+                replay.reset();
               }
             });
     SharedJournal journal = new SharedJournal(seat);
-    List<SharedJournal.End> ends = journal.ends();
-    Optional<String> obstacle = advance(journal, ends);
+    List<SharedJournal.End> ends = journal.readEnds();
+    Optional<String> obstacle = replayNewRecords(journal, ends);
     if (obstacle.isPresent()) {
-      seat.giveUp();
-      throw seat.lose(PublicText.of("it cannot replay the journal").withDetails(obstacle.get()));
+      seat.release();
+      throw seat.closeAsLost(
+          PublicText.of("it cannot replay the journal").withDetails(obstacle.get()));
     }
   }
 
-  private Optional<String> advance(SharedJournal journal, List<SharedJournal.End> ends) {
-    return replay.advance(
+  private Optional<String> replayNewRecords(SharedJournal journal, List<SharedJournal.End> ends) {
+    return replay.replayNewRecords(
         journal,
         ends.stream()
             .map(SharedJournal.End::stream)
@@ -151,13 +152,13 @@ public final class JournalTail implements JournalView, AutoCloseable {
       if (session.isEmpty()) {
         connect();
       }
-      List<SharedJournal.End> ends = refresh();
+      List<SharedJournal.End> ends = refreshEnds();
       isAvailable = true;
-      advance(tables, ends);
+      replayNewRecords(tables, ends);
       isRefused = false;
       if (polls++ % POLLS_PER_SURVEY == 0) {
-        files = SharedStore.survey(this::rows, database.macs());
-        if (files.hasGenuine() && files.forged().isEmpty() && replay.forgery().isEmpty()) {
+        files = SharedStore.checkFileMacs(this::queryRows, database.macs());
+        if (files.hasGenuine() && files.forged().isEmpty() && replay.findForgery().isEmpty()) {
           validMac.complete(true);
         }
       }
@@ -167,14 +168,14 @@ public final class JournalTail implements JournalView, AutoCloseable {
   }
 
   private void connect() throws SQLException {
-    Connection opened = database.watch();
+    Connection opened = database.openSession();
     try {
-      database.requireNoOther(Database.seat(opened), validator.hex());
+      database.requireNoOtherValidator(Database.readSeat(opened), validator.hex());
       // Lost copies are made again, so readers need not wait while a replica confirms them.
       Sql.execute(opened, "SET synchronous_commit = local");
       session = Optional.of(opened);
     } catch (SQLException | RuntimeException e) {
-      Database.close(opened);
+      Database.closeQuietly(opened);
       throw e;
     }
   }
@@ -183,15 +184,15 @@ public final class JournalTail implements JournalView, AutoCloseable {
     Optional<Connection> old = session;
     isAvailable = false;
     session = Optional.empty();
-    old.ifPresent(Database::close);
+    old.ifPresent(Database::closeQuietly);
   }
 
-  private <T> List<T> rows(String sql, Sql.Row<T> read, Object... values) {
+  private <T> List<T> queryRows(String sql, Sql.Row<T> read, Object... values) {
     inUse.lock();
     try {
       Connection open =
           session.orElseThrow(() -> new JournalUnavailable(new SQLException("not connected")));
-      return Sql.rows(open, sql, read, values);
+      return Sql.queryRows(open, sql, read, values);
     } catch (SQLException e) {
       String state = String.valueOf(e.getSQLState());
       if (REFUSALS.contains(state) && sql.contains("event_journal")) {
@@ -208,21 +209,23 @@ public final class JournalTail implements JournalView, AutoCloseable {
   }
 
   /** Reads the ends of all streams. The lock keeps an older answer from replacing a newer one. */
-  private List<SharedJournal.End> refresh() {
+  private List<SharedJournal.End> refreshEnds() {
     inUse.lock();
     try {
-      List<SharedJournal.End> ends = new ArrayList<>(tables.ends());
-      ends.addAll(tables.machineEnds());
+      List<SharedJournal.End> ends = new ArrayList<>(tables.readEnds());
+      ends.addAll(tables.readMachineEnds());
       newest =
-          Maps.toMap(ends, end -> Optional.ofNullable(newest.get(end)).orElseGet(() -> read(end)));
+          Maps.toMap(
+              ends,
+              end -> Optional.ofNullable(newest.get(end)).orElseGet(() -> readStreamEnd(end)));
       return ends;
     } finally {
       inUse.unlock();
     }
   }
 
-  private HashChain read(SharedJournal.End end) {
-    Optional<Hash> link = tables.link(new EventId(end.stream(), end.sequence()));
+  private HashChain readStreamEnd(SharedJournal.End end) {
+    Optional<Hash> link = tables.findRecordHash(new EventId(end.stream(), end.sequence()));
     return new HashChain(end.stream(), end.sequence(), link.orElse(JournalRecord.NOTHING_BEFORE));
   }
 
@@ -235,14 +238,15 @@ public final class JournalTail implements JournalView, AutoCloseable {
     inUse.lock();
     try {
       int history =
-          refresh().stream()
+          refreshEnds().stream()
               .filter(end -> end.stream().equals(stream))
               .mapToInt(SharedJournal.End::history)
               .findAny()
               .orElse(0);
       if (ends().getOrDefault(stream, HashChain.start(stream)).equals(seen)) {
-        tables.append(stream, records.getFirst().sequence() == 1 ? history + 1 : history, records);
-        refresh();
+        tables.appendToMachineStream(
+            stream, records.getFirst().sequence() == 1 ? history + 1 : history, records);
+        refreshEnds();
       }
     } finally {
       inUse.unlock();
@@ -250,11 +254,12 @@ public final class JournalTail implements JournalView, AutoCloseable {
   }
 
   @Override
-  public CompletionStage<List<String>> streams() {
+  public CompletionStage<List<String>> readStreams() {
     return CompletableFuture.supplyAsync(
         () ->
             Stream.concat(
-                    refresh().stream().map(SharedJournal.End::stream), replay.written().stream())
+                    refreshEnds().stream().map(SharedJournal.End::stream),
+                    replay.writtenStreams().stream())
                 .distinct()
                 .sorted()
                 .toList(),
@@ -262,15 +267,15 @@ public final class JournalTail implements JournalView, AutoCloseable {
   }
 
   @Override
-  public CompletionStage<List<JournalRecord>> records(String stream, long from, int limit) {
+  public CompletionStage<List<JournalRecord>> readRecords(String stream, long from, int limit) {
     return CompletableFuture.supplyAsync(
         () -> {
           List<JournalRecord> records =
-              tables.page(stream, from, limit).stream()
+              tables.readPage(stream, from, limit).stream()
                   .map(
                       entry ->
                           entry
-                              .readable()
+                              .asRecord()
                               .orElseThrow(() -> JournalDamage.missing(stream, entry.sequence())))
                   .toList();
           HashChain.requireLinked(stream, from, records);

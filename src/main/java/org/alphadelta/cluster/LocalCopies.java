@@ -25,15 +25,16 @@ record LocalCopies(Disk disk, HomeLayout home) {
    * Returns the local copy of every file that is also kept in the validator's database. The
    * consensus logs come first.
    */
-  List<Path> all() {
-    return Stream.of(logs(), in(home.signing()), in(home.certificates()))
+  List<Path> listFiles() {
+    return Stream.of(
+            listConsensusLogs(), listDirectory(home.signing()), listDirectory(home.certificates()))
         .flatMap(files -> files)
         .filter(file -> FileKey.of(home, file).isPresent())
         .toList();
   }
 
-  List<Path> signStates() {
-    return in(home.signing())
+  List<Path> listSignStates() {
+    return listDirectory(home.signing())
         .filter(file -> file.toString().endsWith(SharedDisk.SIGN_STATE))
         .filter(file -> FileKey.of(home, file).isPresent())
         .toList();
@@ -43,22 +44,25 @@ record LocalCopies(Disk disk, HomeLayout home) {
    * Returns one line per signing state file, with the file's name and the position (height, round
    * and step) of its last signature.
    */
-  List<String> signed() {
-    return positions().stream()
+  List<String> readSignedPositions() {
+    return readAllPositions().stream()
         .filter(line -> !line.endsWith(PositionText.of(Position.NONE)))
         .toList();
   }
 
-  /** Like {@link #signed}, and includes new chains on which nothing has been signed yet. */
-  List<String> positions() {
-    return signStates().stream()
-        .map(copy -> name(copy) + " " + position(copy).orElseThrow())
+  /**
+   * Like {@link #readSignedPositions}, and includes new chains on which nothing has been signed
+   * yet.
+   */
+  List<String> readAllPositions() {
+    return listSignStates().stream()
+        .map(copy -> databaseNameOf(copy) + " " + readPosition(copy).orElseThrow())
         .toList();
   }
 
-  Optional<Path> log(ChainId chain) {
+  Optional<Path> findConsensusLog(ChainId chain) {
 
-    return logs().filter(log -> isLogOf(name(log), chain)).findFirst();
+    return listConsensusLogs().filter(log -> isLogOf(databaseNameOf(log), chain)).findFirst();
   }
 
   private static boolean isLogOf(String name, ChainId chain) {
@@ -68,8 +72,8 @@ record LocalCopies(Disk disk, HomeLayout home) {
 
   /** Returns whether a file in the database is the consensus log of a barred chain. */
   boolean isBarredLog(String name) {
-    return signStates().stream()
-        .map(this::record)
+    return listSignStates().stream()
+        .map(this::readSignRecord)
         .anyMatch(signed -> signed.bar().isPresent() && isLogOf(name, signed.chain()));
   }
 
@@ -87,8 +91,8 @@ record LocalCopies(Disk disk, HomeLayout home) {
    */
   boolean isOfLeftPair(String log) {
     return isBarredLog(log)
-        || signStates().stream()
-            .map(this::record)
+        || listSignStates().stream()
+            .map(this::readSignRecord)
             .anyMatch(signed -> signed.lastHeight().isPresent() && isOfPair(log, signed.chain()));
   }
 
@@ -96,9 +100,9 @@ record LocalCopies(Disk disk, HomeLayout home) {
    * Returns whether the consensus log named {@code log} belongs to older chains than {@code pair}.
    * A pair is an Alpha and a Delta chain, and each upgrade creates a newer pair.
    */
-  boolean isBefore(String log, GenesisPairId pair) {
-    return signStates().stream()
-        .map(copy -> record(copy).chain())
+  boolean isOfEarlierPair(String log, GenesisPairId pair) {
+    return listSignStates().stream()
+        .map(copy -> readSignRecord(copy).chain())
         .filter(chain -> isOfPair(log, chain))
         .map(
             chain ->
@@ -110,15 +114,15 @@ record LocalCopies(Disk disk, HomeLayout home) {
     return log.contains("/" + chain.network().label() + "-g" + chain.generation() + "-");
   }
 
-  SignRecord record(Path signState) {
+  SignRecord readSignRecord(Path signState) {
     try (DiskFile open = disk.open(signState)) {
       return FileSignState.read(signState, open);
     }
   }
 
-  Optional<String> position(Path file) {
+  Optional<String> readPosition(Path file) {
     try (DiskFile open = disk.open(file)) {
-      return SharedDisk.position(file, open);
+      return SharedDisk.readSignedPosition(file, open);
     }
   }
 
@@ -126,12 +130,12 @@ record LocalCopies(Disk disk, HomeLayout home) {
    * Returns the name under which a local file is stored in the database, which is its path relative
    * to the home directory.
    */
-  String name(Path file) {
+  String databaseNameOf(Path file) {
     return home.root().relativize(file).toString();
   }
 
-  private Stream<Path> logs() {
-    return in(home.chains())
+  private Stream<Path> listConsensusLogs() {
+    return listDirectory(home.chains())
         .filter(pair -> !String.valueOf(pair.getFileName()).contains("current"))
         .flatMap(
             pair ->
@@ -140,12 +144,12 @@ record LocalCopies(Disk disk, HomeLayout home) {
         .filter(disk::exists);
   }
 
-  private Stream<Path> in(Path directory) {
+  private Stream<Path> listDirectory(Path directory) {
     return disk.list(directory).stream().map(directory::resolve);
   }
 
-  /** Returns the key of one of the files in {@link #all}. */
-  FileKey key(Path file) {
+  /** Returns the key of one of the files in {@link #listFiles}. */
+  FileKey keyOf(Path file) {
     return FileKey.of(home, file).orElseThrow();
   }
 }

@@ -216,46 +216,46 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   }
 
   /** Forgets the duties and the troubles of the node's last term, which must have ended. */
-  public void newTerm() {
-    heights.votes().forEach((chain, voted) -> formerVotes.put(chain, voted.last()));
-    heights.newTerm();
+  public void resetForNewTerm() {
+    heights.votedHeightRanges().forEach((chain, voted) -> formerVotes.put(chain, voted.last()));
+    heights.resetForNewTerm();
     firstVoteReported = false;
     lack = Optional.empty();
     diskFailure = Optional.empty();
   }
 
   /** Records why this standby could not continue the holder's upgrade, or that it could. */
-  public void cannotUpgrade(Optional<String> reason) {
+  public void setUpgradeObstacle(Optional<String> reason) {
     upgradeObstacle = reason;
   }
 
   /** Returns whether a machine of the validator is running, as of the last poll. */
-  public boolean runs(String machine) {
-    return heartbeats.runs(machine);
+  public boolean isRunning(String machine) {
+    return heartbeats.mayBeRunning(machine);
   }
 
   /** Records why this machine could not use the seat. It is not ready until its chains change. */
-  public void lacks(String reason) {
-    lack = Optional.of(new Lack(reason, heights.heights()));
+  public void markNotReady(String reason) {
+    lack = Optional.of(new Lack(reason, heights.storedHeights()));
   }
 
   /** Records that a disk has failed in a takeover. This machine is not ready until one succeeds. */
-  public void diskFailed() {
+  public void recordDiskFailure() {
     diskFailure = Optional.of("a disk failed in its last takeover; see its log, and restart it");
   }
 
   /** Records that this process is stopping, so that the seat is not handed to it. */
-  public void stopping() {
+  public void markStopping() {
     leaving = true;
   }
 
   /**
    * Returns why this machine's keys cannot sign the next blocks, whether or not it holds the seat.
    */
-  public Optional<String> obstacle() {
+  public Optional<String> whyKeysCannotSign() {
     return identity
         .keys()
-        .obstacle(committees())
+        .findSigningObstacle(committees())
         .map(why -> name + " cannot sign: " + why.message().replaceFirst("[.]$", ""));
   }
 
@@ -267,7 +267,11 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   /** Returns why this machine cannot sign or, as a standby, should not be handed the seat. */
   private Optional<String> whyNotReady(SeatPoll poll) {
     if (poll.seat().holder().equals(name) && poll.connected()) {
-      return fitness.vitals().stuck().map(why -> name + " is stuck: " + why).or(this::obstacle);
+      return fitness
+          .vitals()
+          .whyStuck()
+          .map(why -> name + " is stuck: " + why)
+          .or(this::whyKeysCannotSign);
     }
     Optional<String> why =
         whyUnfit()
@@ -275,12 +279,13 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
             .or(() -> upgradeObstacle)
             .or(
                 () ->
-                    lack.filter(last -> last.heights().equals(heights.heights())).map(Lack::reason))
+                    lack.filter(last -> last.heights().equals(heights.storedHeights()))
+                        .map(Lack::reason))
             .or(() -> heights.whyNotReady(identity.keys(), olderHolderHeights));
-    return obstacle().or(() -> why.map(reason -> NOT_READY + reason));
+    return whyKeysCannotSign().or(() -> why.map(reason -> NOT_READY + reason));
   }
 
-  private Optional<String> defect() {
+  private Optional<String> whyCannotTakeSeat() {
     return fitness
         .unreadable()
         .get()
@@ -291,7 +296,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   private Optional<String> whyUnfit() {
     return leaving
         ? Optional.of("it is stopping")
-        : fitness.vitals().stuck().or(fitness.unreadable());
+        : fitness.vitals().whyStuck().or(fitness.unreadable());
   }
 
   /**
@@ -300,10 +305,10 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
    *
    * @throws OperatorError if this machine must not take part in the cluster
    */
-  public synchronized SeatWatch.Call await() throws InterruptedException {
+  public synchronized SeatWatch.Call awaitCall() throws InterruptedException {
     call = Optional.empty();
     while (call.isEmpty()) {
-      requireFit();
+      rethrowPollFailure();
       wait();
     }
     return call.get();
@@ -313,7 +318,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
    * Rethrows the error that stopped the polling thread, if any, such as a wrong cluster key or a
    * duplicate machine name.
    */
-  public synchronized void requireFit() {
+  public synchronized void rethrowPollFailure() {
     if (failure.isPresent()) {
       throw failure.get();
     }
@@ -323,8 +328,8 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
    * Records that this machine has lost the seat. Returns false if that has already happened for the
    * same reason since the last signature.
    */
-  public boolean lost(String reason) {
-    status = status.afterLoss(); // The next poll may be waiting for a disk.
+  public boolean recordSeatLoss(String reason) {
+    status = status.withSeatLost(); // The next poll may be waiting for a disk.
     boolean again = unresolvedLoss().filter(last -> last.reason().equals(reason)).isPresent();
     loss =
         Optional.of(
@@ -336,17 +341,17 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
     return loss.filter(last -> last.signed().equals(signed));
   }
 
-  private MachineSession.Outlook outlook() {
+  private MachineSession.Outlook buildOutlook() {
     MemberHeights now = heights;
-    Optional<Integer> hears = now.hears(identity.keys());
+    Optional<Integer> hears = now.countActiveValidators(identity.keys());
     String obstacle = "";
     Optional<Loss> last = unresolvedLoss();
-    Optional<String> unreadable = fitness.unreadable().get().filter(any -> !status.held());
+    Optional<String> unreadable = fitness.unreadable().get().filter(any -> !status.isHeldHere());
     if (unreadable.isPresent()) {
       obstacle = "cannot take the seat: " + unreadable.get();
     } else if (last.isPresent()) {
       obstacle = "lost the seat (" + last.get().reason() + ")";
-    } else if (now.heights().isEmpty()) {
+    } else if (now.storedHeights().isEmpty()) {
       obstacle = "has not opened its chains";
     } else if (hears.isEmpty()) {
       obstacle = "does not find this validator in a committee";
@@ -360,10 +365,10 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
    * Returns an error message if another machine of this validator writes to a different database
    * server. With two primary servers, two machines could sign at the same time.
    */
-  public Optional<PublicText> secondPrimary() {
+  public Optional<PublicText> describeSecondPrimary() {
     MachineView own = view();
     return others.stream()
-        .filter(own::contradicts)
+        .filter(own::usesOtherServerThan)
         .findFirst()
         .map(
             view ->
@@ -375,51 +380,53 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   private void run() {
     try {
       while (true) {
-        try (Connection open = database.watch()) {
-          pollIn(new MachineSession(open, name, process));
+        try (Connection open = database.openSession()) {
+          runPollLoop(new MachineSession(open, name, process));
         } catch (SQLException e) {
-          unusable(database.describeOutage(e));
+          reportOutage(database.describeOutage(e));
         }
         Thread.sleep(POLL_INTERVAL);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException e) {
-      found(Optional.empty(), Optional.of(e));
+      publishCall(Optional.empty(), Optional.of(e));
     }
   }
 
-  private void pollIn(MachineSession session) throws SQLException {
+  private void runPollLoop(MachineSession session) throws SQLException {
     // The rollback check writes, so it must not run on the database of another validator.
-    database.requireNoOther(Database.seat(session.open()), identity.validator().hex());
+    database.requireNoOtherValidator(Database.readSeat(session.open()), identity.validator().hex());
     // A heartbeat would only queue behind a commit that waits for a standby.
-    Optional<String> stalled = Replication.of(session.open()).trouble();
+    Optional<String> stalled = Replication.read(session.open()).describeStall();
     if (stalled.isPresent()) {
       throw new SQLException(stalled.get(), DatabaseFailures.STALLED);
     }
-    session.listen();
+    session.subscribeToSeatChanges();
     Optional<MachineSession.Outlook> published = Optional.empty();
     long agreed = clock.millis();
     for (long count = 0; !Thread.currentThread().isInterrupted(); count++) {
       long asked = clock.millis();
       SeatWatch.Seen seen =
-          watch.look(
-              session, database.failsOverSynchronously(), poll -> heartbeats.vacancy(poll, name));
-      database.requireOwn(seen.look().seat(), identity.validator().hex());
-      ClusterKey.require(seen.look().seat(), home, identity.cluster());
-      database.endAbandoned(session.open(), seen.look());
-      noteServer(seen.look().server());
+          watch.pollAndDecide(
+              session,
+              database.failsOverSynchronously(),
+              poll -> heartbeats.observeAndFindVacancy(poll, name));
+      database.requireActiveValidator(seen.look().seat(), identity.validator().hex());
+      ClusterKey.requireRegistered(seen.look().seat(), home, identity.cluster());
+      database.endAbandonedSession(session.open(), seen.look());
+      updateServer(seen.look().server());
       polls = count;
-      boolean contradicted = secondPrimary().isPresent();
+      boolean contradicted = describeSecondPrimary().isPresent();
       agreed = contradicted ? agreed : asked;
       Optional<PublicText> second =
-          asked - agreed > SETTLING.toMillis() ? secondPrimary() : Optional.empty();
+          asked - agreed > SETTLING.toMillis() ? describeSecondPrimary() : Optional.empty();
       long answerMillis = clock.millis() - asked;
       if (database.hasRemoteSigner() && heights.pollNewVote()) {
         session.reportSignature();
       }
-      signed = seen.look().now().signed() + " " + seen.look().highest(MachineRow::votes);
-      recallReplacement(seen.look());
+      signed = seen.look().now().signed() + " " + seen.look().highestPerChain(MachineRow::votes);
+      restoreReplacedFlag(seen.look());
       Optional<String> trouble =
           second.map(PublicText::toString).or(() -> whyNotReady(seen.look()));
       Optional<SeatWatch.Call> next =
@@ -428,7 +435,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
       boolean isUrgent =
           published.isPresent() && seen.look().isChecked() && seen.look().offered().equals(name);
       if (isUrgent) {
-        found(next, Optional.empty());
+        publishCall(next, Optional.empty());
         // The claim writes this machine's row too, so the heartbeat waits until it is due.
         if (next.isPresent() && asked - beatAt.orElseThrow() < POLL_INTERVAL.toMillis()) {
           session.awaitChange(POLL_INTERVAL);
@@ -437,9 +444,11 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
       }
       // Write the heartbeat only after the rollback check. On a new server, the other machines
       // wait for it before they take the seat.
-      boolean own = hasOwnNodeKey(seen.look()) && beat(session, seen.look(), trouble.orElse(""));
-      show(seen, answerMillis, second);
-      MachineSession.Outlook outlook = outlook();
+      boolean own =
+          checkNodeKeyUnique(seen.look())
+              && tryWriteHeartbeat(session, seen.look(), trouble.orElse(""));
+      updateStatusFromPoll(seen, answerMillis, second);
+      MachineSession.Outlook outlook = buildOutlook();
       if (own && !published.equals(Optional.of(outlook))) {
         session.publish(outlook);
         published = Optional.of(outlook);
@@ -448,15 +457,15 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
         doHousekeeping(session, seen.look());
       }
       if (!isUrgent) {
-        found(own ? next : Optional.empty(), Optional.empty());
+        publishCall(own ? next : Optional.empty(), Optional.empty());
       }
       awaitNextPoll(session, seen.look());
     }
     database.dropSpare();
-    session.leave();
+    session.releaseMachineName();
   }
 
-  private void noteServer(String now) {
+  private void updateServer(String now) {
     if (!server.equals(Optional.of(now))) {
       database.dropSpare();
     }
@@ -474,7 +483,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
     long rest = due - clock.millis();
     if (rest > MachineSession.PROBE_INTERVAL.toMillis()
         && !poll.seat().holder().equals(name)
-        && session.hasGoneToOther(poll.seat().epoch())) {
+        && session.hasSeatGoneToOther(poll.seat().epoch())) {
       Uninterruptibles.sleepUninterruptibly(Duration.ofMillis(rest));
     }
   }
@@ -493,10 +502,10 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
     var own =
         new TakeoverRule.Standby(
             readiness(ready), othersReady, heights.heightsAsMember(identity.keys()));
-    Optional<SeatWatch.Free> claim = rule.claim(seen, own, heartbeats.watchedMillis());
+    Optional<SeatWatch.Free> claim = rule.decideClaim(seen, own, heartbeats.watchedMillis());
     // A recovery needs this machine's files, but neither its keys nor the journal.
     return seen.call()
-        .filter(any -> seat.doubt().exists() && fitness.vitals().stuck().isEmpty())
+        .filter(any -> seat.doubt().exists() && fitness.vitals().whyStuck().isEmpty())
         .or(() -> claim)
         .filter(any -> loss.filter(last -> clock.millis() < last.retryAtMillis()).isEmpty());
   }
@@ -504,25 +513,25 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   private TakeoverRule.Readiness readiness(boolean ready) {
     if (whyUnfit().isPresent()) {
       return TakeoverRule.Readiness.UNFIT;
-    } else if (obstacle().isPresent()) {
+    } else if (whyKeysCannotSign().isPresent()) {
       return TakeoverRule.Readiness.KEYLESS;
     }
     return ready ? TakeoverRule.Readiness.READY : TakeoverRule.Readiness.UNREADY;
   }
 
-  private synchronized void found(
+  private synchronized void publishCall(
       Optional<SeatWatch.Call> next, Optional<RuntimeException> failed) {
     call = next;
     failure = failed;
     notifyAll();
   }
 
-  private void unusable(PublicText reason) {
+  private void reportOutage(PublicText reason) {
     SeatStatus last = status;
     roster = SeatStatus.Roster.UNKNOWN;
     server = Optional.empty();
     named = heartbeats.watchedMillis();
-    show(
+    publishStatus(
         new SeatStatus(
             name,
             last.holder(),
@@ -533,11 +542,12 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
             Optional.of(reason),
             last.asynchronous(),
             roster,
-            obstacle(),
+            whyKeysCannotSign(),
             fitness.forgery().get()));
   }
 
-  private void show(SeatWatch.Seen seen, long answerMillis, Optional<PublicText> second) {
+  private void updateStatusFromPoll(
+      SeatWatch.Seen seen, long answerMillis, Optional<PublicText> second) {
     SeatPoll look = seen.look();
     Seat seat = look.seat();
     // The row still names a killed holder until another machine takes the seat.
@@ -546,13 +556,13 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
             .filter(any -> !any.isEmpty() && look.connected() && seen.call().isEmpty());
     boolean taken = holder.filter(name::equals).isPresent() && seat.epoch() != heldEpoch;
     heldEpoch = taken ? seat.epoch() : heldEpoch;
-    show(
+    publishStatus(
         new SeatStatus(
             name,
             holder,
             seat.epoch(),
             status.takeovers() + (taken ? 1 : 0),
-            (int) look.now().machines().stream().filter(heartbeats::runs).count(),
+            (int) look.now().machines().stream().filter(heartbeats::mayBeRunning).count(),
             answerMillis,
             second.or(
                 () ->
@@ -561,12 +571,14 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
                         .map(PublicText::vouchFor)),
             database.failsOverSynchronously() && !look.synchronous(),
             roster,
-            holder.filter(name::equals).isPresent() ? obstacle() : obstacle().or(this::defect),
+            holder.filter(name::equals).isPresent()
+                ? whyKeysCannotSign()
+                : whyKeysCannotSign().or(this::whyCannotTakeSeat),
             fitness.forgery().get()));
   }
 
   /** Publishes the status, and logs each reason once until the database has settled again. */
-  private void show(SeatStatus now) {
+  private void publishStatus(SeatStatus now) {
     if (now.trouble().isPresent()) {
       troubledAt = clock.millis();
       if (logged.size() < MAX_REASONS && logged.add(now.trouble().get().detailed())) {
@@ -583,18 +595,24 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
    * Writes this machine's heartbeat to the database. Returns false while another process is
    * registered under this machine's name.
    */
-  private boolean beat(MachineSession session, SeatPoll poll, String trouble) throws SQLException {
+  private boolean tryWriteHeartbeat(MachineSession session, SeatPoll poll, String trouble)
+      throws SQLException {
     long now = clock.millis();
     // No machine that has missed the start of a process is a witness.
     long elapsed = beatAt.map(last -> now - last).orElse(Witness.MAX_UNSEEN_MILLIS + 1);
     Optional<Long> silentAt =
-        poll.machine(name).filter(any -> !heartbeats.runs(name)).map(MachineRow::beat);
+        poll.findMachine(name).filter(any -> !heartbeats.mayBeRunning(name)).map(MachineRow::beat);
     var heartbeat =
         new MachineSession.Heartbeat(
-            identity.node(), self, heights.heights(), trouble, reportVotes(session), progress());
-    if (session.beat(heartbeat, elapsed, silentAt)) {
+            identity.node(),
+            self,
+            heights.storedHeights(),
+            trouble,
+            reportVotes(session),
+            progress());
+    if (session.tryWriteHeartbeat(heartbeat, elapsed, silentAt)) {
       if (beatAt.isEmpty() && poll.seat().holder().equals(name)) {
-        database.abandon(poll.seat()); // an earlier process of this machine took it
+        database.markAbandoned(poll.seat()); // an earlier process of this machine took it
       }
       beatAt = Optional.of(now);
       named = heartbeats.watchedMillis();
@@ -611,7 +629,7 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   }
 
   /** The chains after an upgrade do not show a replacement, so the heartbeats remember it. */
-  private void recallReplacement(SeatPoll poll) {
+  private void restoreReplacedFlag(SeatPoll poll) {
     if (poll.machines().stream()
         .map(row -> row.progress().replacedKey())
         .anyMatch(newestKey()::equals)) {
@@ -625,19 +643,19 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
 
   private MachineRow.Progress progress() {
     return new MachineRow.Progress(
-        fitness.vitals().stuck().orElse(""),
-        fitness.vitals().busy(),
-        heights.isolation(identity.keys()).isPresent(),
-        heights.hears(identity.keys()).orElse(0),
+        fitness.vitals().whyStuck().orElse(""),
+        fitness.vitals().isBusy(),
+        heights.describeIsolation(identity.keys()).isPresent(),
+        heights.countActiveValidators(identity.keys()).orElse(0),
         heights.isClockWrong(),
         heights.isReplaced() ? newestKey() : "",
-        MachineSession.byHash(heights.duties()));
+        MachineSession.keyByGenesisHash(heights.duties()));
   }
 
   /** Records the first Alpha vote after a takeover, and returns the heights of the last votes. */
   private Map<ChainId, Long> reportVotes(MachineSession session) throws SQLException {
     Map<ChainId, Long> last = new HashMap<>(formerVotes);
-    for (var chain : heights.votes().entrySet()) {
+    for (var chain : heights.votedHeightRanges().entrySet()) {
       if (!firstVoteReported && chain.getKey().kind() == ChainKind.ALPHA) {
         firstVoteReported = true;
         session.reportFirstVote(chain.getKey(), chain.getValue().first());
@@ -651,14 +669,14 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
    * Returns false while a starting process waits to see whether a machine with the same node key
    * runs, and fails if one does. If both have already sent heartbeats, the first name stays.
    */
-  private boolean hasOwnNodeKey(SeatPoll poll) {
-    List<String> twins = poll.twins(name, identity.node());
+  private boolean checkNodeKeyUnique(SeatPoll poll) {
+    List<String> twins = poll.othersWithNodeKey(name, identity.node());
     for (String twin : twins) {
-      if (heartbeats.beats(twin) && (beatAt.isEmpty() || twin.compareTo(name) < 0)) {
-        throw Database.sameNodeKey(home, twin);
+      if (heartbeats.hasRecentHeartbeat(twin) && (beatAt.isEmpty() || twin.compareTo(name) < 0)) {
+        throw Database.sameNodeKeyError(home, twin);
       }
     }
-    return beatAt.isPresent() || twins.stream().noneMatch(heartbeats::runs);
+    return beatAt.isPresent() || twins.stream().noneMatch(heartbeats::mayBeRunning);
   }
 
   private List<SeatStatus.Member> members(SeatPoll poll) {
@@ -668,8 +686,9 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
             row ->
                 new SeatStatus.Member(
                     row.name(),
-                    runs(row.name()),
-                    Optional.of(row.trouble()).filter(why -> !why.isEmpty() && runs(row.name())),
+                    isRunning(row.name()),
+                    Optional.of(row.trouble())
+                        .filter(why -> !why.isEmpty() && isRunning(row.name())),
                     row.blocksBehind(ahead)))
         .toList();
   }
@@ -678,33 +697,33 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
     addresses = poll.machines().stream().flatMap(row -> row.address().stream()).toList();
     listed =
         poll.machines().stream()
-            .filter(row -> runs(row.name()))
+            .filter(row -> isRunning(row.name()))
             .flatMap(
                 row -> row.address().map(address -> new Listed(address, row.joined())).stream())
             .toList();
-    roster = session.roster(members(poll));
+    roster = session.readRoster(members(poll));
     olderHolderHeights = holderHeights;
     holderHeights =
         poll.holder().map(MachineRow::heights).orElse(Map.of()).entrySet().stream()
             .collect(Collectors.toMap(chain -> Hash.ofHex(chain.getKey()), Map.Entry::getValue));
     if (!olderHolderHeights.keySet().containsAll(holderHeights.keySet())) {
-      certificates = session.certificates();
+      certificates = session.readCertificates();
     }
-    if (status.held()) {
-      session.forgetStoredBlocks(heartbeats.silentFor(ABSENCE));
-    } else if (isHeldByOther(poll) && heartbeats.isSettled()) {
-      database.prepare();
+    if (status.isHeldHere()) {
+      session.pruneSharedBlocks(heartbeats.machinesSilentFor(ABSENCE));
+    } else if (isHeldByOther(poll) && heartbeats.isTakeoverFinished()) {
+      database.prepareSpareSession();
     }
   }
 
   @Override
   public MachineView view() {
     SeatStatus now = status;
-    return new MachineView(name, server, now.epoch(), now.held(), polls);
+    return new MachineView(name, server, now.epoch(), now.isHeldHere(), polls);
   }
 
   @Override
-  public List<Listed> listed() {
+  public List<Listed> runningMachines() {
     return listed;
   }
 
@@ -714,12 +733,12 @@ public final class MachinePoller implements MachinePort, AutoCloseable {
   }
 
   @Override
-  public void list(Listed now) {
+  public void publishOwnEntry(Listed now) {
     self = Optional.of(now);
   }
 
   @Override
-  public void compare(List<MachineView> views) {
+  public void setOtherViews(List<MachineView> views) {
     others = views;
   }
 

@@ -64,7 +64,7 @@ public record MachineRow(
       String replacedKey,
       Map<String, MemberHeights.Duty> duties) {
     public Progress {
-      stuck = Sql.printable(stuck);
+      stuck = Sql.toPrintable(stuck);
       duties =
           duties == null
               ? Map.of()
@@ -75,12 +75,12 @@ public record MachineRow(
   }
 
   public MachineRow {
-    name = Sql.printable(name);
-    host = Sql.printable(host);
-    trouble = Sql.printable(trouble);
-    heights = ofChains(heights);
-    votes = ofChains(votes);
-    tried = ofChains(tried);
+    name = Sql.toPrintable(name);
+    host = Sql.toPrintable(host);
+    trouble = Sql.toPrintable(trouble);
+    heights = filterValidHeights(heights);
+    votes = filterValidHeights(votes);
+    tried = filterValidHeights(tried);
     progress = Objects.requireNonNullElse(progress, Progress.NONE);
   }
 
@@ -94,7 +94,7 @@ public record MachineRow(
   }
 
   /** Leaves out the entries that are no height of a chain. */
-  private static Map<String, Long> ofChains(@Nullable Map<String, Long> heights) {
+  private static Map<String, Long> filterValidHeights(@Nullable Map<String, Long> heights) {
     return heights == null
         ? Map.of()
         : ImmutableMap.copyOf(
@@ -117,7 +117,7 @@ public record MachineRow(
     }
   }
 
-  static String json(Object value) {
+  static String toJson(Object value) {
     return JSON.valueToTree(value).toString();
   }
 }

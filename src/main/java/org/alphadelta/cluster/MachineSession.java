@@ -66,8 +66,8 @@ public record MachineSession(Connection open, String name, String process) {
       Map<ChainId, Long> votes,
       MachineRow.Progress progress) {}
 
-  SeatPoll look() throws SQLException {
-    return SeatPoll.at(open);
+  SeatPoll pollSeat() throws SQLException {
+    return SeatPoll.read(open);
   }
 
   /**
@@ -78,9 +78,10 @@ public record MachineSession(Connection open, String name, String process) {
    *     counter is raised above it
    * @param machines the machines that must report their last signatures before signing resumes
    */
-  void doubt(Seat seen, long epoch, String reason, List<String> machines) throws SQLException {
-    SigningRecovery.name(open, machines);
-    Database.doubt(open, seen, epoch, reason);
+  void markRolledBack(Seat seen, long epoch, String reason, List<String> machines)
+      throws SQLException {
+    SigningRecovery.registerMachines(open, machines);
+    Database.markRolledBack(open, seen, epoch, reason);
   }
 
   /**
@@ -91,19 +92,20 @@ public record MachineSession(Connection open, String name, String process) {
    * @param machines the validator's machines that this machine knows of; recovery waits for their
    *     reports too
    */
-  boolean tell(long doubt, List<String> signed, List<String> machines) throws SQLException {
-    SigningRecovery.name(open, machines);
+  boolean tryReportPositions(long doubt, List<String> signed, List<String> machines)
+      throws SQLException {
+    SigningRecovery.registerMachines(open, machines);
     String update =
         "UPDATE machine SET signed = ?, doubted = ?, told_to = server_id()"
             + " WHERE name = ? AND process = ?";
     return Sql.execute(open, update, String.join("\n", signed), doubt, name, process) == 1;
   }
 
-  SigningRecovery recollection() throws SQLException {
-    return SigningRecovery.of(open);
+  SigningRecovery readRecovery() throws SQLException {
+    return SigningRecovery.read(open);
   }
 
-  static <T> Map<String, T> byHash(Map<ChainId, T> chains) {
+  static <T> Map<String, T> keyByGenesisHash(Map<ChainId, T> chains) {
     Map<String, T> keyed = new TreeMap<>();
     chains.forEach((chain, value) -> keyed.put(chain.genesis().hex(), value));
     return keyed;
@@ -116,7 +118,8 @@ public record MachineSession(Connection open, String name, String process) {
    * @param silentAt the count at which this machine's heartbeats have stopped, if they have.
    *     Another process loses the name if it has not gone on.
    */
-  boolean beat(Heartbeat beat, long elapsedMillis, Optional<Long> silentAt) throws SQLException {
+  boolean tryWriteHeartbeat(Heartbeat beat, long elapsedMillis, Optional<Long> silentAt)
+      throws SQLException {
     Optional<ListenAddress> address = beat.listed().map(MachinePort.Listed::address);
     int written =
         Sql.execute(
@@ -128,10 +131,10 @@ public record MachineSession(Connection open, String name, String process) {
             address.map(ListenAddress::host).orElse(""),
             address.map(ListenAddress::port).orElse(0),
             beat.listed().filter(MachinePort.Listed::joined).isPresent(),
-            MachineRow.json(byHash(beat.heights())),
+            MachineRow.toJson(keyByGenesisHash(beat.heights())),
             beat.trouble(),
-            MachineRow.json(byHash(beat.votes())),
-            MachineRow.json(beat.progress()),
+            MachineRow.toJson(keyByGenesisHash(beat.votes())),
+            MachineRow.toJson(beat.progress()),
             elapsedMillis,
             silentAt.orElse(-1L));
     return written == 1;
@@ -170,7 +173,7 @@ public record MachineSession(Connection open, String name, String process) {
    * Removes this process's claim on the machine's name in the database. A restarted process can
    * then register under that name without waiting for the old heartbeat to expire.
    */
-  void leave() throws SQLException {
+  void releaseMachineName() throws SQLException {
     Sql.execute(open, "UPDATE machine SET process = '', port = 0 WHERE process = ?", process);
   }
 
@@ -178,10 +181,10 @@ public record MachineSession(Connection open, String name, String process) {
    * Adds the age of the validator's last signature, and the latest takeovers, to a list of
    * machines.
    */
-  SeatStatus.Roster roster(List<SeatStatus.Member> members) throws SQLException {
+  SeatStatus.Roster readRoster(List<SeatStatus.Member> members) throws SQLException {
     return new SeatStatus.Roster(
         members,
-        Sql.row(
+        Sql.queryRow(
             open,
             "SELECT (1000 * signature_age())::bigint",
             row -> Optional.ofNullable(row.getObject(1, Long.class))),
@@ -190,15 +193,15 @@ public record MachineSession(Connection open, String name, String process) {
 
   /** Returns the latest 20 takeovers, newest first. */
   static List<SeatStatus.Takeover> readTakeovers(Connection open) throws SQLException {
-    return List.copyOf(Sql.rows(open, TAKEOVERS, MachineSession::takeover));
+    return List.copyOf(Sql.queryRows(open, TAKEOVERS, MachineSession::parseTakeover));
   }
 
-  private static SeatStatus.Takeover takeover(ResultSet row) throws SQLException {
+  private static SeatStatus.Takeover parseTakeover(ResultSet row) throws SQLException {
     return new SeatStatus.Takeover(
         row.getLong(1),
-        Sql.printable(row.getString(2)),
-        Optional.ofNullable(row.getString(3)).map(Sql::printable),
-        Sql.printable(row.getString(4)),
+        Sql.toPrintable(row.getString(2)),
+        Optional.ofNullable(row.getString(3)).map(Sql::toPrintable),
+        Sql.toPrintable(row.getString(4)),
         row.getLong(5),
         Optional.ofNullable(row.getObject(6, Long.class)));
   }
@@ -207,13 +210,13 @@ public record MachineSession(Connection open, String name, String process) {
    * Deletes the blocks that all machines but the absent ones have stored, and all but the newest
    * 100 of each chain.
    */
-  void forgetStoredBlocks(List<String> absent) throws SQLException {
+  void pruneSharedBlocks(List<String> absent) throws SQLException {
     Sql.execute(
         open, "SELECT forget_stored_blocks(?)", open.createArrayOf("text", absent.toArray()));
   }
 
   /** Subscribes to changes of the seat (the right to sign), for {@link #awaitChange}. */
-  public void listen() throws SQLException {
+  public void subscribeToSeatChanges() throws SQLException {
     Sql.execute(open, "LISTEN seat");
   }
 
@@ -223,9 +226,9 @@ public record MachineSession(Connection open, String name, String process) {
   }
 
   /** Returns whether another machine has taken the seat after an epoch, or has been offered it. */
-  boolean hasGoneToOther(long epoch) throws SQLException {
+  boolean hasSeatGoneToOther(long epoch) throws SQLException {
     String query = "SELECT holder FROM seat WHERE epoch > ? AND holder || offered NOT IN ('', ?)";
-    return !Sql.texts(open, query, epoch, name).isEmpty();
+    return !Sql.queryStrings(open, query, epoch, name).isEmpty();
   }
 
   /**
@@ -236,7 +239,7 @@ public record MachineSession(Connection open, String name, String process) {
     long end = System.nanoTime() + atMost.minus(PROBE_INTERVAL.dividedBy(2)).toNanos();
     boolean connected = true;
     while (connected && !awaitChange(PROBE_INTERVAL) && System.nanoTime() - end < 0) {
-      connected = Sql.row(open, "SELECT seat_connected(?)", row -> row.getBoolean(1), epoch);
+      connected = Sql.queryRow(open, "SELECT seat_connected(?)", row -> row.getBoolean(1), epoch);
     }
   }
 
@@ -256,25 +259,25 @@ public record MachineSession(Connection open, String name, String process) {
    * it.
    */
   public boolean holdsSeat() throws SQLException {
-    SeatPoll poll = look();
+    SeatPoll poll = pollSeat();
     return poll.connected() && poll.seat().holder().equals(name);
   }
 
   /** Returns whether the seat still has this epoch, and its holder does not run its chains yet. */
   public boolean isTakingOver(long epoch) throws SQLException {
-    SeatPoll poll = look();
+    SeatPoll poll = pollSeat();
     return poll.seat().epoch() == epoch
         && poll.holder().filter(row -> row.progress().duties().isEmpty()).isPresent();
   }
 
   /** Returns the upgrade certificates that the validator's holders have stored, unverified. */
-  List<UpgradeCertificate> certificates() throws SQLException {
+  List<UpgradeCertificate> readCertificates() throws SQLException {
     String query =
         """
         SELECT coalesce((SELECT string_agg(content, '' ORDER BY number) FROM block WHERE name = file.name), '') || last
         FROM file WHERE name LIKE 'signing/certificates/%.certificate' ORDER BY name""";
-    return Sql.rows(open, query, row -> Sql.bytes(row, 1)).stream()
-        .flatMap(file -> CertificateStore.content(file).stream())
+    return Sql.queryRows(open, query, row -> Sql.readBytes(row, 1)).stream()
+        .flatMap(file -> CertificateStore.extractCertificateBytes(file).stream())
         .flatMap(content -> UpgradeCertificate.CODEC.decode(content).toOptional().stream())
         .toList();
   }

@@ -53,13 +53,13 @@ public final class Migration {
    * happens if they were already moved away, or if the node has no genesis yet.
    */
   private void requireSignStates() {
-    if (new LocalCopies(disk, home).signStates().isEmpty()) {
+    if (new LocalCopies(disk, home).listSignStates().isEmpty()) {
       throw OperatorError.usage(
           home.signing()
               + " holds no signing states. Run 'adn genesis import' or start the node once first.");
     }
-    if (!home.validatorKeyFiles().present().isEmpty()) {
-      new SigningOrigin(disk, home, validator).require();
+    if (!home.validatorKeyFiles().listExistingFiles().isEmpty()) {
+      new SigningOrigin(disk, home, validator).requireKnown();
     }
   }
 
@@ -80,14 +80,14 @@ public final class Migration {
                 + " database's address and name, or restore it from a backup; see docs/tasks/run-a-clustered-validator.md.");
       }
     } catch (SQLException e) {
-      throw database.failure(e);
+      throw database.toOperatorError(e);
     }
   }
 
   private boolean hasBegun() throws SQLException {
-    SeatPoll look = database.poll();
+    SeatPoll look = database.pollSeat();
     return look.now().machines().contains(database.machine())
-        && KeyFile.publicKey(home.clusterKey())
+        && KeyFile.readPublicKey(home.clusterKey())
             .filter(key -> key.hex().equals(look.seat().clusterKey()))
             .isPresent();
   }
@@ -96,22 +96,22 @@ public final class Migration {
    * Lists this home as a further machine. If the name is already listed, the home replaces a lost
    * one and cannot report that machine's signatures in a recovery.
    */
-  public void join(String machine) {
+  public void registerMachine(String machine) {
     try {
-      if (database.register(machine)) {
-        remember();
+      if (database.registerMachine(machine)) {
+        saveFirstObservation();
       }
     } catch (SQLException e) {
-      throw database.failure(e);
+      throw database.toOperatorError(e);
     }
   }
 
   /** Stores the home's first observation of the database, which lets it report in a recovery. */
-  private void remember() throws SQLException {
-    new OldRecords(database, home).rememberTrust();
+  private void saveFirstObservation() throws SQLException {
+    new OldRecords(database, home).writeTrustMarker();
     AtomicFile memory = RollbackDetector.file(disk, home);
     if (!disk.exists(memory.path())) {
-      memory.replace(database.poll().now().canonical());
+      memory.replace(database.pollSeat().now().canonical());
     }
   }
 
@@ -120,7 +120,7 @@ public final class Migration {
    * damaged or has no signing states (the files that prevent double signing). The caller must hold
    * the directory's lock.
    */
-  public void requireWhole() {
+  public void requireIntactHome() {
     requireSignStates();
     StartCheck.run(disk, home);
   }
@@ -130,35 +130,35 @@ public final class Migration {
    * that the machine uses while on standby. The node then refuses to start as a single-machine
    * validator.
    */
-  public void mark() {
-    disk.mkdirs(home.follower().records());
+  public void markHomeClustered() {
+    disk.mkdirs(home.machineLayout().records());
   }
 
   /**
    * Moves the validator's signing files and journal from the home directory into the database. This
    * is one transaction, so after a failure the database has either all of the data or none.
    */
-  public void there() {
+  public void moveIntoDatabase() {
     requireSignStates();
-    RecordSource journal = journal();
-    try (HomeLock lock = HomeLock.require(home)) {
+    RecordSource journal = openLocalJournal();
+    try (HomeLock lock = HomeLock.acquire(home)) {
       StartCheck.run(disk, home);
       JournalAnchorFile.open(disk, home)
           .orElseGet(() -> JournalAnchorFile.create(disk, home, JournalAnchor.EMPTY.canonical()))
           .close();
       database.requireEmpty();
-      mark();
-      database.fill(
+      markHomeClustered();
+      database.importValidator(
           validator,
           seat -> {
             SharedHome shared = new SharedHome(disk, home, seat);
-            shared.copyThere();
-            shared.noteArrival(database.machine());
-            SharedJournal.copy(journal, seat);
+            shared.uploadAll();
+            shared.recordMoveIntoCluster(database.machine());
+            SharedJournal.copyIntoDatabase(journal, seat);
           });
-      remember();
+      saveFirstObservation();
     } catch (SQLException e) {
-      throw database.failure(e);
+      throw database.toOperatorError(e);
     } catch (SeatLost e) {
       throw new OperatorError(
           ExitCode.UNREACHABLE,
@@ -173,49 +173,49 @@ public final class Migration {
    * directory. The validator's other machines can never sign again. After a failure it is safe to
    * run this again.
    */
-  public void back() throws IOException {
+  public void moveIntoHome() throws IOException {
     String moved = "the validator runs on " + database.machine() + " alone";
-    try (HomeLock lock = HomeLock.require(home)) {
-      Seat seen = database.poll().seat();
-      if (!seen.halted().equals(moved) || !hasLeft(seen)) {
-        database.requireOwn(seen, validator.hex());
-        leave(moved);
+    try (HomeLock lock = HomeLock.acquire(home)) {
+      Seat seen = database.pollSeat().seat();
+      if (!seen.halted().equals(moved) || !isHaltedByThisHome(seen)) {
+        database.requireActiveValidator(seen, validator.hex());
+        fetchAndHaltSeat(moved);
       }
       // Without the cluster key and the follower directory, this home starts on its own again.
       if (disk.exists(home.clusterKey())) {
         disk.rename(home.clusterKey(), home.retiredClusterKey());
         disk.syncDirectory(home.root().resolve("keys"));
       }
-      if (disk.exists(home.follower().records())) {
+      if (disk.exists(home.machineLayout().records())) {
         String kind = HomeEvent.Moved.OUT_OF_CLUSTER;
         new PendingEvents(disk, home)
             .add(
                 new HomeEvent.Moved(Instant.now().toEpochMilli(), kind, database.machine()),
                 last -> last instanceof HomeEvent.Moved same && same.kind().equals(kind));
-        new Quarantine(disk, home).take(home.follower().records());
+        new Quarantine(disk, home).moveIn(home.machineLayout().records());
       }
-      EditedConfig.write(home, text -> EditedConfig.without(text, ClusterKeys.MACHINE.key()));
+      EditedConfig.write(home, text -> EditedConfig.commentOutKey(text, ClusterKeys.MACHINE.key()));
     } catch (SQLException e) {
-      throw database.failure(e);
+      throw database.toOperatorError(e);
     } catch (SeatLost e) {
       throw e.toOperatorError();
     }
   }
 
   /** Takes the seat, copies the validator's data into the home, and halts the seat. */
-  private void leave(String moved) throws IOException, SQLException {
-    SeatPoll look = database.lookOrPause(home);
+  private void fetchAndHaltSeat(String moved) throws IOException, SQLException {
+    SeatPoll look = database.pollAndPauseIfUnchecked(home);
     if (look.seat().doubt().exists()
-        && (database.hasRemoteSigner() || database.recollection().needs(database.machine()))) {
-      try (HeldSeat seat = database.take(validator, look)) {
+        && (database.hasRemoteSigner() || database.readRecovery().hasWorkFor(database.machine()))) {
+      try (HeldSeat seat = database.takeSeat(validator, look)) {
         SharedHome shared = new SharedHome(disk, home, seat);
         if (database.hasRemoteSigner()) {
           shared.resumeWithSigner(Map.of()); // a command has no link to the signer
         } else {
-          shared.remind();
+          shared.restoreLostSignatures();
         }
       }
-      look = database.lookOrPause(home);
+      look = database.pollAndPauseIfUnchecked(home);
     }
     if (look.seat().doubt().exists()) {
       throw OperatorError.safetyStop(
@@ -223,10 +223,10 @@ public final class Migration {
               + look.seat().doubt().reason()
               + "); run 'adn cluster recover' on every machine first");
     }
-    try (HeldSeat seat = database.take(validator, look)) {
-      fetch(seat);
-      receipt().replace(Bytes.utf8(seat.seat().token()));
-      seat.halt(moved);
+    try (HeldSeat seat = database.takeSeat(validator, look)) {
+      copyIntoHome(seat);
+      receiptFile().replace(Bytes.utf8(seat.seat().token()));
+      seat.haltPermanently(moved);
     }
   }
 
@@ -234,32 +234,32 @@ public final class Migration {
    * Returns the file with the token under which this home fetched the validator's data. A machine
    * name is not enough, because a backup or a replacement of the home has the same name.
    */
-  private AtomicFile receipt() {
-    return new AtomicFile(disk, home.follower().records().resolve("left"));
+  private AtomicFile receiptFile() {
+    return new AtomicFile(disk, home.machineLayout().records().resolve("left"));
   }
 
   /** Returns whether it was this home that halted the seat. */
-  private boolean hasLeft(Seat halted) {
-    return receipt().read(RECEIPT_BYTES).equals(Optional.of(Bytes.utf8(halted.token())))
-        || !disk.exists(home.follower().records()) && !disk.exists(home.clusterKey());
+  private boolean isHaltedByThisHome(Seat halted) {
+    return receiptFile().read(RECEIPT_BYTES).equals(Optional.of(Bytes.utf8(halted.token())))
+        || !disk.exists(home.machineLayout().records()) && !disk.exists(home.clusterKey());
   }
 
-  private void fetch(HeldSeat seat) throws IOException {
-    SharedJournal.requireGenuine(seat);
+  private void copyIntoHome(HeldSeat seat) throws IOException {
+    SharedJournal.requireValidMacs(seat);
     SharedHome shared = new SharedHome(disk, home, seat);
-    shared.copyHere();
+    shared.syncFromDatabase();
     if (!shared.hasBlocks(Map.of(), false)) {
-      seat.giveUp();
+      seat.release();
       throw OperatorError.no(
           home.root()
               + " lacks blocks that the validator has decided. Run this machine until it has caught up.");
     }
-    shared.putFollowedAside(validator);
-    JournalCopy.replace(disk, home, new SharedJournal(seat));
+    shared.quarantineUnsignedPairs(validator);
+    JournalCopy.replaceJournal(disk, home, new SharedJournal(seat));
     StartCheck.run(disk, home);
   }
 
-  private RecordSource journal() {
+  private RecordSource openLocalJournal() {
     return switch (StoppedJournal.read(home)) {
       case StoppedJournal.Read(StoppedJournal journal) -> journal.source();
       case StoppedJournal.Missing none -> RecordSource.of(List.of());

@@ -57,10 +57,10 @@ public record OldRecords(Database database, HomeLayout home) {
    *     release can have left those rows
    */
   public boolean exist() throws SQLException {
-    try (Connection open = database.watch()) {
+    try (Connection open = database.openSession()) {
       boolean exist =
           hasEvent(open, "mac IS NULL")
-              || Sql.texts(open, UNTRUSTED).stream()
+              || Sql.queryStrings(open, UNTRUSTED).stream()
                   .anyMatch(name -> FileKey.parse(name).isPresent());
       if (exist && hasEvent(open, "mac IS NOT NULL")) {
         throw OperatorError.safetyStop(
@@ -71,30 +71,31 @@ public record OldRecords(Database database, HomeLayout home) {
   }
 
   private static boolean hasEvent(Connection open, String condition) throws SQLException {
-    return !Sql.texts(open, "SELECT 1 FROM event_journal WHERE " + condition + " LIMIT 1")
+    return !Sql.queryStrings(open, "SELECT 1 FROM event_journal WHERE " + condition + " LIMIT 1")
         .isEmpty();
   }
 
   /** Returns whether this home has seen its cluster's records with MACs. */
   public boolean wereTrusted() {
-    return new FileDisk().exists(marker().path());
+    return new FileDisk().exists(trustMarkerFile().path());
   }
 
   /** Records durably that the cluster's records have MACs. */
-  public void rememberTrust() {
+  public void writeTrustMarker() {
     if (!wereTrusted()) {
-      marker().replace(Bytes.utf8("The records in this cluster's database have MACs.\n"));
+      trustMarkerFile().replace(Bytes.utf8("The records in this cluster's database have MACs.\n"));
     }
   }
 
-  private AtomicFile marker() {
-    return new AtomicFile(new FileDisk(), home.follower().records().resolve("database.trusted"));
+  private AtomicFile trustMarkerFile() {
+    return new AtomicFile(
+        new FileDisk(), home.machineLayout().records().resolve("database.trusted"));
   }
 
   /** Takes the seat, adds the MACs in one transaction, and releases the seat. */
-  public Trusted trust(ValidatorId validator) throws SQLException {
+  public Trusted addMissingMacs(ValidatorId validator) throws SQLException {
     // Taking the seat must not make a restored server look checked.
-    try (HeldSeat seat = database.take(validator, database.lookOrPause(home))) {
+    try (HeldSeat seat = database.takeSeat(validator, database.pollAndPauseIfUnchecked(home))) {
       seat.execute("SET idle_in_transaction_session_timeout = '60s'");
       seat.execute("BEGIN");
       var trusted =
@@ -102,8 +103,8 @@ public record OldRecords(Database database, HomeLayout home) {
               new SharedStore(seat).addMissingMacs(),
               addMacs(seat, EVENTS, SET_EVENTS) + addMacs(seat, COPIES, SET_COPIES));
       // Before the commit, so that the database cannot get the MACs and have the home forget it.
-      rememberTrust();
-      seat.giveUp();
+      writeTrustMarker();
+      seat.release();
       seat.execute("COMMIT");
       return trusted;
     } catch (SeatLost lost) {
@@ -115,9 +116,10 @@ public record OldRecords(Database database, HomeLayout home) {
     long count = 0;
     for (Row last = new Row("", 0, 0, Bytes.EMPTY); ; ) {
       List<Row> page =
-          seat.rows(
+          seat.queryRows(
               query,
-              row -> new Row(row.getString(1), row.getInt(2), row.getLong(3), Sql.bytes(row, 4)),
+              row ->
+                  new Row(row.getString(1), row.getInt(2), row.getLong(3), Sql.readBytes(row, 4)),
               last.stream(),
               last.sequence(),
               last.history(),

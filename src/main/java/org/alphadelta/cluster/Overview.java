@@ -91,17 +91,18 @@ public record Overview(
   /**
    * Reads the status in an open session. It takes three seconds to find that a machine is silent.
    */
-  public static Overview of(Connection open, Heartbeats heartbeats) throws SQLException {
+  public static Overview read(Connection open, Heartbeats heartbeats) throws SQLException {
     List<String> warnings = new ArrayList<>();
     for (SQLWarning next = open.getWarnings(); next != null; next = next.getNextWarning()) {
       warnings.add(String.valueOf(next.getMessage()));
     }
-    Replication replication = Replication.of(open);
-    SeatPoll poll = heartbeats.sample(open, any -> true);
-    List<Machine> machines = Sql.rows(open, MACHINES, row -> machine(row, heartbeats));
-    var settings = Sql.rows(open, SETTINGS, row -> Map.entry(row.getString(1), row.getString(2)));
+    Replication replication = Replication.read(open);
+    SeatPoll poll = heartbeats.pollUntilKnown(open, any -> true);
+    List<Machine> machines = Sql.queryRows(open, MACHINES, row -> parseMachine(row, heartbeats));
+    var settings =
+        Sql.queryRows(open, SETTINGS, row -> Map.entry(row.getString(1), row.getString(2)));
     long since =
-        Sql.row(
+        Sql.queryRow(
             open,
             "SELECT floor(extract(epoch FROM taken_at))::bigint FROM seat",
             row -> row.getLong(1));
@@ -110,14 +111,14 @@ public record Overview(
         Instant.ofEpochSecond(since),
         machines,
         ImmutableSortedMap.copyOf(settings),
-        Signing.of(open, heartbeats),
+        Signing.read(open, heartbeats),
         replication,
         warnings,
         MachineSession.readTakeovers(open));
   }
 
-  private static Machine machine(ResultSet row, Heartbeats heartbeats) throws SQLException {
-    boolean runs = row.getBoolean(3) && heartbeats.runs(row.getString(1));
+  private static Machine parseMachine(ResultSet row, Heartbeats heartbeats) throws SQLException {
+    boolean runs = row.getBoolean(3) && heartbeats.mayBeRunning(row.getString(1));
     return new Machine(
         row.getString(1),
         row.getDouble(2),
@@ -129,12 +130,12 @@ public record Overview(
   }
 
   /** Returns whether a machine holds the seat and signatures are being stored. */
-  public boolean signs(Machine machine) {
-    return holds(machine) && whyNotSigning().isEmpty();
+  public boolean isSigning(Machine machine) {
+    return holdsSeat(machine) && whyNotSigning().isEmpty();
   }
 
   /** Returns whether a machine is running and holds the seat. It may still be unable to sign. */
-  public boolean holds(Machine machine) {
+  public boolean holdsSeat(Machine machine) {
     return machine.runs() && machine.name().equals(seat.holder());
   }
 
@@ -147,20 +148,20 @@ public record Overview(
     } else if (seat.doubt().exists()) {
       return Optional.of("the database may have lost signatures. Run 'adn cluster recover'.");
     } else if (replication.stalled()) {
-      return replication.trouble();
+      return replication.describeStall();
     }
-    return holderTrouble()
-        .or(signing::overdue)
+    return describeHolderTrouble()
+        .or(signing::describeOverdue)
         .map(why -> signing.obstacles().isEmpty() ? why : why + "; " + signing.obstacles());
   }
 
-  private Optional<String> holderTrouble() {
+  private Optional<String> describeHolderTrouble() {
     if (machines.stream().noneMatch(Machine::runs)) {
       return Optional.of("no machine is running, or none can write to the database");
     } else if (seat.holder().isEmpty()) {
       return Optional.of("no machine holds the seat");
     }
-    Optional<Machine> holder = machines.stream().filter(this::holds).findFirst();
+    Optional<Machine> holder = machines.stream().filter(this::holdsSeat).findFirst();
     if (holder.isEmpty()) {
       return Optional.of(seat.holder() + " holds the seat, but is not running");
     } else if (!signing.holderConnected()) {

@@ -16,15 +16,15 @@ import org.alphadelta.store.signing.SigningOrigin;
  */
 public record PausedDatabase(Database database, SeatPoll seen) {
   /** Compares the database with a machine's home. Returns empty if signing is not paused. */
-  public static Optional<PausedDatabase> of(NodeConfig machine) {
+  public static Optional<PausedDatabase> detect(NodeConfig machine) {
     Database database = Database.ofValidator(machine);
     try {
       database.requireInUse();
-      return Optional.of(database.lookOrPause(machine.home()))
+      return Optional.of(database.pollAndPauseIfUnchecked(machine.home()))
           .filter(look -> look.seat().doubt().exists())
           .map(look -> new PausedDatabase(database, look));
     } catch (SQLException e) {
-      throw database.failure(e);
+      throw database.toOperatorError(e);
     }
   }
 
@@ -35,11 +35,12 @@ public record PausedDatabase(Database database, SeatPoll seen) {
    * @param scratch a directory for copies of the database's files
    */
   public void resume(SigningOrigin scratch, Recovery recovery) {
-    try (HeldSeat seat = database.take(scratch.validator(), seen)) {
-      new SharedHome(scratch.disk(), scratch.home(), seat).recover(scratch.validator(), recovery);
-      database.complete(seat.seat());
+    try (HeldSeat seat = database.takeSeat(scratch.validator(), seen)) {
+      new SharedHome(scratch.disk(), scratch.home(), seat)
+          .applyRecovery(scratch.validator(), recovery);
+      database.waiveMissingReports(seat.seat());
     } catch (SQLException e) {
-      throw database.failure(e);
+      throw database.toOperatorError(e);
     } catch (SeatLost e) {
       throw e.toOperatorError();
     } catch (DiskFailure e) {

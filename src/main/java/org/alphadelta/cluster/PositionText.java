@@ -28,9 +28,9 @@ public final class PositionText {
   }
 
   static String of(Position position) {
-    return padded(position.height(), 19)
+    return padWithZeros(position.height(), 19)
         + "."
-        + padded(position.round(), 10)
+        + padWithZeros(position.round(), 10)
         + "."
         + position.step().number();
   }
@@ -56,7 +56,7 @@ public final class PositionText {
     }
   }
 
-  private static String padded(long number, int width) {
+  private static String padWithZeros(long number, int width) {
     String digits = Long.toString(number);
     return "0".repeat(width - digits.length()) + digits;
   }

@@ -27,10 +27,10 @@ record ReachableJournal(
     implements JournalView {
 
   @Override
-  public CompletionStage<List<String>> streams() {
+  public CompletionStage<List<String>> readStreams() {
     CompletionStage<List<String>> shared =
         whole
-            .streams()
+            .readStreams()
             .exceptionallyCompose(
                 failure ->
                     failure.getCause() instanceof JournalUnavailable
@@ -48,10 +48,10 @@ record ReachableJournal(
   }
 
   @Override
-  public CompletionStage<List<JournalRecord>> records(String stream, long from, int limit) {
+  public CompletionStage<List<JournalRecord>> readRecords(String stream, long from, int limit) {
     return readsDisk() && ownEnds().containsKey(stream)
-        ? own.records(Streams.stored(stream), from, limit)
-        : whole.records(stream, from, limit);
+        ? own.readRecords(Streams.withoutMachine(stream), from, limit)
+        : whole.readRecords(stream, from, limit);
   }
 
   @Override

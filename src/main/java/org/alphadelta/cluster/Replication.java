@@ -46,13 +46,13 @@ public record Replication(String setting, List<String> connected, boolean stalle
   }
 
   /** Reads the state. While a commit waits for a standby, this takes up to two seconds. */
-  static Replication of(Connection open) throws SQLException {
-    List<String> waiting = new ArrayList<>(Sql.texts(open, WAITING));
+  static Replication read(Connection open) throws SQLException {
+    List<String> waiting = new ArrayList<>(Sql.queryStrings(open, WAITING));
     for (long left = STALL.dividedBy(SAMPLE_INTERVAL); left > 0 && !waiting.isEmpty(); left--) {
       Uninterruptibles.sleepUninterruptibly(SAMPLE_INTERVAL);
-      waiting.retainAll(Sql.texts(open, WAITING));
+      waiting.retainAll(Sql.queryStrings(open, WAITING));
     }
-    return Sql.row(
+    return Sql.queryRow(
         open,
         QUERY,
         row ->
@@ -80,7 +80,7 @@ public record Replication(String setting, List<String> connected, boolean stalle
   }
 
   /** Returns the synchronous standbys that are configured but not connected. */
-  public List<String> missing() {
+  public List<String> missingStandbys() {
     Matcher counted = COUNTED.matcher(setting);
     return NAME.matcher(counted.matches() ? counted.group(1) : setting)
         .results()
@@ -94,15 +94,15 @@ public record Replication(String setting, List<String> connected, boolean stalle
   }
 
   /** Returns why no commit completes, or empty if none is stalled. */
-  public Optional<String> trouble() {
+  public Optional<String> describeStall() {
     if (!stalled) {
       return Optional.empty();
     }
     return Optional.of(
-        missing().isEmpty()
+        missingStandbys().isEmpty()
             ? "commits wait for a synchronous standby that is connected but does not confirm them: "
                 + setting
             : "commits wait for a synchronous standby that is not connected: "
-                + String.join(", ", missing()));
+                + String.join(", ", missingStandbys()));
   }
 }

@@ -53,7 +53,7 @@ public record RollbackDetector(
    * can detect a rollback after a restart.
    */
   static AtomicFile file(Disk disk, HomeLayout home) {
-    return new AtomicFile(disk, home.follower().records().resolve("database.seen"));
+    return new AtomicFile(disk, home.machineLayout().records().resolve("database.seen"));
   }
 
   /**
@@ -76,7 +76,7 @@ public record RollbackDetector(
    * machine made the signatures. Each line gives a signing state file and the position (height,
    * round and step) of its last signature.
    */
-  public static List<String> seen(Disk disk, HomeLayout home) {
+  public static List<String> readSeenPositions(Disk disk, HomeLayout home) {
     return read(file(disk, home)).map(RollbackDetector::signed).orElse(List.of());
   }
 
@@ -87,18 +87,18 @@ public record RollbackDetector(
    * @param synchronousFailover whether a later timeline is acceptable. The WAL position is then not
    *     compared, because the old primary may have flushed writes that it never confirmed.
    */
-  Optional<String> forgotten(RollbackDetector now, boolean synchronousFailover) {
+  Optional<String> detectRollback(RollbackDetector now, boolean synchronousFailover) {
     boolean failedOver = synchronousFailover && now.timeline.compareTo(timeline) > 0;
     if (!system.equals(now.system)) {
-      return changed("system identifier changed", system, now.system);
+      return describeChange("system identifier changed", system, now.system);
     } else if (!failedOver && !timeline.equals(now.timeline)) {
-      return changed("timeline changed", timeline, now.timeline);
+      return describeChange("timeline changed", timeline, now.timeline);
     } else if (!failedOver && now.log < log) {
-      return changed("WAL position moved back", log, now.log);
+      return describeChange("WAL position moved back", log, now.log);
     } else if (now.epoch < epoch) {
-      return changed("seat epoch moved back", epoch, now.epoch);
+      return describeChange("seat epoch moved back", epoch, now.epoch);
     }
-    return now.lacks(signed);
+    return now.describeLostSignatures(signed);
   }
 
   /**
@@ -106,8 +106,8 @@ public record RollbackDetector(
    * known}. Each entry of {@code known} names a signing state file and the position of its last
    * signature.
    */
-  Optional<String> lacks(List<String> known) {
-    return newest(List.of(known, signed)).equals(newest(List.of(signed)))
+  Optional<String> describeLostSignatures(List<String> known) {
+    return latestPositions(List.of(known, signed)).equals(latestPositions(List.of(signed)))
         ? Optional.empty()
         : Optional.of(CAUSE + "the database lacks signatures that it had stored");
   }
@@ -121,7 +121,7 @@ public record RollbackDetector(
     return new RollbackDetector(system, timeline, other, log, signed, machines);
   }
 
-  private static Optional<String> changed(String what, Object before, Object now) {
+  private static Optional<String> describeChange(String what, Object before, Object now) {
     return Optional.of(CAUSE + "the database's " + what + " from " + before + " to " + now);
   }
 
@@ -129,7 +129,7 @@ public record RollbackDetector(
    * Merges lists of "name position" lines, each of which gives a signing state file and the
    * position of its last signature. Returns the latest position for each file name.
    */
-  static Map<String, String> newest(List<List<String>> all) {
+  static Map<String, String> latestPositions(List<List<String>> all) {
     return all.stream()
         .flatMap(List::stream)
         .map(line -> line.split(" ", 2))
@@ -142,7 +142,7 @@ public record RollbackDetector(
   }
 
   /** Returns those lines of a text from the database that give the position of a signing state. */
-  static List<String> lines(String text) {
+  static List<String> parsePositionLines(String text) {
     return text.lines().filter(RollbackDetector::isPositionOfState).toList();
   }
 

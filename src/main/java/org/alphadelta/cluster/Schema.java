@@ -34,7 +34,7 @@ public final class Schema {
     PGSimpleDataSource source = new PGSimpleDataSource();
     source.setUrl(sessions.url());
     try {
-      Properties login = sessions.login();
+      Properties login = sessions.loginProperties();
       for (String name : login.stringPropertyNames()) {
         source.setProperty(name, login.getProperty(name));
       }
@@ -51,20 +51,20 @@ public final class Schema {
           .migrate()
           .migrationsExecuted;
     } catch (SQLException e) {
-      throw DatabaseFailures.of(owner, e);
+      throw DatabaseFailures.toOperatorError(owner, e);
     } catch (FlywayException e) {
       throw OperatorError.usage(
           lenientFormat(
               "cannot migrate the schema of database %s: '%s'. It must have version %s or earlier,"
                   + " and role %s must be allowed to change it.",
-              owner.database(), reason(e), VERSION, owner.user()));
+              owner.database(), describeRootCause(e), VERSION, owner.user()));
     }
   }
 
-  private static String reason(Throwable failure) {
+  private static String describeRootCause(Throwable failure) {
     Throwable cause = failure.getCause();
     return cause != null
-        ? reason(cause)
+        ? describeRootCause(cause)
         : String.valueOf(failure.getMessage())
             .lines()
             .limit(2)

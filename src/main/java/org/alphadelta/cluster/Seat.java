@@ -49,14 +49,14 @@ public record Seat(
   /** Reads the current row of a query whose first columns are {@link #COLUMNS}. */
   static Seat of(ResultSet row) throws SQLException {
     return new Seat(
-        Sql.printable(row.getString(1)),
+        Sql.toPrintable(row.getString(1)),
         row.getLong(2),
         row.getString(3),
-        Sql.printable(row.getString(4)),
-        Sql.printable(row.getString(5)),
+        Sql.toPrintable(row.getString(4)),
+        Sql.toPrintable(row.getString(5)),
         new Doubt(
-            Sql.printable(row.getString(6)), row.getLong(7), row.getBoolean(8), row.getLong(9)),
-        Sql.printable(row.getString(10)));
+            Sql.toPrintable(row.getString(6)), row.getLong(7), row.getBoolean(8), row.getLong(9)),
+        Sql.toPrintable(row.getString(10)));
   }
 
   /** Fails with exit code 10 if the validator has been moved out of this database. */
@@ -83,7 +83,7 @@ public record Seat(
    * Returns the token with which a database session proves that its machine holds the seat (the
    * right to sign). The database checks the token on every write.
    */
-  String claim() {
+  String fencingToken() {
     return epoch + ":" + token;
   }
 }

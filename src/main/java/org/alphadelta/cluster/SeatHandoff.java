@@ -48,7 +48,7 @@ public final class SeatHandoff {
   }
 
   /** Returns the machine that should get the seat because it can sign, unlike this one. */
-  public Optional<String> rescuer(boolean cannotSign, List<Standby> standbys) {
+  public Optional<String> chooseRescuer(boolean cannotSign, List<Standby> standbys) {
     Optional<String> ready =
         standbys.stream()
             .filter(standby -> cannotSign && standby.ready())
@@ -66,7 +66,7 @@ public final class SeatHandoff {
    * @param stopping whether this process has been told to stop
    * @param lull whether a pause between two heights has just begun
    */
-  public Optional<String> successor(boolean stopping, List<Standby> standbys, boolean lull) {
+  public Optional<String> chooseSuccessor(boolean stopping, List<Standby> standbys, boolean lull) {
     Optional<Standby> best =
         standbys.stream()
             .filter(standby -> stopping || standby.requested())

@@ -77,7 +77,7 @@ public final class SeatJournal extends AsyncWriteJournal {
 
     private Map<String, Long> ends() {
       if (ends.isEmpty()) {
-        new SharedJournal(seat).ends().forEach(end -> ends.put(end.stream(), end.sequence()));
+        new SharedJournal(seat).readEnds().forEach(end -> ends.put(end.stream(), end.sequence()));
       }
       return ends;
     }
@@ -93,7 +93,7 @@ public final class SeatJournal extends AsyncWriteJournal {
   private final Executor thread = context().dispatcher();
 
   /** Starts the plugin, so that a takeover need not. It does not use the database. */
-  public static void load(ActorSystem<?> system) {
+  public static void startPlugin(ActorSystem<?> system) {
     Persistence.get(system).journalFor(PLUGIN, ConfigFactory.empty());
   }
 
@@ -104,12 +104,12 @@ public final class SeatJournal extends AsyncWriteJournal {
     return binding;
   }
 
-  private Binding binding(String id) {
+  private Binding requireBinding(String id) {
     return Optional.ofNullable(bindings.open().get(id.substring(id.lastIndexOf(SEPARATOR))))
         .orElseThrow(() -> new SeatLost(PublicText.of("its term has ended")));
   }
 
-  private static String stream(String id) {
+  private static String streamOf(String id) {
     return id.substring(0, id.lastIndexOf(SEPARATOR));
   }
 
@@ -117,20 +117,20 @@ public final class SeatJournal extends AsyncWriteJournal {
   @Override
   public Future<Iterable<Optional<Exception>>> doAsyncWriteMessages(Iterable<AtomicWrite> writes) {
     for (AtomicWrite write : writes) {
-      Binding binding = binding(write.persistenceId());
+      Binding binding = requireBinding(write.persistenceId());
       SharedJournal.insert(
           binding.seat,
           CollectionConverters.asJava(write.payload()).stream()
               .map(event -> ((HashLinked<?>) event.payload()).record())
               .toList());
-      binding.ends().put(stream(write.persistenceId()), write.highestSequenceNr());
+      binding.ends().put(streamOf(write.persistenceId()), write.highestSequenceNr());
     }
     return Futures.successful(List.of());
   }
 
   @Override
   public Future<Long> doAsyncReadHighestSequenceNr(String id, long from) {
-    return Futures.successful(binding(id).ends().getOrDefault(stream(id), 0L));
+    return Futures.successful(requireBinding(id).ends().getOrDefault(streamOf(id), 0L));
   }
 
   @Override
@@ -151,17 +151,17 @@ public final class SeatJournal extends AsyncWriteJournal {
   }
 
   private void replayPage(String id, long from, int size, Consumer<PersistentRepr> actor) {
-    HeldSeat seat = binding(id).seat;
-    List<StoredEntry> page = new SharedJournal(seat).page(stream(id), from, size);
+    HeldSeat seat = requireBinding(id).seat;
+    List<StoredEntry> page = new SharedJournal(seat).readPage(streamOf(id), from, size);
     if (page.stream().anyMatch(SharedJournal::isForged)) {
-      throw seat.loseToForgery("a record of the journal stream " + stream(id));
+      throw seat.closeOnForgery("a record of the journal stream " + streamOf(id));
     }
     for (int i = 0; i < size; i++) {
       long sequence = from + i;
       if (i >= page.size()
           || !(page.get(i) instanceof StoredEntry.Recorded row)
           || row.sequence() != sequence) {
-        throw JournalDamage.missing(stream(id), sequence);
+        throw JournalDamage.missing(streamOf(id), sequence);
       }
       byte[] bytes = row.record().canonical().toArray();
       Object event =

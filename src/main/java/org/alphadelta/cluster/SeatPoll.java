@@ -67,8 +67,8 @@ public record SeatPoll(
           FROM seat
           """;
 
-  static SeatPoll at(Connection open) throws SQLException {
-    return Sql.row(open, QUERY, SeatPoll::of);
+  static SeatPoll read(Connection open) throws SQLException {
+    return Sql.queryRow(open, QUERY, SeatPoll::of);
   }
 
   private static SeatPoll of(ResultSet row) throws SQLException {
@@ -80,7 +80,7 @@ public record SeatPoll(
             .lines()
             .flatMap(text -> StoredPosition.parse(text).stream())
             .toList();
-    List<String> signed = stored.stream().map(StoredPosition::line).toList();
+    List<String> signed = stored.stream().map(StoredPosition::formatLine).toList();
     if (Math.max(signed.size(), machines.size()) > RollbackDetector.MAX) {
       throw new SQLException(
           "it lists more than " + RollbackDetector.MAX + " machines or signing states");
@@ -98,7 +98,7 @@ public record SeatPoll(
         row.getString("server_id"),
         MachineRow.parse(row.getString("checked"), Checked.class),
         row.getBoolean("synchronous"),
-        Sql.printable(row.getString("offered")),
+        Sql.toPrintable(row.getString("offered")),
         row.getBoolean("seat_connected"),
         row.getInt("strikes"),
         machines);
@@ -109,16 +109,16 @@ public record SeatPoll(
     return checked.server().equals(server);
   }
 
-  Optional<MachineRow> machine(String name) {
+  Optional<MachineRow> findMachine(String name) {
     return machines.stream().filter(row -> row.name().equals(name)).findFirst();
   }
 
   Optional<MachineRow> holder() {
-    return machine(seat.holder());
+    return findMachine(seat.holder());
   }
 
   /** Returns, for each chain, the highest value that any machine has reported. */
-  Map<String, Long> highest(Function<MachineRow, Map<String, Long>> column) {
+  Map<String, Long> highestPerChain(Function<MachineRow, Map<String, Long>> column) {
     Map<String, Long> highest = new TreeMap<>();
     machines.forEach(
         row ->
@@ -127,7 +127,7 @@ public record SeatPoll(
   }
 
   /** Returns the other machines that have this node key and have not stopped cleanly. */
-  List<String> twins(String name, PublicKey nodeKey) {
+  List<String> othersWithNodeKey(String name, PublicKey nodeKey) {
     return machines.stream()
         .filter(row -> !row.name().equals(name) && !row.process().isEmpty())
         .filter(row -> row.nodeKey().equals(nodeKey.hex()))

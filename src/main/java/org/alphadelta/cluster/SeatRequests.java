@@ -22,9 +22,10 @@ public final class SeatRequests {
   /** Call this before the request. {@code target} is a machine or {@link SeatHandoff#ANY}. */
   public static void add(Database database, long epoch, String caller, String target)
       throws SQLException {
-    try (Connection open = database.watch()) {
+    try (Connection open = database.openSession()) {
       long now =
-          Sql.row(open, "SELECT extract(epoch FROM wall_clock())::bigint", row -> row.getLong(1));
+          Sql.queryRow(
+              open, "SELECT extract(epoch FROM wall_clock())::bigint", row -> row.getLong(1));
       Sql.execute(
           open,
           "INSERT INTO seat_request VALUES (?, ?, ?, ?, to_timestamp(?), ?) ON CONFLICT DO NOTHING",
@@ -41,16 +42,17 @@ public final class SeatRequests {
    * Journals the requests of earlier epochs, without waiting for the write. A row without a valid
    * MAC is only logged.
    */
-  public static void journal(
+  public static void moveToJournal(
       HeldSeat held, Function<List<AdminEvent>, CompletionStage<Boolean>> journal) {
     long epoch = held.seat().epoch();
     String query =
         "SELECT epoch, caller, machine, target, extract(epoch FROM asked_at)::bigint, mac"
             + " FROM seat_request WHERE epoch < ? ORDER BY epoch, asked_at";
     List<List<AdminEvent>> rows =
-        held.rows(
+        held.queryRows(
             query,
-            row -> isGenuine(row, held.macs()) ? events(row, held.seat()) : List.<AdminEvent>of(),
+            row ->
+                hasValidMac(row, held.macs()) ? toEvents(row, held.seat()) : List.<AdminEvent>of(),
             epoch);
     List<AdminEvent> events = rows.stream().flatMap(List::stream).toList();
     if (rows.contains(List.<AdminEvent>of())) {
@@ -69,7 +71,7 @@ public final class SeatRequests {
     }
   }
 
-  private static boolean isGenuine(ResultSet row, RowMacs macs) throws SQLException {
+  private static boolean hasValidMac(ResultSet row, RowMacs macs) throws SQLException {
     byte[] expected =
         macs.ofSeatRequest(
             row.getLong(1),
@@ -80,7 +82,7 @@ public final class SeatRequests {
     return RowMacs.matches(expected, row.getBytes(6));
   }
 
-  private static List<AdminEvent> events(ResultSet row, Seat now) throws SQLException {
+  private static List<AdminEvent> toEvents(ResultSet row, Seat now) throws SQLException {
     String target = row.getString(4);
     boolean isRelease = target.equals(SeatHandoff.ANY);
     var request =
@@ -95,6 +97,6 @@ public final class SeatRequests {
     // Freeing the seat takes one epoch, and taking it another.
     boolean isDone =
         now.epoch() == row.getLong(1) + 2 && (isRelease || target.equals(now.holder()));
-    return List.of(request, request.ended(isDone ? AdminEvent.ACCEPTED : AdminEvent.UNKNOWN));
+    return List.of(request, request.toOutcome(isDone ? AdminEvent.ACCEPTED : AdminEvent.UNKNOWN));
   }
 }

@@ -160,28 +160,28 @@ public final class SeatWatch {
    * @param synchronousFailover whether the operator has declared that failovers lose no commit
    * @param vacancy says why the seat is vacant in a poll, if it is; called once
    */
-  Seen look(
+  Seen pollAndDecide(
       MachineSession database,
       boolean synchronousFailover,
       Function<SeatPoll, Optional<String>> vacancy)
       throws SQLException {
-    SeatPoll look = check(database, synchronousFailover);
+    SeatPoll look = pollAndPauseOnRollback(database, synchronousFailover);
     Optional<String> free = vacancy.apply(look);
-    boolean vouched = witness.vouchesFor(look, database.process());
+    boolean vouched = witness.observeAndVouch(look, database.process());
     if (look.seat().doubt().exists()) {
       doubtedAt = free.isPresent() ? doubtedAt : clock.millis();
-      Call call = doubted(database, look);
+      Call call = reportAndPlanRecovery(database, look);
       return new Seen(look, free.map(any -> call));
     }
     if (!vouched) {
-      return new Seen(awaitWitness(database, look, free.isPresent()), Optional.empty());
+      return new Seen(pauseIfWitnessOverdue(database, look, free.isPresent()), Optional.empty());
     }
     if (remembered.filter(last -> !last.timeline().equals(look.now().timeline())).isPresent()) {
       log.accept("the database is now on timeline " + look.now().timeline());
     }
     sawAsynchronous = !look.synchronous();
     compared = look.server();
-    remember(look.now().withSigned(genuinePositions(look)), !look.offered().isEmpty());
+    saveObservation(look.now().withSigned(genuinePositions(look)), !look.offered().isEmpty());
     return new Seen(look, free.map(reason -> new Free(look, reason, look.strikes())));
   }
 
@@ -189,10 +189,11 @@ public final class SeatWatch {
    * Compares the database with this machine's files for a command, and reports the machine's
    * signatures if signing is paused. It writes no local file, so a node may be running.
    */
-  SeatPoll inspect(MachineSession database, boolean synchronousFailover) throws SQLException {
-    SeatPoll look = check(database, synchronousFailover);
+  SeatPoll detectRollbackAndReport(MachineSession database, boolean synchronousFailover)
+      throws SQLException {
+    SeatPoll look = pollAndPauseOnRollback(database, synchronousFailover);
     if (look.seat().doubt().exists()) {
-      report(database, look);
+      reportPositions(database, look);
     }
     return look;
   }
@@ -203,14 +204,14 @@ public final class SeatWatch {
    *
    * @throws SQLException also if the seat has changed since {@code look}
    */
-  SeatPoll pause(MachineSession database, SeatPoll look, String reason) throws SQLException {
+  SeatPoll pauseSigning(MachineSession database, SeatPoll look, String reason) throws SQLException {
     long epoch =
         remembered
             .filter(last -> !hasForgedEpoch(last, look))
             .map(RollbackDetector::epoch)
             .orElse(0L);
-    database.doubt(look.seat(), epoch, reason, machines());
-    SeatPoll paused = database.look();
+    database.markRolledBack(look.seat(), epoch, reason, knownMachines());
+    SeatPoll paused = database.pollSeat();
     if (paused.seat().doubt().since() <= look.seat().epoch()) {
       throw new SQLException("another machine has taken the seat in the meantime");
     }
@@ -218,42 +219,44 @@ public final class SeatWatch {
   }
 
   /** Polls the database, and pauses signing if it lacks data that this machine knows of. */
-  private SeatPoll check(MachineSession database, boolean synchronousFailover) throws SQLException {
-    SeatPoll look = database.look();
+  private SeatPoll pollAndPauseOnRollback(MachineSession database, boolean synchronousFailover)
+      throws SQLException {
+    SeatPoll look = database.pollSeat();
     if (look.seat().doubt().exists()) {
       return look;
     }
-    Optional<String> forgotten = forgotten(database, look, synchronousFailover);
+    Optional<String> forgotten = detectRollback(database, look, synchronousFailover);
     if (forgotten.isPresent()) {
-      return pause(database, look, forgotten.get());
+      return pauseSigning(database, look, forgotten.get());
     }
     return look;
   }
 
   /** Leaves the seat of an unchecked server to a witness, and pauses signing if none takes it. */
-  private SeatPoll awaitWitness(MachineSession database, SeatPoll look, boolean free)
+  private SeatPoll pauseIfWitnessOverdue(MachineSession database, SeatPoll look, boolean free)
       throws SQLException {
     if (!free || !unwitnessed.equals(look.server())) {
       unwitnessed = free ? look.server() : "";
       unwitnessedAt = clock.millis();
     }
     return clock.millis() - unwitnessedAt > WITNESS_FIRST.toMillis()
-        ? pause(database, look, UNWITNESSED)
+        ? pauseSigning(database, look, UNWITNESSED)
         : look;
   }
 
-  private Optional<String> forgotten(
+  private Optional<String> detectRollback(
       MachineSession database, SeatPoll look, boolean synchronousFailover) throws SQLException {
     Optional<String> since =
         rememberedSinceRecovery(look)
-            .flatMap(last -> last.forgotten(look.now(), synchronousFailover && !sawAsynchronous));
+            .flatMap(
+                last -> last.detectRollback(look.now(), synchronousFailover && !sawAsynchronous));
     if (since.isPresent() || compared.equals(look.server())) {
       return since;
     }
     // Read the local files first. They are written after the database, so they cannot be ahead of
     // a later poll.
-    List<String> signed = copies.signed();
-    return database.look().now().lacks(signed);
+    List<String> signed = copies.readSignedPositions();
+    return database.pollSeat().now().describeLostSignatures(signed);
   }
 
   private Optional<RollbackDetector> rememberedSinceRecovery(SeatPoll look) {
@@ -266,13 +269,13 @@ public final class SeatWatch {
    */
   private List<String> genuinePositions(SeatPoll look) {
     Map<String, String> before =
-        RollbackDetector.newest(
+        RollbackDetector.latestPositions(
             rememberedSinceRecovery(look).map(RollbackDetector::signed).stream().toList());
     List<String> lines = new ArrayList<>();
     for (StoredPosition row : look.stored()) {
       String file = row.file().name();
-      if (row.isGenuine(macs.get())) {
-        lines.add(row.line());
+      if (row.hasValidMac(macs.get())) {
+        lines.add(row.formatLine());
       } else if (before.containsKey(file)) {
         lines.add(file + " " + before.get(file));
       }
@@ -280,7 +283,7 @@ public final class SeatWatch {
     return lines;
   }
 
-  private void report(MachineSession database, SeatPoll look) throws SQLException {
+  private void reportPositions(MachineSession database, SeatPoll look) throws SQLException {
     Seat seat = look.seat();
     // Include the server, because a second rollback can reach the same epoch again.
     String which = seat.doubt().since() + " of " + look.server();
@@ -291,18 +294,20 @@ public final class SeatWatch {
     }
     // A newly created home must not report signatures under the name of the lost machine that it
     // replaces.
-    if (!reported && (remembered.isPresent() || !copies.signed().isEmpty())) {
-      reported = database.tell(seat.doubt().since(), copies.positions(), machines());
+    if (!reported && (remembered.isPresent() || !copies.readSignedPositions().isEmpty())) {
+      reported =
+          database.tryReportPositions(
+              seat.doubt().since(), copies.readAllPositions(), knownMachines());
     }
   }
 
-  private Call doubted(MachineSession database, SeatPoll look) throws SQLException {
+  private Call reportAndPlanRecovery(MachineSession database, SeatPoll look) throws SQLException {
     // A forged epoch would outlast the recovery, and pause signing again. The positions stay.
     remembered
         .filter(last -> hasForgedEpoch(last, look))
-        .ifPresent(last -> remember(last.withEpoch(look.seat().doubt().since()), false));
-    report(database, look);
-    return database.recollection().needs(name)
+        .ifPresent(last -> saveObservation(last.withEpoch(look.seat().doubt().since()), false));
+    reportPositions(database, look);
+    return database.readRecovery().hasWorkFor(name)
         ? new Remind(look, look.seat().doubt().reason(), doubtedAt)
         : new Doubted(look, doubtedAt);
   }
@@ -311,7 +316,7 @@ public final class SeatWatch {
     return LongMath.saturatedSubtract(last.epoch(), look.seat().epoch()) > MAX_LOST_EPOCHS;
   }
 
-  private List<String> machines() {
+  private List<String> knownMachines() {
     return Stream.concat(
             Stream.of(name),
             remembered.stream()
@@ -327,7 +332,7 @@ public final class SeatWatch {
    * record is saved to disk once a second, and immediately if the seat (the right to sign) has
    * changed hands.
    */
-  private void remember(RollbackDetector now, boolean isOffered) {
+  private void saveObservation(RollbackDetector now, boolean isOffered) {
     boolean isNews = remembered.filter(last -> last.epoch() == now.epoch()).isEmpty();
     // Nobody signs in the epoch of an offer, and the claim that follows must not wait for the disk.
     if (isNews ? !isOffered : clock.millis() - rememberedAt > REMEMBER_EVERY.toMillis()) {

@@ -59,11 +59,11 @@ record Sessions(ClusterSettings settings) {
    * Lets a session write the validator's files and journal under this seat. It also gets the name
    * by which other machines find and end it.
    */
-  static void prove(Connection session, Seat seat) throws SQLException {
+  static void bindToSeat(Connection session, Seat seat) throws SQLException {
     Sql.execute(
         session,
         "SELECT set_config('adn.seat', ?, false), set_config('application_name', ?, false)",
-        seat.claim(),
+        seat.fencingToken(),
         "adn seat " + seat.epoch());
   }
 
@@ -71,12 +71,12 @@ record Sessions(ClusterSettings settings) {
   Connection open() throws SQLException {
     Path password = settings.passwordFile();
     if (Files.exists(password) && !Files.isReadable(password)) {
-      throw DatabaseFailures.unsuitable(
+      throw DatabaseFailures.unsuitableError(
           "cannot read the database password from " + password + ". Check the file's permissions.");
     }
     Connection connection = DriverManager.getConnection(url(), properties());
     try {
-      requireDirect(connection);
+      requireNoPooler(connection);
       requireDurable(connection);
       requireSchema(connection);
       return connection;
@@ -108,10 +108,10 @@ record Sessions(ClusterSettings settings) {
   }
 
   /** Returns the login and TLS properties, including the password. */
-  Properties login() {
+  Properties loginProperties() {
     Properties all = new Properties();
     all.setProperty("user", settings.user());
-    password().ifPresent(password -> all.setProperty("password", password));
+    readPassword().ifPresent(password -> all.setProperty("password", password));
     all.setProperty("sslmode", settings.tls() ? "verify-full" : "disable");
     if (settings.tls()) {
       all.setProperty("sslrootcert", settings.authority().toString());
@@ -129,7 +129,7 @@ record Sessions(ClusterSettings settings) {
 
   /** Returns all connection properties for a node's session. */
   private Properties properties() {
-    Properties all = login();
+    Properties all = loginProperties();
     all.setProperty("socketTimeout", "5");
     all.setProperty("ApplicationName", "adn");
     all.setProperty(
@@ -144,7 +144,7 @@ record Sessions(ClusterSettings settings) {
   }
 
   /** Reads the file for each new session, so that a changed password needs no restart. */
-  private Optional<String> password() {
+  private Optional<String> readPassword() {
     try (var lines = Files.lines(settings.passwordFile())) {
       return lines.findFirst().map(String::strip).map(Secrets::register);
     } catch (IOException | UncheckedIOException e) {
@@ -153,10 +153,10 @@ record Sessions(ClusterSettings settings) {
   }
 
   /** Rejects a connection pooler, which could pass one client's session settings to another. */
-  private static void requireDirect(Connection connection) throws SQLException {
+  private static void requireNoPooler(Connection connection) throws SQLException {
     int own = connection.unwrap(PGConnection.class).getBackendPID();
-    if (Sql.row(connection, "SELECT pg_backend_pid()", row -> row.getInt(1)) != own) {
-      throw DatabaseFailures.unsuitable(
+    if (Sql.queryRow(connection, "SELECT pg_backend_pid()", row -> row.getInt(1)) != own) {
+      throw DatabaseFailures.unsuitableError(
           "The database address leads to a connection pooler. Connect directly to PostgreSQL.");
     }
   }
@@ -167,15 +167,15 @@ record Sessions(ClusterSettings settings) {
    * them earlier. A running machine keeps reconnecting until they are corrected.
    */
   private static void requireDurable(Connection connection) throws SQLException {
-    List<String> unsafe = Sql.texts(connection, UNSAFE);
+    List<String> unsafe = Sql.queryStrings(connection, UNSAFE);
     if (!unsafe.isEmpty()) {
       throw new SQLException(unsafe.getFirst(), DatabaseFailures.UNSAFE);
     }
   }
 
   /** Returns which privilege of those that signing needs the role lacks, as a sentence. */
-  static Optional<String> missingPrivilege(Connection connection) throws SQLException {
-    return Sql.texts(connection, MISSING_PRIVILEGE).stream().findFirst();
+  static Optional<String> findMissingPrivilege(Connection connection) throws SQLException {
+    return Sql.queryStrings(connection, MISSING_PRIVILEGE).stream().findFirst();
   }
 
   private void requireSchema(Connection connection) throws SQLException {
@@ -187,17 +187,17 @@ record Sessions(ClusterSettings settings) {
                     + " flyway_schema_history WHERE success")) {
       int found = row.next() ? row.getInt(1) : 0;
       if (found != Schema.VERSION) {
-        throw DatabaseFailures.otherSchema(settings, found);
+        throw DatabaseFailures.wrongSchemaError(settings, found);
       }
       if (row.getBoolean(2)) {
-        throw DatabaseFailures.unsuitable(
+        throw DatabaseFailures.unsuitableError(
             "role "
                 + settings.user()
                 + " may change the schema and could bypass the seat. Give the nodes a role that does not own the schema.");
       }
     } catch (SQLException e) {
       if ("42P01".equals(e.getSQLState())) {
-        throw DatabaseFailures.unsuitable(
+        throw DatabaseFailures.unsuitableError(
             "database "
                 + settings.database()
                 + " has no schema 'adn' that role "

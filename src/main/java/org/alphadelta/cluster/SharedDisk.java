@@ -39,7 +39,7 @@ public final class SharedDisk implements Disk {
    */
   static boolean isShared(HomeLayout home, Path path) {
     String name = String.valueOf(path.getFileName());
-    return !AtomicFile.isLeftover(name)
+    return !AtomicFile.isTemporaryName(name)
         && (path.startsWith(home.signing()) || path.startsWith(home.chains()) && name.equals(LOG));
   }
 
@@ -47,7 +47,7 @@ public final class SharedDisk implements Disk {
    * Returns the position of a signing state's last signature as sortable text, or empty for other
    * files.
    */
-  static Optional<String> position(Path path, DiskFile file) {
+  static Optional<String> readSignedPosition(Path path, DiskFile file) {
     if (!path.toString().endsWith(SIGN_STATE)) {
       return Optional.empty();
     }
@@ -57,16 +57,16 @@ public final class SharedDisk implements Disk {
   @Override
   public DiskFile open(Path file) {
     return isShared(home, file)
-        ? new SharedFile(file, local.open(file), change -> write(file, change))
+        ? new SharedFile(file, local.open(file), change -> writeToDatabase(file, change))
         : local.open(file);
   }
 
   /** Creates or replaces a shared file in the database. */
-  void replace(Path file, Bytes content, Optional<String> position) {
-    write(file, SharedStore.Change.whole(content, position));
+  void replaceInDatabase(Path file, Bytes content, Optional<String> position) {
+    writeToDatabase(file, SharedStore.Change.ofWholeFile(content, position));
   }
 
-  private void write(Path file, SharedStore.Change change) {
+  private void writeToDatabase(Path file, SharedStore.Change change) {
     FileKey key =
         FileKey.of(home, file)
             .orElseThrow(() -> new DiskFailure("write", file, "a cluster shares no such file"));
@@ -94,7 +94,7 @@ public final class SharedDisk implements Disk {
     if (isShared(home, to)) {
       Bytes content = local.read(from, LIMIT).orElseThrow();
       try (DiskFile written = local.open(from)) {
-        replace(to, content, position(to, written));
+        replaceInDatabase(to, content, readSignedPosition(to, written));
       }
     }
     local.rename(from, to);

@@ -81,8 +81,8 @@ final class SharedFile implements DiskFile {
     if (pending.isEmpty()) {
       return;
     }
-    Optional<String> signed = SharedDisk.position(path, this);
-    database.accept(new SharedStore.Change(size, signed, false, changed()));
+    Optional<String> signed = SharedDisk.readSignedPosition(path, this);
+    database.accept(new SharedStore.Change(size, signed, false, changedPieces()));
     pending.forEach(write -> local.write(write.position(), write.content()));
     pending.clear();
     // Sync the local copy too. After a database rollback, signatures and locks are recovered from
@@ -95,10 +95,10 @@ final class SharedFile implements DiskFile {
    * buffered writes change. If the file has grown by a new piece, the piece that used to be last is
    * also included.
    */
-  private SortedMap<Integer, Bytes> changed() {
+  private SortedMap<Integer, Bytes> changedPieces() {
     SortedMap<Integer, Bytes> blocks = new TreeMap<>();
-    int last = SharedStore.lastBlock(local.size());
-    if (last < SharedStore.lastBlock(size)) {
+    int last = SharedStore.lastPieceIndex(local.size());
+    if (last < SharedStore.lastPieceIndex(size)) {
       blocks.put(last, read((long) last * SharedStore.BLOCK, SharedStore.BLOCK));
     }
     for (Write write : pending) {

@@ -97,23 +97,25 @@ public final class SharedHome {
    * @throws SeatLost if a local file shows that the database has lost a signature; signing is then
    *     paused until recovery
    */
-  void copyHere() {
-    copyKnown().forEach(this::download);
+  void syncFromDatabase() {
+    syncKnownChains().forEach(this::download);
   }
 
   /**
    * Overwrites this machine's signing files with the versions in the database, like {@link
-   * #copyHere}. Returns false if this machine cannot sign yet because of an upgrade: it started
-   * directly on the new chains, but the validator still has to finish the old chains, whose blocks
-   * this machine lacks.
+   * #syncFromDatabase}. Returns false if this machine cannot sign yet because of an upgrade: it
+   * started directly on the new chains, but the validator still has to finish the old chains, whose
+   * blocks this machine lacks.
    */
-  public boolean copyUnlessTooLate() {
-    Map<FileKey, Bytes> unseen = copyKnown();
+  public boolean trySyncFromDatabase() {
+    Map<FileKey, Bytes> unseen = syncKnownChains();
     boolean tooLate =
         new ChainPointer(local, home)
             .read()
             .filter(
-                here -> unseen.keySet().stream().anyMatch(log -> copies.isBefore(log.name(), here)))
+                here ->
+                    unseen.keySet().stream()
+                        .anyMatch(log -> copies.isOfEarlierPair(log.name(), here)))
             .isPresent();
     if (!tooLate) {
       unseen.forEach(this::download);
@@ -129,26 +131,26 @@ public final class SharedHome {
    * @return the skipped logs that may still be needed, which excludes those of chains that the
    *     validator has left in an upgrade
    */
-  private Map<FileKey, Bytes> copyKnown() {
-    SortedMap<String, SharedStore.Entry> entries = store.entries();
-    for (Path copy : copies.signStates()) {
-      if (isAhead(copy, entries)) {
-        throw store.doubt(
+  private Map<FileKey, Bytes> syncKnownChains() {
+    SortedMap<String, SharedStore.Entry> entries = store.loadEntries();
+    for (Path copy : copies.listSignStates()) {
+      if (isAheadOfDatabase(copy, entries)) {
+        throw store.markRolledBack(
             RollbackDetector.CAUSE
-                + copies.name(copy)
+                + copies.databaseNameOf(copy)
                 + " holds a signature at "
-                + copies.record(copy).watermark()
+                + copies.readSignRecord(copy).watermark()
                 + " that the database lacks");
       }
     }
-    copies.all().stream()
-        .filter(copy -> !entries.containsKey(copies.name(copy)))
+    copies.listFiles().stream()
+        .filter(copy -> !entries.containsKey(copies.databaseNameOf(copy)))
         .forEach(this::upload);
-    Map<FileKey, Bytes> differing = differing();
-    for (Path copy : copies.signStates()) {
-      Bytes shared = differing.get(copies.key(copy));
+    Map<FileKey, Bytes> differing = readDifferingFiles();
+    for (Path copy : copies.listSignStates()) {
+      Bytes shared = differing.get(copies.keyOf(copy));
       if (shared != null && restoreTerminalMark(copy, shared)) {
-        differing = differing();
+        differing = readDifferingFiles();
       }
     }
     Map<FileKey, Bytes> unseen = new LinkedHashMap<>(differing);
@@ -159,18 +161,18 @@ public final class SharedHome {
     // left.
     unseen.keySet().removeIf(log -> copies.isOfLeftPair(log.name()));
     // Nor does it need those that the validator has only followed, which get no terminal mark.
-    unseen.values().removeIf(log -> height(log) == 0);
+    unseen.values().removeIf(log -> readSharedLogHeight(log) == 0);
     return unseen;
   }
 
   /** Returns the database's files that this machine lacks, or has with other content. */
-  private Map<FileKey, Bytes> differing() {
+  private Map<FileKey, Bytes> readDifferingFiles() {
     Map<String, Hash> hashes = new TreeMap<>();
-    for (Path copy : copies.all()) {
+    for (Path copy : copies.listFiles()) {
       try {
         local
             .read(copy, LIMIT)
-            .ifPresent(bytes -> hashes.put(copies.name(copy), Sha256.plain(bytes)));
+            .ifPresent(bytes -> hashes.put(copies.databaseNameOf(copy), Sha256.plain(bytes)));
       } catch (DiskFailure unreadable) {
         // The download replaces it.
       }
@@ -183,13 +185,13 @@ public final class SharedHome {
    * Returns whether it had.
    */
   private boolean restoreTerminalMark(Path signState, Bytes content) {
-    Optional<Long> mark = copies.record(signState).lastHeight();
+    Optional<Long> mark = copies.readSignRecord(signState).lastHeight();
     if (mark.isEmpty()) {
       return false;
     }
-    SignRecord shared = inspect(content, copies::record);
+    SignRecord shared = readViaTemporaryFile(content, copies::readSignRecord);
     if (shared.lastHeight().isEmpty()) {
-      FileSignState.overwrite(disk, home, shared.stoppedAfter(mark.get()));
+      FileSignState.overwrite(disk, home, shared.withTerminalMark(mark.get()));
     }
     return shared.lastHeight().isEmpty();
   }
@@ -198,12 +200,12 @@ public final class SharedHome {
     new AtomicFile(local, file.path(home)).replace(content);
   }
 
-  private boolean isAhead(Path signState, Map<String, SharedStore.Entry> entries) {
+  private boolean isAheadOfDatabase(Path signState, Map<String, SharedStore.Entry> entries) {
     String known =
-        Optional.ofNullable(entries.get(copies.name(signState)))
+        Optional.ofNullable(entries.get(copies.databaseNameOf(signState)))
             .flatMap(SharedStore.Entry::position)
             .orElse(PositionText.of(Position.NONE));
-    return copies.position(signState).orElseThrow().compareTo(known) > 0;
+    return copies.readPosition(signState).orElseThrow().compareTo(known) > 0;
   }
 
   /**
@@ -211,16 +213,16 @@ public final class SharedHome {
    * machine than in the database. Signing then resumes, unless another machine of the validator has
    * not reported yet or has still newer signatures.
    */
-  public void remind() throws IOException {
-    uploadLost();
-    SigningRecovery all = store.recollection();
-    if (all.isComplete() && all.isWhole()) {
+  public void restoreLostSignatures() throws IOException {
+    uploadLostSignStates();
+    SigningRecovery all = store.readRecovery();
+    if (all.hasEnoughReports() && all.hasAllReportedSignatures()) {
       if (!all.silent().isEmpty()) {
-        forbidSeen();
+        raiseWatermarksToSeen();
       }
-      trust();
+      finishRecovery();
     } else {
-      store.giveUp();
+      store.releaseSeat();
     }
   }
 
@@ -236,28 +238,28 @@ public final class SharedHome {
    */
   public Optional<ChainId> resumeWithSigner(Map<ChainId, PolkaCertificate> needed)
       throws IOException {
-    store.entries();
-    Map<FileKey, Bytes> differing = differing();
+    store.loadEntries();
+    Map<FileKey, Bytes> differing = readDifferingFiles();
     for (Path log : undecidedLogs(copies)) {
-      Bytes shared = differing.get(copies.key(log));
+      Bytes shared = differing.get(copies.keyOf(log));
       if (shared != null && isNewer(log, shared)) {
         upload(log);
       }
     }
-    uploadLost();
+    uploadLostSignStates();
     for (var lock : needed.entrySet()) {
-      Optional<Path> log = copies.log(lock.getKey());
-      if (log.isEmpty() || !covers(log.get(), lock.getValue())) {
-        store.giveUp();
+      Optional<Path> log = copies.findConsensusLog(lock.getKey());
+      if (log.isEmpty() || !logCoversLock(log.get(), lock.getValue())) {
+        store.releaseSeat();
         return Optional.of(lock.getKey());
       }
     }
-    trust();
+    finishRecovery();
     return Optional.empty();
   }
 
   /** Returns whether a consensus log has a locked block, or has gone on to a later height. */
-  private boolean covers(Path path, PolkaCertificate lock) throws IOException {
+  private boolean logCoversLock(Path path, PolkaCertificate lock) throws IOException {
     FileConsensusLog log = FileConsensusLog.open(local, path);
     try {
       ConsensusLog.Entries entries = log.entries();
@@ -275,7 +277,7 @@ public final class SharedHome {
   }
 
   /** Ends the pause. No term can journal its event before that has succeeded. */
-  private void trust() {
+  private void finishRecovery() {
     Seat.Doubt doubt = taken.doubt();
     new PendingEvents(disk, home)
         .add(
@@ -285,7 +287,7 @@ public final class SharedHome {
                 doubt.since(),
                 doubt.reason()),
             last -> last instanceof HomeEvent.Recovered same && same.epoch() == doubt.since());
-    store.trust();
+    store.finishRecovery();
   }
 
   /** Returns whether this machine has held the seat in a height whose block it has not stored. */
@@ -294,23 +296,25 @@ public final class SharedHome {
   }
 
   private static List<Path> undecidedLogs(LocalCopies copies) {
-    return copies.signStates().stream()
-        .map(copies::record)
+    return copies.listSignStates().stream()
+        .map(copies::readSignRecord)
         .filter(state -> state.lastHeight().isEmpty() && state.bar().isEmpty())
-        .flatMap(state -> copies.log(state.chain()).stream())
+        .flatMap(state -> copies.findConsensusLog(state.chain()).stream())
         .filter(
-            log -> recover(copies.disk(), log) > StoredBlocks.height(log.resolveSibling("blocks")))
+            log ->
+                repairLogAndReadHeight(copies.disk(), log)
+                    > StoredBlocks.readHeight(log.resolveSibling("blocks")))
         .toList();
   }
 
   /** Returns the height that a consensus log from the database has reached. */
-  private long height(Bytes shared) {
-    return inspect(shared, log -> recover(local, log));
+  private long readSharedLogHeight(Bytes shared) {
+    return readViaTemporaryFile(shared, log -> repairLogAndReadHeight(local, log));
   }
 
   /** Reads the database's version of a file, and leaves the local copy as it is. */
-  private <T> T inspect(Bytes shared, Function<Path, T> reader) {
-    Path copy = home.follower().records().resolve("database.log");
+  private <T> T readViaTemporaryFile(Bytes shared, Function<Path, T> reader) {
+    Path copy = home.machineLayout().records().resolve("database.log");
     AtomicFile file = new AtomicFile(local, copy);
     file.replace(shared);
     T found = reader.apply(copy);
@@ -319,7 +323,7 @@ public final class SharedHome {
   }
 
   private boolean isNewer(Path log, Bytes shared) {
-    long ahead = recover(local, log) - height(shared);
+    long ahead = repairLogAndReadHeight(local, log) - readSharedLogHeight(shared);
     return ahead > 0
         || (ahead == 0 && local.read(log, LIMIT).orElseThrow().length() > shared.length());
   }
@@ -332,15 +336,15 @@ public final class SharedHome {
    * <p>A signature also counts as newer than a watermark that recovery has raised to the same
    * position. The watermark stays where it is, and consensus sends the signature again unchanged.
    */
-  private void uploadLost() {
-    SortedMap<String, SharedStore.Entry> entries = store.entries();
-    for (Path copy : copies.signStates()) {
-      if (isAhead(copy, entries)) {
-        copies.log(copies.record(copy).chain()).ifPresent(this::upload);
+  private void uploadLostSignStates() {
+    SortedMap<String, SharedStore.Entry> entries = store.loadEntries();
+    for (Path copy : copies.listSignStates()) {
+      if (isAheadOfDatabase(copy, entries)) {
+        copies.findConsensusLog(copies.readSignRecord(copy).chain()).ifPresent(this::upload);
         upload(copy);
       }
     }
-    copyHere();
+    syncFromDatabase();
   }
 
   /**
@@ -349,34 +353,39 @@ public final class SharedHome {
    * the database. It also forbids signing up to the height of this machine's newest stored block.
    * Both limits apply even if the operator has confirmed that nothing was lost.
    */
-  private void forbidSeen() throws IOException {
-    Map<String, String> seen = RollbackDetector.newest(List.of(RollbackDetector.seen(local, home)));
-    for (Path copy : copies.signStates()) {
-      SignRecord record = copies.record(copy);
-      raise(
+  private void raiseWatermarksToSeen() throws IOException {
+    Map<String, String> seen =
+        RollbackDetector.latestPositions(List.of(RollbackDetector.readSeenPositions(local, home)));
+    for (Path copy : copies.listSignStates()) {
+      SignRecord record = copies.readSignRecord(copy);
+      raiseWatermark(
           record.chain(),
           record.validator(),
-          PositionText.parse(seen.getOrDefault(copies.name(copy), PositionText.of(Position.NONE))));
+          PositionText.parse(
+              seen.getOrDefault(copies.databaseNameOf(copy), PositionText.of(Position.NONE))));
       long stored =
           copies
-              .log(record.chain())
-              .map(log -> StoredBlocks.height(log.resolveSibling("blocks")))
+              .findConsensusLog(record.chain())
+              .map(log -> StoredBlocks.readHeight(log.resolveSibling("blocks")))
               .orElse(0L);
       if (stored > 0) {
-        raise(record.chain(), record.validator(), endOf(stored));
+        raiseWatermark(record.chain(), record.validator(), lastPositionAt(stored));
       }
     }
   }
 
-  private static Position endOf(long height) {
+  private static Position lastPositionAt(long height) {
     return new Position(height, Integer.MAX_VALUE, SigningStep.PRECOMMIT);
   }
 
-  private void raise(ChainId chain, ValidatorId validator, Position end) throws IOException {
+  private void raiseWatermark(ChainId chain, ValidatorId validator, Position end)
+      throws IOException {
     FileSignState state = new FileSignState(disk, home, chain, validator);
     try {
 
-      state.change(record -> end.compareTo(record.watermark()) > 0 ? record.raisedTo(end) : record);
+      state.update(
+          record ->
+              end.compareTo(record.watermark()) > 0 ? record.withRaisedWatermark(end) : record);
     } finally {
       state.close();
     }
@@ -394,19 +403,19 @@ public final class SharedHome {
   }
 
   boolean hasBlocks(Map<ChainId, Long> open, boolean withShared) {
-    for (Path copy : copies.signStates()) {
-      SignRecord signed = copies.record(copy);
-      Optional<Path> log = copies.log(signed.chain());
+    for (Path copy : copies.listSignStates()) {
+      SignRecord signed = copies.readSignRecord(copy);
+      Optional<Path> log = copies.findConsensusLog(signed.chain());
       if (log.isEmpty() || isDropped(signed.chain())) {
         continue;
       }
       long needed =
           Math.max(
-                  recover(new ReadOnlyDisk(), log.get()),
+                  repairLogAndReadHeight(new ReadOnlyDisk(), log.get()),
                   signed.last().isPresent() ? signed.watermark().height() : 0)
               - 1;
       if (needed > 0
-          && !reaches(signed, log.get().resolveSibling("blocks"), needed, open, withShared)) {
+          && !hasBlocksUpTo(signed, log.get().resolveSibling("blocks"), needed, open, withShared)) {
         return false;
       }
     }
@@ -414,7 +423,7 @@ public final class SharedHome {
   }
 
   private boolean isDropped(ChainId chain) {
-    return ChainDirectory.dropped(local, home).stream()
+    return ChainDirectory.readDroppedPairs(local, home).stream()
         .anyMatch(pair -> pair.chain(chain.kind()).equals(chain));
   }
 
@@ -422,7 +431,7 @@ public final class SharedHome {
    * Returns the height that a consensus log has reached. Opening the log also removes a partial
    * write that a crash left at its end.
    */
-  private static long recover(Disk local, Path path) {
+  private static long repairLogAndReadHeight(Disk local, Path path) {
     try {
       FileConsensusLog log = FileConsensusLog.open(local, path);
       log.close();
@@ -433,12 +442,12 @@ public final class SharedHome {
   }
 
   /** It is safe to call this while a node has the block store open. */
-  private boolean reaches(
+  private boolean hasBlocksUpTo(
       SignRecord signed, Path blocks, long needed, Map<ChainId, Long> open, boolean withShared) {
     try {
       long here =
           Optional.ofNullable(open.get(signed.chain()))
-              .orElseGet(() -> StoredBlocks.height(blocks));
+              .orElseGet(() -> StoredBlocks.readHeight(blocks));
       return here >= needed
           || (withShared && store.hasBlocks(signed.chain(), here, needed))
           || (signed.lastHeight().isPresent()
@@ -457,14 +466,14 @@ public final class SharedHome {
    * would find blocks without a signing state, conclude that the signing state was lost, and refuse
    * to start. Call this only while no node is running on this machine.
    */
-  public void putFollowedAside(ValidatorId validator) {
+  public void quarantineUnsignedPairs(ValidatorId validator) {
     for (GenesisSummary known : GenesisFiles.read(new ReadOnlyDisk(), home).pairs()) {
       boolean signs =
           Stream.of(ChainKind.values())
               .map(kind -> home.signState(known.pair().chain(kind), validator))
               .allMatch(local::exists);
-      if (!signs || isOnlyForbidden(known, validator)) {
-        new Quarantine(local, home).take(home.pair(known.pair()));
+      if (!signs || isUpgradeRolledBack(known, validator)) {
+        new Quarantine(local, home).moveIn(home.pair(known.pair()));
       }
     }
   }
@@ -475,16 +484,16 @@ public final class SharedHome {
    * governor. The signs are that its signature of the genesis is missing, and that its signing
    * state holds no signature, only a limit that rollback recovery set.
    */
-  private boolean isOnlyForbidden(GenesisSummary known, ValidatorId validator) {
+  private boolean isUpgradeRolledBack(GenesisSummary known, ValidatorId validator) {
     GenesisPairId pair = known.pair();
     return Stream.concat(
-                Stream.of(validator.firstKey()), home.validatorKeyFiles().publicKeys().stream())
+                Stream.of(validator.firstKey()), home.validatorKeyFiles().readPublicKeys().stream())
             .filter(known.committee().keys(Role.GOVERNOR)::contains)
             .anyMatch(
                 key ->
                     !local.exists(
                         home.attestation(pair.network().number(), pair.generation(), key)))
-        && copies.record(home.signState(pair.chain(ChainKind.ALPHA), validator)).isRaised();
+        && copies.readSignRecord(home.signState(pair.chain(ChainKind.ALPHA), validator)).isRaised();
   }
 
   /**
@@ -493,10 +502,11 @@ public final class SharedHome {
    * that can be rebuilt from stored parameter files counts as present.
    */
   public boolean hasGenesis(ValidatorId validator) {
-    for (UpgradeCertificate upgrade : new CertificateStore(local, home).all()) {
+    for (UpgradeCertificate upgrade : new CertificateStore(local, home).readAll()) {
       GenesisPairId pair = UpgradeCertificates.successor(upgrade.terms());
       Path signState = home.signState(pair.chain(ChainKind.ALPHA), validator);
-      boolean needed = local.exists(signState) && copies.record(signState).lastHeight().isEmpty();
+      boolean needed =
+          local.exists(signState) && copies.readSignRecord(signState).lastHeight().isEmpty();
       if (needed
           && new ChainPointer(local, home).read().filter(here -> here.isLaterThan(pair)).isEmpty()
           && !local.exists(home.genesis(pair))
@@ -511,20 +521,20 @@ public final class SharedHome {
    * Uploads this machine's signing states, consensus logs and certificates to the database. This is
    * used when a single-machine validator becomes a clustered validator.
    */
-  void copyThere() {
-    store.entries();
-    copies.all().forEach(this::upload);
+  void uploadAll() {
+    store.loadEntries();
+    copies.listFiles().forEach(this::upload);
   }
 
   /**
    * Leaves the event of a move into the cluster only in the database, so that it commits with it.
    */
-  void noteArrival(String machine) {
+  void recordMoveIntoCluster(String machine) {
     var moved =
         new HomeEvent.Moved(Instant.now().toEpochMilli(), HomeEvent.Moved.INTO_CLUSTER, machine);
-    disk.replace(
+    disk.replaceInDatabase(
         home.pendingEvents(),
-        new PendingEvents(local, home).with(moved, last -> false),
+        new PendingEvents(local, home).contentWith(moved, last -> false),
         Optional.empty());
   }
 
@@ -534,21 +544,24 @@ public final class SharedHome {
    */
   private void upload(Path file) {
     if (file.endsWith(SharedDisk.LOG)) {
-      recover(local, file);
+      repairLogAndReadHeight(local, file);
     }
-    disk.replace(file, local.read(file, LIMIT).orElseThrow(), copies.position(file));
+    disk.replaceInDatabase(file, local.read(file, LIMIT).orElseThrow(), copies.readPosition(file));
   }
 
   /**
-   * Applies {@link SigningOrigin#recover} to the database. Signing stays paused. The logs of barred
-   * chains are emptied, or a machine would wait for old blocks that no peer may have.
+   * Applies {@link SigningOrigin#applyRecovery} to the database. Signing stays paused. The logs of
+   * barred chains are emptied, or a machine would wait for old blocks that no peer may have.
    */
-  void recover(ValidatorId validator, Recovery recovery) {
-    uploadLost();
-    new SigningOrigin(disk, home, validator).recover(recovery);
-    store.entries().keySet().stream()
+  void applyRecovery(ValidatorId validator, Recovery recovery) {
+    uploadLostSignStates();
+    new SigningOrigin(disk, home, validator).applyRecovery(recovery);
+    store.loadEntries().keySet().stream()
         .filter(copies::isBarredLog)
         .flatMap(name -> FileKey.parse(name).stream())
-        .forEach(log -> disk.replace(log.path(home), FileConsensusLog.blank(), Optional.empty()));
+        .forEach(
+            log ->
+                disk.replaceInDatabase(
+                    log.path(home), FileConsensusLog.emptyLogBytes(), Optional.empty()));
   }
 }

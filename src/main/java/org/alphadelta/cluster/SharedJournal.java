@@ -45,7 +45,7 @@ public final class SharedJournal implements RecordSource {
 
   /** Runs queries, and reports a failure in the way that its user needs. */
   interface Session {
-    <T> List<T> rows(String sql, Sql.Row<T> read, Object... values);
+    <T> List<T> queryRows(String sql, Sql.Row<T> read, Object... values);
   }
 
   /**
@@ -59,7 +59,7 @@ public final class SharedJournal implements RecordSource {
   private final RowMacs macs;
 
   public SharedJournal(HeldSeat seat) {
-    this(seat::rows, seat.macs());
+    this(seat::queryRows, seat.macs());
   }
 
   SharedJournal(Session session, RowMacs macs) {
@@ -69,20 +69,20 @@ public final class SharedJournal implements RecordSource {
 
   @Override
   public List<String> streams() {
-    return ends().stream().map(End::stream).toList();
+    return readEnds().stream().map(End::stream).toList();
   }
 
   @Override
   public List<String> allStreams() {
-    return Stream.concat(ends().stream(), machineEnds().stream())
+    return Stream.concat(readEnds().stream(), readMachineEnds().stream())
         .map(End::stream)
         .sorted()
         .toList();
   }
 
   @Override
-  public long last(String stream) {
-    return (Streams.isOfMachine(stream) ? machineEnds() : ends())
+  public long readLastSequence(String stream) {
+    return (Streams.isOfMachine(stream) ? readMachineEnds() : readEnds())
         .stream()
             .filter(end -> end.stream().equals(stream))
             .mapToLong(End::sequence)
@@ -90,18 +90,18 @@ public final class SharedJournal implements RecordSource {
             .orElse(0);
   }
 
-  List<End> ends() {
-    return endsOf("SELECT persistence_id, 0, sequence_number, xmin FROM event_journal", false);
+  List<End> readEnds() {
+    return queryEnds("SELECT persistence_id, 0, sequence_number, xmin FROM event_journal", false);
   }
 
-  List<End> machineEnds() {
-    return endsOf("SELECT stream, history, sequence, xmin FROM machine_journal", true);
+  List<End> readMachineEnds() {
+    return queryEnds("SELECT stream, history, sequence, xmin FROM machine_journal", true);
   }
 
   /** Leaves out the ends that no machine can have written, whose streams are never read. */
-  private List<End> endsOf(String entries, boolean ofMachines) {
+  private List<End> queryEnds(String entries, boolean ofMachines) {
     return session
-        .rows(
+        .queryRows(
             ENDS.replace("%s", entries),
             row -> new End(row.getString(1), row.getInt(2), row.getLong(3), row.getString(4)))
         .stream()
@@ -115,9 +115,9 @@ public final class SharedJournal implements RecordSource {
     long next = from;
     List<StoredEntry> page;
     do {
-      page = page(stream, next, PAGE);
+      page = readPage(stream, next, PAGE);
       for (StoredEntry entry : page) {
-        if (!visitor.take(entry)) {
+        if (!visitor.visit(entry)) {
           return;
         }
         next = entry.sequence() + 1;
@@ -126,31 +126,31 @@ public final class SharedJournal implements RecordSource {
   }
 
   @Override
-  public List<StoredEntry> page(String stream, long from, int limit) {
+  public List<StoredEntry> readPage(String stream, long from, int limit) {
     if (Streams.isOfMachine(stream)) {
-      return session.rows(
+      return session.queryRows(
           "SELECT history, sequence, record, mac FROM machine_journal WHERE stream = ? AND sequence >= ?"
               + " AND history = (SELECT max(history) FROM machine_journal WHERE stream = ?)"
               + " ORDER BY sequence LIMIT ?",
-          row -> entry(stream, row),
+          row -> verifyAndDecodeRow(stream, row),
           stream,
           from,
           stream,
           limit);
     }
-    return session.rows(
+    return session.queryRows(
         "SELECT 0, sequence_number, event_payload, mac"
             + " FROM event_journal WHERE persistence_id = ? AND sequence_number >= ?"
             + " ORDER BY sequence_number LIMIT ?",
-        row -> entry(stream, row),
+        row -> verifyAndDecodeRow(stream, row),
         stream,
         from,
         limit);
   }
 
   /** Adds records to the copy of a machine's own stream. Repeating the call does no harm. */
-  void append(String stream, int history, List<JournalRecord> records) {
-    session.rows(
+  void appendToMachineStream(String stream, int history, List<JournalRecord> records) {
+    session.queryRows(
         "INSERT INTO machine_journal SELECT ?, ?, * FROM unnest(?, ?, ?)"
             + " ON CONFLICT (stream, history, sequence) DO NOTHING RETURNING sequence",
         row -> row.getLong(1),
@@ -168,7 +168,7 @@ public final class SharedJournal implements RecordSource {
    *
    * @throws SeatLost if a record has no valid MAC
    */
-  static void requireGenuine(HeldSeat seat) {
+  static void requireValidMacs(HeldSeat seat) {
     SharedJournal journal = new SharedJournal(seat);
     for (String stream : journal.streams()) {
       journal.read(
@@ -176,7 +176,7 @@ public final class SharedJournal implements RecordSource {
           1,
           entry -> {
             if (isForged(entry)) {
-              throw seat.loseToForgery("the journal event " + stream + ":" + entry.sequence());
+              throw seat.closeOnForgery("the journal event " + stream + ":" + entry.sequence());
             }
             return true;
           });
@@ -189,9 +189,9 @@ public final class SharedJournal implements RecordSource {
   }
 
   /** This is the only way from a row to a record. The MAC is checked before anything is decoded. */
-  private StoredEntry entry(String stream, ResultSet row) throws SQLException {
+  private StoredEntry verifyAndDecodeRow(String stream, ResultSet row) throws SQLException {
     long sequence = row.getLong(2);
-    Bytes payload = Sql.bytes(row, 3);
+    Bytes payload = Sql.readBytes(row, 3);
     if (!RowMacs.matches(
         macs.ofRecord(stream, row.getInt(1), sequence, payload), row.getBytes(4))) {
       return new StoredEntry.Unreadable(sequence, FORGED);
@@ -207,7 +207,7 @@ public final class SharedJournal implements RecordSource {
    * Copies a node's local journal into the database, when a single-machine validator becomes a
    * clustered validator. Records are inserted in batches of {@link #PAGE}.
    */
-  static void copy(RecordSource source, HeldSeat seat) {
+  static void copyIntoDatabase(RecordSource source, HeldSeat seat) {
     for (String stream : source.streams()) {
       List<JournalRecord> page = new ArrayList<>();
       source.read(
@@ -233,7 +233,7 @@ public final class SharedJournal implements RecordSource {
     seat.run(
         session -> {
           try {
-            return Sql.write(
+            return Sql.executeReplicated(
                 session,
                 INSERT,
                 seat.seat().holder(),

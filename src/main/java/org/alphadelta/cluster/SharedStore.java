@@ -45,7 +45,7 @@ final class SharedStore implements SharedBlocks {
   record Change(
       long size, Optional<String> position, boolean whole, SortedMap<Integer, Bytes> blocks) {
     /** Returns a change that replaces the entire file. */
-    static Change whole(Bytes content, Optional<String> position) {
+    static Change ofWholeFile(Bytes content, Optional<String> position) {
       SortedMap<Integer, Bytes> blocks = new TreeMap<>();
       for (int at = 0; at < content.length(); at += BLOCK) {
         blocks.put(at / BLOCK, content.slice(at, Math.min(content.length(), at + BLOCK)));
@@ -58,7 +58,7 @@ final class SharedStore implements SharedBlocks {
    * Files are stored in the database in pieces of {@link #BLOCK} bytes. Returns the index of the
    * last piece of a file with this size.
    */
-  static int lastBlock(long size) {
+  static int lastPieceIndex(long size) {
     return Math.toIntExact(Math.max(0, size - 1) / BLOCK);
   }
 
@@ -89,17 +89,17 @@ final class SharedStore implements SharedBlocks {
       return new Row(
           String.valueOf(row.getString(1)),
           Optional.ofNullable(row.getString(2)),
-          Sql.bytes(row, 3),
-          Sql.bytes(row, 4));
+          Sql.readBytes(row, 3),
+          Sql.readBytes(row, 4));
     }
 
-    private boolean isGenuine(RowMacs macs, FileKey key, List<Bytes> pieceHashes) {
+    private boolean hasValidMac(RowMacs macs, FileKey key, List<Bytes> pieceHashes) {
       return RowMacs.matches(macs.ofFile(key, position, pieceHashes), mac.toArray());
     }
   }
 
   /**
-   * The result of {@link #survey}.
+   * The result of {@link #checkFileMacs}.
    *
    * @param forged a sentence about the first file without a valid MAC
    * @param stray a sentence about the first row whose name is no {@link FileKey}
@@ -123,10 +123,10 @@ final class SharedStore implements SharedBlocks {
    * Lists every shared file by name, and remembers each file's version. A later write fails if the
    * file no longer has the expected version.
    */
-  synchronized SortedMap<String, Entry> entries() {
+  synchronized SortedMap<String, Entry> loadEntries() {
     record Stored(String name, long version, Entry entry) {}
     List<Stored> files =
-        seat.rows(
+        seat.queryRows(
             "SELECT name, version, position FROM file",
             row ->
                 new Stored(
@@ -155,12 +155,12 @@ final class SharedStore implements SharedBlocks {
    */
   Map<FileKey, Bytes> readDiffering(Map<String, Hash> copies) {
     Map<FileKey, Bytes> files = new TreeMap<>(Comparator.comparing(FileKey::name));
-    for (Row row : differingRows(copies)) {
+    for (Row row : readDifferingRows(copies)) {
       FileKey.parse(row.name())
           .ifPresent(
               key -> {
-                if (!row.isGenuine(seat.macs(), key, hashPieces(row.content()))) {
-                  throw seat.loseToForgery("the database's file " + key.name());
+                if (!row.hasValidMac(seat.macs(), key, hashPieces(row.content()))) {
+                  throw seat.closeOnForgery("the database's file " + key.name());
                 }
                 files.put(key, row.content());
               });
@@ -168,8 +168,8 @@ final class SharedStore implements SharedBlocks {
     return files;
   }
 
-  private List<Row> differingRows(Map<String, Hash> copies) {
-    return seat.rows(
+  private List<Row> readDifferingRows(Map<String, Hash> copies) {
+    return seat.queryRows(
         DIFFERING,
         Row::of,
         copies.keySet().toArray(String[]::new),
@@ -180,17 +180,17 @@ final class SharedStore implements SharedBlocks {
    * Looks for the rows that {@link #readDiffering} would refuse or skip, so that the operator
    * learns of them before a takeover. It believes the server's hashes, so it only warns.
    */
-  static Survey survey(SharedJournal.Session session, RowMacs macs) {
+  static Survey checkFileMacs(SharedJournal.Session session, RowMacs macs) {
     boolean hasGenuine = false;
     Optional<String> forged = Optional.empty();
     Optional<String> stray = Optional.empty();
-    for (Row row : session.rows(PIECE_HASHES, Row::of)) {
+    for (Row row : session.queryRows(PIECE_HASHES, Row::of)) {
       Optional<FileKey> key = FileKey.parse(row.name());
-      String subject = "the database's file " + Sql.printable(row.name());
+      String subject = "the database's file " + Sql.toPrintable(row.name());
       if (key.isEmpty()) {
         stray =
             stray.or(() -> Optional.of(subject + " is none that a cluster shares, and is ignored"));
-      } else if (row.isGenuine(macs, key.get(), split(row.content(), Hash.LENGTH))) {
+      } else if (row.hasValidMac(macs, key.get(), split(row.content(), Hash.LENGTH))) {
         hasGenuine = true;
       } else {
         forged = forged.or(() -> Optional.of(subject + " " + RowMacs.FAILS));
@@ -202,7 +202,7 @@ final class SharedStore implements SharedBlocks {
   /** Gives each file without a MAC one for its present content. Returns their number. */
   int addMissingMacs() {
     int count = 0;
-    for (Row row : differingRows(Map.of())) {
+    for (Row row : readDifferingRows(Map.of())) {
       Optional<FileKey> key = FileKey.parse(row.name()).filter(any -> row.mac().length() == 0);
       if (key.isPresent()) {
         byte[] mac = seat.macs().ofFile(key.get(), row.position(), hashPieces(row.content()));
@@ -230,13 +230,14 @@ final class SharedStore implements SharedBlocks {
   }
 
   /** Returns the MAC that a file has after a change. No byte of it comes from the database. */
-  private byte[] macAfter(FileKey key, Change change, Supplier<Bytes> before) {
+  private byte[] updateMac(FileKey key, Change change, Supplier<Bytes> before) {
     if (change.whole()) {
       pieceHashes.put(key, new ArrayList<>(hashPieces(Bytes.EMPTY)));
     }
     List<Bytes> hashes =
         pieceHashes.computeIfAbsent(key, any -> new ArrayList<>(hashPieces(before.get())));
-    hashes.addAll(Collections.nCopies(lastBlock(change.size()) + 1 - hashes.size(), Bytes.EMPTY));
+    hashes.addAll(
+        Collections.nCopies(lastPieceIndex(change.size()) + 1 - hashes.size(), Bytes.EMPTY));
     change.blocks().forEach((number, piece) -> hashes.set(number, hash(piece)));
     return seat.macs().ofFile(key, change.position(), hashes);
   }
@@ -249,9 +250,9 @@ final class SharedStore implements SharedBlocks {
    */
   synchronized void write(FileKey key, Change change, Supplier<Bytes> before) {
     String name = key.name();
-    byte[] mac = macAfter(key, change, before);
+    byte[] mac = updateMac(key, change, before);
     long seen = versions.getOrDefault(name, 0L);
-    int last = lastBlock(change.size());
+    int last = lastPieceIndex(change.size());
     SortedMap<Integer, Bytes> others = change.blocks().headMap(last);
     Optional<Bytes> end = Optional.ofNullable(change.blocks().get(last));
     boolean oneRow = seen > 0 && !change.whole() && others.isEmpty();
@@ -277,12 +278,13 @@ final class SharedStore implements SharedBlocks {
                           "bytea",
                           others.values().stream().map(Bytes::toArray).toArray(byte[][]::new)));
                 }
-                return version(write, name, seen);
+                return executeVersionedWrite(write, name, seen);
               }
             }));
   }
 
-  private static long version(PreparedStatement write, String name, long seen) throws SQLException {
+  private static long executeVersionedWrite(PreparedStatement write, String name, long seen)
+      throws SQLException {
     try (ResultSet row = write.executeQuery()) {
       Replication.requireConfirmed(write.getWarnings());
       if (!row.next()) {
@@ -294,7 +296,7 @@ final class SharedStore implements SharedBlocks {
 
   @Override
   public void share(ChainId chain, BlockBatch batch) {
-    List<CommittedBlock> blocks = batch.committed();
+    List<CommittedBlock> blocks = batch.toCommittedBlocks();
     String rows = String.join(", ", Collections.nCopies(blocks.size(), "(?, ?, ?)"));
     String sql = "INSERT INTO decided VALUES " + rows + " ON CONFLICT DO NOTHING";
     Object[] values =
@@ -304,15 +306,15 @@ final class SharedStore implements SharedBlocks {
                     Stream.<Object>of(
                         chain.genesis().hex(), one.block().height(), one.canonical().toArray()))
             .toArray();
-    seat.run(session -> Sql.write(session, sql, values));
+    seat.run(session -> Sql.executeReplicated(session, sql, values));
   }
 
   @Override
   public Optional<CommittedBlock> block(ChainId chain, long height) {
     return seat
-        .rows(
+        .queryRows(
             "SELECT content FROM decided WHERE chain = ? AND height = ?",
-            row -> CommittedBlock.CODEC.decode(Sql.bytes(row, 1)).toOptional(),
+            row -> CommittedBlock.CODEC.decode(Sql.readBytes(row, 1)).toOptional(),
             chain.genesis().hex(),
             height)
         .stream()
@@ -327,32 +329,32 @@ final class SharedStore implements SharedBlocks {
   boolean hasBlocks(ChainId chain, long above, long upTo) {
     String query = "SELECT count(*) FROM decided WHERE chain = ? AND height > ? AND height <= ?";
     long stored =
-        seat.rows(query, row -> row.getLong(1), chain.genesis().hex(), above, upTo).getFirst();
+        seat.queryRows(query, row -> row.getLong(1), chain.genesis().hex(), above, upTo).getFirst();
     return stored == upTo - above;
   }
 
-  SigningRecovery recollection() {
-    return seat.run(SigningRecovery::of);
+  SigningRecovery readRecovery() {
+    return seat.run(SigningRecovery::read);
   }
 
   /** Releases the seat (the right to sign). This store cannot be used afterwards. */
-  void giveUp() {
-    seat.giveUp();
+  void releaseSeat() {
+    seat.release();
   }
 
   /**
    * Records that the database was rolled back, which pauses signing on all machines, and releases
    * the seat (the right to sign). Returns the exception to throw.
    */
-  SeatLost doubt(String reason) {
-    return seat.doubt(reason);
+  SeatLost markRolledBack(String reason) {
+    return seat.markRolledBack(reason);
   }
 
   /**
    * Records that recovery from a database rollback is complete, and releases the seat (the right to
    * sign).
    */
-  void trust() {
-    seat.trust();
+  void finishRecovery() {
+    seat.finishRecovery();
   }
 }

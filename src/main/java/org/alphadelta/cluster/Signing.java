@@ -39,15 +39,16 @@ public record Signing(
   private static final String OBSTACLES =
       "SELECT name, obstacle FROM machine, seat WHERE obstacle <> '' AND holder IN (name, '') ORDER BY name";
 
-  static Signing of(Connection open, Heartbeats heartbeats) throws SQLException {
+  static Signing read(Connection open, Heartbeats heartbeats) throws SQLException {
     Stream<String> reported =
-        Sql.rows(open, OBSTACLES, row -> Map.entry(row.getString(1), row.getString(2))).stream()
-            .filter(one -> heartbeats.runs(one.getKey()))
-            .map(one -> Sql.printable(one.getKey() + " " + one.getValue()));
+        Sql.queryRows(open, OBSTACLES, row -> Map.entry(row.getString(1), row.getString(2)))
+            .stream()
+            .filter(one -> heartbeats.mayBeRunning(one.getKey()))
+            .map(one -> Sql.toPrintable(one.getKey() + " " + one.getValue()));
     String obstacles =
-        Stream.concat(reported, Sessions.missingPrivilege(open).stream())
+        Stream.concat(reported, Sessions.findMissingPrivilege(open).stream())
             .collect(Collectors.joining("; "));
-    return Sql.row(
+    return Sql.queryRow(
         open,
         QUERY,
         row ->
@@ -60,7 +61,7 @@ public record Signing(
   }
 
   /** Returns a sentence if a signature is overdue. The first one is due after one interval. */
-  Optional<String> overdue() {
+  Optional<String> describeOverdue() {
     if (secondsAgo.isEmpty()) {
       return heldSeconds < intervalSeconds
           ? Optional.empty()

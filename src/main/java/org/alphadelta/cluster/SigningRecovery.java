@@ -29,8 +29,8 @@ public record SigningRecovery(
     silent = List.copyOf(silent);
   }
 
-  static SigningRecovery of(Connection open) throws SQLException {
-    SeatPoll now = SeatPoll.at(open);
+  static SigningRecovery read(Connection open) throws SQLException {
+    SeatPoll now = SeatPoll.read(open);
     SortedMap<String, List<String>> told = new TreeMap<>();
     List<String> silent = new ArrayList<>();
     try (Statement query = open.createStatement();
@@ -40,7 +40,7 @@ public record SigningRecovery(
                     + " ORDER BY name")) {
       while (row.next()) {
         if (row.getBoolean(4) && row.getLong(2) == now.seat().doubt().since()) {
-          told.put(row.getString(1), RollbackDetector.lines(row.getString(3)));
+          told.put(row.getString(1), RollbackDetector.parsePositionLines(row.getString(3)));
         } else {
           silent.add(row.getString(1));
         }
@@ -54,7 +54,7 @@ public record SigningRecovery(
    * if every machine has reported its last signatures, or if the operator has chosen to continue
    * without the missing reports.
    */
-  public boolean isComplete() {
+  public boolean hasEnoughReports() {
     return silent.isEmpty() || seat.doubt().complete();
   }
 
@@ -62,25 +62,28 @@ public record SigningRecovery(
    * Returns whether the database contains every signature that the validator's machines have
    * reported since the rollback.
    */
-  boolean isWhole() {
-    return missing().values().stream().allMatch(Map::isEmpty);
+  boolean hasAllReportedSignatures() {
+    return lostPositionsByMachine().values().stream().allMatch(Map::isEmpty);
   }
 
   /**
    * Returns whether {@code machine} has work to do now in the recovery from a database rollback. No
-   * machine has until {@link #isComplete} is true, which normally means that all machines have
-   * reported their last signatures. After that, a machine has work if it can upload signatures that
-   * the database lacks. If the database lacks none, any machine can declare the recovery finished.
+   * machine has until {@link #hasEnoughReports} is true, which normally means that all machines
+   * have reported their last signatures. After that, a machine has work if it can upload signatures
+   * that the database lacks. If the database lacks none, any machine can declare the recovery
+   * finished.
    */
-  boolean needs(String machine) {
-    return isComplete() && (isWhole() || !missing().getOrDefault(machine, Map.of()).isEmpty());
+  boolean hasWorkFor(String machine) {
+    return hasEnoughReports()
+        && (hasAllReportedSignatures()
+            || !lostPositionsByMachine().getOrDefault(machine, Map.of()).isEmpty());
   }
 
   /** Returns, for each machine, its signatures that the database lacks. */
-  public Map<String, Map<String, String>> missing() {
-    Map<String, String> known = RollbackDetector.newest(List.of(database));
+  public Map<String, Map<String, String>> lostPositionsByMachine() {
+    Map<String, String> known = RollbackDetector.latestPositions(List.of(database));
     Map<String, Map<String, String>> missing = new LinkedHashMap<>();
-    told.forEach((machine, signed) -> missing.put(machine, later(signed, known)));
+    told.forEach((machine, signed) -> missing.put(machine, positionsAheadOf(signed, known)));
     return missing;
   }
 
@@ -91,15 +94,16 @@ public record SigningRecovery(
    *
    * @param seen the last signatures that this machine saw in the database before the rollback
    */
-  public Map<String, String> unaccounted(List<String> seen) {
+  public Map<String, String> unaccountedPositions(List<String> seen) {
     Map<String, String> known =
-        RollbackDetector.newest(
+        RollbackDetector.latestPositions(
             Stream.concat(Stream.of(database), told.values().stream()).toList());
-    return later(seen, known);
+    return positionsAheadOf(seen, known);
   }
 
-  private static Map<String, String> later(List<String> signed, Map<String, String> known) {
-    Map<String, String> later = new TreeMap<>(RollbackDetector.newest(List.of(signed)));
+  private static Map<String, String> positionsAheadOf(
+      List<String> signed, Map<String, String> known) {
+    Map<String, String> later = new TreeMap<>(RollbackDetector.latestPositions(List.of(signed)));
     later.entrySet().removeIf(e -> known.getOrDefault(e.getKey(), "").compareTo(e.getValue()) >= 0);
     return later;
   }
@@ -108,7 +112,7 @@ public record SigningRecovery(
    * Adds machines to the database's machine table, so that recovery from a rollback waits for each
    * of them to report its last signatures. Returns how many names were new.
    */
-  static int name(Connection open, List<String> machines) throws SQLException {
+  static int registerMachines(Connection open, List<String> machines) throws SQLException {
     int added = 0;
     for (String name : machines) {
       added +=

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class Sql {
   /** Reads the current row of a result. */
   interface Row<T> {
-    T of(ResultSet row) throws SQLException;
+    T read(ResultSet row) throws SQLException;
   }
 
   private static final int MAX_TEXT = 500;
@@ -26,14 +26,14 @@ final class Sql {
   /**
    * Makes text from the database fit to be shown: one line of printable ASCII, of limited length.
    */
-  static String printable(@Nullable String foreign) {
+  static String toPrintable(@Nullable String foreign) {
     return CharMatcher.inRange(' ', '~')
         .negate()
         .replaceFrom(Ascii.truncate(Strings.nullToEmpty(foreign), MAX_TEXT, "..."), '?');
   }
 
   /** Reads a binary column. Null counts as empty, because the owner can drop any constraint. */
-  static Bytes bytes(ResultSet row, int column) throws SQLException {
+  static Bytes readBytes(ResultSet row, int column) throws SQLException {
     byte[] value = row.getBytes(column);
     return value == null ? Bytes.EMPTY : Bytes.of(value);
   }
@@ -47,7 +47,8 @@ final class Sql {
   }
 
   /** Like {@link #execute}, but fails if a synchronous standby has not confirmed the commit. */
-  static int write(Connection session, String sql, Object... values) throws SQLException {
+  static int executeReplicated(Connection session, String sql, Object... values)
+      throws SQLException {
     try (PreparedStatement statement = prepare(session, sql, values)) {
       int changed = statement.executeUpdate();
       Replication.requireConfirmed(statement.getWarnings());
@@ -55,29 +56,30 @@ final class Sql {
     }
   }
 
-  static <T> List<T> rows(Connection session, String sql, Row<T> read, Object... values)
+  static <T> List<T> queryRows(Connection session, String sql, Row<T> read, Object... values)
       throws SQLException {
     try (PreparedStatement query = prepare(session, sql, values);
         ResultSet row = query.executeQuery()) {
       List<T> rows = new ArrayList<>();
       while (row.next()) {
-        rows.add(read.of(row));
+        rows.add(read.read(row));
       }
       return rows;
     }
   }
 
   /** Returns the first row of a query, and fails if there is none. */
-  static <T> T row(Connection session, String sql, Row<T> read, Object... values)
+  static <T> T queryRow(Connection session, String sql, Row<T> read, Object... values)
       throws SQLException {
-    return rows(session, sql, read, values).stream()
+    return queryRows(session, sql, read, values).stream()
         .findFirst()
         .orElseThrow(() -> new SQLException("a query has returned no row"));
   }
 
   /** Returns the first column of each row. */
-  static List<String> texts(Connection session, String sql, Object... values) throws SQLException {
-    return rows(session, sql, row -> row.getString(1), values);
+  static List<String> queryStrings(Connection session, String sql, Object... values)
+      throws SQLException {
+    return queryRows(session, sql, row -> row.getString(1), values);
   }
 
   private static PreparedStatement prepare(Connection session, String sql, Object... values)

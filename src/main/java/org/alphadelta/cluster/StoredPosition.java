@@ -34,11 +34,11 @@ record StoredPosition(FileKey file, String position, Bytes mac, Bytes pieceHashe
   }
 
   /** Returns the line for {@link RollbackDetector#signed}. */
-  String line() {
+  String formatLine() {
     return file.name() + " " + position;
   }
 
-  boolean isGenuine(RowMacs macs) {
+  boolean hasValidMac(RowMacs macs) {
     return RowMacs.matches(
         macs.ofFile(file, Optional.of(position), SharedStore.split(pieceHashes, Hash.LENGTH)),
         mac.toArray());

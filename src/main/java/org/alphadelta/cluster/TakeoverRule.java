@@ -92,16 +92,16 @@ final class TakeoverRule {
    *
    * @param watchedMillis see {@link Heartbeats#watchedMillis}
    */
-  Optional<SeatWatch.Free> claim(SeatWatch.Seen seen, Standby own, long watchedMillis) {
+  Optional<SeatWatch.Free> decideClaim(SeatWatch.Seen seen, Standby own, long watchedMillis) {
     SeatPoll poll = seen.look();
-    advance(poll, own, watchedMillis);
+    beginPoll(poll, own, watchedMillis);
     int strikes = forgiven ? 0 : poll.strikes();
     if (own.readiness() == Readiness.UNFIT) {
       return Optional.empty();
     }
     if (seen.call().isPresent() && seen.call().get() instanceof SeatWatch.Free free) {
       // On an unchecked server, this machine may be the only witness.
-      boolean first = !poll.isChecked() || poll.offered().equals(name) || hasTurn(own);
+      boolean first = !poll.isChecked() || poll.offered().equals(name) || checkClaimPriority(own);
       return first
           ? Optional.of(new SeatWatch.Free(poll, free.reason(), strikes))
           : Optional.empty();
@@ -112,17 +112,17 @@ final class TakeoverRule {
                 poll.isChecked() && !poll.seat().doubt().exists() && !holder.name().equals(name))
         .flatMap(
             holder ->
-                ifStuck(holder, own)
+                checkHolderStuck(holder, own)
                     .map(why -> new SeatWatch.Free(poll, why, strikes))
-                    .or(() -> ifIdle(poll, holder, own, strikes)));
+                    .or(() -> claimIfHolderIdle(poll, holder, own, strikes)));
   }
 
-  private void advance(SeatPoll poll, Standby own, long watchedMillis) {
+  private void beginPoll(SeatPoll poll, Standby own, long watchedMillis) {
     nowMillis = watchedMillis;
     earlier = timers;
     timers = new HashMap<>();
-    boolean newEpoch = !claim.equals(poll.seat().claim());
-    claim = poll.seat().claim();
+    boolean newEpoch = !claim.equals(poll.seat().fencingToken());
+    claim = poll.seat().fencingToken();
     if (newEpoch) {
       earlier.clear();
       wasConnected = false;
@@ -137,40 +137,40 @@ final class TakeoverRule {
   }
 
   /** Returns for how long every poll has read this timer with an equal state. */
-  private long lasted(String timer, Object state) {
+  private long trackDurationMillis(String timer, Object state) {
     Timer last = earlier.get(timer);
     long since = last != null && last.state().equals(state) ? last.sinceMillis() : nowMillis;
     timers.put(timer, new Timer(state, since));
     return nowMillis - since;
   }
 
-  private boolean hasTurn(Standby own) {
+  private boolean checkClaimPriority(Standby own) {
     return own.readiness() == Readiness.READY
         || !own.othersReady()
         || (own.readiness() == Readiness.UNREADY
-            && lasted("turn", "") >= Heartbeats.SILENCE_MILLIS);
+            && trackDurationMillis("turn", "") >= Heartbeats.SILENCE_MILLIS);
   }
 
   /** A standby need not be ready: it may lack only the blocks that the holder cannot send. */
-  private Optional<String> ifStuck(MachineRow holder, Standby own) {
+  private Optional<String> checkHolderStuck(MachineRow holder, Standby own) {
     String stuck = holder.progress().stuck();
     return !stuck.isEmpty()
             && own.readiness() != Readiness.KEYLESS
-            && lasted("stuck", "") >= Heartbeats.SILENCE_MILLIS
-            && hasTurn(own)
+            && trackDurationMillis("stuck", "") >= Heartbeats.SILENCE_MILLIS
+            && checkClaimPriority(own)
         ? Optional.of(holder.name() + " was stuck: " + stuck)
         : Optional.empty();
   }
 
-  private Optional<SeatWatch.Free> ifIdle(
+  private Optional<SeatWatch.Free> claimIfHolderIdle(
       SeatPoll poll, MachineRow holder, Standby own, int strikes) {
     List<Complaint> complaints =
-        poll.machine(name)
+        poll.findMachine(name)
             .filter(
                 row -> own.readiness() == Readiness.READY || isBetterConnected(own, row, holder))
             // A standby that has yet to follow an upgrade cannot judge the holder.
             .filter(row -> row.heights().keySet().containsAll(holder.progress().duties().keySet()))
-            .map(row -> complaints(holder.progress(), own, row))
+            .map(row -> collectComplaints(holder.progress(), own, row))
             .orElse(List.of());
     if (complaints.stream().anyMatch(one -> isDue(one, 0))) {
       calmSinceMillis = nowMillis;
@@ -204,7 +204,7 @@ final class TakeoverRule {
    * repeat it, because the next holder is never connected.
    */
   private boolean hasLostItsNetwork(SeatPoll poll, MachineRow.Progress holder, Standby own) {
-    int hears = poll.machine(name).map(row -> row.progress().hears()).orElse(0);
+    int hears = poll.findMachine(name).map(row -> row.progress().hears()).orElse(0);
     return wasConnected
         && holder.isolated()
         && own.readiness() == Readiness.READY
@@ -216,14 +216,15 @@ final class TakeoverRule {
     return complaint.forMillis() >= Math.min(delay << strikes, MAX_DELAY_MILLIS);
   }
 
-  private List<Complaint> complaints(MachineRow.Progress holder, Standby own, MachineRow row) {
+  private List<Complaint> collectComplaints(
+      MachineRow.Progress holder, Standby own, MachineRow row) {
     Map<String, Long> tried = row.tried();
     List<Complaint> all = new ArrayList<>();
     if (holder.isolated() && holder.duties().values().stream().anyMatch(Duty::owesVote)) {
       all.add(
           new Complaint(
               "was connected to too few validators",
-              lasted("isolated", holder.busy()),
+              trackDurationMillis("isolated", holder.busy()),
               holder.busy()));
     }
     if (own.readiness() != Readiness.READY) {
@@ -238,24 +239,29 @@ final class TakeoverRule {
                 return;
               }
               if (duty != null) {
-                behind(chain, height, duty, holder.busy()).ifPresent(all::add);
-                stalled(chain, height, duty, holder.busy()).ifPresent(all::add);
+                checkHolderBehind(chain, height, duty, holder.busy()).ifPresent(all::add);
+                checkHolderStalled(chain, height, duty, holder.busy()).ifPresent(all::add);
                 if (duty.owesVote() && holder.clockWrong() && !row.progress().clockWrong()) {
-                  all.add(new Complaint("had a wrong clock", lasted("clock", ""), holder.busy()));
+                  all.add(
+                      new Complaint(
+                          "had a wrong clock", trackDurationMillis("clock", ""), holder.busy()));
                 }
               } else if (holder.duties().isEmpty() || !tried.containsKey(key)) {
                 // A holder that runs other chains may have a reason, so there is one try for the
                 // whole chain.
                 all.add(
                     new Complaint(
-                        "had not opened " + chain.kind(), lasted("closed " + key, ""), true));
+                        "had not opened " + chain.kind(),
+                        trackDurationMillis("closed " + key, ""),
+                        true));
               }
             });
     return all;
   }
 
   /** A holder that reaches the height at which the timer began is slow, but keeps up. */
-  private Optional<Complaint> behind(ChainId chain, long height, Duty duty, boolean busy) {
+  private Optional<Complaint> checkHolderBehind(
+      ChainId chain, long height, Duty duty, boolean busy) {
     long floor = Math.max(floors.getOrDefault(chain, height), Math.min(height, duty.reached()));
     floors.put(chain, floor);
     if (height < floor + MISSED_HEIGHTS) {
@@ -266,15 +272,18 @@ final class TakeoverRule {
     return Optional.of(
         new Complaint(
             "did not vote while " + chain.kind() + " advanced",
-            lasted("behind " + chain.genesis().hex(), List.of(target, busy)),
+            trackDurationMillis("behind " + chain.genesis().hex(), List.of(target, busy)),
             busy));
   }
 
-  private Optional<Complaint> stalled(ChainId chain, long height, Duty duty, boolean busy) {
+  private Optional<Complaint> checkHolderStalled(
+      ChainId chain, long height, Duty duty, boolean busy) {
     if (!duty.owesVote()) {
       return Optional.empty();
     }
-    long millis = lasted("stalled " + chain.genesis().hex(), List.of(height, duty.votes(), busy));
+    long millis =
+        trackDurationMillis(
+            "stalled " + chain.genesis().hex(), List.of(height, duty.votes(), busy));
     return Optional.of(
         new Complaint(
             "sent no new vote while " + chain.kind() + " was stalled at height " + height,

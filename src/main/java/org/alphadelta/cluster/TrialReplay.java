@@ -39,7 +39,7 @@ final class TrialReplay {
   }
 
   /** Returns the streams that this build writes. */
-  Set<String> written() {
+  Set<String> writtenStreams() {
     return Sets.union(actors.keySet(), Set.of(Streams.AUDIT));
   }
 
@@ -51,19 +51,19 @@ final class TrialReplay {
   }
 
   /** Returns the first obstacle that is a row without a valid MAC. */
-  Optional<String> forgery() {
+  Optional<String> findForgery() {
     return streams.values().stream()
         .flatMap(stream -> stream.obstacle().stream())
         .filter(why -> why.endsWith(RowMacs.FAILS))
         .findFirst();
   }
 
-  /** Makes the next call of {@link #advance} read each stream from its start. */
-  void forget() {
+  /** Makes the next call of {@link #replayNewRecords} read each stream from its start. */
+  void reset() {
     streams.clear();
   }
 
-  Optional<String> obstacle() {
+  Optional<String> findObstacle() {
     return streams.values().stream().flatMap(stream -> stream.obstacle().stream()).findFirst();
   }
 
@@ -73,12 +73,13 @@ final class TrialReplay {
    *
    * @param ends the ends that the caller knows, which spare the reading of unchanged streams
    */
-  Optional<String> advance(RecordSource source, List<String> names, Collection<HashChain> ends) {
+  Optional<String> replayNewRecords(
+      RecordSource source, List<String> names, Collection<HashChain> ends) {
     streams.keySet().retainAll(names);
     Optional<String> obstacle = Optional.empty();
     for (String name : names) {
       Journaled<?, ?> state =
-          Optional.ofNullable(streams.get(name)).orElseGet(() -> start(name)).state();
+          Optional.ofNullable(streams.get(name)).orElseGet(() -> initialProgress(name)).state();
       Progress progress =
           ends.contains(state.chain())
               ? new Progress(state, Optional.empty())
@@ -89,37 +90,40 @@ final class TrialReplay {
     return obstacle;
   }
 
-  private Progress start(String name) {
+  private Progress initialProgress(String name) {
     return new Progress(
-        actors.getOrDefault(name, Journaled.start(name, "", (same, event) -> same)),
+        actors.getOrDefault(name, Journaled.initialState(name, "", (same, event) -> same)),
         Optional.empty());
   }
 
   /** The audit's writer continues from the last record, and needs no earlier one. */
   private Progress replayLast(RecordSource source, String name) {
-    long last = source.last(name);
+    long last = source.readLastSequence(name);
     Optional<StoredEntry> entry = source.find(new EventId(name, last));
     Hash previous =
         entry
-            .flatMap(StoredEntry::readable)
+            .flatMap(StoredEntry::asRecord)
             .map(JournalRecord::previous)
             .orElse(JournalRecord.NOTHING_BEFORE);
     Journaled<?, ?> before =
         new Journaled<>(new HashChain(name, last - 1, previous), "", (same, event) -> same);
-    return entry.map(found -> after(before, found)).orElseGet(() -> start(name));
+    return entry.map(found -> replayEntry(before, found)).orElseGet(() -> initialProgress(name));
   }
 
   private Progress replay(RecordSource source, Journaled<?, ?> known) {
     HashChain at = known.chain();
     boolean isSameHistory =
-        source.link(new EventId(at.stream(), at.sequence())).equals(Optional.of(at.link()));
-    Progress progress = isSameHistory ? new Progress(known, Optional.empty()) : start(at.stream());
+        source
+            .findRecordHash(new EventId(at.stream(), at.sequence()))
+            .equals(Optional.of(at.link()));
+    Progress progress =
+        isSameHistory ? new Progress(known, Optional.empty()) : initialProgress(at.stream());
     // The first page is small, because a record that cannot be replayed is read at every poll.
     for (int limit = 2; ; limit = Timeline.PAGE) {
       List<StoredEntry> page =
-          source.page(at.stream(), progress.state().chain().sequence() + 1, limit);
+          source.readPage(at.stream(), progress.state().chain().sequence() + 1, limit);
       for (StoredEntry entry : page) {
-        progress = after(progress.state(), entry);
+        progress = replayEntry(progress.state(), entry);
         if (progress.obstacle().isPresent()) {
           return progress;
         }
@@ -130,29 +134,30 @@ final class TrialReplay {
     }
   }
 
-  private Progress after(Journaled<?, ?> state, StoredEntry entry) {
+  private Progress replayEntry(Journaled<?, ?> state, StoredEntry entry) {
     if (SharedJournal.isForged(entry)) {
       String event = state.chain().stream() + ":" + entry.sequence();
       return new Progress(state, Optional.of("the journal event " + event + " " + RowMacs.FAILS));
     }
     Optional<JournalRecord> record =
-        entry.readable().filter(found -> found.sequence() == entry.sequence());
+        entry.asRecord().filter(found -> found.sequence() == entry.sequence());
     try {
-      Optional<Canonical> event = record.flatMap(codecs::forReplay);
+      Optional<Canonical> event = record.flatMap(codecs::decodeForReplay);
       if (event.isPresent()) {
         return new Progress(state.replay(record.orElseThrow(), event.get()), Optional.empty());
       }
     } catch (RuntimeException broken) {
-      return stopped(state, "does not follow from the earlier ones; run 'adn journal verify'");
+      return blockedProgress(
+          state, "does not follow from the earlier ones; run 'adn journal verify'");
     }
-    return stopped(
+    return blockedProgress(
         state,
-        record.map(codecs::read).orElse(null) instanceof EventReading.Unknown(String type)
+        record.map(codecs::decode).orElse(null) instanceof EventReading.Unknown(String type)
             ? "has the unknown type " + type + "; install the release that wrote it"
             : "is damaged; run 'adn journal verify'");
   }
 
-  private static Progress stopped(Journaled<?, ?> state, String why) {
+  private static Progress blockedProgress(Journaled<?, ?> state, String why) {
     EventId next = new EventId(state.chain().stream(), state.chain().sequence() + 1);
     return new Progress(state, Optional.of("the journal event " + next + " " + why));
   }

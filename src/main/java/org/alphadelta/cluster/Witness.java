@@ -27,18 +27,18 @@ final class Witness {
    *
    * @param process the id of this process
    */
-  boolean vouchesFor(SeatPoll poll, String process) {
+  boolean observeAndVouch(SeatPoll poll, String process) {
     if (poll.seat().doubt().exists()) {
       baseline = Optional.empty();
     } else if (poll.isChecked()) {
       baseline = Optional.of(poll);
     } else {
-      baseline = baseline.filter(last -> endsAt(last, poll, process));
+      baseline = baseline.filter(last -> hasWatchedUntilEnd(last, poll, process));
     }
     return baseline.isPresent();
   }
 
-  private boolean endsAt(SeatPoll last, SeatPoll poll, String process) {
+  private boolean hasWatchedUntilEnd(SeatPoll last, SeatPoll poll, String process) {
     // The server may have failed between this machine's own claim and its next poll.
     boolean ownClaim =
         poll.seat().holder().equals(name) && poll.seat().epoch() == last.seat().epoch() + 1;
@@ -51,7 +51,7 @@ final class Witness {
                 machine -> {
                   long risen = after.getOrDefault(machine, 0L) - before.getOrDefault(machine, 0L);
                   boolean own =
-                      poll.machine(machine)
+                      poll.findMachine(machine)
                           .filter(row -> row.process().equals(process))
                           .isPresent();
                   return risen >= 0 && (own || risen <= MAX_UNSEEN_MILLIS);

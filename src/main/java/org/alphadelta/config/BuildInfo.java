@@ -25,7 +25,7 @@ public record BuildInfo(Kind kind, String version, List<Module> modules) {
     NETWORK_UPGRADES,
     DEV;
 
-    public boolean runs(NetworkId network) {
+    public boolean canRun(NetworkId network) {
       return switch (this) {
         case MAINNET -> network == NetworkId.MAINNET;
         case NETWORK_UPGRADES -> network == NetworkId.TESTNET || network == NetworkId.DEVNET;
@@ -34,9 +34,9 @@ public record BuildInfo(Kind kind, String version, List<Module> modules) {
     }
 
     /** Returns the networks that this build runs, such as "testnet, devnet", for error messages. */
-    public String networks() {
+    public String describeNetworks() {
       return List.of(NetworkId.values()).stream()
-          .filter(this::runs)
+          .filter(this::canRun)
           .map(NetworkId::label)
           .collect(Collectors.joining(", "));
     }

@@ -48,11 +48,12 @@ final class ConfigFile {
    * @throws ConfigException if the file is malformed or uses a feature that is not allowed
    */
   static Config parse(Path file) {
-    return plain(ConfigFactory.parseFile(file.toFile(), options(new LocalFiles(file))));
+    return requireNoSubstitutions(
+        ConfigFactory.parseFile(file.toFile(), options(new LocalFiles(file))));
   }
 
   /** Returns the files that a file includes, up to the first error in it. */
-  static List<Path> included(Path file) {
+  static List<Path> listIncludes(Path file) {
     LocalFiles includer = new LocalFiles(file);
     try {
       ConfigFactory.parseFile(file.toFile(), options(includer));
@@ -64,7 +65,7 @@ final class ConfigFile {
 
   /** Parses text that has no file, and therefore may not include anything. */
   static Config parse(String text, String origin) {
-    return plain(
+    return requireNoSubstitutions(
         ConfigFactory.parseString(text, options(new Refusing()).setOriginDescription(origin)));
   }
 
@@ -72,7 +73,7 @@ final class ConfigFile {
     return ConfigParseOptions.defaults().setAllowMissing(false).setIncluder(includer);
   }
 
-  private static Config plain(Config config) {
+  private static Config requireNoSubstitutions(Config config) {
     if (!config.isResolved()) {
       throw new Refused("a substitution ${...}", "plain values");
     }
@@ -92,25 +93,25 @@ final class ConfigFile {
 
     @Override
     public ConfigObject include(ConfigIncludeContext context, String what) {
-      throw refused("include \"" + what + "\"");
+      throw includeError("include \"" + what + "\"");
     }
 
     @Override
     public ConfigObject includeFile(ConfigIncludeContext context, File what) {
-      throw refused("include file(\"" + what + "\") in an included file");
+      throw includeError("include file(\"" + what + "\") in an included file");
     }
 
     @Override
     public ConfigObject includeURL(ConfigIncludeContext context, URL what) {
-      throw refused("include url(\"" + what + "\")");
+      throw includeError("include url(\"" + what + "\")");
     }
 
     @Override
     public ConfigObject includeResources(ConfigIncludeContext context, String what) {
-      throw refused("include classpath(\"" + what + "\")");
+      throw includeError("include classpath(\"" + what + "\")");
     }
 
-    private static ConfigException refused(String found) {
+    private static ConfigException includeError(String found) {
       return new Refused(found, "only include file(\"NAME\"), and only in config/adn.conf");
     }
   }

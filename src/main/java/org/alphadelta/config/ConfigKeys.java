@@ -143,29 +143,29 @@ public final class ConfigKeys {
               + "follows upgrade certificates from the generation in the pin file to the "
               + "newest. With chain, it stays on the pinned generation.");
   public static final Setting<Duration> PROPOSE_TIMEOUT =
-      time(
+      declareConsensusTimeout(
           "propose-timeout",
           "1s",
           "How long to wait for a proposal in round 0, in addition to the block interval.");
   public static final Setting<Duration> PREVOTE_TIMEOUT =
-      time(
+      declareConsensusTimeout(
           "prevote-timeout",
           "500ms",
           "How long to wait for more prevotes in round 0 when over two thirds have "
               + "prevoted but do not agree.");
   public static final Setting<Duration> PRECOMMIT_TIMEOUT =
-      time(
+      declareConsensusTimeout(
           "precommit-timeout",
           "500ms",
           "How long to wait for more precommits in round 0 when over two thirds have "
               + "precommitted but do not agree.");
   public static final Setting<Duration> REPAIR_TIMEOUT =
-      time(
+      declareConsensusTimeout(
           "repair-timeout",
           "2s",
           "How long round 0 may be stalled before the node resends its votes.");
   public static final Setting<Duration> TIMEOUT_GROWTH =
-      time(
+      declareConsensusTimeout(
           "timeout-growth",
           "500ms",
           "How much each consensus timeout grows with every further round.");
@@ -276,7 +276,8 @@ public final class ConfigKeys {
 
   private ConfigKeys() {}
 
-  private static Setting<Duration> time(String name, String standard, String meaning) {
+  private static Setting<Duration> declareConsensusTimeout(
+      String name, String standard, String meaning) {
     return KEYS.add(
         "adn.consensus." + name,
         standard,

@@ -67,8 +67,8 @@ public final class ConfigLoader {
       throws ConfigException {
     ConfigLoader loader = new ConfigLoader(extra);
     Map<String, Raw> raw = new TreeMap<>();
-    loader.fromFile(home.config(), raw);
-    return loader.config(home, raw, options, environment);
+    loader.collectFromFile(home.config(), raw);
+    return loader.buildConfig(home, raw, options, environment);
   }
 
   /**
@@ -77,12 +77,12 @@ public final class ConfigLoader {
    *
    * @throws ConfigException with all errors that were found
    */
-  public static NodeConfig check(HomeLayout home, String text, List<Setting<?>> extra)
+  public static NodeConfig loadFromText(HomeLayout home, String text, List<Setting<?>> extra)
       throws ConfigException {
     ConfigLoader loader = new ConfigLoader(extra);
     Map<String, Raw> raw = new TreeMap<>();
     loader.parse(raw, "command line", () -> ConfigFile.parse(text, "command line"));
-    return loader.config(home, raw, Map.of(), Map.of());
+    return loader.buildConfig(home, raw, Map.of(), Map.of());
   }
 
   /**
@@ -91,23 +91,28 @@ public final class ConfigLoader {
    *
    * @throws java.util.NoSuchElementException if the setting has no default
    */
-  public static <T> T peek(HomeLayout home, Map<String, String> environment, Setting<T> setting) {
+  public static <T> T readOneOrDefault(
+      HomeLayout home, Map<String, String> environment, Setting<T> setting) {
     ConfigLoader loader = new ConfigLoader(List.of());
     Map<String, Raw> raw = new TreeMap<>();
-    loader.fromFile(home.config(), raw);
-    loader.fromEnvironment(environment, raw);
+    loader.collectFromFile(home.config(), raw);
+    loader.collectFromEnvironment(environment, raw);
     return Optional.ofNullable(raw.get(setting.key()))
-        .flatMap(given -> setting.format().read(given.value()))
-        .or(() -> setting.standard().flatMap(text -> setting.format().read(standard(text).value())))
+        .flatMap(given -> setting.format().parse(given.value()))
+        .or(
+            () ->
+                setting
+                    .standard()
+                    .flatMap(text -> setting.format().parse(parseDefault(text).value())))
         .orElseThrow();
   }
 
   /** Returns the absolute paths of the files that a home's configuration file includes. */
-  public static List<Path> included(HomeLayout home) {
-    return ConfigFile.included(home.config());
+  public static List<Path> listIncludes(HomeLayout home) {
+    return ConfigFile.listIncludes(home.config());
   }
 
-  private NodeConfig config(
+  private NodeConfig buildConfig(
       HomeLayout home,
       Map<String, Raw> raw,
       Map<String, String> options,
@@ -116,18 +121,18 @@ public final class ConfigLoader {
     if (unreadable) {
       throw new ConfigException(problems); // without a parsed file, missing keys cannot be detected
     }
-    fromEnvironment(environment, raw);
-    fromOptions(options, raw);
+    collectFromEnvironment(environment, raw);
+    collectFromOptions(options, raw);
     Map<String, Settings.Entry> entries = new LinkedHashMap<>();
     for (Setting<?> setting : known) {
-      read(setting, home.config(), Optional.ofNullable(raw.get(setting.key())))
+      parseSetting(setting, home.config(), Optional.ofNullable(raw.get(setting.key())))
           .ifPresent(entry -> entries.put(setting.key(), entry));
     }
     Settings settings = new Settings(entries);
     if (problems.isEmpty()) {
-      portsDiffer(settings);
-      sentryIsPublic(new NodeConfig(home, settings));
-      historyIsKept(settings);
+      checkPortsDiffer(settings);
+      checkSentryIsPublic(new NodeConfig(home, settings));
+      checkHistoryIsKept(settings);
     }
     if (!problems.isEmpty()) {
       throw new ConfigException(problems);
@@ -135,15 +140,15 @@ public final class ConfigLoader {
     return new NodeConfig(home, settings);
   }
 
-  private void fromFile(Path file, Map<String, Raw> raw) {
+  private void collectFromFile(Path file, Map<String, Raw> raw) {
     if (!Files.isReadable(file)) {
-      problem(
+      addProblem(
           file.toString(), "no readable file", "the configuration that 'adn init' writes", "home");
       unreadable = true;
       return;
     }
     if (file.toFile().length() > MAX_BYTES) {
-      problem(
+      addProblem(
           file.toString(),
           "more than " + MAX_BYTES + " bytes",
           "a smaller configuration file",
@@ -156,44 +161,43 @@ public final class ConfigLoader {
 
   private void parse(Map<String, Raw> raw, String source, Supplier<Config> parser) {
     try {
-      walk("", parser.get().root(), raw);
+      collectKeys("", parser.get().root(), raw);
     } catch (ConfigFile.Refused e) {
       unreadable = true;
       problems.add(e.problem(source));
     } catch (com.typesafe.config.ConfigException e) {
       unreadable = true;
-      String where = e.origin() == null ? source : origin(e.origin());
-      problem(
+      String where = e.origin() == null ? source : formatOrigin(e.origin());
+      addProblem(
           "syntax", "'" + firstLine(String.valueOf(e.getMessage())) + "'", "a HOCON file", where);
     }
   }
 
-  private void walk(String prefix, ConfigObject object, Map<String, Raw> raw) {
+  private void collectKeys(String prefix, ConfigObject object, Map<String, Raw> raw) {
     for (Map.Entry<String, ConfigValue> entry : new TreeMap<>(object).entrySet()) {
       String key = prefix + entry.getKey();
       ConfigValue value = entry.getValue();
-      String origin = origin(value.origin());
+      String origin = formatOrigin(value.origin());
       if (isKnown(key)) {
-        raw.put(
-            key, new Raw(unwrapped(value), value.render(ConfigRenderOptions.concise()), origin));
+        raw.put(key, new Raw(unwrap(value), value.render(ConfigRenderOptions.concise()), origin));
       } else if (isSection(key)) {
         if (value instanceof ConfigObject section) {
-          walk(key + ".", section, raw);
+          collectKeys(key + ".", section, raw);
         } else {
           String shown = value.render(ConfigRenderOptions.concise());
-          problem(key, shown, "a section with " + keysBelow(key), origin);
+          addProblem(key, shown, "a section with " + describeKeysBelow(key), origin);
         }
       } else if (value instanceof ConfigObject section && !section.isEmpty()) {
-        walk(key + ".", section, raw); // an unknown section: report the keys in it
+        collectKeys(key + ".", section, raw); // an unknown section: report the keys in it
       } else {
-        unknown(key, origin);
+        reportUnknownKey(key, origin);
       }
     }
   }
 
-  private void fromEnvironment(Map<String, String> environment, Map<String, Raw> raw) {
+  private void collectFromEnvironment(Map<String, String> environment, Map<String, Raw> raw) {
     Map<String, String> keys = new TreeMap<>();
-    known.forEach(setting -> keys.put(setting.variable(), setting.key()));
+    known.forEach(setting -> keys.put(setting.environmentVariable(), setting.key()));
     for (Map.Entry<String, String> variable : new TreeMap<>(environment).entrySet()) {
       String name = variable.getKey();
       if (ServiceLinks.isInjected(name, variable.getValue())) {
@@ -205,7 +209,7 @@ public final class ConfigLoader {
             key,
             new Raw(variable.getValue(), "'" + variable.getValue() + "'", "environment " + name));
       } else if (name.startsWith("ADN_") && !FOREIGN_VARIABLES.contains(name)) {
-        problem(
+        addProblem(
             name,
             "an unknown variable",
             NearestKey.of(name, keys.keySet())
@@ -216,48 +220,49 @@ public final class ConfigLoader {
     }
   }
 
-  private void fromOptions(Map<String, String> options, Map<String, Raw> raw) {
+  private void collectFromOptions(Map<String, String> options, Map<String, Raw> raw) {
     for (Map.Entry<String, String> option : new TreeMap<>(options).entrySet()) {
       if (isKnown(option.getKey())) {
         raw.put(
             option.getKey(),
             new Raw(option.getValue(), "'" + option.getValue() + "'", "command line"));
       } else {
-        unknown(option.getKey(), "command line");
+        reportUnknownKey(option.getKey(), "command line");
       }
     }
   }
 
-  private Optional<Settings.Entry> read(Setting<?> setting, Path file, Optional<Raw> given) {
-    Optional<Raw> raw = given.or(() -> setting.standard().map(ConfigLoader::standard));
+  private Optional<Settings.Entry> parseSetting(
+      Setting<?> setting, Path file, Optional<Raw> given) {
+    Optional<Raw> raw = given.or(() -> setting.standard().map(ConfigLoader::parseDefault));
     if (raw.isEmpty()) {
-      problem(setting.key(), "nothing", setting.format().expected(), file.toString());
+      addProblem(setting.key(), "nothing", setting.format().expected(), file.toString());
       return Optional.empty();
     }
     Raw found = raw.get();
     String shown = setting.format().censor().apply(found.value()).orElse(found.shown());
-    Optional<?> value = setting.format().read(found.value());
+    Optional<?> value = setting.format().parse(found.value());
     if (value.isEmpty()) {
-      problem(setting.key(), shown, setting.format().expected(), found.origin());
+      addProblem(setting.key(), shown, setting.format().expected(), found.origin());
     }
     return value.map(v -> new Settings.Entry(setting.key(), v, shown, found.origin()));
   }
 
   /** The committee dials a sentry in place of its validator. */
-  private void sentryIsPublic(NodeConfig config) {
+  private void checkSentryIsPublic(NodeConfig config) {
     Settings settings = config.settings();
     if (settings.get(ConfigKeys.P2P_GUARDED_PEERS).isEmpty()) {
       return;
     }
     String origin = settings.entry(ConfigKeys.P2P_GUARDED_PEERS).origin();
     if (!settings.get(ConfigKeys.P2P_SENTRIES).isEmpty()) {
-      problem(
+      addProblem(
           ConfigKeys.P2P_GUARDED_PEERS.key(),
           "private peers on a node that has sentries",
           "this key only on the sentries",
           origin);
     } else if (config.p2p().dialableHost().isEmpty()) {
-      problem(
+      addProblem(
           ConfigKeys.P2P_ADVERTISED_HOST.key(),
           "nothing",
           "the public host of this sentry, because it has private peers",
@@ -265,10 +270,10 @@ public final class ConfigLoader {
     }
   }
 
-  private void historyIsKept(Settings settings) {
+  private void checkHistoryIsKept(Settings settings) {
     int kept = settings.get(ConfigKeys.KEPT_BLOCKS);
     if (kept > 0 && settings.get(ConfigKeys.ALL_HISTORY)) {
-      problem(
+      addProblem(
           ConfigKeys.KEPT_BLOCKS.key(),
           String.valueOf(kept),
           "0, because " + ConfigKeys.ALL_HISTORY.key() + " is true",
@@ -276,7 +281,7 @@ public final class ConfigLoader {
     }
   }
 
-  private void portsDiffer(Settings settings) {
+  private void checkPortsDiffer(Settings settings) {
     Map<Integer, Setting<Integer>> taken = new TreeMap<>();
     List<Setting<Integer>> ports =
         new ArrayList<>(
@@ -290,7 +295,7 @@ public final class ConfigLoader {
       int port = settings.get(setting);
       Setting<Integer> other = port == 0 ? null : taken.put(port, setting);
       if (other != null) {
-        problem(
+        addProblem(
             setting.key(),
             String.valueOf(port),
             "a different port from " + other.key(),
@@ -300,12 +305,12 @@ public final class ConfigLoader {
   }
 
   /** Parses a default value exactly as if it were written in a file. */
-  private static Raw standard(String text) {
+  private static Raw parseDefault(String text) {
     ConfigValue value = ConfigFactory.parseString("v = " + text).getValue("v");
-    return new Raw(unwrapped(value), text, "default");
+    return new Raw(unwrap(value), text, "default");
   }
 
-  private static Object unwrapped(ConfigValue value) {
+  private static Object unwrap(ConfigValue value) {
     return value.valueType() == ConfigValueType.NULL ? new NoValue() : value.unwrapped();
   }
 
@@ -315,13 +320,13 @@ public final class ConfigLoader {
    */
   private record NoValue() {}
 
-  private void unknown(String key, String origin) {
+  private void reportUnknownKey(String key, String origin) {
     List<String> names = known.stream().map(Setting::key).toList();
     String nearest = NearestKey.of(key, names).orElse("none");
-    problem(key, "an unknown key", "a known key such as " + nearest, origin);
+    addProblem(key, "an unknown key", "a known key such as " + nearest, origin);
   }
 
-  private void problem(String key, String found, String expected, String origin) {
+  private void addProblem(String key, String found, String expected, String origin) {
     problems.add(new ConfigProblem(key, found, expected, origin));
   }
 
@@ -333,13 +338,13 @@ public final class ConfigLoader {
     return known.stream().anyMatch(setting -> setting.key().startsWith(key + "."));
   }
 
-  private String keysBelow(String key) {
+  private String describeKeysBelow(String key) {
     return String.join(
         ", ",
         known.stream().map(Setting::key).filter(k -> k.startsWith(key + ".")).limit(5).toList());
   }
 
-  private static String origin(ConfigOrigin origin) {
+  private static String formatOrigin(ConfigOrigin origin) {
     String file = origin.filename();
     if (file == null) {
       return "command line";

@@ -21,7 +21,7 @@ public record Launcher(Path script) {
    * the mainnet jar exists or can be built from sources. Otherwise returns the path of the missing
    * jar.
    */
-  public Optional<Path> lacksMainnet() {
+  public Optional<Path> findMissingMainnetJar() {
     return Optional.of(script.resolveSibling("mainnet").resolve("adn.jar"))
         .filter(jar -> !Files.exists(jar) && !Files.exists(script.resolveSibling("pom.xml")));
   }

@@ -53,7 +53,7 @@ public record NodeConfig(HomeLayout home, Settings settings) {
   }
 
   /** Returns whether this node is one machine of a clustered validator. */
-  public boolean clustered() {
+  public boolean isClustered() {
     return !settings.get(ClusterKeys.MACHINE).isEmpty();
   }
 
@@ -64,7 +64,7 @@ public record NodeConfig(HomeLayout home, Settings settings) {
 
   /** Returns the validator's key file or, with a remote signer, the file of its public keys. */
   public Path validatorFile() {
-    return hasRemoteSigner() ? PublicKeyFile.of(home.validatorKey()) : home.validatorKey();
+    return hasRemoteSigner() ? PublicKeyFile.pathFor(home.validatorKey()) : home.validatorKey();
   }
 
   /** Returns the file of the key that identifies the node to its peers. */
@@ -108,7 +108,7 @@ public record NodeConfig(HomeLayout home, Settings settings) {
     }
 
     /** Returns the address that peers can dial, given the port that was actually bound. */
-    public Optional<ListenAddress> advertised(int bound) {
+    public Optional<ListenAddress> advertisedAddress(int bound) {
       return dialableHost()
           .map(name -> new ListenAddress(name, advertisedPort == 0 ? bound : advertisedPort));
     }
@@ -122,7 +122,7 @@ public record NodeConfig(HomeLayout home, Settings settings) {
     }
 
     /** Returns the URL for clients on this machine, given the port that was actually bound. */
-    public URI local(int bound) {
+    public URI localUrl(int bound) {
       return URI.create(scheme() + new ListenAddress(isWildcard(host) ? "127.0.0.1" : host, bound));
     }
   }

@@ -63,7 +63,7 @@ public final class PinFile {
    */
   public static Pins read(Path file) throws ConfigException {
     PinFile reader = new PinFile(file);
-    Optional<Pins> pins = reader.content().flatMap(reader::pins);
+    Optional<Pins> pins = reader.readJson().flatMap(reader::parsePins);
     if (pins.isEmpty() || !reader.problems.isEmpty()) {
       throw new ConfigException(reader.problems);
     }
@@ -78,7 +78,7 @@ public final class PinFile {
   /**
    * Returns the JSON text of a pin file. The file names a network, a generation and the governors.
    */
-  public static String text(Pins pins) {
+  public static String format(Pins pins) {
     ObjectNode root = JSON.createObjectNode();
     root.put("network", pins.network().label());
     root.put("generation", pins.generation());
@@ -100,44 +100,45 @@ public final class PinFile {
     return root.toPrettyString() + "\n";
   }
 
-  private Optional<JsonNode> content() {
+  private Optional<JsonNode> readJson() {
     try {
       if (Files.size(file) > MAX_BYTES) {
-        problem("file", "more than " + MAX_BYTES + " bytes", "a pin file");
+        addProblem("file", "more than " + MAX_BYTES + " bytes", "a pin file");
         return Optional.empty();
       }
       JsonNode root = JSON.readTree(Files.readAllBytes(file));
       if (root.isObject()) {
         return Optional.of(root);
       }
-      problem("file", root.isMissingNode() ? "nothing" : "no JSON object", "a JSON object");
+      addProblem("file", root.isMissingNode() ? "nothing" : "no JSON object", "a JSON object");
     } catch (JsonProcessingException e) {
-      problem(
+      addProblem(
           "line " + (e.getLocation() == null ? 1 : e.getLocation().getLineNr()),
           "malformed JSON (" + e.getOriginalMessage() + ")",
           "a JSON object");
     } catch (IOException e) {
-      problem("pin file", "no readable file", "network, generation and governors as JSON");
+      addProblem("pin file", "no readable file", "network, generation and governors as JSON");
     }
     return Optional.empty();
   }
 
-  private Optional<Pins> pins(JsonNode root) {
-    requireKnown("", root, FIELDS);
+  private Optional<Pins> parsePins(JsonNode root) {
+    reportUnknownFields("", root, FIELDS);
     Optional<NetworkId> network = NetworkId.ofLabel(root.path("network").asText(""));
     if (network.isEmpty()) {
-      problem("network", shown(root, "network"), NetworkId.labels());
+      addProblem("network", describeField(root, "network"), NetworkId.labels());
     }
     JsonNode generation = root.path("generation");
     if (!generation.isIntegralNumber()
         || !generation.canConvertToInt()
         || generation.intValue() < 0) {
-      problem("generation", shown(root, "generation"), "a whole number of 0 or more");
+      addProblem("generation", describeField(root, "generation"), "a whole number of 0 or more");
     }
-    SortedSet<PublicKey> governors = governors(root, network);
-    Map<ChainKind, BlockPin> blocks = root.has("blocks") ? blocks(root.path("blocks")) : Map.of();
+    SortedSet<PublicKey> governors = parseGovernors(root, network);
+    Map<ChainKind, BlockPin> blocks =
+        root.has("blocks") ? parseBlockPins(root.path("blocks")) : Map.of();
     Optional<GenesisPairId> genesis =
-        network.flatMap(id -> genesis(root, id, generation.intValue()));
+        network.flatMap(id -> parseGenesis(root, id, generation.intValue()));
     if (!problems.isEmpty() || network.isEmpty()) {
       return Optional.empty();
     }
@@ -145,30 +146,30 @@ public final class PinFile {
   }
 
   /** Pinned blocks need the genesis, or old founders' keys could attest another one. */
-  private Optional<GenesisPairId> genesis(JsonNode root, NetworkId network, int generation) {
+  private Optional<GenesisPairId> parseGenesis(JsonNode root, NetworkId network, int generation) {
     JsonNode json = root.path("genesis");
     if (!json.isObject()) {
       if (root.has("genesis") || root.has("blocks")) {
-        problem(
+        addProblem(
             "genesis",
-            shown(root, "genesis"),
+            describeField(root, "genesis"),
             "both genesis hashes as 'adn genesis pin' writes them");
       }
       return Optional.empty();
     }
-    requireKnown("genesis.", json, CHAINS);
-    Optional<Hash> alpha = hash("genesis.", json, ChainKind.ALPHA.label());
-    Optional<Hash> delta = hash("genesis.", json, ChainKind.DELTA.label());
+    reportUnknownFields("genesis.", json, CHAINS);
+    Optional<Hash> alpha = parseHash("genesis.", json, ChainKind.ALPHA.label());
+    Optional<Hash> delta = parseHash("genesis.", json, ChainKind.DELTA.label());
     return alpha.flatMap(a -> delta.map(d -> new GenesisPairId(network, generation, a, d)));
   }
 
-  private void requireKnown(String prefix, JsonNode object, Set<String> known) {
+  private void reportUnknownFields(String prefix, JsonNode object, Set<String> known) {
     object
         .fieldNames()
         .forEachRemaining(
             name -> {
               if (!known.contains(name)) {
-                problem(
+                addProblem(
                     prefix + name,
                     "an unknown field",
                     "a known field such as "
@@ -178,51 +179,52 @@ public final class PinFile {
   }
 
   /** Reads a block for both chains. Without its own pin, old keys could still forge Delta. */
-  private Map<ChainKind, BlockPin> blocks(JsonNode json) {
-    requireKnown("blocks.", json, CHAINS);
+  private Map<ChainKind, BlockPin> parseBlockPins(JsonNode json) {
+    reportUnknownFields("blocks.", json, CHAINS);
     Map<ChainKind, BlockPin> blocks = new EnumMap<>(ChainKind.class);
     for (ChainKind kind : ChainKind.values()) {
       String name = "blocks." + kind.label();
       if (json.path(kind.label()).isObject()) {
-        block(name + ".", json.path(kind.label())).ifPresent(pin -> blocks.put(kind, pin));
+        parseBlockPin(name + ".", json.path(kind.label())).ifPresent(pin -> blocks.put(kind, pin));
       } else {
-        problem(name, shown(json, kind.label()), "a block as 'adn genesis pin' writes it");
+        addProblem(
+            name, describeField(json, kind.label()), "a block as 'adn genesis pin' writes it");
       }
     }
     return blocks;
   }
 
-  private Optional<BlockPin> block(String prefix, JsonNode json) {
-    requireKnown(prefix, json, BLOCK_FIELDS);
+  private Optional<BlockPin> parseBlockPin(String prefix, JsonNode json) {
+    reportUnknownFields(prefix, json, BLOCK_FIELDS);
     JsonNode height = json.path("height");
     if (!height.isIntegralNumber() || !height.canConvertToLong() || height.longValue() < 0) {
-      problem(prefix + "height", shown(json, "height"), "a whole number of 0 or more");
+      addProblem(prefix + "height", describeField(json, "height"), "a whole number of 0 or more");
     }
-    Optional<Hash> hash = hash(prefix, json, "hash");
-    Optional<Hash> history = hash(prefix, json, "history");
-    Optional<Hash> split = json.has("split") ? hash(prefix, json, "split") : Optional.empty();
+    Optional<Hash> hash = parseHash(prefix, json, "hash");
+    Optional<Hash> history = parseHash(prefix, json, "history");
+    Optional<Hash> split = json.has("split") ? parseHash(prefix, json, "split") : Optional.empty();
     return problems.isEmpty()
         ? Optional.of(
             new BlockPin(height.longValue(), hash.orElseThrow(), history.orElseThrow(), split))
         : Optional.empty();
   }
 
-  private Optional<Hash> hash(String prefix, JsonNode json, String field) {
+  private Optional<Hash> parseHash(String prefix, JsonNode json, String field) {
     try {
       return Optional.of(Hash.ofHex(json.path(field).asText("")));
     } catch (IllegalArgumentException e) {
-      problem(prefix + field, shown(json, field), "a hash of 64 hexadecimal digits");
+      addProblem(prefix + field, describeField(json, field), "a hash of 64 hexadecimal digits");
       return Optional.empty();
     }
   }
 
-  private SortedSet<PublicKey> governors(JsonNode root, Optional<NetworkId> network) {
+  private SortedSet<PublicKey> parseGovernors(JsonNode root, Optional<NetworkId> network) {
     SortedSet<PublicKey> keys = new TreeSet<>();
     JsonNode list = root.path("governors");
     if (!list.isArray() || list.isEmpty()) {
-      problem(
+      addProblem(
           "governors",
-          list.isArray() ? "an empty list" : shown(root, "governors"),
+          list.isArray() ? "an empty list" : describeField(root, "governors"),
           "a list with at least one governor's address");
       return keys;
     }
@@ -231,22 +233,22 @@ public final class PinFile {
       try {
         PublicKey key = Address.parse(network.get(), list.get(i).asText("")).key();
         if (!Ed25519.isValid(key)) {
-          problem(name, "an address that is not a valid Ed25519 key", "a governor's address");
+          addProblem(name, "an address that is not a valid Ed25519 key", "a governor's address");
         } else if (!keys.add(key)) {
-          problem(name, "the address of an earlier entry", "each governor once");
+          addProblem(name, "the address of an earlier entry", "each governor once");
         }
       } catch (IllegalArgumentException e) {
-        problem(name, "'" + list.get(i).asText("") + "'", "a " + network.get() + " address");
+        addProblem(name, "'" + list.get(i).asText("") + "'", "a " + network.get() + " address");
       }
     }
     return keys;
   }
 
-  private static String shown(JsonNode root, String field) {
+  private static String describeField(JsonNode root, String field) {
     return root.has(field) ? root.get(field).toString() : "nothing";
   }
 
-  private void problem(String key, String found, String expected) {
+  private void addProblem(String key, String found, String expected) {
     problems.add(new ConfigProblem(key, found, expected, file.toString()));
   }
 }

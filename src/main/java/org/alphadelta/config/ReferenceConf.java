@@ -25,8 +25,8 @@ public final class ReferenceConf {
    * Returns the text of a configuration file that lists and describes every key. Each key is
    * commented out and shows its default.
    */
-  public static String text() {
-    return text(ConfigKeys.ALL, Map.of());
+  public static String render() {
+    return render(ConfigKeys.ALL, Map.of());
   }
 
   /**
@@ -34,7 +34,7 @@ public final class ReferenceConf {
    * keys in {@code chosen} are set to the given values, which are in HOCON syntax. All other keys
    * are commented out.
    */
-  public static String text(List<Setting<?>> settings, Map<String, String> chosen) {
+  public static String render(List<Setting<?>> settings, Map<String, String> chosen) {
     StringBuilder text = new StringBuilder(HEAD);
     for (Setting<?> setting : settings) {
       text.append('\n');
@@ -44,7 +44,7 @@ public final class ReferenceConf {
           .append(". Expected: ")
           .append(setting.format().expected())
           .append(". Variable: ")
-          .append(setting.variable())
+          .append(setting.environmentVariable())
           .append(".\n");
       Optional<String> value = Optional.ofNullable(chosen.get(setting.key()));
       text.append(value.isPresent() ? "" : "#")

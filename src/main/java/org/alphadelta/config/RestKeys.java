@@ -66,7 +66,7 @@ public final class RestKeys {
           "[]",
           ValueFormat.list(
               "origins without a path, such as \"https://wallet.example\", or \"*\"",
-              RestKeys::origin),
+              RestKeys::parseOrigin),
           "Origins whose web pages may call the public REST API. \"*\" allows all.");
   public static final Setting<Boolean> CONSOLE =
       KEYS.add(
@@ -92,7 +92,7 @@ public final class RestKeys {
   private RestKeys() {}
 
   /** Returns an origin as browsers send it: in lower case and without a default port (RFC 6454). */
-  private static Optional<String> origin(String text) {
+  private static Optional<String> parseOrigin(String text) {
     return Optional.of(text.toLowerCase(Locale.ROOT))
         .filter(ORIGIN.asMatchPredicate())
         .map(origin -> origin.replaceFirst("^(?:(https://.*):443|(http://.*):80)$", "$1$2"));

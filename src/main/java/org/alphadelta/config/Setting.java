@@ -26,7 +26,7 @@ public record Setting<T>(
    * Returns the key's environment variable, such as {@code ADN_REST_PORT} for {@code
    * adn.rest.port}.
    */
-  public String variable() {
+  public String environmentVariable() {
     return key.replace('.', '_').replace('-', '_').toUpperCase(Locale.ROOT);
   }
 

@@ -40,7 +40,7 @@ public record ValueFormat<T>(
   }
 
   /** Returns the parsed value, or empty if it is malformed. */
-  public Optional<T> read(Object raw) {
+  public Optional<T> parse(Object raw) {
     return reader.apply(raw);
   }
 
@@ -54,7 +54,7 @@ public record ValueFormat<T>(
 
   private static ValueFormat<Integer> integer(int least, int most, String expected) {
     return new ValueFormat<>(
-        expected, raw -> whole(raw).filter(n -> n >= least && n <= most).map(Math::toIntExact));
+        expected, raw -> parseLong(raw).filter(n -> n >= least && n <= most).map(Math::toIntExact));
   }
 
   public static ValueFormat<Boolean> bool() {
@@ -66,7 +66,7 @@ public record ValueFormat<T>(
     return new ValueFormat<>(
         "a time with unit, like 500ms or 3s, from " + least.toMillis() + "ms to 600s",
         raw ->
-            time(raw)
+            parseDuration(raw)
                 .filter(d -> d.compareTo(least) >= 0 && d.compareTo(Duration.ofMinutes(10)) <= 0));
   }
 
@@ -74,12 +74,14 @@ public record ValueFormat<T>(
   public static ValueFormat<Duration> longDuration() {
     return new ValueFormat<>(
         "a time with unit, like 90s or 2h, from 1s to 7d",
-        raw -> time(raw).filter(d -> d.toSeconds() >= 1 && d.compareTo(Duration.ofDays(7)) <= 0));
+        raw ->
+            parseDuration(raw)
+                .filter(d -> d.toSeconds() >= 1 && d.compareTo(Duration.ofDays(7)) <= 0));
   }
 
   public static ValueFormat<String> host() {
     return new ValueFormat<>(
-        "a host name or address", raw -> text(raw).flatMap(ListenAddress::hostOf));
+        "a host name or address", raw -> scalarText(raw).flatMap(ListenAddress::normalizeHost));
   }
 
   /** Accepts a host, or the empty string for no host. */
@@ -89,9 +91,9 @@ public record ValueFormat<T>(
     return new ValueFormat<>(
         "a host name or address, or \"\" for none",
         raw ->
-            text(raw)
-                .filter(t -> t.isEmpty() || ListenAddress.hostOf(t).isPresent())
-                .map(ListenAddress::hostOf));
+            scalarText(raw)
+                .filter(t -> t.isEmpty() || ListenAddress.normalizeHost(t).isPresent())
+                .map(ListenAddress::normalizeHost));
   }
 
   /** Accepts a public key in hex, or the empty string for no key. */
@@ -99,7 +101,7 @@ public record ValueFormat<T>(
     return new ValueFormat<>(
         "a key of 64 hex digits, or \"\" for none",
         raw ->
-            text(raw)
+            scalarText(raw)
                 .filter(t -> t.matches("([0-9a-f]{64})?"))
                 .map(t -> Optional.of(t).filter(any -> !any.isEmpty()).map(PublicKey::ofHex)));
   }
@@ -107,27 +109,27 @@ public record ValueFormat<T>(
   public static ValueFormat<String> fileName() {
     return new ValueFormat<>(
         "the name of a file",
-        raw -> text(raw).filter(t -> !t.isBlank()).filter(ValueFormat::isFileName));
+        raw -> scalarText(raw).filter(t -> !t.isBlank()).filter(ValueFormat::isFileName));
   }
 
   /** Accepts the name of a file, or the empty string for no file. */
   public static ValueFormat<String> optionalFileName() {
     return new ValueFormat<>(
         "the name of a file, or \"\" for none",
-        raw -> text(raw).filter(t -> t.isEmpty() || isFileName(t)));
+        raw -> scalarText(raw).filter(t -> t.isEmpty() || isFileName(t)));
   }
 
   /** Accepts a list, or elements that are separated by commas. */
   public static <T> ValueFormat<List<T>> list(
       String elements, Function<String, Optional<T>> parser) {
-    return new ValueFormat<>("a list of " + elements, raw -> elements(raw, parser));
+    return new ValueFormat<>("a list of " + elements, raw -> parseElements(raw, parser));
   }
 
   /** Accepts a list of HTTP URLs, and shows only their schemes, hosts and ports. */
   public static ValueFormat<List<IpfsUrl>> urls() {
     return new ValueFormat<>(
         "a list of " + IpfsUrl.EXPECTED,
-        raw -> elements(raw, IpfsUrl::parse),
+        raw -> parseElements(raw, IpfsUrl::parse),
         raw ->
             Optional.of(raw)
                 .filter(any -> BEYOND_THE_PORT.matcher(any.toString()).find())
@@ -135,7 +137,7 @@ public record ValueFormat<T>(
   }
 
   private static String censoredUrls(Object raw) {
-    List<String> texts = texts(raw);
+    List<String> texts = splitElements(raw);
     for (int i = 0; i < texts.size(); i++) {
       if (IpfsUrl.parse(texts.get(i)).isEmpty()) {
         return "a malformed URL at position " + (i + 1) + " (not shown, as it may hold a password)";
@@ -159,13 +161,14 @@ public record ValueFormat<T>(
             + " times <64 hex digits of the node key>@host:port",
         raw ->
             peers()
-                .read(raw)
+                .parse(raw)
                 .filter(all -> all.size() <= Endpoint.MAX_SENTRIES)
                 .filter(all -> all.stream().allMatch(peer -> peer.nodeKey().isPresent())));
   }
 
   public static ValueFormat<List<PublicKey>> nodeKeys() {
-    return list("node keys of 64 hex digits", text -> optionalKey().read(text).flatMap(key -> key));
+    return list(
+        "node keys of 64 hex digits", text -> optionalKey().parse(text).flatMap(key -> key));
   }
 
   /**
@@ -175,7 +178,7 @@ public record ValueFormat<T>(
   public static ValueFormat<String> name(int least) {
     return new ValueFormat<>(
         "a name of " + least + " to 63 letters, digits, '.', '_' and '-'",
-        raw -> text(raw).filter(t -> t.matches("[A-Za-z0-9._-]{" + least + ",63}")));
+        raw -> scalarText(raw).filter(t -> t.matches("[A-Za-z0-9._-]{" + least + ",63}")));
   }
 
   /** Accepts a list of {@code host:port} addresses and removes duplicates. */
@@ -183,7 +186,7 @@ public record ValueFormat<T>(
     return new ValueFormat<>(
         "a list of " + ListenAddress.EXPECTED,
         raw ->
-            elements(raw, PeerAddress::parse)
+            parseElements(raw, PeerAddress::parse)
                 .filter(all -> all.stream().allMatch(peer -> peer.nodeKey().isEmpty()))
                 .map(all -> all.stream().map(PeerAddress::address).distinct().toList()));
   }
@@ -200,7 +203,7 @@ public record ValueFormat<T>(
   /** Accepts one of the labels in {@code choices}. Error messages list them in that order. */
   public static <T> ValueFormat<T> oneOf(ImmutableMap<String, T> choices) {
     return new ValueFormat<>(
-        String.join(" or ", choices.keySet()), raw -> text(raw).map(choices::get));
+        String.join(" or ", choices.keySet()), raw -> scalarText(raw).map(choices::get));
   }
 
   /** Accepts the label of one of the values. */
@@ -208,13 +211,14 @@ public record ValueFormat<T>(
     return oneOf(Maps.uniqueIndex(List.of(values), label::apply));
   }
 
-  private static <T> Optional<List<T>> elements(Object raw, Function<String, Optional<T>> parser) {
-    List<String> texts = texts(raw);
+  private static <T> Optional<List<T>> parseElements(
+      Object raw, Function<String, Optional<T>> parser) {
+    List<String> texts = splitElements(raw);
     List<T> parsed = texts.stream().flatMap(t -> parser.apply(t).stream()).toList();
     return parsed.size() == texts.size() ? Optional.of(parsed) : Optional.empty();
   }
 
-  private static List<String> texts(Object raw) {
+  private static List<String> splitElements(Object raw) {
     List<String> texts = new ArrayList<>();
     if (raw instanceof List<?> list) {
       list.forEach(element -> texts.add(String.valueOf(element)));
@@ -227,7 +231,7 @@ public record ValueFormat<T>(
     return texts;
   }
 
-  private static Optional<String> text(Object raw) {
+  private static Optional<String> scalarText(Object raw) {
     return switch (raw) {
       case String text -> Optional.of(text);
       case Number number -> Optional.of(number.toString());
@@ -236,12 +240,15 @@ public record ValueFormat<T>(
     };
   }
 
-  private static Optional<Long> whole(Object raw) {
-    return text(raw).map(String::trim).filter(t -> t.matches("-?[0-9]{1,18}")).map(Digits::toLong);
+  private static Optional<Long> parseLong(Object raw) {
+    return scalarText(raw)
+        .map(String::trim)
+        .filter(t -> t.matches("-?[0-9]{1,18}"))
+        .map(Digits::toLong);
   }
 
   /** Parses a HOCON duration, but rejects a number without a unit. */
-  private static Optional<Duration> time(Object raw) {
+  private static Optional<Duration> parseDuration(Object raw) {
     if (!(raw instanceof String text) || !text.trim().matches(".*[a-z]")) {
       return Optional.empty();
     }

@@ -16,7 +16,7 @@ public final class Bech32m {
 
   private static final int GROUP_BITS = 5;
   private static final int GROUP = 31;
-  private static final int[] REMAINDERS = remainders();
+  private static final int[] REMAINDERS = buildRemainderTable();
 
   /** Maps each ASCII character to its 5-bit value, or to -1 if it is not in the character set. */
   private static final int[] GROUPS = IntStream.range(0, 128).map(CHARSET::indexOf).toArray();
@@ -29,7 +29,7 @@ public final class Bech32m {
   public record Decoded(String prefix, Bytes groups) {
     /** Returns the data as bytes, or empty if the padding is longer than four bits or not zero. */
     public Optional<Bytes> toBytes() {
-      return regroup(groups.toArray()).map(Bytes::of);
+      return groupsToBytes(groups.toArray()).map(Bytes::of);
     }
   }
 
@@ -37,7 +37,7 @@ public final class Bech32m {
     int groups = (data.length() * Byte.SIZE + GROUP_BITS - 1) / GROUP_BITS;
     StringBuilder text = new StringBuilder(prefix.length() + 1 + groups + CHECKSUM_LENGTH);
     text.append(prefix).append('1');
-    int check = begin(prefix);
+    int check = prefixChecksum(prefix);
     int held = 0;
     int bits = 0;
     int next = 0;
@@ -49,11 +49,11 @@ public final class Bech32m {
       }
       bits -= GROUP_BITS;
       int group = held >>> bits & GROUP;
-      check = step(check, group);
+      check = updateChecksum(check, group);
       text.append(CHARSET.charAt(group));
     }
     for (int i = 0; i < CHECKSUM_LENGTH; i++) {
-      check = step(check, 0);
+      check = updateChecksum(check, 0);
     }
     check ^= CHECKSUM;
     for (int i = CHECKSUM_LENGTH - 1; i >= 0; i--) {
@@ -99,31 +99,31 @@ public final class Bech32m {
   }
 
   private static int polymod(String prefix, byte[] groups) {
-    int check = begin(prefix);
+    int check = prefixChecksum(prefix);
     for (byte group : groups) {
-      check = step(check, group);
+      check = updateChecksum(check, group);
     }
     return check;
   }
 
-  private static int begin(String prefix) {
+  private static int prefixChecksum(String prefix) {
     int check = 1;
     for (int i = 0; i < prefix.length(); i++) {
-      check = step(check, prefix.charAt(i) >>> GROUP_BITS);
+      check = updateChecksum(check, prefix.charAt(i) >>> GROUP_BITS);
     }
-    check = step(check, 0);
+    check = updateChecksum(check, 0);
     for (int i = 0; i < prefix.length(); i++) {
-      check = step(check, prefix.charAt(i) & GROUP);
+      check = updateChecksum(check, prefix.charAt(i) & GROUP);
     }
     return check;
   }
 
-  private static int step(int check, int value) {
+  private static int updateChecksum(int check, int value) {
     return (check & 0x1ffffff) << GROUP_BITS ^ value ^ REMAINDERS[check >>> 25];
   }
 
   /** Precomputes the checksum's XOR mask for each 5-bit value that can be shifted out of it. */
-  private static int[] remainders() {
+  private static int[] buildRemainderTable() {
     int[] all = new int[GROUP + 1];
     for (int group = 0; group <= GROUP; group++) {
       for (int i = 0; i < GENERATOR.length; i++) {
@@ -133,7 +133,7 @@ public final class Bech32m {
     return all;
   }
 
-  private static Optional<byte[]> regroup(byte[] groups) {
+  private static Optional<byte[]> groupsToBytes(byte[] groups) {
     byte[] all = new byte[groups.length * GROUP_BITS / Byte.SIZE];
     int held = 0;
     int bits = 0;

@@ -23,7 +23,7 @@ public final class Bytes implements Comparable<Bytes> {
   }
 
   /** Wraps an array without copying it. The caller must not keep a reference to the array. */
-  static Bytes owned(byte[] content) {
+  static Bytes wrap(byte[] content) {
     return content.length == 0 ? EMPTY : new Bytes(content);
   }
 
@@ -72,17 +72,17 @@ public final class Bytes implements Comparable<Bytes> {
   }
 
   /** Adds all bytes to a hash, without an intermediate copy. */
-  void update(MessageDigest digest) {
+  void addToDigest(MessageDigest digest) {
     digest.update(content);
   }
 
   /** Copies the first {@code length} bytes of a buffer, so the caller may reuse the buffer. */
-  public static Bytes first(byte[] buffer, int length) {
+  public static Bytes copyOfPrefix(byte[] buffer, int length) {
     return length == 0 ? EMPTY : new Bytes(Arrays.copyOf(buffer, length));
   }
 
   /** Copies a range of a buffer ({@code to} is exclusive), so the caller may reuse the buffer. */
-  public static Bytes between(byte[] buffer, int from, int to) {
+  public static Bytes copyOfRange(byte[] buffer, int from, int to) {
     return from == to ? EMPTY : new Bytes(Arrays.copyOfRange(buffer, from, to));
   }
 
@@ -102,7 +102,7 @@ public final class Bytes implements Comparable<Bytes> {
 
   /** Returns the bytes from {@code from} (inclusive) to {@code to} (exclusive). */
   public Bytes slice(int from, int to) {
-    return between(content, from, to);
+    return copyOfRange(content, from, to);
   }
 
   public String hex() {

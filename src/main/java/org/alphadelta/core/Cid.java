@@ -14,7 +14,7 @@ public record Cid(Hash digest) implements Comparable<Cid> {
     return new Cid(Sha256.plain(content));
   }
 
-  public boolean names(Bytes content) {
+  public boolean matches(Bytes content) {
     return ofContent(content).equals(this);
   }
 

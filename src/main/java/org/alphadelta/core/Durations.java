@@ -13,7 +13,7 @@ public final class Durations {
   private Durations() {}
 
   /** Returns "42 s", "3 min 5 s" or "26 h 4 min". A negative duration counts as zero. */
-  public static String text(long millis) {
+  public static String format(long millis) {
     long seconds = Math.max(0, millis) / 1000;
     if (seconds < 60) {
       return seconds + " s";

@@ -27,7 +27,7 @@ public final class MerkleTree {
     public void add(Hash leaf) {
       Hash root = leaf;
       for (long rest = size; (rest & 1) == 1; rest >>>= 1) {
-        root = node(smallestFirst.pop(), root);
+        root = nodeHash(smallestFirst.pop(), root);
       }
       smallestFirst.push(root);
       size++;
@@ -45,13 +45,13 @@ public final class MerkleTree {
       }
       Hash root = subtrees.next();
       while (subtrees.hasNext()) {
-        root = node(subtrees.next(), root);
+        root = nodeHash(subtrees.next(), root);
       }
       return root;
     }
   }
 
-  public static Hash leaf(Bytes content) {
+  public static Hash leafHash(Bytes content) {
     return Sha256.plain(LEAF, content);
   }
 
@@ -67,11 +67,11 @@ public final class MerkleTree {
       return leaves.get(0);
     }
     int split = Integer.highestOneBit(size - 1);
-    return node(root(leaves.subList(0, split)), root(leaves.subList(split, size)));
+    return nodeHash(root(leaves.subList(0, split)), root(leaves.subList(split, size)));
   }
 
   /** Hashes a tree once, and returns the audit path of each leaf: PATH(m, D[n]) in the RFC. */
-  public static IntFunction<List<Hash>> paths(List<Hash> leaves) {
+  public static IntFunction<List<Hash>> auditPaths(List<Hash> leaves) {
     List<List<Hash>> levels = new ArrayList<>();
     for (List<Hash> level = leaves; level.size() > 1; level = parents(level)) {
       levels.add(level);
@@ -91,7 +91,7 @@ public final class MerkleTree {
   private static List<Hash> parents(List<Hash> level) {
     List<Hash> parents = new ArrayList<>();
     for (int i = 0; i < level.size(); i += 2) {
-      parents.add(i + 1 < level.size() ? node(level.get(i), level.get(i + 1)) : level.get(i));
+      parents.add(i + 1 < level.size() ? nodeHash(level.get(i), level.get(i + 1)) : level.get(i));
     }
     return parents;
   }
@@ -110,13 +110,13 @@ public final class MerkleTree {
         if (!siblings.hasNext()) {
           return Optional.empty();
         }
-        root = (at & 1) == 1 ? node(siblings.next(), root) : node(root, siblings.next());
+        root = (at & 1) == 1 ? nodeHash(siblings.next(), root) : nodeHash(root, siblings.next());
       }
     }
     return siblings.hasNext() ? Optional.empty() : Optional.of(root);
   }
 
-  public static Hash node(Hash left, Hash right) {
+  public static Hash nodeHash(Hash left, Hash right) {
     return Sha256.plain(NODE, left.bytes(), right.bytes());
   }
 }

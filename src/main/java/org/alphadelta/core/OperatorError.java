@@ -45,7 +45,7 @@ public final class OperatorError extends RuntimeException {
 
   /** Returns a usage error (exit code 2) of the form {@code what: found ..., expected ...}. */
   public static OperatorError usage(String what, String found, String expected) {
-    return new OperatorError(ExitCode.USAGE, sentence(what, found, expected));
+    return new OperatorError(ExitCode.USAGE, formatMismatch(what, found, expected));
   }
 
   public static OperatorError of(int exitCode, Rejection rejection) {
@@ -65,7 +65,7 @@ public final class OperatorError extends RuntimeException {
   /**
    * Returns this error with exit code 4 in place of 3, for a command whose 3 is a proven verdict.
    */
-  public OperatorError undecided() {
+  public OperatorError toInconclusive() {
     return exitCode == ExitCode.NO ? new OperatorError(ExitCode.CANNOT_TELL, lines) : this;
   }
 
@@ -77,7 +77,7 @@ public final class OperatorError extends RuntimeException {
     return lines;
   }
 
-  private static String sentence(String what, String found, String expected) {
+  private static String formatMismatch(String what, String found, String expected) {
     return what + ": " + Rejection.describe(found, expected);
   }
 }

@@ -12,7 +12,7 @@ public final class Printable {
       return text;
     }
     StringBuilder line = new StringBuilder();
-    text.codePoints().forEach(c -> append(line, c));
+    text.codePoints().forEach(c -> appendEscaped(line, c));
     return line.toString();
   }
 
@@ -25,7 +25,7 @@ public final class Printable {
     return true;
   }
 
-  private static void append(StringBuilder line, int character) {
+  private static void appendEscaped(StringBuilder line, int character) {
     if (isVisible(character)) {
       line.appendCodePoint(character);
       return;

@@ -11,56 +11,56 @@ public final class Quantities {
   private Quantities() {}
 
   /** Returns a size rounded up to KiB or, from 10 MiB, to MiB, such as {@code 1,500 MiB}. */
-  public static String bytes(long count) {
+  public static String formatBytes(long count) {
     return count < 10 * MIB
         ? String.format(Locale.ROOT, "%,d KiB", Math.ceilDiv(count, KIB))
         : String.format(Locale.ROOT, "%,d MiB", Math.ceilDiv(count, MIB));
   }
 
   /** Returns, for example, {@code 1,000 credits}. A credit has no smaller unit. */
-  public static String credits(long amount) {
-    return counted(amount, "credit");
+  public static String formatCredits(long amount) {
+    return formatCount(amount, "credit");
   }
 
   /** Returns, for example, {@code 43,200 blocks, about 24 h}. Traffic can shorten the time. */
-  public static String blocks(long count, long intervalMillis) {
-    return counted(count, "block")
+  public static String formatBlocks(long count, long intervalMillis) {
+    return formatCount(count, "block")
         + ", about "
         + Durations.formatRounded(count / 1000.0 * intervalMillis);
   }
 
   /**
-   * Like {@link #blocks}, but also in hours: {@code 3,000 blocks, about 100 min (1.67 h)}. Hours
-   * that would round to zero are left out.
+   * Like {@link #formatBlocks}, but also in hours: {@code 3,000 blocks, about 100 min (1.67 h)}.
+   * Hours that would round to zero are left out.
    */
-  public static String period(long count, long intervalMillis) {
+  public static String formatPeriod(long count, long intervalMillis) {
     double hours = count / 1000.0 * intervalMillis / Durations.HOUR_SECONDS;
-    String text = blocks(count, intervalMillis);
+    String text = formatBlocks(count, intervalMillis);
     return text.endsWith(" h") || hours < 0.005
         ? text
         : text + String.format(Locale.ROOT, hours < 2 ? " (%.2f h)" : " (%,.0f h)", hours);
   }
 
   /** Returns, for example, {@code 1,000}. */
-  public static String number(long count) {
+  public static String formatNumber(long count) {
     return String.format(Locale.ROOT, "%,d", count);
   }
 
   /** Returns a height and, if it is above {@code now}, how far ahead it is. */
-  public static String height(long height, long now, OptionalLong intervalMillis) {
+  public static String formatHeight(long height, long now, OptionalLong intervalMillis) {
     if (height <= now) {
       return Long.toString(height);
     }
     long ahead = height - now;
     String distance =
         intervalMillis.isPresent()
-            ? blocks(ahead, intervalMillis.getAsLong())
-            : counted(ahead, "block");
+            ? formatBlocks(ahead, intervalMillis.getAsLong())
+            : formatCount(ahead, "block");
     return height + " (in " + distance + ")";
   }
 
   /** Returns, for example, {@code 1 block} or {@code 1,000 blocks}. */
-  public static String counted(long count, String noun) {
+  public static String formatCount(long count, String noun) {
     return String.format(Locale.ROOT, "%,d %s%s", count, noun, count == 1 ? "" : "s");
   }
 }

@@ -8,7 +8,7 @@ public final class Quorum {
   private Quorum() {}
 
   /** Returns whether the weight is a consensus quorum: {@code 3 * weight > 2 * total}. */
-  public static boolean agreement(long weight, long total) {
+  public static boolean isConsensusQuorum(long weight, long total) {
     return Math.multiplyExact(3, weight) > Math.multiplyExact(2, total);
   }
 
@@ -16,7 +16,7 @@ public final class Quorum {
    * Returns whether validators with this voting weight must include an honest validator, because
    * they hold more than a third of the total weight.
    */
-  public static boolean oneHonest(long weight, long total) {
+  public static boolean exceedsOneThird(long weight, long total) {
     return Math.multiplyExact(3, weight) > total;
   }
 
@@ -24,7 +24,7 @@ public final class Quorum {
    * Returns whether at least 67 % of {@code total} voted Yes, the threshold for approving an
    * upgrade. Returns false if {@code total} is zero.
    */
-  public static boolean governance(long yes, long total) {
+  public static boolean isGovernanceQuorum(long yes, long total) {
     return total >= 1 && Math.multiplyExact(100, yes) >= Math.multiplyExact(67, total);
   }
 
@@ -34,7 +34,7 @@ public final class Quorum {
   }
 
   /** Returns the smallest number of Yes votes that reaches 67 %: {@code ceil(67n/100)}. */
-  public static long governanceNeeded(long total) {
+  public static long governanceThreshold(long total) {
     return (67 * total + 99) / 100;
   }
 

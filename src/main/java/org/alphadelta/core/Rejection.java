@@ -48,7 +48,7 @@ public interface Rejection {
   }
 
   /** Returns a compared value as text. An empty {@code Optional} is "none". */
-  static String text(Object value) {
+  static String formatValue(Object value) {
     return value instanceof Optional<?> optional
         ? optional.map(Object::toString).orElse("none")
         : value.toString();

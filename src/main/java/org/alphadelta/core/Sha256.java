@@ -15,30 +15,30 @@ public final class Sha256 {
    * millions of hashes.
    */
   private static final ThreadLocal<MessageDigest> OF_THREAD =
-      ThreadLocal.withInitial(Sha256::lookUp);
+      ThreadLocal.withInitial(Sha256::newDigest);
 
   /** A plain hash whose input arrives in parts. Not thread-safe. */
   public static final class Running {
-    private final MessageDigest digest = lookUp();
+    private final MessageDigest digest = newDigest();
 
     public void add(Bytes part) {
-      part.update(digest);
+      part.addToDigest(digest);
     }
 
     /** Returns the hash of the parts so far, and starts anew. */
     public Hash finish() {
-      return new Hash(Bytes.owned(digest.digest()));
+      return new Hash(Bytes.wrap(digest.digest()));
     }
   }
 
   private Sha256() {}
 
   public static Hash plain(Bytes... parts) {
-    MessageDigest digest = digest();
+    MessageDigest digest = resetThreadDigest();
     for (Bytes part : parts) {
-      part.update(digest);
+      part.addToDigest(digest);
     }
-    return new Hash(Bytes.owned(digest.digest()));
+    return new Hash(Bytes.wrap(digest.digest()));
   }
 
   /** Returns the hash of a stream of parts, which need not fit in memory together. */
@@ -58,24 +58,24 @@ public final class Sha256 {
     if (name.length > 255) {
       throw new UnsafeState("hash tag is longer than 255 bytes: " + tag);
     }
-    MessageDigest digest = digest();
+    MessageDigest digest = resetThreadDigest();
     digest.update((byte) name.length);
     digest.update(name);
     ByteBuffer length = ByteBuffer.allocate(Long.BYTES);
     for (Bytes part : parts) {
       digest.update(length.putLong(0, part.length()).array());
-      part.update(digest);
+      part.addToDigest(digest);
     }
-    return new Hash(Bytes.owned(digest.digest()));
+    return new Hash(Bytes.wrap(digest.digest()));
   }
 
-  private static MessageDigest digest() {
+  private static MessageDigest resetThreadDigest() {
     MessageDigest digest = OF_THREAD.get();
     digest.reset();
     return digest;
   }
 
-  private static MessageDigest lookUp() {
+  private static MessageDigest newDigest() {
     try {
       return MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {

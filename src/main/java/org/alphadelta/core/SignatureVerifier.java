@@ -19,5 +19,5 @@ public interface SignatureVerifier {
    * @param claims the signed items, such as transactions
    * @param rule verifies one item, such as {@code SignedTransaction::verify}
    */
-  default <T> void expect(List<T> claims, BiPredicate<T, SignatureVerifier> rule) {}
+  default <T> void preverify(List<T> claims, BiPredicate<T, SignatureVerifier> rule) {}
 }

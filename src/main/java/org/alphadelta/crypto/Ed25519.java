@@ -120,7 +120,7 @@ public final class Ed25519 {
       Map<PublicKey, PublicPoint> points, PublicKey key, Bytes message, Signature signature) {
     PublicPoint point = points.get(key);
     if (point == null) {
-      point = point(key);
+      point = decodePoint(key);
       if (point == null) {
         return false;
       }
@@ -135,7 +135,7 @@ public final class Ed25519 {
   }
 
   /** Decodes a key. Returns null if it is not canonically encoded or has small order. */
-  private static @Nullable PublicPoint point(PublicKey key) {
+  private static @Nullable PublicPoint decodePoint(PublicKey key) {
     return org.bouncycastle.math.ec.rfc8032.Ed25519.validatePublicKeyPartialExport(
         key.bytes().toArray(), 0);
   }

@@ -47,7 +47,7 @@ public final class KeyFile {
         PUBLIC_KEY_LINE
             + key.publicKey().hex()
             + "\n"
-            + pem(PEM_TYPE, Pkcs8Encryption.encrypt(key, passphrase, random));
+            + encodePem(PEM_TYPE, Pkcs8Encryption.encrypt(key, passphrase, random));
     byte[] suffix = new byte[8];
     random.nextBytes(suffix);
     Path temporary =
@@ -55,7 +55,7 @@ public final class KeyFile {
     try {
       try {
         SyncedFiles.create(temporary, Bytes.utf8(text).toArray(), true);
-        publish(temporary, file);
+        linkWithoutOverwriting(temporary, file);
       } finally {
         Files.deleteIfExists(temporary);
       }
@@ -63,7 +63,8 @@ public final class KeyFile {
     } catch (FileAlreadyExistsException e) {
       throw KeyFileException.exists(file);
     } catch (IOException e) {
-      throw KeyFileException.unusable(file, reason(e), "a file that can be written and synced");
+      throw KeyFileException.unusable(
+          file, describeFailure(e), "a file that can be written and synced");
     }
   }
 
@@ -90,9 +91,9 @@ public final class KeyFile {
    *     passphrase is wrong
    */
   public static KeyPair read(Path file, Passphrase passphrase) throws KeyFileException {
-    String text = text(file);
-    return checked(
-        file, text, Pkcs8Encryption.decrypt(file, content(file, text, PEM_TYPE), passphrase));
+    String text = readText(file);
+    return requireStatedKey(
+        file, text, Pkcs8Encryption.decrypt(file, decodePem(file, text, PEM_TYPE), passphrase));
   }
 
   /**
@@ -103,20 +104,22 @@ public final class KeyFile {
    */
   public static KeyPair readPlainOrEncrypted(Path file, Optional<Path> passphraseFile)
       throws KeyFileException {
-    String text = text(file);
+    String text = readText(file);
     if (text.contains("-----BEGIN " + PLAIN_PEM_TYPE + "-----")) {
-      return checked(file, text, Pkcs8Encryption.parse(file, content(file, text, PLAIN_PEM_TYPE)));
+      return requireStatedKey(
+          file, text, Pkcs8Encryption.parse(file, decodePem(file, text, PLAIN_PEM_TYPE)));
     }
-    byte[] content = content(file, text, PEM_TYPE);
+    byte[] content = decodePem(file, text, PEM_TYPE);
     if (passphraseFile.isEmpty()) {
       throw KeyFileException.noPassphrase(file);
     }
     Passphrase passphrase = Passphrase.read(passphraseFile.get());
-    return checked(file, text, Pkcs8Encryption.decrypt(file, content, passphrase));
+    return requireStatedKey(file, text, Pkcs8Encryption.decrypt(file, content, passphrase));
   }
 
-  private static KeyPair checked(Path file, String text, KeyPair key) throws KeyFileException {
-    Optional<String> named = named(text);
+  private static KeyPair requireStatedKey(Path file, String text, KeyPair key)
+      throws KeyFileException {
+    Optional<String> named = findStatedKey(text);
     if (named.isPresent() && !named.get().equals(key.publicKey().hex())) {
       throw KeyFileException.otherKey(file, key.publicKey(), named.get());
     }
@@ -128,19 +131,19 @@ public final class KeyFile {
    * there is none. This needs no passphrase, so the result is not checked against the encrypted
    * private key. Without the key file, returns the first key of its {@link PublicKeyFile}.
    */
-  public static Optional<PublicKey> publicKey(Path file) {
+  public static Optional<PublicKey> readPublicKey(Path file) {
     try {
       if (Files.notExists(file)) {
-        return new ValidatorKeyFiles(file).listed().stream().findFirst();
+        return new ValidatorKeyFiles(file).readListedKeys().stream().findFirst();
       }
-      return named(text(file)).map(PublicKey::ofHex);
+      return findStatedKey(readText(file)).map(PublicKey::ofHex);
     } catch (KeyFileException | IllegalArgumentException unreadable) {
       return Optional.empty(); // read() reports the error
     }
   }
 
   /** Unlike a rename, a hard link fails if another process has created the file meanwhile. */
-  private static void publish(Path temporary, Path file) throws IOException {
+  private static void linkWithoutOverwriting(Path temporary, Path file) throws IOException {
     try {
       Files.createLink(file, temporary);
     } catch (FileSystemException | UnsupportedOperationException refused) {
@@ -149,14 +152,14 @@ public final class KeyFile {
     }
   }
 
-  private static Optional<String> named(String text) {
+  private static Optional<String> findStatedKey(String text) {
     return text.lines()
         .filter(line -> line.startsWith(PUBLIC_KEY_LINE))
         .map(line -> line.substring(PUBLIC_KEY_LINE.length()).strip())
         .findFirst();
   }
 
-  private static String text(Path file) throws KeyFileException {
+  private static String readText(Path file) throws KeyFileException {
     try {
       long size = Files.size(file);
       if (size > MAX_FILE_BYTES) {
@@ -167,11 +170,11 @@ public final class KeyFile {
     } catch (NoSuchFileException e) {
       throw KeyFileException.missing(file, "an encrypted key file");
     } catch (IOException e) {
-      throw KeyFileException.unusable(file, reason(e), "a readable key file");
+      throw KeyFileException.unusable(file, describeFailure(e), "a readable key file");
     }
   }
 
-  private static byte[] content(Path file, String text, String type) throws KeyFileException {
+  private static byte[] decodePem(Path file, String text, String type) throws KeyFileException {
     try (PemReader reader = new PemReader(new StringReader(text))) {
       PemObject object = reader.readPemObject();
       if (object == null) {
@@ -193,18 +196,18 @@ public final class KeyFile {
         PUBLIC_KEY_LINE
             + key.publicKey().hex()
             + "\n"
-            + pem(PLAIN_PEM_TYPE, Pkcs8Encryption.plain(key));
+            + encodePem(PLAIN_PEM_TYPE, Pkcs8Encryption.encodeUnencrypted(key));
     SyncedFiles.create(file, Bytes.utf8(text).toArray(), true);
   }
 
-  private static String pem(String type, byte[] content) {
+  private static String encodePem(String type, byte[] content) {
     StringBuilder text = new StringBuilder("-----BEGIN " + type + "-----\n");
     text.append(Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(content));
     return text.append("\n-----END ").append(type).append("-----\n").toString();
   }
 
   /** Returns the operating system's reason for a failure, without the file's path. */
-  static String reason(IOException failure) {
+  static String describeFailure(IOException failure) {
     if (failure instanceof FileSystemException named && named.getReason() != null) {
       return named.getReason();
     }

@@ -12,5 +12,5 @@ public interface KeyRotation {
    * @throws SignerRefused if there can be no next key until the operator acts
    * @throws SignerUnavailable if the remote signer is away
    */
-  Signer prepare();
+  Signer prepareNextKey();
 }

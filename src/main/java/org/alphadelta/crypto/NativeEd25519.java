@@ -44,7 +44,8 @@ final class NativeEd25519 {
         System.setProperty("com.amazon.corretto.crypto.provider.useExternalLib", "true");
       }
       try {
-        engine(VERIFYING); // Fails unless the library is loaded and has passed its self-tests.
+        threadEngine(
+            VERIFYING); // Fails unless the library is loaded and has passed its self-tests.
         LOADED.set(true);
       } catch (GeneralSecurityException | RuntimeException | LinkageError unavailable) {
         return false;
@@ -59,11 +60,11 @@ final class NativeEd25519 {
    * non-canonical encoding. False means only that BouncyCastle must decide.
    */
   static boolean accepts(byte[] key, byte[] message, byte[] signature) {
-    if (!handles(message)) {
+    if (!canHandle(message)) {
       return false;
     }
     try {
-      Signature engine = engine(VERIFYING);
+      Signature engine = threadEngine(VERIFYING);
       engine.initVerify(new EncodedKey("X.509", X509, key));
       engine.update(message);
       return engine.verify(signature);
@@ -80,11 +81,11 @@ final class NativeEd25519 {
 
   /** Returns the signature, or empty if BouncyCastle must sign. */
   static Optional<byte[]> sign(PrivateKey key, byte[] message) {
-    if (!handles(message)) {
+    if (!canHandle(message)) {
       return Optional.empty();
     }
     try {
-      Signature engine = engine(SIGNING);
+      Signature engine = threadEngine(SIGNING);
       engine.initSign(key);
       engine.update(message);
       return Optional.of(engine.sign());
@@ -94,11 +95,12 @@ final class NativeEd25519 {
     }
   }
 
-  private static boolean handles(byte[] message) {
+  private static boolean canHandle(byte[] message) {
     return LOADED.get() && message.length <= MAX_MESSAGE_BYTES;
   }
 
-  private static Signature engine(ThreadLocal<Signature> ofThread) throws GeneralSecurityException {
+  private static Signature threadEngine(ThreadLocal<Signature> ofThread)
+      throws GeneralSecurityException {
     Signature engine = ofThread.get();
     if (engine == null) {
       engine = Signature.getInstance("Ed25519", AmazonCorrettoCryptoProvider.INSTANCE);

@@ -55,7 +55,7 @@ public final class NodeCertificate {
                   .generateCertificate(new ByteArrayInputStream(encoded));
       PrivateKey privateKey =
           KeyFactory.getInstance("Ed25519")
-              .generatePrivate(new PKCS8EncodedKeySpec(Pkcs8Encryption.plain(key)));
+              .generatePrivate(new PKCS8EncodedKeySpec(Pkcs8Encryption.encodeUnencrypted(key)));
       return new NodeCertificate(certificate, privateKey);
     } catch (GeneralSecurityException | IOException e) {
       throw new IllegalStateException(

@@ -59,7 +59,7 @@ public final class NodeTls {
   }
 
   public SSLEngine serverEngine() {
-    return engine(false);
+    return newEngine(false);
   }
 
   /**
@@ -67,7 +67,7 @@ public final class NodeTls {
    * name.
    */
   public SSLEngine clientEngine() {
-    return engine(true);
+    return newEngine(true);
   }
 
   /**
@@ -76,7 +76,7 @@ public final class NodeTls {
    * @throws IOException if the socket is not connected
    */
   public SSLSocket clientSocket(Socket connected) throws IOException {
-    return socket(connected, true);
+    return wrapSocket(connected, true);
   }
 
   /**
@@ -85,7 +85,7 @@ public final class NodeTls {
    * @throws IOException if the socket is not connected
    */
   public SSLSocket serverSocket(Socket accepted) throws IOException {
-    return socket(accepted, false);
+    return wrapSocket(accepted, false);
   }
 
   /**
@@ -102,21 +102,21 @@ public final class NodeTls {
     throw new SSLPeerUnverifiedException("the peer's certificate is not X.509");
   }
 
-  private SSLSocket socket(Socket plain, boolean client) throws IOException {
+  private SSLSocket wrapSocket(Socket plain, boolean client) throws IOException {
     SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket(plain, null, -1, true);
     socket.setUseClientMode(client);
-    socket.setSSLParameters(parameters(socket.getSSLParameters(), client));
+    socket.setSSLParameters(configureParameters(socket.getSSLParameters(), client));
     return socket;
   }
 
-  private SSLEngine engine(boolean client) {
+  private SSLEngine newEngine(boolean client) {
     SSLEngine engine = context.createSSLEngine();
     engine.setUseClientMode(client);
-    engine.setSSLParameters(parameters(engine.getSSLParameters(), client));
+    engine.setSSLParameters(configureParameters(engine.getSSLParameters(), client));
     return engine;
   }
 
-  private static SSLParameters parameters(SSLParameters parameters, boolean client) {
+  private static SSLParameters configureParameters(SSLParameters parameters, boolean client) {
     parameters.setNeedClientAuth(!client);
     parameters.setProtocols(PROTOCOLS);
     parameters.setCipherSuites(CIPHER_SUITES);

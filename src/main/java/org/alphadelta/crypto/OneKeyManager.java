@@ -27,25 +27,25 @@ final class OneKeyManager extends X509ExtendedKeyManager {
   @Override
   public @Nullable String chooseEngineClientAlias(
       String[] keyTypes, Principal @Nullable [] issuers, @Nullable SSLEngine engine) {
-    return choose(keyTypes);
+    return chooseAlias(keyTypes);
   }
 
   @Override
   public @Nullable String chooseEngineServerAlias(
       String keyType, Principal @Nullable [] issuers, @Nullable SSLEngine engine) {
-    return choose(keyType);
+    return chooseAlias(keyType);
   }
 
   @Override
   public @Nullable String chooseClientAlias(
       String[] keyTypes, Principal @Nullable [] issuers, @Nullable Socket socket) {
-    return choose(keyTypes);
+    return chooseAlias(keyTypes);
   }
 
   @Override
   public @Nullable String chooseServerAlias(
       String keyType, Principal @Nullable [] issuers, @Nullable Socket socket) {
-    return choose(keyType);
+    return chooseAlias(keyType);
   }
 
   @Override
@@ -68,7 +68,7 @@ final class OneKeyManager extends X509ExtendedKeyManager {
     return own.privateKey();
   }
 
-  private static @Nullable String choose(String... keyTypes) {
+  private static @Nullable String chooseAlias(String... keyTypes) {
     return Arrays.stream(keyTypes).anyMatch(KEY_TYPES::contains) ? ALIAS : null;
   }
 }

@@ -72,7 +72,8 @@ public final class Passphrase {
     } catch (CharacterCodingException e) {
       throw KeyFileException.badPassphrase(file, "bytes that are not UTF-8");
     } catch (IOException e) {
-      throw KeyFileException.unusable(file, KeyFile.reason(e), "a readable passphrase file");
+      throw KeyFileException.unusable(
+          file, KeyFile.describeFailure(e), "a readable passphrase file");
     }
     // Skip the byte order mark that some editors add, since it is not part of the passphrase.
     String line =

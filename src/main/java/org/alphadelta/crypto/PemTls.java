@@ -61,10 +61,10 @@ public record PemTls(SSLContext context, Hash fingerprint, Instant expiry) {
    * Reads a server's certificate chain, own certificate first, and its key. The key is an
    * unencrypted RSA, EC or EdDSA key in PKCS #8, PKCS #1 or SEC 1 form.
    */
-  public static PemTls server(Source certificates, Source key) {
-    List<X509Certificate> chain = certificates(certificates);
+  public static PemTls loadServer(Source certificates, Source key) {
+    List<X509Certificate> chain = readCertificates(certificates);
     X509Certificate own = chain.getFirst();
-    PrivateKey secret = keyOf(own, key, certificates.file());
+    PrivateKey secret = readMatchingKey(own, key, certificates.file());
     try {
       KeyStore store = emptyStore();
       store.setKeyEntry(
@@ -81,8 +81,8 @@ public record PemTls(SSLContext context, Hash fingerprint, Instant expiry) {
   }
 
   /** Returns a client context that trusts the file's certificates and Java's own authorities. */
-  public static SSLContext trusting(Source authorities) {
-    List<X509Certificate> trusted = new ArrayList<>(certificates(authorities));
+  public static SSLContext clientTrusting(Source authorities) {
+    List<X509Certificate> trusted = new ArrayList<>(readCertificates(authorities));
     try {
       TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
       trust.init((KeyStore) null);
@@ -93,15 +93,15 @@ public record PemTls(SSLContext context, Hash fingerprint, Instant expiry) {
         store.setCertificateEntry(fingerprint(certificate).hex(), certificate);
       }
       trust.init(store);
-      return client(trust.getTrustManagers());
+      return clientContext(trust.getTrustManagers());
     } catch (GeneralSecurityException | IOException e) {
       throw authorities.error("cannot be used: " + e.getMessage());
     }
   }
 
   /** Returns a client context that accepts only the certificate with this hash, for any host. */
-  public static SSLContext pinned(Hash fingerprint) {
-    return client(
+  public static SSLContext clientPinnedTo(Hash fingerprint) {
+    return clientContext(
         new ChainTrustManager() {
           @Override
           void check(X509Certificate[] chain) throws CertificateException {
@@ -113,7 +113,7 @@ public record PemTls(SSLContext context, Hash fingerprint, Instant expiry) {
         });
   }
 
-  private static SSLContext client(TrustManager... trust) {
+  private static SSLContext clientContext(TrustManager... trust) {
     try {
       SSLContext context = SSLContext.getInstance("TLS");
       context.init(null, trust, null);
@@ -133,9 +133,9 @@ public record PemTls(SSLContext context, Hash fingerprint, Instant expiry) {
     return store;
   }
 
-  private static List<X509Certificate> certificates(Source source) {
+  private static List<X509Certificate> readCertificates(Source source) {
     List<X509Certificate> all = new ArrayList<>();
-    for (Object block : blocks(source)) {
+    for (Object block : readPemBlocks(source)) {
       if (block instanceof X509CertificateHolder holder) {
         try {
           InputStream encoded = new ByteArrayInputStream(holder.getEncoded());
@@ -153,8 +153,9 @@ public record PemTls(SSLContext context, Hash fingerprint, Instant expiry) {
     return all;
   }
 
-  private static PrivateKey keyOf(X509Certificate certificate, Source source, Path chainFile) {
-    PrivateKeyInfo info = privateKey(source);
+  private static PrivateKey readMatchingKey(
+      X509Certificate certificate, Source source, Path chainFile) {
+    PrivateKeyInfo info = readPrivateKey(source);
     String algorithm = certificate.getPublicKey().getAlgorithm();
     String mismatch =
         "is not the key of the first certificate in "
@@ -185,8 +186,8 @@ public record PemTls(SSLContext context, Hash fingerprint, Instant expiry) {
     }
   }
 
-  private static PrivateKeyInfo privateKey(Source source) {
-    for (Object block : blocks(source)) {
+  private static PrivateKeyInfo readPrivateKey(Source source) {
+    for (Object block : readPemBlocks(source)) {
       if (block instanceof PrivateKeyInfo info) {
         return info;
       }
@@ -200,9 +201,9 @@ public record PemTls(SSLContext context, Hash fingerprint, Instant expiry) {
     throw source.error("has no private key. Give a PEM file with a line BEGIN PRIVATE KEY.");
   }
 
-  private static List<Object> blocks(Source source) {
+  private static List<Object> readPemBlocks(Source source) {
     List<Object> blocks = new ArrayList<>();
-    try (PEMParser parser = new PEMParser(new StringReader(text(source)))) {
+    try (PEMParser parser = new PEMParser(new StringReader(readText(source)))) {
       for (Object block = parser.readObject(); block != null; block = parser.readObject()) {
         blocks.add(block);
       }
@@ -212,7 +213,7 @@ public record PemTls(SSLContext context, Hash fingerprint, Instant expiry) {
     }
   }
 
-  private static String text(Source source) {
+  private static String readText(Source source) {
     try (InputStream in = Files.newInputStream(source.file())) {
       return new String(in.readNBytes(MAX_FILE_BYTES), StandardCharsets.UTF_8)
           .replace("\uFEFF", ""); // some editors begin a file with a byte order mark

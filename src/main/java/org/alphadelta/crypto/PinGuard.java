@@ -62,7 +62,7 @@ final class PinGuard {
         if (code == CKR_USER_ALREADY_LOGGED_IN) {
           return;
         }
-        if (!VERDICTS.containsKey(code) && !countsFailures(flags.read())) {
+        if (!VERDICTS.containsKey(code) && !showsFailedAttempts(flags.read())) {
           throw failure;
         }
         rejected.put(
@@ -78,7 +78,7 @@ final class PinGuard {
   }
 
   /** A module may report a wrong PIN with a code of its own. */
-  private static boolean countsFailures(long flags) {
+  private static boolean showsFailedAttempts(long flags) {
     return (flags & (CKF_USER_PIN_COUNT_LOW | CKF_USER_PIN_FINAL_TRY | CKF_USER_PIN_LOCKED)) != 0;
   }
 }

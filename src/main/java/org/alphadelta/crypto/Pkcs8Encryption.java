@@ -63,7 +63,7 @@ final class Pkcs8Encryption {
    * Returns the private key as unencrypted PKCS#8 (version 0, no attributes), which OpenSSL and the
    * JDK read.
    */
-  static byte[] plain(KeyPair key) {
+  static byte[] encodeUnencrypted(KeyPair key) {
     try {
       AlgorithmIdentifier ed25519 = new AlgorithmIdentifier(EdECObjectIdentifiers.id_Ed25519);
       return new PrivateKeyInfo(ed25519, new DEROctetString(key.seed())).getEncoded("DER");
@@ -74,7 +74,7 @@ final class Pkcs8Encryption {
 
   static byte[] encrypt(KeyPair key, Passphrase passphrase, SecureRandom random) {
     int iterations = passphrase.isGuessable() ? ITERATIONS : ITERATIONS_UNGUESSABLE;
-    return encrypt(plain(key), passphrase, iterations, random);
+    return encrypt(encodeUnencrypted(key), passphrase, iterations, random);
   }
 
   static byte[] encrypt(byte[] plain, Passphrase passphrase, int iterations, SecureRandom random) {
@@ -84,7 +84,7 @@ final class Pkcs8Encryption {
     random.nextBytes(iv);
     try {
       byte[] encrypted =
-          cipher(Cipher.ENCRYPT_MODE, passphrase, salt, iterations, iv).doFinal(plain);
+          newCipher(Cipher.ENCRYPT_MODE, passphrase, salt, iterations, iv).doFinal(plain);
       KeyDerivationFunc derivation =
           new KeyDerivationFunc(
               PKCSObjectIdentifiers.id_PBKDF2, new PBKDF2Params(salt, iterations, HMAC_SHA256));
@@ -101,28 +101,28 @@ final class Pkcs8Encryption {
 
   static KeyPair decrypt(Path file, byte[] content, Passphrase passphrase) throws KeyFileException {
     Scheme scheme =
-        scheme(content)
+        parseScheme(content)
             .orElseThrow(() -> KeyFileException.notEncryptedPem(file, "another encryption scheme"));
-    byte[] plain = decrypted(file, scheme, passphrase);
+    byte[] plain = decryptBytes(file, scheme, passphrase);
     // About 1 in 256 wrong passphrases yields valid padding, so a parse error also means a wrong
     // passphrase.
     PrivateKeyInfo info =
-        structure(() -> PrivateKeyInfo.getInstance(plain))
+        tryParseAsn1(() -> PrivateKeyInfo.getInstance(plain))
             .orElseThrow(() -> KeyFileException.wrongPassphrase(file));
-    return key(file, info);
+    return toKeyPair(file, info);
   }
 
   static KeyPair parse(Path file, byte[] plain) throws KeyFileException {
-    return key(
+    return toKeyPair(
         file,
-        structure(() -> PrivateKeyInfo.getInstance(plain))
+        tryParseAsn1(() -> PrivateKeyInfo.getInstance(plain))
             .orElseThrow(() -> KeyFileException.notEd25519(file, "damaged content")));
   }
 
-  private static byte[] decrypted(Path file, Scheme scheme, Passphrase passphrase)
+  private static byte[] decryptBytes(Path file, Scheme scheme, Passphrase passphrase)
       throws KeyFileException {
     try {
-      return cipher(
+      return newCipher(
               Cipher.DECRYPT_MODE,
               passphrase,
               scheme.salt().toArray(),
@@ -136,13 +136,13 @@ final class Pkcs8Encryption {
     }
   }
 
-  private static KeyPair key(Path file, PrivateKeyInfo info) throws KeyFileException {
+  private static KeyPair toKeyPair(Path file, PrivateKeyInfo info) throws KeyFileException {
     String algorithm = info.getPrivateKeyAlgorithm().getAlgorithm().getId();
     if (!algorithm.equals(EdECObjectIdentifiers.id_Ed25519.getId())) {
       throw KeyFileException.notEd25519(file, "a private key of algorithm " + algorithm);
     }
     // RFC 8410, 7: the key is an octet string within PKCS#8's octet string.
-    return structure(
+    return tryParseAsn1(
             () -> ASN1OctetString.getInstance(info.getPrivateKey().getOctets()).getOctets())
         .filter(seed -> seed.length == KeyPair.SEED_LENGTH)
         .map(seed -> KeyPair.ofSeed(Bytes.of(seed)))
@@ -154,7 +154,7 @@ final class Pkcs8Encryption {
    * Parses ASN.1, or returns empty. BouncyCastle reports malformed input with various unchecked
    * exceptions.
    */
-  private static <T> Optional<T> structure(Supplier<T> parse) {
+  private static <T> Optional<T> tryParseAsn1(Supplier<T> parse) {
     try {
       return Optional.ofNullable(parse.get());
     } catch (RuntimeException e) {
@@ -162,14 +162,14 @@ final class Pkcs8Encryption {
     }
   }
 
-  private static Optional<Scheme> scheme(byte[] content) {
-    return structure(() -> EncryptedPrivateKeyInfo.getInstance(content))
+  private static Optional<Scheme> parseScheme(byte[] content) {
+    return tryParseAsn1(() -> EncryptedPrivateKeyInfo.getInstance(content))
         .filter(
             i -> i.getEncryptionAlgorithm().getAlgorithm().equals(PKCSObjectIdentifiers.id_PBES2))
-        .flatMap(i -> structure(() -> scheme(i)).flatMap(s -> s));
+        .flatMap(i -> tryParseAsn1(() -> parseScheme(i)).flatMap(s -> s));
   }
 
-  private static Optional<Scheme> scheme(EncryptedPrivateKeyInfo info) {
+  private static Optional<Scheme> parseScheme(EncryptedPrivateKeyInfo info) {
     PBES2Parameters pbes2 =
         PBES2Parameters.getInstance(info.getEncryptionAlgorithm().getParameters());
     KeyDerivationFunc derivation = pbes2.getKeyDerivationFunc();
@@ -194,7 +194,7 @@ final class Pkcs8Encryption {
             Bytes.of(salt), (int) iterations, Bytes.of(iv), Bytes.of(info.getEncryptedData())));
   }
 
-  private static Cipher cipher(
+  private static Cipher newCipher(
       int mode, Passphrase passphrase, byte[] salt, int iterations, byte[] iv)
       throws GeneralSecurityException {
     PBEKeySpec spec = new PBEKeySpec(passphrase.characters(), salt, iterations, KEY_BITS);

@@ -28,12 +28,12 @@ public final class PublicKeyFile {
   private PublicKeyFile() {}
 
   /** Returns the path of the file that stands in for this key file. */
-  public static Path of(Path keyFile) {
+  public static Path pathFor(Path keyFile) {
     String name = String.valueOf(keyFile.getFileName());
     return keyFile.resolveSibling(name.replaceFirst("\\.key$", "") + ".pub");
   }
 
-  public static String text(List<PublicKey> keys) {
+  public static String format(List<PublicKey> keys) {
     if (keys.size() > MAX_KEYS) {
       throw new UnsafeState(lenientFormat("a file can list at most %s keys", MAX_KEYS));
     }
@@ -68,7 +68,7 @@ public final class PublicKeyFile {
     } catch (NoSuchFileException e) {
       throw KeyFileException.missing(file, EXPECTED);
     } catch (IOException e) {
-      throw KeyFileException.unusable(file, KeyFile.reason(e), EXPECTED);
+      throw KeyFileException.unusable(file, KeyFile.describeFailure(e), EXPECTED);
     }
   }
 }

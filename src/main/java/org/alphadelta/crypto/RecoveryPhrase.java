@@ -33,7 +33,7 @@ public final class RecoveryPhrase {
       "test test test test test test test test test test test junk";
 
   /** The file bip-0039/english.txt of the standard (MIT licence). */
-  static final List<String> WORDS = wordList();
+  static final List<String> WORDS = readWordList();
 
   private static final int BITS_PER_WORD = 11;
   private static final int NEW_ENTROPY_BYTES = 32;
@@ -74,7 +74,7 @@ public final class RecoveryPhrase {
    * @throws IllegalArgumentException if the number of words, a word or the checksum is wrong
    */
   public static RecoveryPhrase parse(String text) {
-    List<String> words = SPACES.splitToList(normalized(text).toLowerCase(Locale.ROOT));
+    List<String> words = SPACES.splitToList(normalize(text).toLowerCase(Locale.ROOT));
     checkArgument(
         List.of(12, 15, 18, 21, 24).contains(words.size()),
         "The phrase has %s words, but must have 12, 15, 18, 21 or 24. Give all words and nothing else.",
@@ -103,11 +103,11 @@ public final class RecoveryPhrase {
   }
 
   /** Derives a key. Every BIP-39 passphrase is valid, and gives other keys. */
-  public KeyPair key(Optional<Passphrase> passphrase, DerivationPath path) {
+  public KeyPair deriveKey(Optional<Passphrase> passphrase, DerivationPath path) {
     String salt = "mnemonic" + passphrase.map(p -> new String(p.characters())).orElse("");
     PBEKeySpec spec =
         new PBEKeySpec(
-            sentence.toCharArray(), normalized(salt).getBytes(UTF_8), ITERATIONS, SEED_BITS);
+            sentence.toCharArray(), normalize(salt).getBytes(UTF_8), ITERATIONS, SEED_BITS);
     try {
       return path.derive(
           SecretKeyFactory.getInstance("PBKDF2WithHmacSHA512").generateSecret(spec).getEncoded());
@@ -121,11 +121,11 @@ public final class RecoveryPhrase {
     SyncedFiles.create(file, (sentence + "\n").getBytes(UTF_8), true);
   }
 
-  private static String normalized(String text) {
+  private static String normalize(String text) {
     return Normalizer.normalize(text, Normalizer.Form.NFKD);
   }
 
-  private static List<String> wordList() {
+  private static List<String> readWordList() {
     try {
       return List.copyOf(
           Resources.readLines(

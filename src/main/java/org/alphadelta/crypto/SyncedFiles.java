@@ -35,28 +35,28 @@ public final class SyncedFiles {
       }
       channel.force(true);
     }
-    syncName(file);
+    syncParentDirectory(file);
   }
 
   /** Creates a directory that only its owner can access, and any missing parents. */
-  public static void privateDirectory(Path directory) throws IOException {
+  public static void createPrivateDirectory(Path directory) throws IOException {
     if (!Files.isDirectory(directory)) {
-      directories(parent(directory));
+      createDirectories(parent(directory));
       Files.createDirectory(directory, mode("rwx------"));
     }
-    syncName(directory);
+    syncParentDirectory(directory);
   }
 
   /** Creates a directory and its parents, as far as they are missing. */
-  public static void directories(Path directory) throws IOException {
+  public static void createDirectories(Path directory) throws IOException {
     if (!Files.isDirectory(directory)) {
-      directories(parent(directory));
-      syncName(Files.createDirectories(directory));
+      createDirectories(parent(directory));
+      syncParentDirectory(Files.createDirectories(directory));
     }
   }
 
   /** Makes the name of a file or directory durable. */
-  public static void syncName(Path path) throws IOException {
+  public static void syncParentDirectory(Path path) throws IOException {
     sync(parent(path));
   }
 

@@ -48,11 +48,12 @@ final class TokenKey {
   TokenKey(TokenUri uri, Session session) throws PKCS11Exception {
     this.uri = uri;
     this.session = session;
-    this.handle = privateHalf(uri, session);
-    this.publicKey = publicHalf();
+    this.handle = requirePrivateKeyHandle(uri, session);
+    this.publicKey = readMatchingPublicKey();
   }
 
-  private static long privateHalf(TokenUri uri, Session session) throws PKCS11Exception {
+  private static long requirePrivateKeyHandle(TokenUri uri, Session session)
+      throws PKCS11Exception {
     AttributeVector wanted = AttributeVector.newPrivateKey();
     uri.get("object").ifPresent(label -> wanted.label(label.utf8()));
     uri.get("id").ifPresent(id -> wanted.id(id.toArray()));
@@ -67,10 +68,10 @@ final class TokenKey {
   }
 
   /** The halves share their CKA_ID. Their labels may differ, and count only if there is no id. */
-  private PublicKey publicHalf() throws PKCS11Exception {
+  private PublicKey readMatchingPublicKey() throws PKCS11Exception {
     AttributeVector own = session.getAttrValues(handle, CKA_ID, CKA_LABEL, CKA_KEY_TYPE);
     if (!Objects.equals(own.keyType(), CKK_EC_EDWARDS)) {
-      throw unfit("it is a key of another type");
+      throw unfitKeyError("it is a key of another type");
     }
     AttributeVector wanted =
         own.id() != null && own.id().length > 0
@@ -78,7 +79,7 @@ final class TokenKey {
             : AttributeVector.newPublicKey().label(own.label());
     Signature probe = signUnchecked(PROBE);
     for (long candidate : session.findObjectsSingle(wanted, MAX_CANDIDATES)) {
-      Optional<PublicKey> key = point(candidate);
+      Optional<PublicKey> key = readPoint(candidate);
       if (key.isPresent() && Ed25519.verifier().verify(key.get(), PROBE, probe)) {
         return key.get();
       }
@@ -90,12 +91,13 @@ final class TokenKey {
   }
 
   /** Tokens return the point either bare or as a DER octet string, which has two more bytes. */
-  private Optional<PublicKey> point(long object) throws PKCS11Exception {
+  private Optional<PublicKey> readPoint(long object) throws PKCS11Exception {
     return Optional.ofNullable(session.getAttrValues(object, CKA_EC_POINT).ecPoint())
         .filter(point -> point.length == PublicKey.LENGTH || point.length == PublicKey.LENGTH + 2)
         .map(
             point ->
-                new PublicKey(Bytes.between(point, point.length - PublicKey.LENGTH, point.length)));
+                new PublicKey(
+                    Bytes.copyOfRange(point, point.length - PublicKey.LENGTH, point.length)));
   }
 
   PublicKey publicKey() {
@@ -108,7 +110,7 @@ final class TokenKey {
   Signature sign(Bytes message) throws PKCS11Exception {
     Signature signature = signUnchecked(message);
     if (!Ed25519.verifier().verify(publicKey, message, signature)) {
-      throw unfit("it has made an invalid signature");
+      throw unfitKeyError("it has made an invalid signature");
     }
     return signature;
   }
@@ -117,18 +119,18 @@ final class TokenKey {
     try {
       byte[] signature = session.signSingle(new Mechanism(CKM_EDDSA), handle, message.toArray());
       if (signature.length != Signature.LENGTH) {
-        throw unfit("its signatures have " + signature.length + " bytes");
+        throw unfitKeyError("its signatures have " + signature.length + " bytes");
       }
       return Signature.of(signature);
     } catch (PKCS11Exception failure) {
       if (UNFIT.contains(failure.getErrorCode())) {
-        throw unfit("the module reports " + failure.getErrorName());
+        throw unfitKeyError("the module reports " + failure.getErrorName());
       }
       throw failure;
     }
   }
 
-  private OperatorError unfit(String reason) {
+  private OperatorError unfitKeyError(String reason) {
     return OperatorError.usage(
         "Cannot use "
             + uri

@@ -73,12 +73,12 @@ public final class TokenModule {
       }
       return module;
     } catch (IOException failure) {
-      throw away(
+      throw unavailableError(
           lenientFormat(
               "Cannot load %s as a PKCS#11 module (%s). Check the module-path.",
-              file, reason(failure)));
+              file, describeLoadFailure(failure)));
     } catch (LinkageError failure) {
-      throw away(
+      throw unavailableError(
           "Cannot load adn's own PKCS#11 wrapper from "
               + scratch
               + " ("
@@ -88,7 +88,7 @@ public final class TokenModule {
   }
 
   /** For a library of another kind, the wrapper's message is random bytes and not the loader's. */
-  private static String reason(IOException failure) {
+  private static String describeLoadFailure(IOException failure) {
     if (failure instanceof FileSystemException) {
       return "it is missing, or not readable";
     }
@@ -105,16 +105,16 @@ public final class TokenModule {
       try {
         return connect(uri, pin);
       } catch (OperatorError failure) {
-        if (!mayRestart(uri)) {
+        if (!tryClaimRestart(uri)) {
           throw failure;
         }
-        stop(); // Some libraries look for their tokens only when they start.
+        finalizeLibrary(); // Some libraries look for their tokens only when they start.
       }
     }
     return connect(uri, pin);
   }
 
-  private boolean mayRestart(TokenUri uri) {
+  private boolean tryClaimRestart(TokenUri uri) {
     if (lastSigned.orElse(uri).equals(uri)) {
       return true;
     }
@@ -128,9 +128,9 @@ public final class TokenModule {
 
   private Signer connect(TokenUri uri, Passphrase pin) {
     try {
-      start();
+      initializeLibrary();
       Optional.ofNullable(sessions.remove(uri)).ifPresent(TokenModule::close);
-      Token token = token(uri);
+      Token token = requireMatchingToken(uri);
       TokenInfo info = token.getTokenInfo();
       Session session = token.openSession(false);
       sessions.put(uri, session);
@@ -142,11 +142,11 @@ public final class TokenModule {
           () -> token.getTokenInfo().getFlags());
       return new OpenKey(this, uri, session, new TokenKey(uri, session));
     } catch (TokenException failure) {
-      throw away(uri, failure);
+      throw unavailableError(uri, failure);
     }
   }
 
-  private void start() throws PKCS11Exception {
+  private void initializeLibrary() throws PKCS11Exception {
     try {
       if (!isStarted) {
         library.initialize();
@@ -159,7 +159,7 @@ public final class TokenModule {
     isStarted = true;
   }
 
-  private void stop() {
+  private void finalizeLibrary() {
     isStarted = false;
     sessions.clear();
     try {
@@ -177,7 +177,7 @@ public final class TokenModule {
     }
   }
 
-  private Token token(TokenUri uri) throws TokenException {
+  private Token requireMatchingToken(TokenUri uri) throws TokenException {
     List<Token> matching = new ArrayList<>();
     List<String> seen = new ArrayList<>();
     for (Slot slot : library.getSlotList(true)) {
@@ -195,7 +195,8 @@ public final class TokenModule {
     }
     String has = " The module has " + (seen.isEmpty() ? "none" : String.join(", ", seen)) + ".";
     if (matching.isEmpty()) {
-      throw away("There is no token for " + uri + "." + has + " Check that the token is present.");
+      throw unavailableError(
+          "There is no token for " + uri + "." + has + " Check that the token is present.");
     }
     if (matching.size() > 1) {
       // A guess could use up the PIN attempts of another token.
@@ -209,23 +210,23 @@ public final class TokenModule {
     SlotInfo reader = slot.getSlotInfo();
     ModuleInfo module = library.getInfo();
     String version = module.getLibraryVersion().toString();
-    return uri.allows("token", token.getLabel())
-        && uri.allows("serial", token.getSerialNumber())
-        && uri.allows("manufacturer", token.getManufacturerID())
-        && uri.allows("model", token.getModel())
-        && uri.allows("slot-id", Long.toUnsignedString(slot.getSlotID()))
-        && uri.allows("slot-description", reader.getSlotDescription())
-        && uri.allows("slot-manufacturer", reader.getManufacturerID())
-        && uri.allows("library-description", module.getLibraryDescription())
-        && uri.allows("library-manufacturer", module.getManufacturerID())
-        && (uri.allows("library-version", version)
-            || uri.allows("library-version", version.replaceFirst("\\.0$", "")));
+    return uri.matchesAttribute("token", token.getLabel())
+        && uri.matchesAttribute("serial", token.getSerialNumber())
+        && uri.matchesAttribute("manufacturer", token.getManufacturerID())
+        && uri.matchesAttribute("model", token.getModel())
+        && uri.matchesAttribute("slot-id", Long.toUnsignedString(slot.getSlotID()))
+        && uri.matchesAttribute("slot-description", reader.getSlotDescription())
+        && uri.matchesAttribute("slot-manufacturer", reader.getManufacturerID())
+        && uri.matchesAttribute("library-description", module.getLibraryDescription())
+        && uri.matchesAttribute("library-manufacturer", module.getManufacturerID())
+        && (uri.matchesAttribute("library-version", version)
+            || uri.matchesAttribute("library-version", version.replaceFirst("\\.0$", "")));
   }
 
   private synchronized Signature sign(OpenKey open, Bytes message) {
     // After a restart, the same handles may stand for another session and another key.
     if (!open.session().equals(sessions.get(open.uri()))) {
-      throw away("The session of " + open.uri() + " has ended.");
+      throw unavailableError("The session of " + open.uri() + " has ended.");
     }
     try {
       Signature signature = open.key().sign(message);
@@ -233,12 +234,12 @@ public final class TokenModule {
       return signature;
     } catch (PKCS11Exception failure) {
       lastSigned = Optional.empty();
-      throw away(open.uri(), failure);
+      throw unavailableError(open.uri(), failure);
     }
   }
 
-  private static OperatorError away(TokenUri uri, TokenException failure) {
-    return away(
+  private static OperatorError unavailableError(TokenUri uri, TokenException failure) {
+    return unavailableError(
         "Cannot reach "
             + uri
             + ": the module reports "
@@ -246,7 +247,7 @@ public final class TokenModule {
             + ". Check the token, and the module's own configuration.");
   }
 
-  private static OperatorError away(String message) {
+  private static OperatorError unavailableError(String message) {
     return new OperatorError(ExitCode.NOT_READY, message);
   }
 

@@ -61,8 +61,9 @@ public record TokenUri(Map<String, Bytes> attributes, Path module, Optional<Path
         !text.toLowerCase(Locale.ROOT).contains("pin-value"),
         "Other users could read a pin-value in the list of processes. Put the PIN in a file, and give pin-source=FILE.");
     List<String> parts = Splitter.on('?').limit(2).splitToList(text.substring(SCHEME.length()));
-    Map<String, Bytes> path = split(parts.getFirst(), ';', OF_PATH);
-    Map<String, Bytes> query = split(parts.size() > 1 ? parts.getLast() : "", '&', OF_QUERY);
+    Map<String, Bytes> path = parseAttributes(parts.getFirst(), ';', OF_PATH);
+    Map<String, Bytes> query =
+        parseAttributes(parts.size() > 1 ? parts.getLast() : "", '&', OF_QUERY);
     Bytes type = path.remove("type");
     checkArgument(
         type == null || type.utf8().equals("private"),
@@ -76,10 +77,11 @@ public record TokenUri(Map<String, Bytes> attributes, Path module, Optional<Path
         path,
         base.resolve(module),
         Optional.ofNullable(query.get("pin-source"))
-            .map(source -> base.resolve(file(source.utf8()))));
+            .map(source -> base.resolve(parsePinSource(source.utf8()))));
   }
 
-  private static Map<String, Bytes> split(String text, char separator, List<String> known) {
+  private static Map<String, Bytes> parseAttributes(
+      String text, char separator, List<String> known) {
     Map<String, Bytes> found = new HashMap<>();
     for (String attribute : Splitter.on(separator).omitEmptyStrings().split(text)) {
       int equals = attribute.indexOf('=');
@@ -91,13 +93,13 @@ public record TokenUri(Map<String, Bytes> attributes, Path module, Optional<Path
           name,
           separator == ';' ? "before" : "after",
           String.join(", ", known));
-      Bytes earlier = found.put(name, decode(attribute.substring(equals + 1)));
+      Bytes earlier = found.put(name, percentDecode(attribute.substring(equals + 1)));
       checkArgument(earlier == null, "The URI has '%s' twice. Remove one.", name);
     }
     return found;
   }
 
-  private static String file(String source) {
+  private static String parsePinSource(String source) {
     String file = source.replaceFirst("^file:(//(localhost)?(?=/))?", "");
     checkArgument(
         !file.matches("|(\\||//|[a-z]+:).*"),
@@ -105,7 +107,7 @@ public record TokenUri(Map<String, Bytes> attributes, Path module, Optional<Path
     return file;
   }
 
-  private static Bytes decode(String value) {
+  private static Bytes percentDecode(String value) {
     List<String> parts = Splitter.on('%').splitToList(value);
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     bytes.writeBytes(Bytes.utf8(parts.getFirst()).toArray());
@@ -119,7 +121,7 @@ public record TokenUri(Map<String, Bytes> attributes, Path module, Optional<Path
     return Bytes.of(bytes.toByteArray());
   }
 
-  private static String encode(Bytes value) {
+  private static String percentEncode(Bytes value) {
     StringBuilder text = new StringBuilder();
     for (byte one : value.toArray()) {
       boolean isPlain = one > 0 && (Character.isLetterOrDigit(one) || "-._~".indexOf(one) >= 0);
@@ -131,8 +133,8 @@ public record TokenUri(Map<String, Bytes> attributes, Path module, Optional<Path
     return text.toString();
   }
 
-  private static String encode(Path file) {
-    return encode(Bytes.utf8(file.toString())).replace("%2F", "/");
+  private static String percentEncode(Path file) {
+    return percentEncode(Bytes.utf8(file.toString())).replace("%2F", "/");
   }
 
   Optional<Bytes> get(String name) {
@@ -140,32 +142,32 @@ public record TokenUri(Map<String, Bytes> attributes, Path module, Optional<Path
   }
 
   /** Returns whether the URI lacks this attribute, or has this value apart from its padding. */
-  boolean allows(String name, String value) {
+  boolean matchesAttribute(String name, String value) {
     return get(name).map(wanted -> wanted.utf8().strip().equals(value.trim())).orElse(true);
   }
 
   /** Returns the part of the URI that selects the token. */
-  public String token() {
-    return path(OF_TOKEN);
+  public String formatTokenPart() {
+    return formatAttributes(OF_TOKEN);
   }
 
   /** Returns the whole URI, which {@link #parse} reads back. */
-  public String text() {
+  public String formatFull() {
     return this
         + "?module-path="
-        + encode(module)
-        + pinFile.map(file -> "&pin-source=file:" + encode(file)).orElse("");
+        + percentEncode(module)
+        + pinFile.map(file -> "&pin-source=file:" + percentEncode(file)).orElse("");
   }
 
-  private String path(List<String> names) {
+  private String formatAttributes(List<String> names) {
     return names.stream()
-        .flatMap(name -> get(name).map(value -> name + "=" + encode(value)).stream())
+        .flatMap(name -> get(name).map(value -> name + "=" + percentEncode(value)).stream())
         .collect(Collectors.joining(";", SCHEME, ""));
   }
 
   /** Returns the URI without the paths of files. */
   @Override
   public String toString() {
-    return path(OF_PATH);
+    return formatAttributes(OF_PATH);
   }
 }

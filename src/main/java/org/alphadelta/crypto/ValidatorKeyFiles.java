@@ -42,44 +42,44 @@ public record ValidatorKeyFiles(Path first) {
   public static final String SPARE_DIRECTORY = "rotated-keys";
 
   /** Returns the validator's identity, or empty if no file tells it. It needs no passphrase. */
-  public Optional<ValidatorId> identity() {
-    return KeyFile.publicKey(first).map(ValidatorId::new);
+  public Optional<ValidatorId> readIdentity() {
+    return KeyFile.readPublicKey(first).map(ValidatorId::new);
   }
 
   /** Returns the files of the later keys, oldest first. */
-  public List<Path> rotated() {
-    return identity().map(this::rotated).orElse(List.of());
+  public List<Path> listRotatedFiles() {
+    return readIdentity().map(this::listRotatedFiles).orElse(List.of());
   }
 
   /** Returns the files of the keys that followed this first key, oldest first. */
-  public List<Path> rotated(ValidatorId identity) {
-    return List.copyOf(numbered(identity).values());
+  public List<Path> listRotatedFiles(ValidatorId identity) {
+    return List.copyOf(listByRotationNumber(identity).values());
   }
 
   /** Returns the private key files that exist, oldest first. */
-  public List<Path> present() {
+  public List<Path> listExistingFiles() {
     return Stream.concat(
-            Stream.of(first).filter(file -> !Files.notExists(file)), rotated().stream())
+            Stream.of(first).filter(file -> !Files.notExists(file)), listRotatedFiles().stream())
         .toList();
   }
 
   /**
    * Returns the file that lists the keys: that in {@code keys/}, unless the spare one extends it.
    */
-  public Path listFile() {
-    Path usual = PublicKeyFile.of(first);
-    Path other = spare().resolve(usual.getFileName());
-    List<PublicKey> known = listedIn(usual);
-    List<PublicKey> more = listedIn(other);
+  public Path keyListFile() {
+    Path usual = PublicKeyFile.pathFor(first);
+    Path other = spareDirectory().resolve(usual.getFileName());
+    List<PublicKey> known = readKeyList(usual);
+    List<PublicKey> more = readKeyList(other);
     return more.size() > known.size() && more.containsAll(known) ? other : usual;
   }
 
-  /** Returns the keys in {@link #listFile}, or none if it is missing or unreadable. */
-  public List<PublicKey> listed() {
-    return listedIn(listFile());
+  /** Returns the keys in {@link #keyListFile}, or none if it is missing or unreadable. */
+  public List<PublicKey> readListedKeys() {
+    return readKeyList(keyListFile());
   }
 
-  private static List<PublicKey> listedIn(Path file) {
+  private static List<PublicKey> readKeyList(Path file) {
     try {
       return PublicKeyFile.read(file);
     } catch (KeyFileException none) {
@@ -91,11 +91,12 @@ public record ValidatorKeyFiles(Path first) {
    * Returns the validator's public keys, oldest first, also those that are destroyed or at a remote
    * signer. It needs no passphrase. Unreadable files are left out.
    */
-  public List<PublicKey> publicKeys() {
-    List<Path> files = present();
+  public List<PublicKey> readPublicKeys() {
+    List<Path> files = listExistingFiles();
     List<PublicKey> own =
-        withListed(files.stream().flatMap(file -> KeyFile.publicKey(file).stream()).toList());
-    List<PublicKey> remote = files.isEmpty() ? listedIn(signerList()) : List.of();
+        withListedKeys(
+            files.stream().flatMap(file -> KeyFile.readPublicKey(file).stream()).toList());
+    List<PublicKey> remote = files.isEmpty() ? readKeyList(signerKeyListFile()) : List.of();
     return own.stream().anyMatch(remote::contains)
         ? Stream.concat(remote.stream(), own.stream()).distinct().toList()
         : own;
@@ -103,16 +104,16 @@ public record ValidatorKeyFiles(Path first) {
 
   /**
    * Returns the file in which the node notes all keys of its remote signer. A rebuilt home starts
-   * with only one of them. Earlier keys cannot go into {@link #listFile}, whose first key names the
-   * home's files.
+   * with only one of them. Earlier keys cannot go into {@link #keyListFile}, whose first key names
+   * the home's files.
    */
-  public Path signerList() {
+  public Path signerKeyListFile() {
     return directory().resolveSibling("state").resolve("signer-keys.pub");
   }
 
   /** Adds the listed keys, unless the list is that of an earlier validator of this home. */
-  private List<PublicKey> withListed(List<PublicKey> found) {
-    List<PublicKey> listed = listed();
+  private List<PublicKey> withListedKeys(List<PublicKey> found) {
+    List<PublicKey> listed = readListedKeys();
     return found.containsAll(listed) || (Files.exists(first) && !found.contains(listed.getFirst()))
         ? found
         : Stream.concat(listed.stream(), found.stream()).distinct().toList();
@@ -126,27 +127,27 @@ public record ValidatorKeyFiles(Path first) {
    */
   public List<Signer> read(Passphrase passphrase) throws KeyFileException {
     Map<PublicKey, Signer> found = new LinkedHashMap<>();
-    List<Path> later = rotated();
+    List<Path> later = listRotatedFiles();
     if (later.isEmpty() || !Files.notExists(first)) {
       KeyPair key = KeyFile.read(first, passphrase);
-      if (listed().indexOf(key.publicKey()) > 0) {
+      if (readListedKeys().indexOf(key.publicKey()) > 0) {
         // As a first key, it would name other signing states than those with which it has signed.
         throw KeyFileException.unusable(
             first,
             "a rotated key",
             "the first key or no file; rename it back to "
-                + prefix(new ValidatorId(listed().getFirst()))
-                + listed().indexOf(key.publicKey())
+                + fileNamePrefix(new ValidatorId(readListedKeys().getFirst()))
+                + readListedKeys().indexOf(key.publicKey())
                 + ".key");
       }
       found.put(key.publicKey(), key);
-      later = rotated(new ValidatorId(key.publicKey()));
+      later = listRotatedFiles(new ValidatorId(key.publicKey()));
     }
     for (Path file : later) {
       KeyPair key = KeyFile.read(file, passphrase);
       found.put(key.publicKey(), key);
     }
-    return withListed(List.copyOf(found.keySet())).reversed().stream()
+    return withListedKeys(List.copyOf(found.keySet())).reversed().stream()
         .dropWhile(key -> !found.containsKey(key))
         .map(key -> found.getOrDefault(key, new MissingKey(key)))
         .toList()
@@ -168,22 +169,23 @@ public record ValidatorKeyFiles(Path first) {
       throws KeyFileException {
     ValidatorKeys keys = new ValidatorKeys(read(Passphrase.read(passphraseFile)));
     try {
-      writeList(keys, replace);
+      writeKeyList(keys, replace);
     } catch (IOException e) {
-      throw KeyFileException.unusable(listFile(), KeyFile.reason(e), "a file that can be written");
+      throw KeyFileException.unusable(
+          keyListFile(), KeyFile.describeFailure(e), "a file that can be written");
     }
-    keys.rotateWith(() -> prepare(keys, passphraseFile, random, replace));
+    keys.setRotation(() -> prepareNextKey(keys, passphraseFile, random, replace));
     return keys;
   }
 
   /** Adds the keys that these committees name, if their files have appeared since {@link #load}. */
-  public void loadNamed(ValidatorKeys keys, List<Committee> committees, Path passphraseFile)
+  public void loadCommitteeKeys(ValidatorKeys keys, List<Committee> committees, Path passphraseFile)
       throws KeyFileException {
     for (Committee committee : committees) {
       Optional<PublicKey> lacking = keys.keyIn(committee).filter(key -> !keys.holds(key));
       if (lacking.isPresent()) {
-        for (Path file : rotated(keys.identity())) {
-          if (KeyFile.publicKey(file).equals(lacking)) {
+        for (Path file : listRotatedFiles(keys.identity())) {
+          if (KeyFile.readPublicKey(file).equals(lacking)) {
             keys.add(KeyFile.read(file, Passphrase.read(passphraseFile)));
           }
         }
@@ -191,7 +193,7 @@ public record ValidatorKeyFiles(Path first) {
     }
   }
 
-  private Signer prepare(
+  private Signer prepareNextKey(
       ValidatorKeys keys,
       Path passphraseFile,
       Optional<SecureRandom> random,
@@ -199,9 +201,9 @@ public record ValidatorKeyFiles(Path first) {
     synchronized (keys.rotation()) {
       try {
         if (keys.all().getLast().equals(keys.current())) {
-          keys.add(next(keys, passphraseFile, random));
+          keys.add(readOrCreateNextKey(keys, passphraseFile, random));
         }
-        writeList(keys, replace);
+        writeKeyList(keys, replace);
         return keys.all().getLast();
       } catch (KeyFileException | IOException | UncheckedIOException e) {
         throw new SignerRefused(
@@ -211,17 +213,19 @@ public record ValidatorKeyFiles(Path first) {
   }
 
   /** Reads the newest file if it has appeared since the start, and otherwise writes another. */
-  private KeyPair next(ValidatorKeys keys, Path passphraseFile, Optional<SecureRandom> random)
+  private KeyPair readOrCreateNextKey(
+      ValidatorKeys keys, Path passphraseFile, Optional<SecureRandom> random)
       throws KeyFileException, IOException {
     Passphrase passphrase = Passphrase.read(passphraseFile);
-    NavigableMap<Integer, Path> files = numbered(keys.identity());
+    NavigableMap<Integer, Path> files = listByRotationNumber(keys.identity());
     if (!files.isEmpty()) {
       KeyPair newest = KeyFile.read(files.lastEntry().getValue(), passphrase);
       if (!keys.holds(newest.publicKey())) {
         return newest;
       }
     }
-    String name = prefix(keys.identity()) + (files.isEmpty() ? 1 : files.lastKey() + 1) + ".key";
+    String name =
+        fileNamePrefix(keys.identity()) + (files.isEmpty() ? 1 : files.lastKey() + 1) + ".key";
     if (random.isEmpty()) {
       throw new SignerRefused(
           Rejection.of(
@@ -240,12 +244,13 @@ public record ValidatorKeyFiles(Path first) {
     return key;
   }
 
-  private void writeList(ValidatorKeys keys, BiConsumer<Path, Bytes> replace) throws IOException {
-    List<PublicKey> all = withListed(keys.all().stream().map(Signer::publicKey).toList());
-    if (all.size() > 1 && !all.equals(listed())) {
-      Path file = writableDirectory().resolve(PublicKeyFile.of(first).getFileName());
+  private void writeKeyList(ValidatorKeys keys, BiConsumer<Path, Bytes> replace)
+      throws IOException {
+    List<PublicKey> all = withListedKeys(keys.all().stream().map(Signer::publicKey).toList());
+    if (all.size() > 1 && !all.equals(readListedKeys())) {
+      Path file = writableDirectory().resolve(PublicKeyFile.pathFor(first).getFileName());
       try {
-        replace.accept(file, Bytes.utf8(PublicKeyFile.text(all)));
+        replace.accept(file, Bytes.utf8(PublicKeyFile.format(all)));
       } catch (UncheckedIOException e) {
         throw e.getCause();
       }
@@ -258,14 +263,14 @@ public record ValidatorKeyFiles(Path first) {
         && Files.getFileStore(directory()).equals(Files.getFileStore(home))) {
       return directory();
     }
-    SyncedFiles.privateDirectory(spare());
-    return spare();
+    SyncedFiles.createPrivateDirectory(spareDirectory());
+    return spareDirectory();
   }
 
-  private NavigableMap<Integer, Path> numbered(ValidatorId identity) {
-    Pattern name = Pattern.compile(prefix(identity) + "([1-9][0-9]{0,5})\\.key");
+  private NavigableMap<Integer, Path> listByRotationNumber(ValidatorId identity) {
+    Pattern name = Pattern.compile(fileNamePrefix(identity) + "([1-9][0-9]{0,5})\\.key");
     NavigableMap<Integer, Path> found = new TreeMap<>();
-    for (Path directory : List.of(spare(), directory())) {
+    for (Path directory : List.of(spareDirectory(), directory())) {
       if (Files.isDirectory(directory)) {
         try (Stream<Path> files = Files.list(directory)) {
           for (Path file : files.toList()) {
@@ -282,7 +287,7 @@ public record ValidatorKeyFiles(Path first) {
     return found;
   }
 
-  private static String prefix(ValidatorId identity) {
+  private static String fileNamePrefix(ValidatorId identity) {
     return "validator-" + identity.hex().substring(0, 8) + "-";
   }
 
@@ -290,7 +295,7 @@ public record ValidatorKeyFiles(Path first) {
     return first.toAbsolutePath().resolveSibling(".").normalize();
   }
 
-  private Path spare() {
+  private Path spareDirectory() {
     return directory().resolveSibling(SPARE_DIRECTORY);
   }
 }

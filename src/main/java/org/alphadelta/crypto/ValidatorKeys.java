@@ -64,7 +64,7 @@ public final class ValidatorKeys {
     return keys.stream().filter(held -> held.publicKey().equals(key)).findFirst();
   }
 
-  public Optional<Signer> in(Committee committee) {
+  public Optional<Signer> findSignerIn(Committee committee) {
     return keys.stream().filter(held -> committee.contains(held.publicKey())).findFirst();
   }
 
@@ -73,7 +73,7 @@ public final class ValidatorKeys {
    * key decides first: a home that replaces a lost one has never had the validator's first key.
    */
   public Optional<PublicKey> keyIn(Committee committee) {
-    return in(committee).map(Signer::publicKey).or(() -> committee.key(identity()));
+    return findSignerIn(committee).map(Signer::publicKey).or(() -> committee.key(identity()));
   }
 
   /**
@@ -81,7 +81,7 @@ public final class ValidatorKeys {
    * without this validator needs no key. Readiness, the conditions and the seat of a clustered
    * validator all use this test.
    */
-  public Optional<Rejection> obstacle(List<Committee> committees) {
+  public Optional<Rejection> findSigningObstacle(List<Committee> committees) {
     if (current instanceof RemoteSigner remote && !remote.isConnected()) {
       return remote.obstacle();
     }
@@ -89,11 +89,14 @@ public final class ValidatorKeys {
         .flatMap(committee -> keyIn(committee).stream())
         .flatMap(
             key ->
-                get(key).map(Signer::obstacle).orElseGet(() -> Optional.of(unknown(key))).stream())
+                get(key)
+                    .map(Signer::obstacle)
+                    .orElseGet(() -> Optional.of(unknownKeyRejection(key)))
+                    .stream())
         .findFirst();
   }
 
-  private Rejection unknown(PublicKey key) {
+  private Rejection unknownKeyRejection(PublicKey key) {
     return Rejection.of(
         SignerRefused.UNKNOWN_KEY,
         "The committee names the validator key "
@@ -109,19 +112,19 @@ public final class ValidatorKeys {
   }
 
   /** Makes the key that is in Alpha's next committee the current key, if there is one. */
-  public void follow(Committee committee) {
-    in(committee).ifPresent(named -> current = named);
+  public void updateCurrentKey(Committee committee) {
+    findSignerIn(committee).ifPresent(named -> current = named);
   }
 
   /**
-   * Like {@link #follow(Committee)}, but a validator that has left Alpha gets its last key. That
-   * never replaces a newer key, which the chains after an upgrade may have named.
+   * Like {@link #updateCurrentKey(Committee)}, but a validator that has left Alpha gets its last
+   * key. That never replaces a newer key, which the chains after an upgrade may have named.
    */
-  public synchronized void follow(CommitteeHistory alpha) {
+  public synchronized void updateCurrentKey(CommitteeHistory alpha) {
     for (Signer held : keys.subList(keys.indexOf(current), keys.size())) {
-      current = alpha.leftAfter(held.publicKey()).isPresent() ? held : current;
+      current = alpha.lastHeightOf(held.publicKey()).isPresent() ? held : current;
     }
-    follow(alpha.current());
+    updateCurrentKey(alpha.current());
   }
 
   /** Adds a key, unless it is already held, and runs the listeners on the calling thread. */
@@ -142,7 +145,7 @@ public final class ValidatorKeys {
   }
 
   /** Records that the remote signer has named all of its keys. */
-  public synchronized void confirm() {
+  public synchronized void markComplete() {
     if (!isConfirmed) {
       isConfirmed = true;
       listeners.forEach(Runnable::run);
@@ -158,10 +161,10 @@ public final class ValidatorKeys {
   }
 
   /**
-   * Registers a listener for later keys and for {@link #confirm}. It must not block. Returns the
-   * action that removes it, which an actor must run when it stops: the keys outlive a node.
+   * Registers a listener for later keys and for {@link #markComplete}. It must not block. Returns
+   * the action that removes it, which an actor must run when it stops: the keys outlive a node.
    */
-  public Runnable onChange(Runnable listener) {
+  public Runnable addListener(Runnable listener) {
     listeners.add(listener);
     return () -> listeners.remove(listener);
   }
@@ -171,7 +174,7 @@ public final class ValidatorKeys {
   }
 
   /** Sets the source of next keys. Whoever loads the keys does this before the node starts. */
-  public void rotateWith(KeyRotation source) {
+  public void setRotation(KeyRotation source) {
     rotation = source;
   }
 }

@@ -73,7 +73,7 @@ public final class VerifiedSignatures implements SignatureVerifier {
    * invalid signature, so a batch of many forgeries costs about as much as one forgery.
    */
   @Override
-  public <T> void expect(List<T> claims, BiPredicate<T, SignatureVerifier> rule) {
+  public <T> void preverify(List<T> claims, BiPredicate<T, SignatureVerifier> rule) {
     if (claims.size() >= MANY) {
       boolean unused = SpareCores.allMatch(claims, claim -> rule.test(claim, this));
     }

@@ -46,8 +46,8 @@ public final class ContinuityCheck implements RecordSource {
   }
 
   @Override
-  public OptionalLong highest(String stream) {
-    return source.highest(stream);
+  public OptionalLong storedSequenceCounter(String stream) {
+    return source.storedSequenceCounter(stream);
   }
 
   @Override
@@ -58,18 +58,18 @@ public final class ContinuityCheck implements RecordSource {
         from,
         entry -> {
           if (entry.sequence() > next[0]) {
-            add(Timeline.Skipped.missing(stream, next[0], entry.sequence() - 1).sentence());
+            addFault(Timeline.Skipped.missing(stream, next[0], entry.sequence() - 1).sentence());
           }
           switch (Timeline.Item.of(stream, entry)) {
-            case Timeline.Recorded recorded -> check(next[0], recorded);
-            case Timeline.Skipped skipped -> add(skipped.sentence());
+            case Timeline.Recorded recorded -> checkHashLink(next[0], recorded);
+            case Timeline.Skipped skipped -> addFault(skipped.sentence());
           }
           next[0] = entry.sequence() + 1;
-          return visitor.take(entry);
+          return visitor.visit(entry);
         });
   }
 
-  private void check(long expected, Timeline.Recorded recorded) {
+  private void checkHashLink(long expected, Timeline.Recorded recorded) {
     JournalRecord record = recorded.record();
     JournalRecord before = last.put(recorded.at().stream(), record);
     boolean followsAnother =
@@ -79,11 +79,11 @@ public final class ContinuityCheck implements RecordSource {
     if (followsAnother
         || record.sequence() < expected
         || !record.link().equals(record.expectedLink())) {
-      add(recorded.at() + " has a broken hash link. Run 'adn journal verify'.");
+      addFault(recorded.at() + " has a broken hash link. Run 'adn journal verify'.");
     }
   }
 
-  private void add(String fault) {
+  private void addFault(String fault) {
     if (faults.size() < MAX_FAULTS) {
       faults.add(fault);
     }

@@ -84,7 +84,9 @@ public final class DumpedJournal implements RecordSource {
       for (Path file : files) {
         ExportFile export = ExportFile.open(file);
         String name = MoreFiles.getNameWithoutExtension(file);
-        export.streams().forEach(stream -> byStream.put(Streams.beside(name, stream), export));
+        export
+            .streams()
+            .forEach(stream -> byStream.put(Streams.onSameMachineAs(name, stream), export));
         findings.addAll(export.findings());
       }
     }
@@ -96,7 +98,7 @@ public final class DumpedJournal implements RecordSource {
   }
 
   static Optional<DumpedJournal> open(Path file, long maxBytes) throws IOException {
-    if (!Files.isRegularFile(file) || !text(file, 2).equals("PK")) {
+    if (!Files.isRegularFile(file) || !readText(file, 2).equals("PK")) {
       return Optional.empty();
     }
     try {
@@ -108,7 +110,9 @@ public final class DumpedJournal implements RecordSource {
                 file, maxBytes >> 20, MAX_FILES));
       }
       DumpedJournal dump = new DumpedJournal(folder);
-      if (dump.byStream.isEmpty() && dump.findings.isEmpty() && dump.lines(CHECKPOINT).isEmpty()) {
+      if (dump.byStream.isEmpty()
+          && dump.findings.isEmpty()
+          && dump.readLines(CHECKPOINT).isEmpty()) {
         throw OperatorError.cannotTell(file + " has no journal. Its README.txt says why.");
       }
       return Optional.of(dump);
@@ -133,7 +137,7 @@ public final class DumpedJournal implements RecordSource {
     return freeBytes < 0;
   }
 
-  private static String text(Path file, int maxBytes) throws IOException {
+  private static String readText(Path file, int maxBytes) throws IOException {
     if (!Files.isRegularFile(file)) {
       return "";
     }
@@ -142,11 +146,11 @@ public final class DumpedJournal implements RecordSource {
     }
   }
 
-  private List<String> lines(String name) throws IOException {
-    return text(folder.resolve(name), MAX_TEXT_BYTES).lines().toList();
+  private List<String> readLines(String name) throws IOException {
+    return readText(folder.resolve(name), MAX_TEXT_BYTES).lines().toList();
   }
 
-  public Journal journal() throws IOException {
+  public Journal toJournal() throws IOException {
     List<Finding> all = new ArrayList<>(findings);
     checkSignature(Optional.empty())
         .filter(one -> one.kind() != Finding.Kind.UNCHECKED)
@@ -163,15 +167,16 @@ public final class DumpedJournal implements RecordSource {
             .ifPresent(all::add);
       }
     }
-    return new Journal(this, all, Optional.empty(), false).named(Suppliers.ofInstance(names()));
+    return new Journal(this, all, Optional.empty(), false)
+        .withNames(Suppliers.ofInstance(readNames()));
   }
 
   /** Returns the names that the node knew. They are not signed. */
-  private ValidatorNames names() throws IOException {
+  private ValidatorNames readNames() throws IOException {
     SortedMap<PublicKey, DisplayName> names = new TreeMap<>();
-    for (String line : lines(NAMES)) {
+    for (String line : readLines(NAMES)) {
       String[] words = line.split(" ", 2);
-      key(words[0])
+      parseKey(words[0])
           .ifPresent(
               key ->
                   DisplayName.parse(words[words.length - 1])
@@ -180,7 +185,7 @@ public final class DumpedJournal implements RecordSource {
     return new ValidatorNames(names);
   }
 
-  private static Optional<PublicKey> key(String hex) {
+  private static Optional<PublicKey> parseKey(String hex) {
     try {
       return Optional.of(PublicKey.ofHex(hex));
     } catch (IllegalArgumentException malformed) {
@@ -194,8 +199,8 @@ public final class DumpedJournal implements RecordSource {
    * @param trusted the node key that the reader expects; anybody can sign with the archive's own
    */
   Optional<Finding> checkSignature(Optional<PublicKey> trusted) throws IOException {
-    List<String> lines = lines(CHECKPOINT);
-    Optional<PublicKey> own = key(String.join("", lines(NODE_KEY)));
+    List<String> lines = readLines(CHECKPOINT);
+    Optional<PublicKey> own = parseKey(String.join("", readLines(NODE_KEY)));
     Optional<PublicKey> signer = trusted.or(() -> own);
     if (lines.isEmpty() || signer.isEmpty()) {
       return finding(
@@ -208,7 +213,7 @@ public final class DumpedJournal implements RecordSource {
           Finding.Kind.WRONG, "this dump is not signed by node key " + signer.get().hex());
     }
     List<JournalStreamCheckpoint> found = JournalStreamCheckpoint.of(this, allStreams());
-    if (found.isEmpty() || !note.text().equals(JournalStreamCheckpoint.text(found))) {
+    if (found.isEmpty() || !note.text().equals(JournalStreamCheckpoint.format(found))) {
       return finding(
           Finding.Kind.REWRITTEN, "the records of this dump differ from those that were signed");
     }
@@ -238,7 +243,7 @@ public final class DumpedJournal implements RecordSource {
   @Override
   public void read(String stream, long from, Visitor visitor) {
     Optional.ofNullable(byStream.get(stream))
-        .ifPresent(export -> export.read(Streams.stored(stream), from, visitor));
+        .ifPresent(export -> export.read(Streams.withoutMachine(stream), from, visitor));
   }
 
   /** Fills the folder. Each step may fail by itself, and may run on another thread. */
@@ -263,7 +268,8 @@ public final class DumpedJournal implements RecordSource {
                       List.of(),
                       Optional.empty(),
                       true)
-                  .named(() -> NameLookup.reported(AdminAccess.publicPort(admin)));
+                  .withNames(
+                      () -> NameLookup.fetchFromNode(AdminAccess.discoverPublicClient(admin)));
     }
 
     /**
@@ -281,7 +287,9 @@ public final class DumpedJournal implements RecordSource {
       Files.createDirectories(folder);
       Optional<OperatorError> failure = Optional.empty();
       for (var file :
-          Multimaps.index(streams, stream -> Streams.beside(stream, EVENTS)).asMap().entrySet()) {
+          Multimaps.index(streams, stream -> Streams.onSameMachineAs(stream, EVENTS))
+              .asMap()
+              .entrySet()) {
         Path export = folder.resolve(file.getKey() + EXPORT);
         try {
           export(journal.source(), file.getValue(), export);
@@ -315,13 +323,14 @@ public final class DumpedJournal implements RecordSource {
         throws IOException {
       try (BufferedWriter out = Files.newBufferedWriter(file)) {
         for (String stream : streams) {
-          long omitted = Streams.isAudit(stream) ? source.last(stream) - MAX_AUDIT_EVENTS : 0;
+          long omitted =
+              Streams.isAudit(stream) ? source.readLastSequence(stream) - MAX_AUDIT_EVENTS : 0;
           if (omitted <= 0) {
             write(Timeline.of(source, List.of(stream)), out);
           } else {
             try (BufferedWriter beside =
                 Files.newBufferedWriter(file.resolveSibling(NEWEST_AUDIT + file.getFileName()))) {
-              write(Timeline.after(source, Map.of(stream, omitted), Map.of()), beside);
+              write(Timeline.forwardFrom(source, Map.of(stream, omitted), Map.of()), beside);
             }
           }
         }
@@ -330,7 +339,7 @@ public final class DumpedJournal implements RecordSource {
 
     private static void write(Timeline timeline, BufferedWriter out) throws IOException {
       for (var records = timeline.records().iterator(); records.hasNext(); ) {
-        out.write(RecordJson.exported(records.next()) + "\n");
+        out.write(RecordJson.toExportJson(records.next()) + "\n");
       }
     }
 
@@ -342,7 +351,7 @@ public final class DumpedJournal implements RecordSource {
       if (!isSound || all.isEmpty()) {
         throw OperatorError.no("the journal is empty, damaged or not wholly exported");
       }
-      KeyPair key = HomeFiles.nodeKey(HomeFiles.config(home, context));
+      KeyPair key = HomeFiles.readNodeKey(HomeFiles.loadConfig(home, context));
       Files.writeString(folder.resolve(NODE_KEY), key.publicKey().hex() + "\n");
       Files.writeString(
           folder.resolve(CHECKPOINT), JournalStreamCheckpoint.sign(all, key).toString());
@@ -353,7 +362,7 @@ public final class DumpedJournal implements RecordSource {
           Files.createDirectories(folder).resolve(NAMES),
           String.join(
               "",
-              Json.list(
+              Json.mapList(
                   names.get().names().entrySet(),
                   one -> one.getKey().hex() + " " + one.getValue() + "\n")));
     }

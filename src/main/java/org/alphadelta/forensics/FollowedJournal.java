@@ -124,24 +124,25 @@ public final class FollowedJournal {
 
   /** Opens the journal, or refreshes it over the same connection. */
   public void open() {
-    opened = attempt(this::reopened).or(() -> opened);
+    opened = tryRead(this::reopen).or(() -> opened);
   }
 
-  private Opened reopened() throws IOException {
+  private Opened reopen() throws IOException {
     Optional<Journal> connected =
         journal()
             .filter(known -> known.running() && lastError.isEmpty() && !isStopped(known))
             .filter(known -> known.lacking().isEmpty())
-            .flatMap(FollowedJournal::renewed)
-            .filter(known -> !known.source().hasOnlyMachines());
-    Journal journal = limited(connected.isPresent() ? connected.get() : source.opener().open());
+            .flatMap(FollowedJournal::tryRefreshStreams)
+            .filter(known -> !known.source().hasOnlyMachineStreams());
+    Journal journal =
+        withTimeLimit(connected.isPresent() ? connected.get() : source.opener().open());
     if (journal.lacking().isPresent()) {
       retryNanos =
           System.nanoTime()
               + REOPENING_PAUSE.toNanos()
               + (isAlone ? 0 : BACKOFF * spent.elapsed().toNanos());
       if (isPolled && journal().flatMap(Journal::lacking).isEmpty()) {
-        journal.reportLack(notes);
+        journal.reportIfIncomplete(notes);
       }
     }
     RecordSource records = journal.source();
@@ -152,17 +153,22 @@ public final class FollowedJournal {
         opened
             .map(Opened::origin)
             .orElseGet(
-                () -> Origin.of(name(), records, Story.named(codecs, records), journal.names()));
+                () ->
+                    Origin.of(
+                        name(),
+                        records,
+                        Story.codecsWithNetworks(codecs, records),
+                        journal.names()));
     return new Opened(journal, new ContinuityCheck(records), origin);
   }
 
-  private Journal limited(Journal journal) {
+  private Journal withTimeLimit(Journal journal) {
     return !isAlone && journal.source() instanceof RemoteRecords remote && !remote.isAdminPort()
-        ? journal.through(remote.limitedBy(this::requirePatience))
+        ? journal.withSource(remote.withRequestCheck(this::requireTimeLeft))
         : journal;
   }
 
-  private void requirePatience() {
+  private void requireTimeLeft() {
     if (spent.isRunning() && spent.elapsed().compareTo(PATIENCE) > 0) {
       throw OperatorError.cannotTell(
           "The node has not sent its whole journal within "
@@ -174,7 +180,7 @@ public final class FollowedJournal {
   private static boolean isStopped(Journal journal) {
     try {
       return journal.home().isPresent()
-          ? AdminFile.ofRunning(journal.home().get()).isEmpty()
+          ? AdminFile.readIfRunning(journal.home().get()).isEmpty()
           : !journal.running();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -182,21 +188,24 @@ public final class FollowedJournal {
   }
 
   /** Returns empty if the node may have restarted with a new port and token. */
-  private static Optional<Journal> renewed(Journal known) {
+  private static Optional<Journal> tryRefreshStreams(Journal known) {
     try {
       return Optional.of(
           known.source() instanceof RemoteRecords remote
-              ? known.through(RemoteRecords.of(remote.node(), remote.isAdminPort()))
+              ? known.withSource(RemoteRecords.of(remote.node(), remote.isAdminPort()))
               : known);
     } catch (OperatorError gone) {
       return Optional.empty();
     }
   }
 
-  /** Returns the journal, whose reading shows its progress and notes damage for {@link #report}. */
+  /**
+   * Returns the journal, whose reading shows its progress and notes damage for {@link
+   * #reportProblems}.
+   */
   public Journal withChecks(ProgressDisplay progress) {
     Opened open = opened.orElseThrow();
-    return open.journal().through(open.records()).counted(progress);
+    return open.journal().withSource(open.records()).withProgress(progress);
   }
 
   /** Returns the codecs that name validators as this journal's network does. */
@@ -214,7 +223,7 @@ public final class FollowedJournal {
     for (FollowedJournal one : journals) {
       String name = one.isAlone ? "" : one.name();
       read.add(
-          one.attempt(
+          one.tryRead(
                   () ->
                       ObservedJournal.read(
                           name, one.withChecks(progress).source(), one.namingCodecs(), maxEvents))
@@ -235,7 +244,7 @@ public final class FollowedJournal {
    */
   public Iterator<Copy> read(Predicate<String> isWanted, Start start, ProgressDisplay progress) {
     unusedStart = isPolled ? unusedStart : Optional.of(start);
-    return attempt(
+    return tryRead(
             () -> {
               Opened open = opened.orElseThrow();
               RecordSource records =
@@ -248,14 +257,14 @@ public final class FollowedJournal {
                   (stream, last) -> {
                     position.put(stream, last);
                     if (last > 0 && unusedStart.isPresent()) {
-                      links.put(stream, records.link(new EventId(stream, last)));
+                      links.put(stream, records.findRecordHash(new EventId(stream, last)));
                     }
                   });
-              Timeline timeline = Timeline.after(records, from, Map.of());
+              Timeline timeline = Timeline.forwardFrom(records, from, Map.of());
               unusedStart = Optional.empty();
               return open.origin()
-                  .copies(
-                      Stream.generate(() -> next(timeline))
+                  .toCopies(
+                      Stream.generate(() -> readNextItem(timeline))
                           .takeWhile(Optional::isPresent)
                           .map(Optional::orElseThrow)
                           .iterator());
@@ -263,13 +272,13 @@ public final class FollowedJournal {
         .orElse(Collections.emptyIterator());
   }
 
-  private Optional<Timeline.Item> next(Timeline timeline) {
-    if (!timeline.hasPage() && !attempt(timeline::hasNext).orElse(false)) {
+  private Optional<Timeline.Item> readNextItem(Timeline timeline) {
+    if (!timeline.hasBufferedItem() && !tryRead(timeline::hasNext).orElse(false)) {
       return Optional.empty();
     }
     Timeline.Item item = timeline.next();
     position.put(item.at().stream(), item.last());
-    links.put(item.at().stream(), item.readable().map(JournalRecord::link));
+    links.put(item.at().stream(), item.asRecord().map(JournalRecord::link));
     return Optional.of(item);
   }
 
@@ -282,26 +291,27 @@ public final class FollowedJournal {
     lastError = hasFailed ? lastError : "";
     hasFailed = false;
     spent.reset();
-    if (attempt(() -> journal().filter(known -> !known.running() && isStopped(known)).isPresent())
+    if (tryRead(() -> journal().filter(known -> !known.running() && isStopped(known)).isPresent())
         .orElse(true)) {
       return Collections.emptyIterator();
     }
     open();
     return read(
         isWanted,
-        (records, origin, streams) -> Maps.toMap(streams, stream -> resumed(records, stream)),
+        (records, origin, streams) ->
+            Maps.toMap(streams, stream -> resumePosition(records, stream)),
         progress);
   }
 
   /** Goes back to the start of a stream that no longer has the last record that was read. */
-  private long resumed(RecordSource records, String stream) {
+  private long resumePosition(RecordSource records, String stream) {
     long last = position.getOrDefault(stream, 0L);
     Optional<Hash> link = links.getOrDefault(stream, Optional.empty());
     // An incomplete journal does not show that a record is gone.
     if (link.isPresent()
         && journal().flatMap(Journal::lacking).isEmpty()
-        && !link.equals(records.link(new EventId(stream, last)))) {
-      notes.accept("gap: " + Bookmark.gap(List.of(stream)));
+        && !link.equals(records.findRecordHash(new EventId(stream, last)))) {
+      notes.accept("gap: " + Bookmark.describeHistoryChange(List.of(stream)));
       links.remove(stream);
       position.remove(stream);
       return 0;
@@ -310,7 +320,7 @@ public final class FollowedJournal {
   }
 
   /** Runs a step that reads this journal, unless an earlier step has failed. */
-  public <T> Optional<T> attempt(Callable<T> step) {
+  public <T> Optional<T> tryRead(Callable<T> step) {
     spent.start();
     try {
       return hasFailed ? Optional.empty() : Optional.of(step.call());
@@ -335,9 +345,11 @@ public final class FollowedJournal {
   }
 
   /** Reports the damage that the reading has revealed, and returns this journal's exit code. */
-  public int report() {
-    return Journal.worse(
+  public int reportProblems() {
+    return Journal.worseExitCode(
         exitCode,
-        opened.map(open -> open.journal().report(open.records(), notes)).orElse(ExitCode.DONE));
+        opened
+            .map(open -> open.journal().reportProblems(open.records(), notes))
+            .orElse(ExitCode.DONE));
   }
 }

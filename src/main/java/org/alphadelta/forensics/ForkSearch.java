@@ -96,7 +96,7 @@ public final class ForkSearch {
     Map<String, Source> files = new HashMap<>();
     for (String location : locations) {
       if (isUrl(location) || Files.isDirectory(Path.of(location))) {
-        proof = proof.and(recorded(location, context));
+        proof = proof.merge(readJournalEvidence(location, context));
       } else {
         files.put(location, Source.of(ofFile(Path.of(location))));
       }
@@ -116,8 +116,8 @@ public final class ForkSearch {
       }
       sources.add(Source.of(NOTHING));
       ForkSearch search = new ForkSearch(chain, sources.get(0), sources.get(1));
-      proof = proof.and(search.proof());
-      agree &= search.isSame(search.top()).orElse(false);
+      proof = proof.merge(search.collectProof());
+      agree &= search.hasSameBlockAt(search.commonHeight()).orElse(false);
     }
     return new Result(proof, agree);
   }
@@ -127,20 +127,22 @@ public final class ForkSearch {
   }
 
   /** The blocks are worth comparing even if a journal is lost or is not served. */
-  private static ForkProof recorded(String location, CommandContext context) throws IOException {
+  private static ForkProof readJournalEvidence(String location, CommandContext context)
+      throws IOException {
     try {
-      return new ForkProof(List.of(), List.of(), List.of(), RecordedEvidence.at(location, context));
+      return new ForkProof(
+          List.of(), List.of(), List.of(), RecordedEvidence.readFrom(location, context));
     } catch (OperatorError unreadable) {
       context
           .shell()
-          .say(
+          .printNote(
               "note: the journal of " + location + " cannot be read, so its evidence is left out.");
       return NOTHING;
     }
   }
 
   private static Source ofHome(Path directory, GenesisPair pair, ChainKind kind) {
-    HomeLayout home = HomeFiles.existing(directory);
+    HomeLayout home = HomeFiles.requireHome(directory);
     return Stream.of(home, home.archive())
         .map(layout -> layout.blocks(pair.id(), kind))
         .filter(Files::isDirectory)
@@ -148,9 +150,9 @@ public final class ForkSearch {
             store ->
                 new Source(
                     ForkProof.of(
-                        StoredBlocks.changes(store),
-                        StoredBlocks.split(store).map(SplitProof::asChange)),
-                    StoredBlocks.height(store),
+                        StoredBlocks.readChanges(store),
+                        StoredBlocks.readSplit(store).map(SplitProof::asChange)),
+                    StoredBlocks.readHeight(store),
                     at ->
                         Optional.ofNullable(StoredBlocks.read(store, Set.of(at)).blocks().get(at))))
         .findFirst()
@@ -174,23 +176,25 @@ public final class ForkSearch {
     do {
       String path =
           reader.path("/" + chain.kind() + "/committee-changes") + "&from=" + changes.size();
-      page = ProvenEntry.changes(node.get(path), node);
-      followed = ProvenEntry.follow(followed, page, node); // Junk must not fill the memory.
+      page = ProvenEntry.decodeChanges(node.get(path), node);
+      followed = ProvenEntry.verifyChanges(followed, page, node); // Junk must not fill the memory.
       changes.addAll(page);
     } while (!page.isEmpty() && changes.size() < History.MAX_CHANGES);
     // Any entry of the state comes with the split.
     Optional<SplitProof> split =
-        node.find(reader.path(reader.account(pair.committee().keys().getFirst())) + "&proof=true")
-            .flatMap(entry -> ProvenEntry.statedSplit(entry, node));
-    return new Source(ForkProof.of(changes, split.map(SplitProof::asChange)), height, reader::find);
+        node.find(
+                reader.path(reader.accountKey(pair.committee().keys().getFirst())) + "&proof=true")
+            .flatMap(entry -> ProvenEntry.decodeClaimedSplit(entry, node));
+    return new Source(
+        ForkProof.of(changes, split.map(SplitProof::asChange)), height, reader::findBlock);
   }
 
   /** Reads a saved fork, an upgrade certificate, a stop report or a node's responses. */
   private static ForkProof ofFile(Path file) throws IOException {
-    Bytes content = InputFile.bytes(file, ForkProof.MAX_BYTES);
+    Bytes content = InputFile.readBytes(file, ForkProof.MAX_BYTES);
     Optional<ForkProof> binary =
         UpgradeCertificate.CODEC
-            .decode(CertificateStore.content(content).orElse(content))
+            .decode(CertificateStore.extractCertificateBytes(content).orElse(content))
             .toOptional()
             .map(UpgradeCertificate::signedHistory)
             .or(() -> StopReport.CODEC.decode(content).toOptional().map(ForkSearch::ofReport))
@@ -207,19 +211,19 @@ public final class ForkSearch {
   /** Each group of precommits becomes a certificate, although most are no quorum. */
   private static ForkProof ofReport(StopReport report) {
     List<CommitCertificate> certificates =
-        StopReport.precommits(report.chains().stream().flatMap(end -> end.votes().stream()))
+        StopReport.groupPrecommits(report.chains().stream().flatMap(end -> end.votes().stream()))
             .toList();
     List<Header> headers =
         report.chains().stream().flatMap(end -> end.blocks().stream()).map(Block::header).toList();
     return new ForkProof(List.of(), headers, certificates, List.of());
   }
 
-  private long top() {
+  private long commonHeight() {
     return Math.min(one.height(), other.height());
   }
 
   /** Returns whether both have the same block at a height, or empty if either lacks it. */
-  private Optional<Boolean> isSame(long height) {
+  private Optional<Boolean> hasSameBlockAt(long height) {
     return one.block(height)
         .flatMap(
             own ->
@@ -227,13 +231,13 @@ public final class ForkSearch {
   }
 
   /** Returns the changes of both sources, and their blocks around the heights where they differ. */
-  private ForkProof proof() {
-    long top = top();
+  private ForkProof collectProof() {
+    long top = commonHeight();
     SortedSet<Long> heights = new TreeSet<>(List.of(top, top + 1, one.height(), other.height()));
-    if (differs(top)) {
+    if (differsAt(top)) {
       long same = 0;
       for (long step = Long.highestOneBit(top); step > 0; step /= 2) {
-        same += step < top - same && !differs(same + step) ? step : 0;
+        same += step < top - same && !differsAt(same + step) ? step : 0;
       }
       for (int i = 0; i <= COMPARED_HEIGHTS; i++) {
         heights.addAll(List.of(same + i, top - i));
@@ -247,17 +251,17 @@ public final class ForkSearch {
         .sorted()
         .limit(COMPARED_HEIGHTS)
         .forEach(height -> heights.addAll(List.of(height - 1, height)));
-    return read(one, heights).and(read(other, heights));
+    return readBlocksAsProof(one, heights).merge(readBlocksAsProof(other, heights));
   }
 
-  private boolean differs(long height) {
-    return isSame(height).equals(Optional.of(false));
+  private boolean differsAt(long height) {
+    return hasSameBlockAt(height).equals(Optional.of(false));
   }
 
   /**
    * A block without a certificate is final only with the rest of its batch, so that is read too.
    */
-  private static ForkProof read(Source source, SortedSet<Long> heights) {
+  private static ForkProof readBlocksAsProof(Source source, SortedSet<Long> heights) {
     List<Header> headers = new ArrayList<>();
     List<CommitCertificate> certificates = new ArrayList<>();
     long next = 0;
@@ -271,6 +275,6 @@ public final class ForkSearch {
         next = height + i + 1;
       }
     }
-    return source.known().and(new ForkProof(List.of(), headers, certificates, List.of()));
+    return source.known().merge(new ForkProof(List.of(), headers, certificates, List.of()));
   }
 }

@@ -15,20 +15,20 @@ record GrowingFiles(RecordSource files) implements RecordSource {
   }
 
   @Override
-  public OptionalLong highest(String stream) {
-    return files.highest(stream);
+  public OptionalLong storedSequenceCounter(String stream) {
+    return files.storedSequenceCounter(stream);
   }
 
   @Override
   public void read(String stream, long from, Visitor visitor) {
-    long end = highest(stream).orElse(Long.MAX_VALUE);
+    long end = storedSequenceCounter(stream).orElse(Long.MAX_VALUE);
     long[] last = {from - 1};
     for (int attempt = 0; attempt < ATTEMPTS && last[0] < end; attempt++) {
       files.read(
           stream,
           last[0] + 1,
           entry -> {
-            last[0] = entry.sequence() <= end && visitor.take(entry) ? entry.sequence() : end;
+            last[0] = entry.sequence() <= end && visitor.visit(entry) ? entry.sequence() : end;
             return last[0] < end;
           });
     }

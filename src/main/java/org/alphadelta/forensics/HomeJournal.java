@@ -47,22 +47,22 @@ public final class HomeJournal {
       }
       return served;
     }
-    HomeLayout home = existing(directory);
-    Optional<NodeConfig> cluster = SharedRecords.shared(home, context);
+    HomeLayout home = requireHome(directory);
+    Optional<NodeConfig> cluster = SharedRecords.findClusterConfig(home, context);
     Journal journal =
         cluster.isPresent()
             ? openDatabase(home, cluster.get(), context)
-            : openSingle(home, () -> askNode(home, context, RemoteRecords.PATIENCE));
-    return journal.named(() -> NameLookup.stored(home));
+            : openUnclustered(home, () -> openViaAdminPort(home, context, RemoteRecords.PATIENCE));
+    return journal.withNames(() -> NameLookup.readFromHome(home));
   }
 
   /** Returns the events that can be reached. {@link Journal#lacking} names the others. */
   public static Journal openReachable(Path directory, CommandContext context) throws IOException {
     if (AdminAccess.isGuest(directory, context.shell())) {
-      return Journal.ofNode(AdminAccess.publicPort(directory, context.shell()));
+      return Journal.ofNode(AdminAccess.discoverPublicClient(directory, context.shell()));
     }
-    HomeLayout home = existing(directory);
-    return open(home, context, () -> askNodeOrReadFiles(home, context));
+    HomeLayout home = requireHome(directory);
+    return open(home, context, () -> openViaAdminPortOrFiles(home, context));
   }
 
   /** Like {@link #openReachable}, but never asks the node, which may be stuck. */
@@ -72,48 +72,48 @@ public final class HomeJournal {
 
   private static Journal open(
       HomeLayout home, CommandContext context, JournalSource.Opener ifRunning) throws IOException {
-    Optional<NodeConfig> cluster = SharedRecords.shared(home, context);
+    Optional<NodeConfig> cluster = SharedRecords.findClusterConfig(home, context);
     Journal journal =
         cluster.isPresent()
-            ? openMachine(home, cluster.get(), context)
-            : openSingle(home, ifRunning);
-    return journal.named(() -> NameLookup.stored(home));
+            ? openClusterMachine(home, cluster.get(), context)
+            : openUnclustered(home, ifRunning);
+    return journal.withNames(() -> NameLookup.readFromHome(home));
   }
 
   /** For a reader of the journal, damage is a verdict and no safety stop. */
-  private static HomeLayout existing(Path directory) {
+  private static HomeLayout requireHome(Path directory) {
     try {
-      return HomeFiles.existing(directory);
+      return HomeFiles.requireHome(directory);
     } catch (StoreDamage format) {
       throw new OperatorError(
           ExitCode.NO, format.getMessage() + ". See docs/reference/formats.md.");
     }
   }
 
-  private static Journal openSingle(HomeLayout home, JournalSource.Opener ifRunning)
+  private static Journal openUnclustered(HomeLayout home, JournalSource.Opener ifRunning)
       throws IOException {
     return switch (StoppedJournal.read(home)) {
       case StoppedJournal.Read(StoppedJournal journal) ->
           new Journal(journal.source(), journal.findings(home), Optional.of(home), false);
       case StoppedJournal.InUse inUse -> ifRunning.open();
-      case StoppedJournal.Missing missing -> ofNothing(home, missing);
+      case StoppedJournal.Missing missing -> ofMissingFiles(home, missing);
     };
   }
 
   private static Journal openDatabase(HomeLayout home, NodeConfig config, CommandContext context)
       throws IOException {
     JournalAnchorFindings.Comparison anchor =
-        SharedRecords.readSigning(home, context, JournalAnchorFindings::begin);
-    RecordSource source = DatabaseRecords.journal(config);
-    return new Journal(source, anchor.with(source), Optional.empty(), true);
+        SharedRecords.readSigningState(home, context, JournalAnchorFindings::readAnchor);
+    RecordSource source = DatabaseRecords.openJournal(config);
+    return new Journal(source, anchor.compareWith(source), Optional.empty(), true);
   }
 
-  private static Journal openMachine(HomeLayout home, NodeConfig config, CommandContext context)
-      throws IOException {
-    if (!hasFiles(home.follower())) {
+  private static Journal openClusterMachine(
+      HomeLayout home, NodeConfig config, CommandContext context) throws IOException {
+    if (!hasFiles(home.machineLayout())) {
       return openDatabase(home, config, context);
     }
-    Journal own = openSingle(home.follower(), () -> readFiles(home.follower()));
+    Journal own = openUnclustered(home.machineLayout(), () -> readFiles(home.machineLayout()));
     List<Finding> findings = new ArrayList<>(own.findings());
     RecordSource shared = RecordSource.of(List.of());
     try {
@@ -139,19 +139,21 @@ public final class HomeJournal {
   }
 
   /** The anchor is read first, so that it cannot name records that are newer than those read. */
-  private static Journal askNode(HomeLayout home, CommandContext context, Duration patience)
-      throws IOException {
-    JournalAnchorFindings.Comparison anchor = JournalAnchorFindings.begin(home);
+  private static Journal openViaAdminPort(
+      HomeLayout home, CommandContext context, Duration patience) throws IOException {
+    JournalAnchorFindings.Comparison anchor = JournalAnchorFindings.readAnchor(home);
     RecordSource source =
         RemoteRecords.of(
-            AdminAccess.node(home.root(), context.shell()), /* isAdminPort= */ true, patience);
-    return new Journal(source, anchor.with(source), Optional.of(home), true);
+            AdminAccess.adminClient(home.root(), context.shell()),
+            /* isAdminPort= */ true,
+            patience);
+    return new Journal(source, anchor.compareWith(source), Optional.of(home), true);
   }
 
-  private static Journal askNodeOrReadFiles(HomeLayout home, CommandContext context)
+  private static Journal openViaAdminPortOrFiles(HomeLayout home, CommandContext context)
       throws IOException {
     try {
-      return askNode(home, context, PATIENCE);
+      return openViaAdminPort(home, context, PATIENCE);
     } catch (OperatorError failure) {
       // A refused token must not be bypassed.
       boolean isBroken =
@@ -162,7 +164,7 @@ public final class HomeJournal {
         throw failure;
       }
       return readFiles(home)
-          .withLack(
+          .withIncompleteNote(
               "The node does not serve its journal, so its files were read. They lack what it has not yet recorded.");
     }
   }
@@ -173,7 +175,7 @@ public final class HomeJournal {
 
   /** Reads the files of a node that may be writing them. Its unfinished write is no finding. */
   private static Journal readFiles(HomeLayout home) {
-    JournalAnchorFindings.Comparison anchor = JournalAnchorFindings.begin(home);
+    JournalAnchorFindings.Comparison anchor = JournalAnchorFindings.readAnchor(home);
     StoppedJournal files = StoppedJournal.of(StoppedJournal.directory(home));
     if (!files.damages().isEmpty()) {
       // A compaction may have deleted a file during the first reading.
@@ -181,7 +183,7 @@ public final class HomeJournal {
     }
     RecordSource source = new GrowingFiles(files.source());
     List<Finding> findings = new ArrayList<>(files.damages());
-    findings.addAll(anchor.with(source));
+    findings.addAll(anchor.compareWith(source));
     return new Journal(source, findings, Optional.of(home), true);
   }
 
@@ -190,11 +192,14 @@ public final class HomeJournal {
    * {@code signing/} keeps the newest record hashes outside the journal. If it shows that records
    * once existed, the journal was lost and is reported as damaged.
    */
-  private static Journal ofNothing(HomeLayout home, StoppedJournal.Missing missing) {
+  private static Journal ofMissingFiles(HomeLayout home, StoppedJournal.Missing missing) {
     RecordSource nothing = RecordSource.of(List.of());
     Journal journal =
         new Journal(
-            nothing, JournalAnchorFindings.begin(home).with(nothing), Optional.of(home), false);
+            nothing,
+            JournalAnchorFindings.readAnchor(home).compareWith(nothing),
+            Optional.of(home),
+            false);
     if (!journal.isDamaged()) {
       throw OperatorError.of(ExitCode.CANNOT_TELL, missing);
     }

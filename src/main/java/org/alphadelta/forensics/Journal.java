@@ -62,16 +62,18 @@ public record Journal(
         home,
         running,
         () -> ValidatorNames.NONE,
-        source.hasOnlyMachines() ? Optional.of(JournalUnavailable.LACKING) : Optional.empty());
+        source.hasOnlyMachineStreams()
+            ? Optional.of(JournalUnavailable.LACKING)
+            : Optional.empty());
   }
 
   /** Returns a copy with these names, which are looked up when they are first needed. */
-  public Journal named(Supplier<ValidatorNames> lookup) {
+  public Journal withNames(Supplier<ValidatorNames> lookup) {
     return new Journal(source, findings, home, running, Suppliers.memoize(lookup::get), lacking);
   }
 
   /** Returns a copy that says {@code line} about its lacking events. */
-  Journal withLack(String line) {
+  Journal withIncompleteNote(String line) {
     return new Journal(source, findings, home, running, names, Optional.of(line));
   }
 
@@ -86,20 +88,20 @@ public record Journal(
    * Returns a stream's events of one type, oldest first. Fails with exit code 4 if a record is
    * lost.
    */
-  public <E> List<E> events(String stream, Class<E> type, EventCodecs codecs) {
+  public <E> List<E> readEvents(String stream, Class<E> type, EventCodecs codecs) {
     List<E> events = new ArrayList<>();
     Timeline.of(source, List.of(stream))
         .forEachRemaining(
             item -> {
               JournalRecord record =
-                  item.readable()
+                  item.asRecord()
                       .orElseThrow(
                           () ->
                               OperatorError.cannotTell(
                                   "Event "
                                       + item.sentence(codecs)
                                       + ". Run 'adn journal verify'."));
-              if (codecs.read(record) instanceof EventReading.Known known
+              if (codecs.decode(record) instanceof EventReading.Known known
                   && type.isInstance(known.event())) {
                 events.add(type.cast(known.event()));
               }
@@ -120,7 +122,7 @@ public record Journal(
     Set<String> known = new TreeSet<>();
     journals.forEach(journal -> known.addAll(journal.source().allStreams()));
     if (!known.contains(stream) && journals.stream().noneMatch(Journal::isDamaged)) {
-      if (journals.stream().anyMatch(journal -> journal.source().hasOnlyMachines())) {
+      if (journals.stream().anyMatch(journal -> journal.source().hasOnlyMachineStreams())) {
         throw OperatorError.cannotTell(
             lenientFormat(
                 "The stream '%s' is not among those that could be read: %s",
@@ -139,15 +141,15 @@ public record Journal(
   }
 
   /** Returns a copy that shows reading progress on the terminal. */
-  public Journal counted(ProgressDisplay line) {
-    return through(ReadingProgress.of(source, line));
+  public Journal withProgress(ProgressDisplay line) {
+    return withSource(ReadingProgress.of(source, line));
   }
 
   /**
    * Returns a copy of this journal that reads its records from {@code view}, such as a wrapper that
    * checks each record or shows progress.
    */
-  public Journal through(RecordSource view) {
+  public Journal withSource(RecordSource view) {
     return new Journal(view, findings, home, running, names, lacking);
   }
 
@@ -158,23 +160,23 @@ public record Journal(
    *     that it has found are reported, followed by the problems found when the journal was opened
    * @return the exit code: 3 if the journal is damaged, 4 if it lacks events, and otherwise 0
    */
-  public int report(ContinuityCheck read, Consumer<String> say) {
+  public int reportProblems(ContinuityCheck read, Consumer<String> say) {
 
     read.faults().forEach(say);
     findings.stream().map(Finding::sentence).forEach(say);
-    reportLack(say);
+    reportIfIncomplete(say);
     if (isDamaged() || !read.faults().isEmpty()) {
       return ExitCode.NO;
     }
     return lacking.isPresent() ? ExitCode.CANNOT_TELL : ExitCode.DONE;
   }
 
-  void reportLack(Consumer<String> say) {
+  void reportIfIncomplete(Consumer<String> say) {
     lacking.ifPresent(line -> say.accept("incomplete: " + line));
   }
 
   /** Combines two exit codes. What is known to be wrong counts more than what is unknown. */
-  public static int worse(int one, int other) {
+  public static int worseExitCode(int one, int other) {
     return one == ExitCode.NO || other == ExitCode.NO ? ExitCode.NO : Math.max(one, other);
   }
 
@@ -194,14 +196,14 @@ public record Journal(
   public static Journal ofNode(NodeHttpClient node) {
     return new Journal(
             RemoteRecords.of(node, /* isAdminPort= */ false), List.of(), Optional.empty(), true)
-        .named(() -> NameLookup.reported(node));
+        .withNames(() -> NameLookup.fetchFromNode(node));
   }
 
   /** Opens a file written by {@code adn journal export} or {@code adn debug dump}. */
   public static Journal ofExport(Path file) throws IOException {
     Optional<DumpedJournal> dump = DumpedJournal.open(file);
     if (dump.isPresent()) {
-      return dump.get().journal();
+      return dump.get().toJournal();
     }
     ExportFile export = ExportFile.open(file);
     return new Journal(export, export.findings(), Optional.empty(), false);

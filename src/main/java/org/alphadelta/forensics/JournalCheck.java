@@ -52,17 +52,18 @@ public final class JournalCheck {
       throws IOException {
     Optional<Path> checkpoint = trusted.checkpoint();
     Optional<String> nodeKey = trusted.nodeKey();
-    Journal journal = opened.counted(progress);
+    Journal journal = opened.withProgress(progress);
     List<Finding> known = new ArrayList<>();
     if (opened.source() instanceof DumpedJournal dump) {
-      dump.checkSignature(nodeKey.map(any -> JournalCheckpointFile.key(nodeKey, Optional.empty())))
+      dump.checkSignature(
+              nodeKey.map(any -> JournalCheckpointFile.resolveSignerKey(nodeKey, Optional.empty())))
           .filter(one -> !journal.findings().contains(one))
           .ifPresent(known::add);
     } else if (nodeKey.isPresent() && checkpoint.isEmpty()) {
       throw OperatorError.no(
           "This journal is not a dump, so it has no signature for --node-key. Give --checkpoint too.");
     }
-    if (checkpoint.isPresent() && journal.source().hasOnlyMachines()) {
+    if (checkpoint.isPresent() && journal.source().hasOnlyMachineStreams()) {
       known.add(
           Finding.of(
               Finding.Kind.UNKNOWN,
@@ -70,7 +71,7 @@ public final class JournalCheck {
     } else if (checkpoint.isPresent()) {
       known.addAll(
           JournalCheckpointFile.compare(
-              checkpoint.get(), JournalCheckpointFile.key(nodeKey, home), journal));
+              checkpoint.get(), JournalCheckpointFile.resolveSignerKey(nodeKey, home), journal));
     }
     return verify(journal, known, home, context);
   }
@@ -90,7 +91,7 @@ public final class JournalCheck {
     List<Finding> known = new ArrayList<>(journal.findings());
     known.addAll(more);
     named
-        .map(own -> journal.home().orElse(own.follower()))
+        .map(own -> journal.home().orElse(own.machineLayout()))
         .ifPresent(own -> known.addAll(unjournaledRestores(own)));
     if (journal.home().isEmpty()) {
       named.ifPresent(machine -> known.addAll(checkMachineFiles(machine)));
@@ -99,7 +100,8 @@ public final class JournalCheck {
     journal.lacking().ifPresent(line -> known.add(Finding.of(Finding.Kind.UNKNOWN, line)));
     HomeLayout home = journal.home().get();
     List<Finding> findings = new ArrayList<>(known);
-    findings.addAll(journal.running() ? FileCheck.ofRunning(home) : FileCheck.ofStopped(home));
+    findings.addAll(
+        journal.running() ? FileCheck.checkRunningHome(home) : FileCheck.checkStoppedHome(home));
     Optional<Pins> pins = Optional.empty();
     if (Files.exists(home.pins())) {
       try {
@@ -121,7 +123,7 @@ public final class JournalCheck {
 
   private static List<Finding> unjournaledRestores(HomeLayout home) {
     return new PendingEvents(new ReadOnlyDisk(), home)
-        .all().stream()
+        .readAll().stream()
             .filter(HomeEvent.Restored.class::isInstance)
             .map(
                 event ->
@@ -129,7 +131,7 @@ public final class JournalCheck {
                         Finding.Kind.UNCHECKED,
                         home.pendingEvents(),
                         0,
-                        HomeCodecs.sentence(event)))
+                        HomeCodecs.describeEvent(event)))
             .toList();
   }
 
@@ -139,7 +141,9 @@ public final class JournalCheck {
    * they may be out of date.
    */
   private static List<Finding> checkMachineFiles(HomeLayout machine) {
-    HomeLayout own = machine.follower();
-    return HomeLock.heldBy(own).isPresent() ? FileCheck.ofRunning(own) : FileCheck.ofStopped(own);
+    HomeLayout own = machine.machineLayout();
+    return HomeLock.findHolder(own).isPresent()
+        ? FileCheck.checkRunningHome(own)
+        : FileCheck.checkStoppedHome(own);
   }
 }

@@ -28,11 +28,13 @@ final class JournalCheckpointFile {
    * Returns the key that must have signed a journal checkpoint. This is {@code --node-key} if
    * given, and otherwise the node key in the home directory.
    */
-  static PublicKey key(Optional<String> named, Optional<HomeLayout> of) {
+  static PublicKey resolveSignerKey(Optional<String> named, Optional<HomeLayout> of) {
     try {
       return named
-          .map(text -> text.contains("+") ? SignedNote.publicKey(text) : PublicKey.ofHex(text))
-          .or(() -> of.flatMap(home -> KeyFile.publicKey(home.nodeKey())))
+          .map(
+              text ->
+                  text.contains("+") ? SignedNote.parseVerifierKey(text) : PublicKey.ofHex(text))
+          .or(() -> of.flatMap(home -> KeyFile.readPublicKey(home.nodeKey())))
           .orElseThrow(
               () ->
                   OperatorError.usage(
@@ -46,19 +48,19 @@ final class JournalCheckpointFile {
   }
 
   /** Returns the file's notes. An operator may append each new checkpoint to one file. */
-  private static List<SignedNote> notes(Path file) throws IOException {
+  private static List<SignedNote> readNotes(Path file) throws IOException {
     // Editors and mail programs add byte order marks and blanks. No line of a checkpoint has them.
-    String text = InputFile.bytes(file, MAX_BYTES).utf8().replace("\uFEFF", "");
+    String text = InputFile.readBytes(file, MAX_BYTES).utf8().replace("\uFEFF", "");
     return SignedNote.parse(
         text.lines().map(String::strip).filter(line -> !line.startsWith("#")).toList());
   }
 
   static List<Finding> compare(Path file, PublicKey key, Journal journal) throws IOException {
     List<Finding> findings = new ArrayList<>();
-    for (SignedNote note : notes(file)) {
+    for (SignedNote note : readNotes(file)) {
       if (isSigned(file, note, key)) {
-        checkpoints(file, note)
-            .forEach(one -> one.missingIn(journal.source()).ifPresent(findings::add));
+        parseCheckpoints(file, note)
+            .forEach(one -> one.checkAgainst(journal.source()).ifPresent(findings::add));
       } else {
         String what = "the checkpoint is not signed by " + key;
         findings.add(Finding.of(Finding.Kind.DAMAGED, file, 0, what));
@@ -68,10 +70,11 @@ final class JournalCheckpointFile {
   }
 
   private static boolean isSigned(Path file, SignedNote note, PublicKey key) {
-    return note.isSignedBy(checkpoints(file, note).getFirst().origin(), key, Ed25519.verifier());
+    return note.isSignedBy(
+        parseCheckpoints(file, note).getFirst().origin(), key, Ed25519.verifier());
   }
 
-  private static List<JournalStreamCheckpoint> checkpoints(Path file, SignedNote note) {
+  private static List<JournalStreamCheckpoint> parseCheckpoints(Path file, SignedNote note) {
     try {
       return JournalStreamCheckpoint.parse(note.text());
     } catch (IllegalArgumentException e) {

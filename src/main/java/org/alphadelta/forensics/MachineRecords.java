@@ -29,9 +29,10 @@ final class MachineRecords implements RecordSource {
     this.shared = shared;
     this.own = own;
     for (String stream : own.streams()) {
-      long last = Streams.isKeptByMachines(stream) ? own.last(stream) : 0;
+      long last = Streams.isKeptByMachines(stream) ? own.readLastSequence(stream) : 0;
       if (last > 0) {
-        Hash link = own.link(new EventId(stream, last)).orElse(JournalRecord.NOTHING_BEFORE);
+        Hash link =
+            own.findRecordHash(new EventId(stream, last)).orElse(JournalRecord.NOTHING_BEFORE);
         ends.put(Streams.ofMachine(stream, machine), new HashChain(stream, last, link));
       }
     }
@@ -63,7 +64,9 @@ final class MachineRecords implements RecordSource {
 
   private boolean isCopied(String stream, HashChain end) {
     try {
-      return shared.link(new EventId(stream, end.sequence())).equals(Optional.of(end.link()));
+      return shared
+          .findRecordHash(new EventId(stream, end.sequence()))
+          .equals(Optional.of(end.link()));
     } catch (OperatorError databaseAway) {
       return false;
     }

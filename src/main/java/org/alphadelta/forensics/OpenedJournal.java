@@ -32,8 +32,8 @@ public final class OpenedJournal implements ServedJournal {
     this.home = home;
     this.context = context;
     RecordSource source = journal.source();
-    this.codecs = Story.named(context.codecs(), source);
-    source.allStreams().forEach(stream -> ends.put(stream, source.last(stream)));
+    this.codecs = Story.codecsWithNetworks(context.codecs(), source);
+    source.allStreams().forEach(stream -> ends.put(stream, source.readLastSequence(stream)));
     ends.values().removeIf(end -> end == 0);
   }
 
@@ -43,7 +43,7 @@ public final class OpenedJournal implements ServedJournal {
   }
 
   @Override
-  public SortedMap<String, Long> ends() {
+  public SortedMap<String, Long> lastSequences() {
     return Collections.unmodifiableSortedMap(ends);
   }
 
@@ -59,7 +59,7 @@ public final class OpenedJournal implements ServedJournal {
 
   @Override
   public VerificationReport verify(RecordSource records) {
-    return JournalCheck.verify(journal.through(records), List.of(), home, context);
+    return JournalCheck.verify(journal.withSource(records), List.of(), home, context);
   }
 
   @Override

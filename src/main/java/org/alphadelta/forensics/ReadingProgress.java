@@ -12,13 +12,15 @@ final class ReadingProgress {
 
   private ReadingProgress(RecordSource source) {
     this.all =
-        source.streams().stream().mapToLong(stream -> source.highest(stream).orElse(0)).sum();
+        source.streams().stream()
+            .mapToLong(stream -> source.storedSequenceCounter(stream).orElse(0))
+            .sum();
   }
 
   /** Returns a view of {@code source} that shows its progress if there is a terminal. */
   static RecordSource of(RecordSource source, ProgressDisplay line) {
     ReadingProgress progress = new ReadingProgress(source);
-    return source.onEach(
+    return source.withEntryCallback(
         () -> {
           progress.count++;
           line.show(progress::text);

@@ -22,9 +22,10 @@ public final class RecordedEvidence {
   private RecordedEvidence() {}
 
   /** Returns the evidence of both chains from a node's URL or a home. */
-  public static List<Evidence> at(String location, CommandContext context) throws IOException {
+  public static List<Evidence> readFrom(String location, CommandContext context)
+      throws IOException {
     Journal journal = Journal.of(location, context);
-    journal.reportLack(line -> context.shell().say(location + ": " + line));
+    journal.reportIfIncomplete(line -> context.shell().printNote(location + ": " + line));
     RecordSource source = journal.source();
     List<Evidence> found = new ArrayList<>();
     AtomicInteger read = new AtomicInteger();
@@ -36,7 +37,7 @@ public final class RecordedEvidence {
           1,
           entry -> {
             if (entry instanceof StoredEntry.Recorded recorded
-                && context.codecs().read(recorded.record()) instanceof EventReading.Known known
+                && context.codecs().decode(recorded.record()) instanceof EventReading.Known known
                 && known.event() instanceof Offence offence) {
               found.add(offence.evidence());
             }

@@ -43,7 +43,7 @@ record RemoteRecords(
   }
 
   /** Returns a copy that runs {@code check} before it asks for a page. */
-  RemoteRecords limitedBy(Runnable check) {
+  RemoteRecords withRequestCheck(Runnable check) {
     return new RemoteRecords(node, isAdminPort, allStreams, check);
   }
 
@@ -54,7 +54,7 @@ record RemoteRecords(
 
   @Override
   public void read(String stream, long from, Visitor visitor) {
-    List<JournalRecord> some = allStreams.contains(stream) ? fetch(stream, from) : List.of();
+    List<JournalRecord> some = allStreams.contains(stream) ? fetchPage(stream, from) : List.of();
     long last = from - 1;
     while (!some.isEmpty()) {
       for (JournalRecord record : some) {
@@ -62,29 +62,30 @@ record RemoteRecords(
           throw OperatorError.no(node + " sent the records of " + stream + " out of order.");
         }
         last = record.sequence();
-        if (!visitor.take(new StoredEntry.Recorded(record.sequence(), record))) {
+        if (!visitor.visit(new StoredEntry.Recorded(record.sequence(), record))) {
           return;
         }
       }
-      some = fetch(stream, last + 1);
+      some = fetchPage(stream, last + 1);
     }
   }
 
-  private List<JournalRecord> fetch(String stream, long from) {
+  private List<JournalRecord> fetchPage(String stream, long from) {
     beforeRequest.run();
     String query = "?from=" + from + "&limit=" + Timeline.PAGE;
     if (isAdminPort) {
       RecordsJson page = node.get(ADMIN + "/" + stream + "/records" + query, RecordsJson.class);
-      return Json.list(page.records(), bytes -> RemoteGenesis.decoded(bytes, JournalRecord.CODEC));
+      return Json.mapList(
+          page.records(), bytes -> RemoteGenesis.decode(bytes, JournalRecord.CODEC));
     }
     EventsJson page = node.get(PUBLIC + "/" + stream + "/events" + query, EventsJson.class);
-    return Json.list(page.events(), event -> record(stream, event));
+    return Json.mapList(page.events(), event -> toRecord(stream, event));
   }
 
-  private JournalRecord record(String stream, EventJson event) {
+  private JournalRecord toRecord(String stream, EventJson event) {
     try {
       return new JournalRecord(
-          Streams.stored(stream),
+          Streams.withoutMachine(stream),
           event.sequence(),
           event.previous(),
           event.manifest(),

@@ -45,27 +45,28 @@ final class SavedHistory {
   SavedHistory(Path file, LightClient client, ChainKind kind, Stream<CommitteeChange> changes) {
     this.file = file;
     this.client = client;
-    this.claim = client.founded(kind);
+    this.claim = client.trustAtGenesis(kind);
     Optional<Header> last = Optional.empty();
     for (CommitteeChange change :
         changes.distinct().sorted(Comparator.comparingInt(one -> one.header().epoch())).toList()) {
       Header header = change.header();
       requireChanges(header.epoch());
-      ChainTrust after = ProvenEntry.follow(claim.first(header.epoch()), List.of(change), file);
+      ChainTrust after =
+          ProvenEntry.verifyChanges(claim.withFirstChanges(header.epoch()), List.of(change), file);
       if (header.epoch() == claim.changes().size()) {
         claim = after;
         last = Optional.of(header);
       } else if (!last.equals(Optional.of(header))) {
-        throw rivals(after);
+        throw conflictError(after);
       }
     }
-    client.show(claim, Optional.empty());
+    client.addHistory(claim, Optional.empty());
     lastChange = last;
   }
 
   /** One of the two is false, so the file cannot pass, whatever the pins say. */
-  private OperatorError rivals(ChainTrust other) {
-    return LightClient.failure(
+  private OperatorError conflictError(ChainTrust other) {
+    return LightClient.toError(
         new Dispute(claim.history(Optional.empty()), other.history(Optional.empty())), file);
   }
 
@@ -89,18 +90,19 @@ final class SavedHistory {
    * Verifies the signatures of a block, if it has any, and shows it. {@code split} is the one in
    * the state proof.
    */
-  void show(Header header, Optional<CommitCertificate> certificate, Optional<SplitProof> split) {
+  void verifyAndAddBlock(
+      Header header, Optional<CommitCertificate> certificate, Optional<SplitProof> split) {
     Optional<SplitProof> before =
         split.filter(
             at ->
                 at.header().chain().equals(claim.chain()) && at.header().epoch() < header.epoch());
     Header last = before.map(SplitProof::header).orElse(header);
-    ChainTrust signers = claim.first(last.epoch());
+    ChainTrust signers = claim.withFirstChanges(last.epoch());
     if (certificate.isPresent()) {
-      LightClient.require(signers.checkHeader(header, certificate.get(), before), file);
-      client.show(signers, Optional.of(last));
+      LightClient.throwIfRejected(signers.checkHeader(header, certificate.get(), before), file);
+      client.addHistory(signers, Optional.of(last));
     } else {
-      LightClient.require(signers.checkFits(header, before), file);
+      LightClient.throwIfRejected(signers.checkFits(header, before), file);
     }
     blocks.add(new Shown(header, signers.history(before), certificate.isPresent()));
   }
@@ -108,38 +110,39 @@ final class SavedHistory {
   /** Fails unless every block and every one of these proofs of its chain is trusted. */
   void requireProven(List<AncestorProof> proofs) {
     lastChange.ifPresent(
-        last -> LightClient.require(client.check(claim.history(Optional.empty()), last), file));
+        last ->
+            LightClient.throwIfRejected(client.check(claim.history(Optional.empty()), last), file));
     Map<Long, Hash> hashes = new HashMap<>();
     for (AncestorProof proof : proofs) {
-      LightClient.require(proof.check(trustedAbove(proof)), file);
-      requireSame(hashes, proof.ancestor());
+      LightClient.throwIfRejected(proof.check(requireTrustedDescendant(proof)), file);
+      requireConsistentHash(hashes, proof.ancestor());
     }
     for (Shown block : blocks) {
       Header header = block.header();
-      LightClient.require(client.checkAncestor(block.history(), header), file);
+      LightClient.throwIfRejected(client.checkAncestor(block.history(), header), file);
       if (proofs.stream().noneMatch(proof -> proof.ancestor().equals(BlockId.of(header)))) {
         requireTrusted(block);
       }
-      LightClient.require(client.checkCaughtUp(claim.chain().kind()), file);
-      requireSame(hashes, BlockId.of(header));
-      requireSame(hashes, new BlockId(header.height() - 1, header.previous()));
+      LightClient.throwIfRejected(client.checkCaughtUp(claim.chain().kind()), file);
+      requireConsistentHash(hashes, BlockId.of(header));
+      requireConsistentHash(hashes, new BlockId(header.height() - 1, header.previous()));
     }
   }
 
   /** Returns the block that may vouch for the ancestor of a proof. */
-  private BlockId trustedAbove(AncestorProof proof) {
+  private BlockId requireTrustedDescendant(AncestorProof proof) {
     long height = proof.ancestor().height();
     BlockId under = BlockId.of(proof.descendant());
-    Optional<BlockId> checkpoint = client.checkpoint(claim.chain(), height);
+    Optional<BlockId> checkpoint = client.findTrustedBlockFrom(claim.chain(), height);
     if (checkpoint.isPresent()) {
       if (checkpoint.get().height() > height && checkpoint.get().height() != under.height()) {
-        throw needsProof(height, checkpoint.get());
+        throw proofNeededError(height, checkpoint.get());
       }
       return checkpoint.get();
     }
     if (blocks.stream()
         .noneMatch(one -> one.isCertified() && BlockId.of(one.header()).equals(under))) {
-      throw lacks("a certificate of block " + under.height(), "block/" + under.height());
+      throw missingDataError("a certificate of block " + under.height(), "block/" + under.height());
     }
     return under;
   }
@@ -147,16 +150,17 @@ final class SavedHistory {
   /** Fails unless a block needs no proof. */
   private void requireTrusted(Shown block) {
     long height = block.header().height();
-    Optional<BlockId> checkpoint = client.checkpoint(claim.chain(), height);
+    Optional<BlockId> checkpoint = client.findTrustedBlockFrom(claim.chain(), height);
     if (checkpoint.isEmpty() && !block.isCertified()) {
-      throw lacks("a certificate or a proof of block " + height, "block/" + height + "/proof");
+      throw missingDataError(
+          "a certificate or a proof of block " + height, "block/" + height + "/proof");
     }
     if (checkpoint.filter(known -> !known.equals(BlockId.of(block.header()))).isPresent()) {
-      throw needsProof(height, checkpoint.get());
+      throw proofNeededError(height, checkpoint.get());
     }
   }
 
-  private void requireSame(Map<Long, Hash> hashes, BlockId block) {
+  private void requireConsistentHash(Map<Long, Hash> hashes, BlockId block) {
     if (!hashes.computeIfAbsent(block.height(), first -> block.hash()).equals(block.hash())) {
       throw OperatorError.no(
           lenientFormat(
@@ -165,7 +169,7 @@ final class SavedHistory {
     }
   }
 
-  private OperatorError needsProof(long height, BlockId checkpoint) {
+  private OperatorError proofNeededError(long height, BlockId checkpoint) {
     return OperatorError.no(
         lenientFormat(
             "%s: %s: Block %s comes before block %s, which is pinned or changes the committee. Prove it only with /network/%s/block/%s/proof?under=%s.",
@@ -178,7 +182,7 @@ final class SavedHistory {
             checkpoint.height()));
   }
 
-  private OperatorError lacks(String missing, String route) {
+  private OperatorError missingDataError(String missing, String route) {
     return OperatorError.cannotTell(
         lenientFormat(
             "%s: the file lacks %s. Add the response of /network/%s/%s.",

@@ -59,7 +59,7 @@ public record SavedResponses(Path file, List<JsonNode> responses) {
 
   /** Reads a file, or standard input for {@code -}. Fails with exit code 3 if it is malformed. */
   public static SavedResponses read(Path file) throws IOException {
-    return of(file, InputFile.bytes(file, MAX_BYTES));
+    return of(file, InputFile.readBytes(file, MAX_BYTES));
   }
 
   static SavedResponses of(Path file, Bytes content) {
@@ -78,22 +78,23 @@ public record SavedResponses(Path file, List<JsonNode> responses) {
   public ProvenEntry verify(LightClient client) {
     List<JsonNode> entries = responses.stream().filter(one -> one.has("proof")).toList();
     if (entries.size() != 1) {
-      throw no("exactly one response must contain a proof. Request the key with ?proof=true.");
+      throw invalidFileError(
+          "exactly one response must contain a proof. Request the key with ?proof=true.");
     }
     JsonNode entry = entries.getFirst();
-    ChainKind kind = ProvenEntry.kind(entry, file);
-    Optional<JsonNode> block = block(entry, kind);
-    SavedHistory own = shown(client, kind, entry);
+    ChainKind kind = ProvenEntry.chainKindOf(entry, file);
+    Optional<JsonNode> block = findEntryBlock(entry, kind);
+    SavedHistory own = loadHistory(client, kind, entry);
     SavedHistory other =
-        shown(client, kind == ChainKind.ALPHA ? ChainKind.DELTA : ChainKind.ALPHA, entry);
+        loadHistory(client, kind == ChainKind.ALPHA ? ChainKind.DELTA : ChainKind.ALPHA, entry);
     ProvenEntry proven = ProvenEntry.verify(client, own.claim(), entry, block, file);
     for (SavedHistory history : List.of(own, other)) {
-      history.requireProven(ancestors(history.claim().chain().kind()));
+      history.requireProven(decodeAncestorProofs(history.claim().chain().kind()));
     }
     for (JsonNode response : responses) {
       JsonNode rebuilt =
-          Json.parse(Json.write(rebuilt(response, proven, client.pair().id())).utf8());
-      compare("", response, rebuilt);
+          Json.parse(Json.write(rebuildResponse(response, proven, client.pair().id())).utf8());
+      requireFieldsMatch("", response, rebuilt);
       if (response.has("proof")) {
         requireWholeValue(response, rebuilt.path("value"));
       }
@@ -109,32 +110,37 @@ public record SavedResponses(Path file, List<JsonNode> responses) {
             .flatMap(
                 one ->
                     Stream.concat(
-                        ProvenEntry.changes(one, file).stream(),
-                        ProvenEntry.statedSplit(one, file).map(SplitProof::asChange).stream()))
+                        ProvenEntry.decodeChanges(one, file).stream(),
+                        ProvenEntry.decodeClaimedSplit(one, file)
+                            .map(SplitProof::asChange)
+                            .stream()))
             .toList(),
-        Json.list(blocks, this::header),
-        blocks.stream().flatMap(block -> certificate(block).stream()).toList(),
+        Json.mapList(blocks, this::decodeHeader),
+        blocks.stream().flatMap(block -> decodeCertificate(block).stream()).toList(),
         List.of());
   }
 
   /** Shows the client every validator change and block of one chain. */
-  private SavedHistory shown(LightClient client, ChainKind kind, JsonNode entry) {
+  private SavedHistory loadHistory(LightClient client, ChainKind kind, JsonNode entry) {
     Stream<CommitteeChange> changes =
         responses.stream()
-            .flatMap(page -> ProvenEntry.changes(page, file).stream())
+            .flatMap(page -> ProvenEntry.decodeChanges(page, file).stream())
             .filter(change -> change.header().chain().kind() == kind);
     SavedHistory history = new SavedHistory(file, client, kind, changes);
-    if (kind == ProvenEntry.kind(entry, file)) {
-      history.requireChanges(ProvenEntry.statedChanges(entry));
+    if (kind == ProvenEntry.chainKindOf(entry, file)) {
+      history.requireChanges(ProvenEntry.claimedChangeCount(entry));
     }
-    Optional<SplitProof> split = ProvenEntry.statedSplit(entry, file);
-    blocks(kind).forEach(block -> history.show(header(block), certificate(block), split));
+    Optional<SplitProof> split = ProvenEntry.decodeClaimedSplit(entry, file);
+    blocks(kind)
+        .forEach(
+            block ->
+                history.verifyAndAddBlock(decodeHeader(block), decodeCertificate(block), split));
     return history;
   }
 
   private Stream<JsonNode> blocks(ChainKind kind) {
     return responses.stream()
-        .filter(one -> one.has("header") && header(one).chain().kind() == kind);
+        .filter(one -> one.has("header") && decodeHeader(one).chain().kind() == kind);
   }
 
   /** Refuses an entry that shows its key but hides its value, which would read as "absent". */
@@ -142,74 +148,77 @@ public record SavedResponses(Path file, List<JsonNode> responses) {
     if ((entry.has("key") || entry.has("value"))
         && !proven.isNull()
         && !proven.equals(entry.path("value"))) {
-      throw no(
+      throw invalidFileError(
           "the key has a value, but the field value is missing or incomplete. Request the key again.");
     }
   }
 
   /** Returns the block at the entry's height, by default the highest, or empty for the genesis. */
-  private Optional<JsonNode> block(JsonNode entry, ChainKind kind) {
+  private Optional<JsonNode> findEntryBlock(JsonNode entry, ChainKind kind) {
     Optional<JsonNode> block =
         blocks(kind)
-            .filter(one -> header(one).height() == entry.path("height").asLong())
+            .filter(one -> decodeHeader(one).height() == entry.path("height").asLong())
             .findFirst()
-            .or(() -> blocks(kind).max(Comparator.comparingLong(one -> header(one).height())));
-    String height = Long.toString(block.map(one -> header(one).height()).orElse(0L));
+            .or(
+                () ->
+                    blocks(kind).max(Comparator.comparingLong(one -> decodeHeader(one).height())));
+    String height = Long.toString(block.map(one -> decodeHeader(one).height()).orElse(0L));
     String stated = entry.path("height").asText(block.isPresent() ? height : "");
     if (!stated.equals(height)) {
-      throw no(
+      throw invalidFileError(
           block.isEmpty()
               ? "no response is a block of the proof's chain. Add the block at the proof's height."
               : lenientFormat(
                   "the proof claims height %s, but the block has height %s. Request the block at"
                       + " the proof's height; a proof at height 0 needs no block.",
-                  brief(stated), height));
+                  truncate(stated), height));
     }
     return block;
   }
 
-  private Header header(JsonNode block) {
-    return ProvenEntry.canonical(block.path("header"), Header.CODEC, file);
+  private Header decodeHeader(JsonNode block) {
+    return ProvenEntry.decodeCanonicalField(block.path("header"), Header.CODEC, file);
   }
 
-  private Optional<CommitCertificate> certificate(JsonNode block) {
+  private Optional<CommitCertificate> decodeCertificate(JsonNode block) {
     return Optional.ofNullable(block.get("certificate"))
-        .map(json -> ProvenEntry.canonical(json, CommitCertificate.CODEC, file));
+        .map(json -> ProvenEntry.decodeCanonicalField(json, CommitCertificate.CODEC, file));
   }
 
-  private List<AncestorProof> ancestors(ChainKind kind) {
+  private List<AncestorProof> decodeAncestorProofs(ChainKind kind) {
     return responses.stream()
         .filter(one -> one.has("under"))
-        .map(this::ancestor)
+        .map(this::decodeAncestorProof)
         .filter(proof -> proof.descendant().chain().kind() == kind)
         .toList();
   }
 
-  private AncestorProof ancestor(JsonNode response) {
-    return ProvenEntry.canonical(response, AncestorProof.CODEC, file);
+  private AncestorProof decodeAncestorProof(JsonNode response) {
+    return ProvenEntry.decodeCanonicalField(response, AncestorProof.CODEC, file);
   }
 
-  private Record rebuilt(JsonNode response, ProvenEntry proven, GenesisPairId pair) {
+  private Record rebuildResponse(JsonNode response, ProvenEntry proven, GenesisPairId pair) {
     if (response.has("proof")) {
       return proven.json();
     }
     if (response.has("header")) {
-      return rebuiltBlock(response, proven);
+      return rebuildBlock(response, proven);
     }
     if (response.has("under")) {
-      return AncestorProofJson.of(ancestor(response));
+      return AncestorProofJson.of(decodeAncestorProof(response));
     }
     if (response.has("members")) {
-      return rebuiltCommittee(response, proven);
+      return rebuildCommittee(response, proven);
     }
     if (response.has("changes")) {
-      return rebuiltPage(response, pair);
+      return rebuildPage(response, pair);
     }
-    throw no("a response is not a proof, a block, a committee or a page of changes. Remove it.");
+    throw invalidFileError(
+        "a response is not a proof, a block, a committee or a page of changes. Remove it.");
   }
 
-  private ChangeProofsJson rebuiltPage(JsonNode response, GenesisPairId pair) {
-    List<CommitteeChange> changes = ProvenEntry.changes(response, file);
+  private ChangeProofsJson rebuildPage(JsonNode response, GenesisPairId pair) {
+    List<CommitteeChange> changes = ProvenEntry.decodeChanges(response, file);
     if (changes.isEmpty()) {
       boolean isDelta = response.at("/chain/chain").asText().equals(ChainKind.DELTA.label());
       return ChangeProofsJson.of(
@@ -221,21 +230,23 @@ public record SavedResponses(Path file, List<JsonNode> responses) {
     for (int i = 0; i < changes.size(); i++) {
       Header header = changes.get(i).header();
       if (!header.chain().equals(first.chain()) || header.epoch() != first.epoch() + i) {
-        throw no("the validator changes on a page must be consecutive. Request the page again.");
+        throw invalidFileError(
+            "the validator changes on a page must be consecutive. Request the page again.");
       }
     }
     return ChangeProofsJson.of(first.chain(), first.epoch(), changes);
   }
 
-  private BlockJson rebuiltBlock(JsonNode response, ProvenEntry proven) {
-    Header header = header(response);
+  private BlockJson rebuildBlock(JsonNode response, ProvenEntry proven) {
+    Header header = decodeHeader(response);
     List<SignedTransaction> transactions =
         Streams.stream(response.path("transactions"))
-            .map(one -> ProvenEntry.canonical(one, SignedTransaction.CODEC, file))
+            .map(one -> ProvenEntry.decodeCanonicalField(one, SignedTransaction.CODEC, file))
             .toList();
     if (response.has("transactions")
         && !Block.transactionRoot(transactions).equals(header.transactionRoot())) {
-      throw no("the transactions of block " + header.height() + " do not match its header.");
+      throw invalidFileError(
+          "the transactions of block " + header.height() + " do not match its header.");
     }
     boolean afterSplit =
         proven
@@ -244,13 +255,15 @@ public record SavedResponses(Path file, List<JsonNode> responses) {
                 at -> at.header().chain().equals(header.chain()) && at.isBefore(header.height()))
             .isPresent();
     return BlockJson.of(
-        new CommittedBlock(new Block(header, transactions), certificate(response)), afterSplit);
+        new CommittedBlock(new Block(header, transactions), decodeCertificate(response)),
+        afterSplit);
   }
 
-  private CommitteeAtJson rebuiltCommittee(JsonNode response, ProvenEntry proven) {
+  private CommitteeAtJson rebuildCommittee(JsonNode response, ProvenEntry proven) {
     long height = response.path("height").asLong(proven.height());
     if (height < 1 || height > proven.height()) {
-      throw no("the proof says nothing about the committee at height " + height + ". Remove it.");
+      throw invalidFileError(
+          "the proof says nothing about the committee at height " + height + ". Remove it.");
     }
     ChainId chain = proven.trust().chain();
     Committee committee = proven.trust().committee(height, proven.split());
@@ -258,40 +271,42 @@ public record SavedResponses(Path file, List<JsonNode> responses) {
     return new CommitteeAtJson(ChainIdJson.of(chain), height, members, committee.canonical());
   }
 
-  private void compare(String path, JsonNode shown, JsonNode proven) {
+  private void requireFieldsMatch(String path, JsonNode shown, JsonNode proven) {
     if (shown.isObject() && proven.isObject()) {
-      requireMark(shown, proven);
+      requireAfterSplitField(shown, proven);
       for (Map.Entry<String, JsonNode> field : shown.properties()) {
-        compare(path + "." + field.getKey(), field.getValue(), proven.path(field.getKey()));
+        requireFieldsMatch(
+            path + "." + field.getKey(), field.getValue(), proven.path(field.getKey()));
       }
     } else if (shown.isArray() && proven.isArray() && shown.size() == proven.size()) {
       for (int i = 0; i < shown.size(); i++) {
-        compare(path + "." + i, shown.path(i), proven.path(i));
+        requireFieldsMatch(path + "." + i, shown.path(i), proven.path(i));
       }
     } else if (proven.isMissingNode()) {
-      throw no("the field " + brief(path.substring(1)) + " is not covered by the proof.");
+      throw invalidFileError(
+          "the field " + truncate(path.substring(1)) + " is not covered by the proof.");
     } else if (!shown.equals(proven)) {
-      String value = proven.isContainerNode() ? "" : ", which has " + brief(proven.toString());
-      throw no(
+      String value = proven.isContainerNode() ? "" : ", which has " + truncate(proven.toString());
+      throw invalidFileError(
           "the field " + path.substring(1) + " differs from the canonical proof" + value + ".");
     }
   }
 
   /** Without its mark, a balance or a transfer after the split would read as one that counts. */
-  private void requireMark(JsonNode shown, JsonNode proven) {
+  private void requireAfterSplitField(JsonNode shown, JsonNode proven) {
     if (proven.has("after_split")
         && !shown.has("after_split")
         && (shown.has("value") || shown.has("payload"))) {
-      throw no(
+      throw invalidFileError(
           "the field after_split was removed from data that does not count. Request it again.");
     }
   }
 
-  private static String brief(String text) {
+  private static String truncate(String text) {
     return Ascii.truncate(text, MAX_QUOTED_CHARS, "...");
   }
 
-  private OperatorError no(String message) {
+  private OperatorError invalidFileError(String message) {
     return OperatorError.no(file + ": " + message);
   }
 }

@@ -30,7 +30,9 @@ public final class UnclosedSources {
         .forEachEvent(
             context.codecs(),
             (record, event) ->
-                checks.forEach(check -> check.see(record, event, reportedByVerify -> {})));
-    return checks.stream().flatMap(check -> check.unclosed().stream()).collect(Collectors.toSet());
+                checks.forEach(check -> check.checkEvent(record, event, reportedByVerify -> {})));
+    return checks.stream()
+        .flatMap(check -> check.unclosedSources().stream())
+        .collect(Collectors.toSet());
   }
 }

@@ -38,7 +38,7 @@ final class AccountSorter implements AutoCloseable {
 
   /** An account with its line number in the input file. */
   record Account(Hash path, PublicKey owner, long balance, long line) {
-    private byte[] bytes() {
+    private byte[] encode() {
       return ByteBuffer.allocate(RECORD)
           .put(path.bytes().toArray())
           .put(owner.bytes().toArray())
@@ -47,7 +47,7 @@ final class AccountSorter implements AutoCloseable {
           .array();
     }
 
-    private static Account of(byte[] record) {
+    private static Account decode(byte[] record) {
       ByteBuffer bytes = ByteBuffer.wrap(record);
       byte[] path = new byte[Hash.LENGTH];
       byte[] owner = new byte[PublicKey.LENGTH];
@@ -71,13 +71,13 @@ final class AccountSorter implements AutoCloseable {
   }
 
   void add(Account account) throws IOException {
-    records.add(account.bytes());
+    records.add(account.encode());
     if (records.size() == RUN) {
-      spill();
+      spillSortedRun();
     }
   }
 
-  private void spill() throws IOException {
+  private void spillSortedRun() throws IOException {
     records.sort(BY_PATH);
     Path file = Files.createTempFile(directory, "accounts", ".run");
     files.add(file);
@@ -93,20 +93,22 @@ final class AccountSorter implements AutoCloseable {
    * Returns all accounts, sorted by their path in the state tree. Call this method once, after
    * adding the last account.
    */
-  Iterator<Account> sorted() throws IOException {
-    spill();
+  Iterator<Account> mergeRuns() throws IOException {
+    spillSortedRun();
     List<Iterator<byte[]>> sorted = new ArrayList<>();
     for (Path file : files) {
-      sorted.add(records(runs.register(new BufferedInputStream(Files.newInputStream(file)))));
+      sorted.add(readRecords(runs.register(new BufferedInputStream(Files.newInputStream(file)))));
     }
-    return Iterators.transform(Iterators.mergeSorted(sorted, BY_PATH), Account::of);
+    return Iterators.transform(Iterators.mergeSorted(sorted, BY_PATH), Account::decode);
   }
 
-  private static Iterator<byte[]> records(InputStream run) {
-    return Stream.generate(() -> next(run)).takeWhile(record -> record.length == RECORD).iterator();
+  private static Iterator<byte[]> readRecords(InputStream run) {
+    return Stream.generate(() -> readRecord(run))
+        .takeWhile(record -> record.length == RECORD)
+        .iterator();
   }
 
-  private static byte[] next(InputStream run) {
+  private static byte[] readRecord(InputStream run) {
     try {
       return run.readNBytes(RECORD);
     } catch (IOException e) {

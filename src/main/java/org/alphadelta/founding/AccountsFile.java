@@ -38,7 +38,8 @@ import org.alphadelta.store.disk.FileDisk;
  */
 public record AccountsFile(NetworkId network, Path file, List<GenesisAccount> more) {
   /**
-   * The subdirectory in which {@link #divide} stores the genesis accounts, split into chunk files.
+   * The subdirectory in which {@link #writeChunks} stores the genesis accounts, split into chunk
+   * files.
    */
   public static final String STATE = "state";
 
@@ -79,7 +80,7 @@ public record AccountsFile(NetworkId network, Path file, List<GenesisAccount> mo
    *
    * @param where the option, or the file and line, for the error message
    */
-  public static long added(long sum, GenesisAccount account, String where) {
+  public static long addBalance(long sum, GenesisAccount account, String where) {
     if (account.balance() > Long.MAX_VALUE - sum) {
       throw OperatorError.usage(
           lenientFormat(
@@ -93,7 +94,8 @@ public record AccountsFile(NetworkId network, Path file, List<GenesisAccount> mo
    * Splits the genesis accounts into chunk files in the scratch directory. Returns the Merkle root
    * and the number of the accounts.
    */
-  public AccountsRoot divide(ScratchFolder scratch, ProgressDisplay progress) throws IOException {
+  public AccountsRoot writeChunks(ScratchFolder scratch, ProgressDisplay progress)
+      throws IOException {
     if (Files.isDirectory(file)) {
       throw OperatorError.usage(file + " is a directory. Give the path of an accounts file.");
     }
@@ -101,17 +103,17 @@ public record AccountsFile(NetworkId network, Path file, List<GenesisAccount> mo
       for (GenesisAccount account : more) {
         add(account, 0, sorter);
       }
-      read(sorter, progress);
+      readInto(sorter, progress);
       StateFiles files = new StateFiles(new FileDisk(), scratch.path().resolve(STATE));
       StateOutline outline =
-          StatePartitioner.divide(new Leaves(sorter.sorted(), progress), files::write);
-      if (outline.entries() == 0) {
+          StatePartitioner.divide(new Leaves(sorter.mergeRuns(), progress), files::write);
+      if (outline.countEntries() == 0) {
         throw OperatorError.usage(
             file + " has no accounts. Add at least one line of the form ADDRESS=CREDITS.");
       }
       files.write(outline);
-      AccountsRoot accounts = new AccountsRoot(outline.root(), outline.entries());
-      files.checked(accounts);
+      AccountsRoot accounts = new AccountsRoot(outline.root(), outline.countEntries());
+      files.markValidated(accounts);
       return accounts;
     }
   }
@@ -120,7 +122,7 @@ public record AccountsFile(NetworkId network, Path file, List<GenesisAccount> mo
    * Adds the account on each line of the file to the sorter. Invalid UTF-8 bytes are decoded as
    * replacement characters, so that the error reports a malformed account with its line number.
    */
-  private void read(AccountSorter sorter, ProgressDisplay progress) throws IOException {
+  private void readInto(AccountSorter sorter, ProgressDisplay progress) throws IOException {
     try (BufferedReader lines =
         new BufferedReader(
             new InputStreamReader(Files.newInputStream(file), StandardCharsets.UTF_8))) {
@@ -128,16 +130,17 @@ public record AccountsFile(NetworkId network, Path file, List<GenesisAccount> mo
       long sum = more.stream().mapToLong(GenesisAccount::balance).sum();
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         number++;
-        progress.count(number, "lines read");
+        progress.showCount(number, "lines read");
         int comment = line.indexOf('#');
         String text = BLANK.trimFrom(comment < 0 ? line : line.substring(0, comment));
         if (text.indexOf('\0') >= 0) {
           throw OperatorError.usage(
-              where(number) + ": this is not UTF-8 text. Save the file as UTF-8, not UTF-16.");
+              describeLocation(number)
+                  + ": this is not UTF-8 text. Save the file as UTF-8, not UTF-16.");
         }
         if (!text.isEmpty()) {
-          GenesisAccount account = parse(network, where(number), text);
-          sum = added(sum, account, where(number));
+          GenesisAccount account = parse(network, describeLocation(number), text);
+          sum = addBalance(sum, account, describeLocation(number));
           add(account, number, sorter);
         }
       }
@@ -149,7 +152,7 @@ public record AccountsFile(NetworkId network, Path file, List<GenesisAccount> mo
     sorter.add(new AccountSorter.Account(path, account.owner(), account.balance(), line));
   }
 
-  private String where(long line) {
+  private String describeLocation(long line) {
     return line == 0 ? "--account" : file + " line " + line;
   }
 
@@ -177,13 +180,13 @@ public record AccountsFile(NetworkId network, Path file, List<GenesisAccount> mo
           .ifPresent(
               before -> {
                 throw OperatorError.usage(
-                    where(Math.max(before.line(), next.line()))
+                    describeLocation(Math.max(before.line(), next.line()))
                         + ": this address is already given in "
-                        + where(Math.min(before.line(), next.line()))
+                        + describeLocation(Math.min(before.line(), next.line()))
                         + ". List each address once.");
               });
       last = Optional.of(next);
-      progress.count(++count, "accounts written");
+      progress.showCount(++count, "accounts written");
       return Leaf.of(next.owner().bytes(), new Account(next.balance(), 0).canonical());
     }
   }

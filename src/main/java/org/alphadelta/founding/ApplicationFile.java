@@ -17,7 +17,7 @@ public final class ApplicationFile {
   public static ApplicationJson read(Path file) throws IOException {
     try {
       ApplicationJson json =
-          Json.read(InputFile.bytes(file, MAX_BYTES).utf8(), ApplicationJson.class);
+          Json.read(InputFile.readBytes(file, MAX_BYTES).utf8(), ApplicationJson.class);
       var unused = json.application();
       return json;
     } catch (IllegalArgumentException e) {

@@ -11,7 +11,7 @@ public interface BlockPeriod {
   String EXPECTED = "a period with a unit, such as 90m, 24h, 7d or 43200blocks";
 
   /** Returns the number of blocks at this block interval. A time is rounded up. */
-  long blocks(long intervalMillis);
+  long toBlocks(long intervalMillis);
 
   static BlockPeriod of(long blocks) {
     return intervalMillis -> blocks;

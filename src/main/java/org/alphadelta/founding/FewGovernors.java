@@ -10,11 +10,11 @@ public final class FewGovernors {
 
   /** Returns the note for the founders of a network, or empty if it has enough governors. */
   public static Optional<String> note(int governors) {
-    return Quorum.governance(governors - 1, governors)
+    return Quorum.isGovernanceQuorum(governors - 1, governors)
         ? Optional.empty()
         : Optional.of(
             "note: with "
-                + Quantities.counted(governors, "governor")
+                + Quantities.formatCount(governors, "governor")
                 + ", a governor's lost key cannot be replaced. That takes at least 4 governors;"
                 + " see docs/tasks/change-validators.md.");
   }

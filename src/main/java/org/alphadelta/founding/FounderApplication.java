@@ -41,15 +41,15 @@ public record FounderApplication(FoundingFile founding, Path home, CommandContex
               "Give --name with your name in %s: one of %s.",
               founding.path(), Joiner.on(", ").join(founding.names())));
     }
-    ChainId id = id(stopped);
+    ChainId id = signingChainId(stopped);
     SignerHome signer = SignerHome.of(home);
-    Signer key = signer.exists() ? keyOf(signer) : keyOf(HomeFiles.existing(home));
+    Signer key = signer.exists() ? loadKey(signer) : loadKey(HomeFiles.requireHome(home));
 
     return ApplicationJson.of(id, Application.sign(id, key, Optional.empty(), name));
   }
 
   /** A stop report exists only once its validator has stopped signing. */
-  private ChainId id(Optional<Path> stopped) throws IOException {
+  private ChainId signingChainId(Optional<Path> stopped) throws IOException {
     if (founding.relaunch().isPresent() != stopped.isPresent()) {
       throw OperatorError.usage(
           stopped.isPresent()
@@ -57,7 +57,7 @@ public record FounderApplication(FoundingFile founding, Path home, CommandContex
               : "This is a relaunch. Run 'adn signer stop' on your old home first, and name its report with --stopped; see docs/runbooks/lost-quorum.md.");
     }
     if (stopped.isEmpty()) {
-      return founding.id();
+      return founding.signingChainId();
     }
     StopReport report = InputFile.read(stopped.get(), StopReport.CODEC);
     if (report.awaitsSigner()) {
@@ -65,16 +65,17 @@ public record FounderApplication(FoundingFile founding, Path home, CommandContex
           stopped.get()
               + " is from a node with a remote signer. Run 'adn signer stop' on the signer's directory too, and give that report.");
     }
-    return founding.id(report);
+    return founding.signingChainId(report);
   }
 
-  private Signer keyOf(SignerHome signer) throws KeyFileException {
-    requireNew(signer.settings().network(), !signer.chains().chains().isEmpty());
-    return new KeyLoader(signer, context.shell()).checked(signer.settings().keys().getFirst());
+  private Signer loadKey(SignerHome signer) throws KeyFileException {
+    requireUnusedHome(signer.readSettings().network(), !signer.readChains().chains().isEmpty());
+    return new KeyLoader(signer, context.shell())
+        .loadAndVerify(signer.readSettings().keys().getFirst());
   }
 
-  private Signer keyOf(HomeLayout node) throws ConfigException, KeyFileException {
-    NodeConfig config = HomeFiles.config(node, context);
+  private Signer loadKey(HomeLayout node) throws ConfigException, KeyFileException {
+    NodeConfig config = HomeFiles.loadConfig(node, context);
     if (config.role() == NodeConfig.NodeRole.OBSERVER) {
       throw OperatorError.usage(home + " has no validator key. Create a home without --observer.");
     }
@@ -84,12 +85,12 @@ public record FounderApplication(FoundingFile founding, Path home, CommandContex
               + home
               + " is in a remote signer. Run this on the signer's host, with its directory as --home.");
     }
-    requireNew(config.network(), Files.exists(node.pins()));
+    requireUnusedHome(config.network(), Files.exists(node.pins()));
     return HomeFiles.readKeys(config).all().getFirst();
   }
 
   /** Such a home could not import the genesis, and the network would start with a member short. */
-  private void requireNew(NetworkId network, boolean isTaken) {
+  private void requireUnusedHome(NetworkId network, boolean isTaken) {
     if (isTaken) {
       throw OperatorError.usage(
           home

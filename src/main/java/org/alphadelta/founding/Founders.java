@@ -55,8 +55,8 @@ public final class Founders {
     Path file = founding.path();
     List<ChainId> ids =
         founding.relaunch().isPresent()
-            ? reports.stream().map(founding::id).toList()
-            : List.of(founding.id());
+            ? reports.stream().map(founding::signingChainId).toList()
+            : List.of(founding.signingChainId());
     Map<DisplayName, PublicKey> keys = new LinkedHashMap<>();
     for (Path path : applications) {
       Application application = verifyApplication(founding, path, ids);
@@ -124,14 +124,14 @@ public final class Founders {
     SignerHome signer = SignerHome.of(home);
     if (founding.relaunch().isPresent()
         && !signer.exists()
-        && HomeFiles.config(HomeFiles.existing(home), context).role()
+        && HomeFiles.loadConfig(HomeFiles.requireHome(home), context).role()
             == NodeConfig.NodeRole.OBSERVER) {
       return Optional.empty();
     }
     ValidatorId id =
         signer.exists()
-            ? signer.settings().identity()
-            : HomeFiles.validatorIdentity(HomeFiles.config(HomeFiles.existing(home), context));
+            ? signer.readSettings().identity()
+            : HomeFiles.readValidatorId(HomeFiles.loadConfig(HomeFiles.requireHome(home), context));
     return founders.members().stream()
         .filter(member -> member.id().equals(id))
         .findFirst()

@@ -49,7 +49,7 @@ import org.alphadelta.genesis.StopReport;
  * @param founders sorted by name
  * @param others the accounts of everybody else, sorted by owner
  * @param relaunch if present, {@code chain} and {@code deltaMinAlphaBlocks} mean nothing until
- *     {@link #after}
+ *     {@link #withDefaultsFrom}
  */
 public record FoundingFile(
     Path path,
@@ -63,8 +63,8 @@ public record FoundingFile(
 
   /** A first validator, with its balance on each chain. */
   public record Founder(DisplayName name, Role role, long credits) {
-    Member member(PublicKey key) {
-      return new Member(key, role).named(Optional.of(name));
+    Member toMember(PublicKey key) {
+      return new Member(key, role).withName(Optional.of(name));
     }
   }
 
@@ -81,20 +81,20 @@ public record FoundingFile(
     private static final Pattern BLOCK = Pattern.compile("([0-9]{1,18}) +([0-9a-f]{64})");
 
     /** Returns the line of a founding file that names a chain's last block. */
-    public static String line(ChainKind kind, BlockId block) {
+    public static String formatLine(ChainKind kind, BlockId block) {
       return "restart." + kind.label() + " = " + block.height() + " " + block.hash().hex();
     }
 
     private static Optional<RelaunchTerms> of(FoundingLines lines, ParameterChoices given) {
-      Optional<BlockId> alpha = block(lines, ChainKind.ALPHA);
-      Optional<BlockId> delta = block(lines, ChainKind.DELTA);
+      Optional<BlockId> alpha = parseBlockId(lines, ChainKind.ALPHA);
+      Optional<BlockId> delta = parseBlockId(lines, ChainKind.DELTA);
       checkArgument(
           alpha.isPresent() == delta.isPresent(), "give both restart.alpha and restart.delta.");
       checkArgument(
           alpha.isEmpty() || lines.keys().stream().noneMatch(key -> key.startsWith("credits")),
           "a relaunch keeps every balance as it is. Remove the lines with credits.");
       Optional<Boolean> stayers =
-          lines.value(
+          lines.parseValue(
               "restart.stayers",
               text -> Optional.ofNullable(Map.of("true", true, "false", false).get(text)),
               "true or false");
@@ -107,8 +107,8 @@ public record FoundingFile(
                   first, delta.orElseThrow(), stayers.orElse(false), given, lines.canonical()));
     }
 
-    private static Optional<BlockId> block(FoundingLines lines, ChainKind kind) {
-      return lines.value(
+    private static Optional<BlockId> parseBlockId(FoundingLines lines, ChainKind kind) {
+      return lines.parseValue(
           "restart." + kind.label(),
           text ->
               Optional.of(BLOCK.matcher(text))
@@ -120,7 +120,7 @@ public record FoundingFile(
     }
 
     /** Returns the last block of one old chain. */
-    public BlockId block(ChainKind kind) {
+    public BlockId lastBlock(ChainKind kind) {
       return kind == ChainKind.ALPHA ? alpha : delta;
     }
   }
@@ -130,16 +130,17 @@ public record FoundingFile(
     FoundingLines lines = new FoundingLines(path);
     NetworkId network =
         lines
-            .value("network", NetworkId::ofLabel, "one of " + NetworkId.labels())
+            .parseValue("network", NetworkId::ofLabel, "one of " + NetworkId.labels())
             .orElseThrow(
                 () -> OperatorError.usage(path + " needs a line such as 'network = testnet'."));
     try {
       List<Founder> founders =
           Stream.concat(
-                  listed(lines, "governors", Role.GOVERNOR), listed(lines, "public", Role.PUBLIC))
+                  parseFounders(lines, "governors", Role.GOVERNOR),
+                  parseFounders(lines, "public", Role.PUBLIC))
               .sorted(Comparator.comparing(founder -> founder.name().text()))
               .toList();
-      List<GenesisAccount> others = accounts(lines, network);
+      List<GenesisAccount> others = parseAccounts(lines, network);
       ParameterChoices given = ParameterChoices.of(lines);
       Optional<RelaunchTerms> relaunch = RelaunchTerms.of(lines, given);
       lines.requireAllRead();
@@ -160,7 +161,7 @@ public record FoundingFile(
               relaunch);
       // A trial with throwaway keys finds every mistake before anybody signs.
       SecureRandom random = new SecureRandom();
-      var unused = file.genesis(name -> KeyPair.generate(random).publicKey(), Map.of());
+      var unused = file.buildGenesis(name -> KeyPair.generate(random).publicKey(), Map.of());
       return file;
     } catch (IllegalArgumentException e) {
       throw OperatorError.usage(path + ": " + e.getMessage());
@@ -168,7 +169,7 @@ public record FoundingFile(
   }
 
   /** Returns the file of a relaunch with the old network's parameters as its defaults. */
-  public FoundingFile after(GenesisParameters old) {
+  public FoundingFile withDefaultsFrom(GenesisParameters old) {
     ParameterChoices given = relaunch.orElseThrow().given();
     try {
       ChainParameters values = given.applyTo(Optional.of(old.chain()));
@@ -185,19 +186,21 @@ public record FoundingFile(
     }
   }
 
-  private static Stream<Founder> listed(FoundingLines lines, String key, Role role) {
-    long each = lines.credits("credits").orElse(0L);
+  private static Stream<Founder> parseFounders(FoundingLines lines, String key, Role role) {
+    long each = lines.parseCredits("credits").orElse(0L);
     return Splitter.on(',')
         .trimResults()
         .omitEmptyStrings()
-        .splitToStream(lines.value(key, Optional::of, "names").orElse(""))
+        .splitToStream(lines.parseValue(key, Optional::of, "names").orElse(""))
         .map(
             name ->
                 new Founder(
-                    new DisplayName(name), role, lines.credits(CREDITS_OF + name).orElse(each)));
+                    new DisplayName(name),
+                    role,
+                    lines.parseCredits(CREDITS_OF + name).orElse(each)));
   }
 
-  private static List<GenesisAccount> accounts(FoundingLines lines, NetworkId network) {
+  private static List<GenesisAccount> parseAccounts(FoundingLines lines, NetworkId network) {
     List<GenesisAccount> accounts = new ArrayList<>();
     for (String key : lines.keys()) {
       if (key.startsWith(CREDITS_OF)) {
@@ -205,7 +208,7 @@ public record FoundingFile(
         if (DisplayName.parse(owner).isEmpty()) {
           accounts.add(
               new GenesisAccount(
-                  Address.parse(network, owner).key(), lines.credits(key).orElseThrow()));
+                  Address.parse(network, owner).key(), lines.parseCredits(key).orElseThrow()));
         }
       }
     }
@@ -216,7 +219,7 @@ public record FoundingFile(
    * Returns what a founder's application is signed for, in place of the chain that does not exist
    * yet. Its hash covers every value, and its tag keeps it from being the hash of any genesis.
    */
-  public ChainId id() {
+  public ChainId signingChainId() {
     CanonicalWriter terms = new CanonicalWriter().message(1, chain).uint(2, deltaMinAlphaBlocks);
     for (Founder one : founders) {
       terms.element(
@@ -231,8 +234,11 @@ public record FoundingFile(
     return new ChainId(network, 0, ChainKind.ALPHA, Sha256.tagged("adn/founding", terms.toBytes()));
   }
 
-  /** Like {@link #id()}, for a relaunch. The founder also signs for their own stop report. */
-  public ChainId id(StopReport own) {
+  /**
+   * Like {@link #signingChainId()}, for a relaunch. The founder also signs for their own stop
+   * report.
+   */
+  public ChainId signingChainId(StopReport own) {
     CanonicalWriter terms =
         new CanonicalWriter().bytes(1, relaunch.orElseThrow().values()).bytes(2, own.canonical());
     return new ChainId(network, 0, ChainKind.ALPHA, Sha256.tagged("adn/restart", terms.toBytes()));
@@ -247,13 +253,13 @@ public record FoundingFile(
    *
    * @param stored the accounts of a relaunch
    */
-  public GenesisPair genesis(
+  public GenesisPair buildGenesis(
       Function<DisplayName, PublicKey> keys, Map<ChainKind, AccountsRoot> stored) {
     List<Member> members = new ArrayList<>();
     List<GenesisAccount> accounts = new ArrayList<>(others);
     for (Founder founder : founders) {
       PublicKey key = keys.apply(founder.name());
-      members.add(founder.member(key));
+      members.add(founder.toMember(key));
       if (founder.credits() > 0) {
         if (others.stream().anyMatch(other -> other.owner().equals(key))) {
           throw OperatorError.usage(
@@ -274,7 +280,7 @@ public record FoundingFile(
           return Optional.ofNullable(stored.get(kind)).map(listed::with).orElse(listed);
         };
     GenesisPair pair =
-        GenesisGenerator.pair(
+        GenesisGenerator.generatePair(
             parameters.apply(ChainKind.ALPHA), parameters.apply(ChainKind.DELTA), Optional.empty());
     Optional<Rejection> invalid = GenesisGenerator.check(pair);
     if (invalid.isPresent()) {

@@ -43,18 +43,19 @@ final class FoundingLines {
   FoundingLines(Path file) throws IOException {
     this.file = file;
     String text =
-        new String(InputFile.bytes(file, MAX_BYTES).toArray(), StandardCharsets.UTF_8)
+        new String(InputFile.readBytes(file, MAX_BYTES).toArray(), StandardCharsets.UTF_8)
             .replaceFirst("^\uFEFF", "");
     int number = 0;
     for (String line : Splitter.onPattern("\r?\n").split(text)) {
-      add(++number, line);
+      parseLine(++number, line);
     }
   }
 
-  private void add(int number, String line) {
+  private void parseLine(int number, String line) {
     if (HIDING.matcher(line).find()) {
       throw OperatorError.usage(
-          where(number) + " has an invisible character. Remove it, and save the file as UTF-8.");
+          describeLocation(number)
+              + " has an invisible character. Remove it, and save the file as UTF-8.");
     }
     String text = line.replaceFirst("#.*", "");
     if (text.isBlank()) {
@@ -63,18 +64,18 @@ final class FoundingLines {
     List<String> parts = Splitter.on('=').trimResults().splitToList(text);
     if (parts.size() != 2) {
       throw OperatorError.usage(
-          where(number)
+          describeLocation(number)
               + " must have the form KEY = VALUE. 'adn genesis found --help' lists the keys.");
     }
     if (lines.containsKey(parts.getFirst())) {
       throw OperatorError.usage(
-          where(number) + " repeats " + parts.getFirst() + ". Give each key once.");
+          describeLocation(number) + " repeats " + parts.getFirst() + ". Give each key once.");
     }
     lines.put(parts.getFirst(), new Line(number, parts.getLast()));
   }
 
   /** Returns the value of a key, or empty if the file lacks it. */
-  <T> Optional<T> value(String key, Function<String, Optional<T>> reader, String expected) {
+  <T> Optional<T> parseValue(String key, Function<String, Optional<T>> reader, String expected) {
     known.add(key);
     return Optional.ofNullable(lines.get(key))
         .map(
@@ -84,28 +85,29 @@ final class FoundingLines {
                     .orElseThrow(
                         () ->
                             OperatorError.usage(
-                                where(line.number) + ", " + key,
+                                describeLocation(line.number) + ", " + key,
                                 "'" + line.value + "'",
                                 expected)));
   }
 
-  Optional<Long> credits(String key) {
-    return value(
+  Optional<Long> parseCredits(String key) {
+    return parseValue(
         key,
         text -> Optional.ofNullable(Longs.tryParse(text)).filter(credits -> credits >= 0),
         "a whole number of credits, such as 1000000");
   }
 
-  Optional<Integer> number(String key) {
-    return value(key, text -> Optional.ofNullable(Ints.tryParse(text)), "a whole number");
+  Optional<Integer> parseInt(String key) {
+    return parseValue(key, text -> Optional.ofNullable(Ints.tryParse(text)), "a whole number");
   }
 
-  Optional<BlockPeriod> period(String key) {
-    return value(key, BlockPeriod::parse, BlockPeriod.EXPECTED);
+  Optional<BlockPeriod> parsePeriod(String key) {
+    return parseValue(key, BlockPeriod::parse, BlockPeriod.EXPECTED);
   }
 
-  Optional<Long> millis(String key) {
-    return value(key, DurationInput::parse, "a time such as 500ms or 2s").map(Duration::toMillis);
+  Optional<Long> parseMillis(String key) {
+    return parseValue(key, DurationInput::parse, "a time such as 500ms or 2s")
+        .map(Duration::toMillis);
   }
 
   /** Returns all keys and values, whatever their order and layout. */
@@ -125,7 +127,7 @@ final class FoundingLines {
         (key, line) -> {
           if (!known.contains(key)) {
             throw OperatorError.usage(
-                where(line.number)
+                describeLocation(line.number)
                     + ": unknown key "
                     + key
                     + "."
@@ -136,7 +138,7 @@ final class FoundingLines {
         });
   }
 
-  private String where(int number) {
+  private String describeLocation(int number) {
     return file + " line " + number;
   }
 }

@@ -30,7 +30,7 @@ public record GenesisAccounts(
   }
 
   /** Returns the account files in the directory {@code state} next to a genesis file. */
-  public static StateFiles beside(Path genesis) {
+  public static StateFiles stateFilesBeside(Path genesis) {
     return new StateFiles(
         new FileDisk(), genesis.toAbsolutePath().resolveSibling(AccountsFile.STATE));
   }
@@ -39,7 +39,7 @@ public record GenesisAccounts(
    * Returns the Merkle roots of the separately stored genesis accounts, without duplicates. Alpha
    * and Delta may have the same root.
    */
-  private List<AccountsRoot> named() {
+  private List<AccountsRoot> storedRoots() {
     return chains.stream().flatMap(parameters -> parameters.stored().stream()).distinct().toList();
   }
 
@@ -49,52 +49,58 @@ public record GenesisAccounts(
    *
    * @return the roots for which no account files were found
    */
-  public List<AccountsRoot> check(Optional<StateFiles> copy) {
+  public List<AccountsRoot> verifyAndCopy(Optional<StateFiles> copy) {
     List<AccountsRoot> missing =
-        named().stream().filter(one -> files.encodedOutline(one.root()).isEmpty()).toList();
-    named().stream().filter(one -> !missing.contains(one)).forEach(one -> check(one, copy));
+        storedRoots().stream()
+            .filter(one -> files.readEncodedOutline(one.root()).isEmpty())
+            .toList();
+    storedRoots().stream()
+        .filter(one -> !missing.contains(one))
+        .forEach(one -> verifyAndCopy(one, copy));
     return missing;
   }
 
-  private void check(AccountsRoot accounts, Optional<StateFiles> copy) {
+  private void verifyAndCopy(AccountsRoot accounts, Optional<StateFiles> copy) {
     StateOutline outline =
-        files.outline(accounts.root()).orElseThrow(() -> damaged("the chunk list of " + accounts));
+        files
+            .readOutline(accounts.root())
+            .orElseThrow(() -> damageError("the chunk list of " + accounts));
     AccountsCheck check = new AccountsCheck(accounts);
-    copy.ifPresent(to -> to.keep(accounts.root()));
+    copy.ifPresent(to -> to.markPermanent(accounts.root()));
     // Write the outline (the list of chunks) first, because a running node deletes chunks that no
     // outline lists.
     copy.ifPresent(to -> to.write(outline));
     try {
       long done = 0;
       for (StatePart part : outline.parts()) {
-        StateChunk chunk = chunk(part);
-        require(check.add(chunk));
+        StateChunk chunk = readVerifiedChunk(part);
+        throwIfRejected(check.add(chunk));
         if (part.entries() > 0) {
           copy.ifPresent(to -> to.write(part, chunk));
         }
         done += part.entries();
-        progress.count(done, "of " + outline.entries() + " accounts checked");
+        progress.showCount(done, "of " + outline.countEntries() + " accounts checked");
       }
     } finally {
       progress.erase();
     }
-    require(check.end());
-    copy.ifPresent(to -> to.checked(accounts));
+    throwIfRejected(check.checkFinalCount());
+    copy.ifPresent(to -> to.markValidated(accounts));
   }
 
-  private StateChunk chunk(StatePart part) {
+  private StateChunk readVerifiedChunk(StatePart part) {
     Hash hash = part.hash();
     return files
-        .chunk(part)
+        .readChunk(part)
         .filter(chunk -> part.check(chunk) instanceof StatePart.Content.Right)
-        .orElseThrow(() -> damaged("account chunk " + hash));
+        .orElseThrow(() -> damageError("account chunk " + hash));
   }
 
-  private void require(Optional<Rejection> rejection) {
+  private void throwIfRejected(Optional<Rejection> rejection) {
     OperatorError.requireValid(files.directory(), rejection);
   }
 
-  private OperatorError damaged(String part) {
+  private OperatorError damageError(String part) {
     return OperatorError.no(
         files.directory()
             + ": "

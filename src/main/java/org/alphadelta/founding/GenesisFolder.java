@@ -26,11 +26,11 @@ public final class GenesisFolder {
       throws IOException {
     for (GenesisParameters parameters : List.of(alpha, delta)) {
       byte[] content = parameters.canonical().toArray();
-      HomeFiles.write(folder.resolve(parameters.kind().label() + ".params"), content, false);
-      HomeFiles.write(folder.resolve(parameters.cid().toString()), content, false);
+      HomeFiles.createFile(folder.resolve(parameters.kind().label() + ".params"), content, false);
+      HomeFiles.createFile(folder.resolve(parameters.cid().toString()), content, false);
     }
     if (pair.isPresent()) {
-      HomeFiles.write(folder.resolve(PAIR), pair.get().canonical().toArray(), false);
+      HomeFiles.createFile(folder.resolve(PAIR), pair.get().canonical().toArray(), false);
     }
     Pins pins =
         pair.map(Pins::of)
@@ -40,12 +40,12 @@ public final class GenesisFolder {
                         alpha.network(),
                         alpha.generation(),
                         alpha.committee().keys(Role.GOVERNOR)));
-    HomeFiles.write(folder.resolve(PINS), PinFile.text(pins), false);
+    HomeFiles.createFile(folder.resolve(PINS), PinFile.format(pins), false);
   }
 
   /** Creates a folder with the parameters, the genesis and the pin file of a new network. */
   public static void create(Path folder, GenesisPair pair) throws IOException {
-    HomeFiles.directory(folder);
+    HomeFiles.createDirectories(folder);
     write(folder, pair.alpha().parameters(), pair.delta().parameters(), Optional.of(pair));
   }
 }

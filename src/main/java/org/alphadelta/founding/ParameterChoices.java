@@ -66,19 +66,19 @@ public record ParameterChoices(
   /** Reads the choices of a founding file. */
   static ParameterChoices of(FoundingLines lines) {
     return new ParameterChoices(
-        lines.millis("block-interval"),
-        lines.millis("min-block-interval"),
-        lines.period("voting-period"),
-        lines.period("notice"),
-        lines.period("freeze"),
-        lines.period("horizon"),
-        lines.period("resubmission-pause"),
-        lines.credits("transfer-fee"),
-        lines.credits("memo-byte-fee"),
-        lines.credits("new-account-fee"),
-        lines.number("max-block-bytes"),
-        lines.number("rules-version"),
-        lines.value(
+        lines.parseMillis("block-interval"),
+        lines.parseMillis("min-block-interval"),
+        lines.parsePeriod("voting-period"),
+        lines.parsePeriod("notice"),
+        lines.parsePeriod("freeze"),
+        lines.parsePeriod("horizon"),
+        lines.parsePeriod("resubmission-pause"),
+        lines.parseCredits("transfer-fee"),
+        lines.parseCredits("memo-byte-fee"),
+        lines.parseCredits("new-account-fee"),
+        lines.parseInt("max-block-bytes"),
+        lines.parseInt("rules-version"),
+        lines.parseValue(
             "delta-min-alpha-blocks", BlockPeriod::parseBlocks, "a number of blocks or a time"));
   }
 
@@ -92,25 +92,25 @@ public record ParameterChoices(
     long interval = blockInterval.orElse(base.blockIntervalMillis());
     return new ChainParameters(
         interval,
-        blocks(votingPeriod, interval).orElse(base.votingPeriod()),
-        blocks(notice, interval).orElse(base.notice()),
-        blocks(freeze, interval).orElse(base.freeze()),
-        blocks(horizon, interval).orElse(base.horizon()),
-        blocks(resubmissionPause, interval).orElse(base.resubmissionPause()),
+        toBlocks(votingPeriod, interval).orElse(base.votingPeriod()),
+        toBlocks(notice, interval).orElse(base.notice()),
+        toBlocks(freeze, interval).orElse(base.freeze()),
+        toBlocks(horizon, interval).orElse(base.horizon()),
+        toBlocks(resubmissionPause, interval).orElse(base.resubmissionPause()),
         transferFee.orElse(base.transferFee()),
-        minBlockInterval.orElse(minimumFor(interval, base)),
+        minBlockInterval.orElse(minBlockIntervalFor(interval, base)),
         memoByteFee.orElse(base.memoByteFee()),
         newAccountFee.orElse(base.newAccountFee()),
         rulesVersion.orElse(inForce.isPresent() ? base.rulesVersion() : RulesVersion.newest()),
         maxBlockBytes.orElse(base.maxBlockBytes()));
   }
 
-  private static Optional<Long> blocks(Optional<BlockPeriod> given, long interval) {
-    return given.map(period -> period.blocks(interval));
+  private static Optional<Long> toBlocks(Optional<BlockPeriod> given, long interval) {
+    return given.map(period -> period.toBlocks(interval));
   }
 
   /** A minimum that is the default share of the block interval keeps that share. */
-  private static long minimumFor(long interval, ChainParameters base) {
+  private static long minBlockIntervalFor(long interval, ChainParameters base) {
     return base.minBlockIntervalMillis()
             == ChainParameters.defaultMinBlockIntervalMillis(base.blockIntervalMillis())
         ? ChainParameters.defaultMinBlockIntervalMillis(interval)
@@ -123,7 +123,7 @@ public record ParameterChoices(
    */
   public long resolveDeltaMinAlphaBlocks(
       Optional<GenesisParameters> source, ChainParameters chain) {
-    return blocks(deltaMinAlphaBlocks, chain.blockIntervalMillis())
+    return toBlocks(deltaMinAlphaBlocks, chain.blockIntervalMillis())
         .or(() -> source.map(GenesisParameters::deltaMinAlphaBlocks))
         .orElse(DELTA_MIN_ALPHA_BLOCKS);
   }

@@ -33,7 +33,8 @@ public final class ShortPeriods {
    * @param before the parameters in force, or empty for a new network. A period that becomes no
    *     shorter gets no warning, so that test networks can keep theirs.
    */
-  public static Optional<String> warning(Optional<ChainParameters> before, ChainParameters after) {
+  public static Optional<String> findWarning(
+      Optional<ChainParameters> before, ChainParameters after) {
     long interval = after.blockIntervalMillis();
     if (interval > SLOWEST_BLOCKS.toMillis()
         && before.filter(old -> old.blockIntervalMillis() >= interval).isEmpty()) {
@@ -42,15 +43,15 @@ public final class ShortPeriods {
               + Durations.formatRounded(interval / 1000.0)
               + ". Every transfer and every vote may wait that long, also the vote on a repair.");
     }
-    double notice = seconds(after.notice(), after);
+    double notice = toSeconds(after.notice(), after);
     if (notice > LONGEST_NOTICE.toSeconds()
-        && before.filter(old -> seconds(old.notice(), old) >= notice).isEmpty()) {
+        && before.filter(old -> toSeconds(old.notice(), old) >= notice).isEmpty()) {
       return Optional.of(
           "The notice is "
-              + Quantities.blocks(after.notice(), interval)
+              + Quantities.formatBlocks(after.notice(), interval)
               + ". Every change of parameters waits that long, also a repair.");
     }
-    return describe(ChainParameters::votingPeriod, before, after)
+    return describeIfTooShort(ChainParameters::votingPeriod, before, after)
         .map(
             length ->
                 "The voting period is "
@@ -58,7 +59,7 @@ public final class ShortPeriods {
                     + ". People may be unable to vote in time, and a repair needs a vote too.")
         .or(
             () ->
-                describe(ChainParameters::notice, before, after)
+                describeIfTooShort(ChainParameters::notice, before, after)
                     .map(
                         length ->
                             "The notice is "
@@ -66,15 +67,15 @@ public final class ShortPeriods {
                                 + ". People may be unable to react before a decision takes effect."));
   }
 
-  private static double seconds(long blocks, ChainParameters chain) {
+  private static double toSeconds(long blocks, ChainParameters chain) {
     return blocks / 1000.0 * chain.blockIntervalMillis();
   }
 
-  private static Optional<String> describe(
+  private static Optional<String> describeIfTooShort(
       ToLongFunction<ChainParameters> period,
       Optional<ChainParameters> before,
       ChainParameters after) {
-    ToDoubleFunction<ChainParameters> idle = chain -> seconds(period.applyAsLong(chain), chain);
+    ToDoubleFunction<ChainParameters> idle = chain -> toSeconds(period.applyAsLong(chain), chain);
     ToDoubleFunction<ChainParameters> busy =
         chain -> period.applyAsLong(chain) / 1000.0 * chain.minBlockIntervalMillis();
     boolean shrinks =
@@ -87,7 +88,7 @@ public final class ShortPeriods {
     if (!shrinks || busy.applyAsDouble(after) >= LEAST.toSeconds()) {
       return Optional.empty();
     }
-    String text = Quantities.blocks(period.applyAsLong(after), after.blockIntervalMillis());
+    String text = Quantities.formatBlocks(period.applyAsLong(after), after.blockIntervalMillis());
     return Optional.of(
         idle.applyAsDouble(after) < LEAST.toSeconds()
             ? text

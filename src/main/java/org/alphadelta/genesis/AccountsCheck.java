@@ -43,17 +43,17 @@ public final class AccountsCheck {
       receipts++;
       return Receipt.CODEC.decode(entry.value()).toOptional().isPresent()
           ? Optional.empty()
-          : impossible("a malformed receipt " + entry.key().hex(), "a receipt");
+          : reject("a malformed receipt " + entry.key().hex(), "a receipt");
     }
     count++;
     if (entry.key().length() != PublicKey.LENGTH) {
-      return impossible(
+      return reject(
           "an account with a key of " + entry.key().length() + " bytes",
           "a public key of 32 bytes");
     }
     if (!(Account.CODEC.decode(entry.value()) instanceof Decoded.Ok<Account>(Account account))
         || (account.nextSequence() != 0 && !isRelaunch)) {
-      return impossible(
+      return reject(
           "account " + entry.key().hex() + " with a value of " + entry.value().length() + " bytes",
           "a balance with sequence number 0");
     }
@@ -69,7 +69,7 @@ public final class AccountsCheck {
 
   private Optional<Rejection> addSupply(long credits) {
     if (credits > Long.MAX_VALUE - supply) {
-      return impossible("a total balance that overflows", "at most 2^63 - 1 credits");
+      return reject("a total balance that overflows", "at most 2^63 - 1 credits");
     }
     supply += credits;
     return Optional.empty();
@@ -79,18 +79,18 @@ public final class AccountsCheck {
    * Checks that the number of accounts seen equals the number that the genesis declares. Call it
    * after the last chunk.
    */
-  public Optional<Rejection> end() {
+  public Optional<Rejection> checkFinalCount() {
     return count == expected.count() && receipts == expected.receipts()
         ? Optional.empty()
-        : impossible(count + " accounts", expected.toString());
+        : reject(count + " accounts", expected.toString());
   }
 
   /** Returns the rejection of a tree that has more accounts than the genesis declares. */
-  public Optional<Rejection> tooMany() {
-    return impossible("more than " + expected.count() + " accounts", expected.toString());
+  public Optional<Rejection> rejectTooMany() {
+    return reject("more than " + expected.count() + " accounts", expected.toString());
   }
 
-  private static Optional<Rejection> impossible(String found, String wanted) {
+  private static Optional<Rejection> reject(String found, String wanted) {
     return Optional.of(Rejection.of("genesis-impossible-accounts", found, wanted));
   }
 }

@@ -60,7 +60,7 @@ public final class AttestationTally {
     @SuppressWarnings("JavaLangClash")
     record Short(long have, long needed, List<Answer> answers) implements Result {
       /** Returns a text such as "4 of 5 needed". */
-      public String words() {
+      public String describe() {
         return have + " of " + needed + " needed";
       }
     }
@@ -68,7 +68,7 @@ public final class AttestationTally {
     /** Several pairs have reached the threshold. Only a pin with the genesis hashes can decide. */
     record Disputed(List<GenesisPairId> pairs) implements Result {
       /** Names two of the pairs, and the operator's next step. */
-      public String words() {
+      public String describe() {
         return "enough pinned governors attest both "
             + pairs.getFirst()
             + " and "
@@ -94,10 +94,10 @@ public final class AttestationTally {
   }
 
   /** Returns whether an attestation could change the count, and is therefore worth verifying. */
-  public boolean isNews(SignedAttestation signed) {
+  public boolean isWorthVerifying(SignedAttestation signed) {
     Attestation attestation = signed.attestation();
     return pins.governors().contains(attestation.governor())
-        && pins.areOf(attestation.pair())
+        && pins.matchesGeneration(attestation.pair())
         && !isCounted(attestation);
   }
 
@@ -113,11 +113,11 @@ public final class AttestationTally {
   public Added with(SignedAttestation signed, SignatureVerifier verifier) {
     Attestation attestation = signed.attestation();
     if (!pins.governors().contains(attestation.governor())) {
-      return refused(GenesisRejections.notAGovernor(attestation.governor()));
+      return reject(GenesisRejections.notAGovernor(attestation.governor()));
     }
     GenesisPairId pair = attestation.pair();
-    if (!pins.areOf(pair)) {
-      return refused(
+    if (!pins.matchesGeneration(pair)) {
+      return reject(
           GenesisRejections.wrongNetwork(
               pair.network(), pair.generation(), pins.network(), pins.generation()));
     }
@@ -125,10 +125,10 @@ public final class AttestationTally {
       return new Added(this, Optional.empty(), Optional.empty());
     }
     if (!signed.verify(verifier)) {
-      return refused(GenesisRejections.badSignature(attestation.governor()));
+      return reject(GenesisRejections.badSignature(attestation.governor()));
     }
     Optional<DoubleAttestation> evidence =
-        counted().stream()
+        validAttestations().stream()
             .filter(before -> before.attestation().governor().equals(attestation.governor()))
             .findFirst()
             .map(before -> new DoubleAttestation(before, signed));
@@ -139,7 +139,7 @@ public final class AttestationTally {
   }
 
   /** Returns this tally with only the given attestations. */
-  public AttestationTally retaining(Set<Attestation> wanted) {
+  public AttestationTally withOnly(Set<Attestation> wanted) {
     AttestationTally kept = of(pins);
     answers.forEach(
         (pair, answer) -> {
@@ -155,7 +155,7 @@ public final class AttestationTally {
   /** Returns this tally with the given attestations added. Invalid attestations are skipped. */
   public AttestationTally withAll(
       List<SignedAttestation> attestations, SignatureVerifier verifier) {
-    expect(attestations, verifier);
+    preverify(attestations, verifier);
     AttestationTally counting = this;
     for (SignedAttestation attestation : attestations) {
       counting = counting.with(attestation, verifier).tally();
@@ -164,28 +164,29 @@ public final class AttestationTally {
   }
 
   /** Lets the verifier check these signatures as one batch, which makes {@link #with} faster. */
-  void expect(List<SignedAttestation> attestations, SignatureVerifier verifier) {
-    verifier.expect(attestations.stream().filter(this::isNews).toList(), SignedAttestation::verify);
+  void preverify(List<SignedAttestation> attestations, SignatureVerifier verifier) {
+    verifier.preverify(
+        attestations.stream().filter(this::isWorthVerifying).toList(), SignedAttestation::verify);
   }
 
   /** Returns all valid attestations. */
-  public List<SignedAttestation> counted() {
+  public List<SignedAttestation> validAttestations() {
     return answers.values().stream().flatMap(answer -> answer.by().stream()).toList();
   }
 
   /** Returns the pairs that the pins admit and that have reached the threshold. */
-  public List<Result.Agreed> agreed() {
+  public List<Result.Agreed> agreedPairs() {
     return answers.values().stream()
         .filter(
             one ->
                 pins.admits(one.pair())
-                    && Quorum.governance(one.by().size(), pins.governors().size()))
+                    && Quorum.isGovernanceQuorum(one.by().size(), pins.governors().size()))
         .map(one -> new Result.Agreed(one.pair(), one.by()))
         .toList();
   }
 
   public Result result() {
-    List<Result.Agreed> agreed = agreed();
+    List<Result.Agreed> agreed = agreedPairs();
     if (!agreed.isEmpty()) {
       return agreed.size() == 1
           ? agreed.getFirst()
@@ -199,10 +200,10 @@ public final class AttestationTally {
             .mapToLong(one -> one.by().size())
             .max()
             .orElse(0);
-    return new Result.Short(have, pins.needed(), largestFirst);
+    return new Result.Short(have, pins.attestationsNeeded(), largestFirst);
   }
 
-  private Added refused(Rejection rejection) {
+  private Added reject(Rejection rejection) {
     return new Added(this, Optional.of(rejection), Optional.empty());
   }
 }

@@ -82,22 +82,23 @@ public final class ChunkRequests<P, K> {
     ticks++;
     boolean late = false;
     for (ChunkSource<K> source : sources.values()) {
-      late |= source.becomesLate(ticks);
+      late |= source.pollTimeout(ticks);
     }
     if (late) {
       width = Math.min(MAX_WIDTH, WIDENING * width);
     }
-    return request(peers);
+    return scheduleRequests(peers);
   }
 
   /**
    * Returns the new chunk requests to send to these peers now. Requests that are already pending
    * are not included.
    */
-  public List<Request<P, K>> request(List<P> peers) {
-    long best = peers.stream().map(this::source).mapToLong(ChunkSource::pace).min().orElse(0);
+  public List<Request<P, K>> scheduleRequests(List<P> peers) {
+    long best =
+        peers.stream().map(this::source).mapToLong(ChunkSource::deliveryTicks).min().orElse(0);
     List<P> fast = peers.stream().filter(p -> source(p).isFast(best)).toList();
-    return fast.isEmpty() ? race(peers) : spread(fast, peers);
+    return fast.isEmpty() ? assignToIdlePeers(peers) : assignToFastPeers(fast, peers);
   }
 
   /**
@@ -106,7 +107,7 @@ public final class ChunkRequests<P, K> {
    * timeouts are chosen first. Peers that timed out are retried too, so that an attacker cannot
    * crowd out an honest peer by constantly opening new connections.
    */
-  private List<Request<P, K>> race(List<P> peers) {
+  private List<Request<P, K>> assignToIdlePeers(List<P> peers) {
     List<Request<P, K>> requests = new ArrayList<>();
     List<K> pieces = List.copyOf(missing);
     List<P> idle =
@@ -116,10 +117,10 @@ public final class ChunkRequests<P, K> {
                 Comparator.comparingInt((P p) -> source(p).timeouts())
                     .thenComparing(p -> !vouched.test(p)))
             .toList();
-    int room = width - fetching();
+    int room = width - countPending();
     for (P peer : idle.subList(0, Math.max(0, Math.min(room, idle.size())))) {
       if (!pieces.isEmpty()) {
-        requests.add(ask(peer, pieces.get(Math.floorMod(turn++, pieces.size()))));
+        requests.add(recordRequest(peer, pieces.get(Math.floorMod(turn++, pieces.size()))));
       }
     }
     return requests;
@@ -130,37 +131,37 @@ public final class ChunkRequests<P, K> {
    * peers with spare capacity are also asked for the chunks that other peers have not delivered
    * yet.
    */
-  private List<Request<P, K>> spread(List<P> fast, List<P> peers) {
+  private List<Request<P, K>> assignToFastPeers(List<P> fast, List<P> peers) {
     List<Request<P, K>> requests = new ArrayList<>();
     Iterator<K> open =
         missing.stream()
             .filter(piece -> sources.values().stream().noneMatch(s -> s.isFetching(piece)))
             .iterator();
-    Optional<P> next = free(fast).or(() -> untried(peers));
+    Optional<P> next = findLeastBusyPeer(fast).or(() -> findUntriedPeer(peers));
     while (next.isPresent() && open.hasNext()) {
-      requests.add(ask(next.get(), open.next()));
-      next = free(fast).or(() -> untried(peers));
+      requests.add(recordRequest(next.get(), open.next()));
+      next = findLeastBusyPeer(fast).or(() -> findUntriedPeer(peers));
     }
     Iterator<K> unsure =
         missing.stream()
             .filter(piece -> fast.stream().noneMatch(p -> source(p).isFetching(piece)))
             .iterator();
-    next = free(fast);
+    next = findLeastBusyPeer(fast);
     while (next.isPresent() && unsure.hasNext()) {
-      requests.add(ask(next.get(), unsure.next()));
-      next = free(fast);
+      requests.add(recordRequest(next.get(), unsure.next()));
+      next = findLeastBusyPeer(fast);
     }
     return requests;
   }
 
-  private Optional<P> free(List<P> fast) {
+  private Optional<P> findLeastBusyPeer(List<P> fast) {
     return fast.stream()
         .filter(p -> source(p).hasRoom())
-        .min(Comparator.comparingInt(p -> source(p).fetching()));
+        .min(Comparator.comparingInt(p -> source(p).countPending()));
   }
 
-  private Optional<P> untried(List<P> peers) {
-    if (fetching() >= MAX_FETCHING) {
+  private Optional<P> findUntriedPeer(List<P> peers) {
+    if (countPending() >= MAX_FETCHING) {
       return Optional.empty();
     }
     Stream<P> untried =
@@ -168,12 +169,12 @@ public final class ChunkRequests<P, K> {
     return untried.min(Comparator.comparing(p -> !vouched.test(p)));
   }
 
-  private int fetching() {
-    return sources.values().stream().mapToInt(ChunkSource::fetching).sum();
+  private int countPending() {
+    return sources.values().stream().mapToInt(ChunkSource::countPending).sum();
   }
 
-  private Request<P, K> ask(P peer, K piece) {
-    source(peer).ask(piece, ticks);
+  private Request<P, K> recordRequest(P peer, K piece) {
+    source(peer).recordRequest(piece, ticks);
     return new Request<>(peer, piece);
   }
 
@@ -188,20 +189,20 @@ public final class ChunkRequests<P, K> {
   }
 
   /** Records that the peer does not have the chunk yet. */
-  public void lacks(P from, K piece) {
-    source(from).lacks(piece, ticks);
+  public void onChunkUnavailable(P from, K piece) {
+    source(from).onChunkUnavailable(piece, ticks);
   }
 
   /**
    * Records that the peer delivered a verified chunk. Returns whether the chunk was still missing.
    */
-  public boolean delivered(P from, K piece) {
-    source(from).delivered(piece, ticks);
+  public boolean recordDelivery(P from, K piece) {
+    source(from).recordDelivery(piece, ticks);
     return missing.remove(piece);
   }
 
   /** Marks a chunk as missing again because its stored copy is damaged. */
-  public void lost(K piece) {
+  public void markMissing(K piece) {
     missing.add(piece);
   }
 
@@ -211,7 +212,7 @@ public final class ChunkRequests<P, K> {
   }
 
   /** Returns whether every chunk has arrived. */
-  public boolean complete() {
+  public boolean isComplete() {
     return missing.isEmpty();
   }
 }

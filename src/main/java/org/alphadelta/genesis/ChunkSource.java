@@ -37,7 +37,7 @@ final class ChunkSource<K> {
   private boolean late;
   private long pace = UNKNOWN;
 
-  void ask(K piece, long now) {
+  void recordRequest(K piece, long now) {
     if (late || asked.isEmpty()) {
       since = now;
     }
@@ -54,7 +54,7 @@ final class ChunkSource<K> {
     return !late && asked.contains(piece);
   }
 
-  int fetching() {
+  int countPending() {
     return late ? 0 : asked.size();
   }
 
@@ -62,7 +62,7 @@ final class ChunkSource<K> {
    * Checks whether this peer's pending chunk requests have just timed out, and records the timeout
    * if so. Returns true only once per timeout, however many requests are pending.
    */
-  boolean becomesLate(long now) {
+  boolean pollTimeout(long now) {
     long patience = (long) ChunkRequests.PATIENCE_TICKS << Math.min(timeouts, MAX_DOUBLINGS);
     if (late || asked.isEmpty() || now - since < patience) {
       return false;
@@ -72,7 +72,7 @@ final class ChunkSource<K> {
     return true;
   }
 
-  void delivered(K piece, long now) {
+  void recordDelivery(K piece, long now) {
     asked.remove(piece);
     pace = now - since;
     since = now;
@@ -81,7 +81,7 @@ final class ChunkSource<K> {
   }
 
   /** Records that the peer does not have the chunk yet, and pauses requests to that peer. */
-  void lacks(K piece, long now) {
+  void onChunkUnavailable(K piece, long now) {
     asked.remove(piece);
     timeouts++;
     restsUntil = now + ChunkRequests.PATIENCE_TICKS;
@@ -91,16 +91,17 @@ final class ChunkSource<K> {
    * Returns how many timer ticks this peer took to deliver its last chunk. Returns {@link
    * Long#MAX_VALUE} if it has delivered none, or if a request has failed since.
    */
-  long pace() {
+  long deliveryTicks() {
     return timeouts == 0 ? pace : UNKNOWN;
   }
 
   boolean isFast(long best) {
-    return pace() != UNKNOWN && pace <= Math.max(ALWAYS_FAST_TICKS, SLOWER_THAN_BEST * best);
+    return deliveryTicks() != UNKNOWN
+        && pace <= Math.max(ALWAYS_FAST_TICKS, SLOWER_THAN_BEST * best);
   }
 
   boolean hasRoom() {
-    return fetching() < PIPELINE;
+    return countPending() < PIPELINE;
   }
 
   /**
@@ -108,7 +109,7 @@ final class ChunkSource<K> {
    * after it reported a missing chunk is over.
    */
   boolean isIdle(long now) {
-    return fetching() == 0 && now >= restsUntil;
+    return countPending() == 0 && now >= restsUntil;
   }
 
   int timeouts() {

@@ -23,7 +23,7 @@ public record Dispute(History one, History other) implements Rejection {
         chain.network(),
         chain.generation(),
         chain.kind(),
-        one.differenceFrom(other),
-        other.differenceFrom(one));
+        one.describeDifferenceFrom(other),
+        other.describeDifferenceFrom(one));
   }
 }

@@ -21,11 +21,11 @@ public record DoubleAttestation(
    * Verifies the evidence: both attestations are from one governor, are for the same network and
    * generation, differ, and have valid signatures.
    */
-  public boolean proves(SignatureVerifier verifier) {
+  public boolean verify(SignatureVerifier verifier) {
     Attestation one = first.attestation();
     Attestation other = second.attestation();
     return one.governor().equals(other.governor())
-        && sameSlot(one.pair(), other.pair())
+        && isSameGeneration(one.pair(), other.pair())
         && !one.equals(other)
         && first.verify(verifier)
         && second.verify(verifier);
@@ -36,7 +36,7 @@ public record DoubleAttestation(
    * only one genesis per network and generation, so its signatures on two such ids conflict if the
    * ids differ.
    */
-  public static boolean sameSlot(GenesisPairId one, GenesisPairId other) {
+  public static boolean isSameGeneration(GenesisPairId one, GenesisPairId other) {
     return one.network() == other.network() && one.generation() == other.generation();
   }
 }

@@ -20,12 +20,12 @@ public record DoubleAttestations(List<DoubleAttestation> all) {
    * Returns whether this attestation's governor is known to have signed two conflicting
    * attestations for the same network and generation as this one.
    */
-  public boolean accuse(Attestation attestation) {
+  public boolean hasEvidenceAgainst(Attestation attestation) {
     return all.stream()
         .anyMatch(
             known ->
                 known.offender().equals(attestation.governor())
-                    && DoubleAttestation.sameSlot(
+                    && DoubleAttestation.isSameGeneration(
                         known.first().attestation().pair(), attestation.pair()));
   }
 
@@ -34,8 +34,8 @@ public record DoubleAttestations(List<DoubleAttestation> all) {
    * list is not full and has no evidence yet against the same governor for the same network and
    * generation.
    */
-  boolean wants(DoubleAttestation found) {
-    return all.size() < MAX && !accuse(found.first().attestation());
+  boolean shouldAdd(DoubleAttestation found) {
+    return all.size() < MAX && !hasEvidenceAgainst(found.first().attestation());
   }
 
   DoubleAttestations with(DoubleAttestation found) {

@@ -65,7 +65,7 @@ public record FollowPolicy(
     AS_STAYER
   }
 
-  public PairStatus of(GenesisPairId pair) {
+  public PairStatus statusOf(GenesisPairId pair) {
     return PairStatus.of(pair, current);
   }
 
@@ -76,13 +76,15 @@ public record FollowPolicy(
    * @param alpha the head of the pair's Alpha chain
    */
   public boolean endsAtSplit(GenesisPairId pair, ChainHead alpha) {
-    return of(pair) == PairStatus.LEFT
+    return statusOf(pair) == PairStatus.LEFT
         || rule.isArchive()
         || pins.retires(pair)
         || keys.filter(own -> alpha.leftInUpgrade(own::holds)).isPresent()
         || (alpha.split().isPresent()
-            && alpha.state().governance().approved().stream()
-                .anyMatch(upgrade -> follows(upgrade.terms()) && !stays(pair, alpha.committee())));
+            && alpha.state().governance().approvedProposal().stream()
+                .anyMatch(
+                    upgrade ->
+                        follows(upgrade.terms()) && !staysOnSource(pair, alpha.committee())));
   }
 
   /**
@@ -91,7 +93,7 @@ public record FollowPolicy(
    * operator has already given those chains up.
    */
   public boolean leavesWhenBarred(UpgradeCertificate upgrade) {
-    return of(UpgradeCertificates.source(upgrade)) != PairStatus.LEFT
+    return statusOf(UpgradeCertificates.source(upgrade)) != PairStatus.LEFT
         && rule.follows()
         && holdsKeyIn(upgrade.committee());
   }
@@ -124,7 +126,7 @@ public record FollowPolicy(
    */
   public boolean followsByEarlierChoice(UpgradeCertificate upgrade, OpenSource source) {
     return !source.isRetired()
-        && of(UpgradeCertificates.source(upgrade)) != PairStatus.LEFT
+        && statusOf(UpgradeCertificates.source(upgrade)) != PairStatus.LEFT
         && holdsKeyIn(upgrade.stayers())
         && source.terminalMark().equals(Optional.of(upgrade.activation().height()));
   }
@@ -139,7 +141,7 @@ public record FollowPolicy(
     boolean isRetired = traces.isRetired().test(source);
     boolean isJournalBehind =
         traces.journaled().equals(Optional.of(source))
-            && (isRetired || of(source) == PairStatus.LEFT);
+            && (isRetired || statusOf(source) == PairStatus.LEFT);
     if (!isJournalBehind || !holdsKeyIn(upgrade.committee())) {
       return Recall.NONE;
     }
@@ -163,7 +165,8 @@ public record FollowPolicy(
    * sentries on which a handover depends.
    */
   public boolean stopsAtInvalidBlock(GenesisPairId pair, ChainHead head) {
-    return of(pair) != PairStatus.LEFT && (head.split().isEmpty() || stays(pair, head.committee()));
+    return statusOf(pair) != PairStatus.LEFT
+        && (head.split().isEmpty() || staysOnSource(pair, head.committee()));
   }
 
   /**
@@ -174,7 +177,7 @@ public record FollowPolicy(
    * @param works tests whether this validator has a signing state for a pair, and so may have
    *     signed there
    */
-  public Succession joined(Succession proven, Predicate<GenesisPairId> works) {
+  public Succession upgradesToJoin(Succession proven, Predicate<GenesisPairId> works) {
     List<UpgradeCertificate> upgrades = proven.certificates();
     int joined = 0;
     for (int i = 0; i < upgrades.size(); i++) {
@@ -184,13 +187,13 @@ public record FollowPolicy(
       boolean swaps =
           holdsKeyIn(upgrade.committee()) && works.test(UpgradeCertificates.source(upgrade));
       if (isRecoveredBeyond(upgrades.subList(i, upgrades.size()), works)
-          || (!swaps && follows(upgrade.terms()) && !stays(upgrade))) {
+          || (!swaps && follows(upgrade.terms()) && !staysOnSource(upgrade))) {
         joined = i + 1;
       } else if (!hasSwapped(upgrade, works)) {
         break;
       }
     }
-    return proven.first(joined);
+    return proven.prefix(joined);
   }
 
   /**
@@ -199,7 +202,7 @@ public record FollowPolicy(
    */
   private boolean isRecoveredBeyond(List<UpgradeCertificate> rest, Predicate<GenesisPairId> works) {
     UpgradeCertificate first = rest.getFirst();
-    return (stays(first) || rule.cluster().isPresent())
+    return (staysOnSource(first) || rule.cluster().isPresent())
         && rule.runs().test(first.terms().targetNetwork())
         && !works.test(UpgradeCertificates.source(first))
         && rest.stream().map(one -> UpgradeCertificates.successor(one.terms())).anyMatch(works);
@@ -208,15 +211,16 @@ public record FollowPolicy(
   /** A recovery can give a stayer a signing state for chains to which it has never moved. */
   private boolean hasSwapped(UpgradeCertificate upgrade, Predicate<GenesisPairId> works) {
     return works.test(UpgradeCertificates.successor(upgrade.terms()))
-        && (!stays(upgrade) || of(UpgradeCertificates.source(upgrade)) == PairStatus.LEFT);
+        && (!staysOnSource(upgrade)
+            || statusOf(UpgradeCertificates.source(upgrade)) == PairStatus.LEFT);
   }
 
   private boolean follows(ProposalTerms upgrade) {
     return rule.follows() && rule.runs().test(upgrade.targetNetwork());
   }
 
-  private boolean stays(UpgradeCertificate upgrade) {
-    return stays(UpgradeCertificates.source(upgrade), upgrade.stayers());
+  private boolean staysOnSource(UpgradeCertificate upgrade) {
+    return staysOnSource(UpgradeCertificates.source(upgrade), upgrade.stayers());
   }
 
   /**
@@ -224,15 +228,16 @@ public record FollowPolicy(
    * where the keys are unknown: on a cluster's machine, which may lack a rotated key, and until a
    * remote signer has named them.
    */
-  private boolean stays(GenesisPairId source, Committee stayers) {
+  private boolean staysOnSource(GenesisPairId source, Committee stayers) {
     boolean mayLackKey = rule.cluster().filter(line -> !line.isReplaced()).isPresent();
     boolean areKeysUnknown =
-        keys.map(own -> (own.mayBeIncomplete() || mayLackKey) && of(source) != PairStatus.LEFT)
+        keys.map(
+                own -> (own.mayBeIncomplete() || mayLackKey) && statusOf(source) != PairStatus.LEFT)
             .orElse(true);
-    return holdsKeyIn(stayers) || (areKeysUnknown && rule.isIn(stayers));
+    return holdsKeyIn(stayers) || (areKeysUnknown && rule.isValidatorIn(stayers));
   }
 
   private boolean holdsKeyIn(Committee committee) {
-    return keys.flatMap(own -> own.in(committee)).isPresent();
+    return keys.flatMap(own -> own.findSignerIn(committee)).isPresent();
   }
 }

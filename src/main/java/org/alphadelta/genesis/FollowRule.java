@@ -24,7 +24,7 @@ public record FollowRule(
     boolean isArchive) {
 
   /** Returns whether the committee has this node's validator, with whichever key. */
-  public boolean isIn(Committee committee) {
+  public boolean isValidatorIn(Committee committee) {
     // The first key of a home that replaces a lost one is not the identity that the chain knows.
     return validator
         .filter(id -> committee.key(id).isPresent() || committee.contains(id.firstKey()))

@@ -20,7 +20,7 @@ public record Genesis(@Field(1) GenesisHeader header, @Field(2) GenesisParameter
   }
 
   /** Returns whether the parameters are those whose hash is in the header. */
-  public boolean hasItsParameters() {
+  public boolean parametersMatchHeader() {
     return parameters.cid().digest().equals(header.parameters());
   }
 }

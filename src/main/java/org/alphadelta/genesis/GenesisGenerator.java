@@ -38,21 +38,21 @@ public final class GenesisGenerator {
    * Generates the Alpha and Delta genesis blocks of a network and generation. If an upgrade creates
    * them, {@code predecessor} is the Alpha genesis hash of the network being upgraded.
    */
-  public static GenesisPair pair(
+  public static GenesisPair generatePair(
       GenesisParameters alpha, GenesisParameters delta, Optional<Hash> predecessor) {
-    Genesis first = alpha(alpha, predecessor);
-    return new GenesisPair(first, delta(delta, predecessor, first.hash()));
+    Genesis first = generateAlpha(alpha, predecessor);
+    return new GenesisPair(first, generateDelta(delta, predecessor, first.hash()));
   }
 
-  public static Genesis alpha(GenesisParameters parameters, Optional<Hash> predecessor) {
-    return generate(expectKind(parameters, ChainKind.ALPHA), predecessor, Optional.empty());
+  public static Genesis generateAlpha(GenesisParameters parameters, Optional<Hash> predecessor) {
+    return generate(requireKind(parameters, ChainKind.ALPHA), predecessor, Optional.empty());
   }
 
   /** Generates Delta's genesis, which refers to Alpha's genesis by its hash. */
-  public static Genesis delta(
+  public static Genesis generateDelta(
       GenesisParameters parameters, Optional<Hash> predecessor, Hash alphaGenesis) {
     return generate(
-        expectKind(parameters, ChainKind.DELTA),
+        requireKind(parameters, ChainKind.DELTA),
         predecessor,
         Optional.of(new BlockId(0, alphaGenesis)));
   }
@@ -70,7 +70,7 @@ public final class GenesisGenerator {
         "%s cannot start without the accounts that it inherits",
         genesis.header().chain());
     return new ChainOrigin(
-        genesis.header(), parameters.chain(), parameters.committee(), state(parameters));
+        genesis.header(), parameters.chain(), parameters.committee(), initialState(parameters));
   }
 
   /**
@@ -96,7 +96,7 @@ public final class GenesisGenerator {
    * accounts tree is then a placeholder with just that hash. For inherited accounts, whose root the
    * parameters cannot know, the placeholder has the hash {@link GenesisHeader#INHERITED}.
    */
-  public static List<StateNode> roots(GenesisParameters parameters) {
+  public static List<StateNode> initialTreeRoots(GenesisParameters parameters) {
     List<StateNode> roots =
         new ArrayList<>(
             ChainState.empty(parameters.network(), parameters.kind()).trees().stream()
@@ -111,7 +111,7 @@ public final class GenesisGenerator {
                 () ->
                     parameters.inherits() ? Optional.of(GenesisHeader.INHERITED) : Optional.empty())
             .<StateNode>map(root -> new StateNode.Stored(0, root))
-            .orElseGet(() -> state(parameters).trees().getFirst().root()));
+            .orElseGet(() -> initialState(parameters).trees().getFirst().root()));
     return roots;
   }
 
@@ -122,10 +122,10 @@ public final class GenesisGenerator {
     return parameters
         .stored()
         .map(accounts -> ChainState.root(parameters.kind(), accounts.root()))
-        .orElseGet(() -> state(parameters).root());
+        .orElseGet(() -> initialState(parameters).root());
   }
 
-  private static ChainState state(GenesisParameters parameters) {
+  private static ChainState initialState(GenesisParameters parameters) {
     SortedMap<PublicKey, Account> accounts = new TreeMap<>();
     parameters.accounts().forEach(a -> accounts.put(a.owner(), new Account(a.balance(), 0)));
     return ChainState.of(parameters.network(), parameters.kind(), accounts);
@@ -138,28 +138,31 @@ public final class GenesisGenerator {
   public static Optional<Rejection> check(GenesisPair pair) {
     GenesisParameters alpha = pair.alpha().parameters();
     GenesisParameters delta = pair.delta().parameters();
-    return same(ChainKind.ALPHA, "kind", alpha.kind(), ChainKind.ALPHA)
-        .or(() -> same(ChainKind.DELTA, "kind", delta.kind(), ChainKind.DELTA))
-        .or(() -> same(ChainKind.DELTA, "network", delta.network(), alpha.network()))
-        .or(() -> same(ChainKind.DELTA, "generation", delta.generation(), alpha.generation()))
+    return checkEqual(ChainKind.ALPHA, "kind", alpha.kind(), ChainKind.ALPHA)
+        .or(() -> checkEqual(ChainKind.DELTA, "kind", delta.kind(), ChainKind.DELTA))
+        .or(() -> checkEqual(ChainKind.DELTA, "network", delta.network(), alpha.network()))
+        .or(() -> checkEqual(ChainKind.DELTA, "generation", delta.generation(), alpha.generation()))
         .or(
             () ->
-                same(
+                checkEqual(
                     ChainKind.DELTA,
                     "delta_min_alpha_blocks",
                     delta.deltaMinAlphaBlocks(),
                     alpha.deltaMinAlphaBlocks()))
         .or(
             () ->
-                same(
+                checkEqual(
                     ChainKind.DELTA,
                     "committee",
                     delta.committee().hash(),
                     alpha.committee().hash()))
-        .or(() -> same(ChainKind.DELTA, "inherits_accounts", delta.inherits(), alpha.inherits()))
         .or(
             () ->
-                same(
+                checkEqual(
+                    ChainKind.DELTA, "inherits_accounts", delta.inherits(), alpha.inherits()))
+        .or(
+            () ->
+                checkEqual(
                     ChainKind.DELTA,
                     "rules_version",
                     delta.chain().rulesVersion(),
@@ -198,21 +201,21 @@ public final class GenesisGenerator {
   /** Returns the first field in which two headers differ, or empty if they are equal. */
   public static Optional<Rejection> firstDifference(GenesisHeader is, GenesisHeader wanted) {
     ChainKind kind = wanted.kind();
-    return same(kind, "network", is.network(), wanted.network())
-        .or(() -> same(kind, "generation", is.generation(), wanted.generation()))
-        .or(() -> same(kind, "kind", is.kind(), wanted.kind()))
-        .or(() -> same(kind, "predecessor", is.predecessor(), wanted.predecessor()))
-        .or(() -> same(kind, "parameters", is.parameters(), wanted.parameters()))
-        .or(() -> same(kind, "committee", is.committee(), wanted.committee()))
-        .or(() -> same(kind, "state_root", is.stateRoot(), wanted.stateRoot()))
+    return checkEqual(kind, "network", is.network(), wanted.network())
+        .or(() -> checkEqual(kind, "generation", is.generation(), wanted.generation()))
+        .or(() -> checkEqual(kind, "kind", is.kind(), wanted.kind()))
+        .or(() -> checkEqual(kind, "predecessor", is.predecessor(), wanted.predecessor()))
+        .or(() -> checkEqual(kind, "parameters", is.parameters(), wanted.parameters()))
+        .or(() -> checkEqual(kind, "committee", is.committee(), wanted.committee()))
+        .or(() -> checkEqual(kind, "state_root", is.stateRoot(), wanted.stateRoot()))
         .or(
             () ->
-                same(
+                checkEqual(
                     kind,
                     "delta_min_alpha_blocks",
                     is.deltaMinAlphaBlocks(),
                     wanted.deltaMinAlphaBlocks()))
-        .or(() -> same(kind, "anchor", is.anchor(), wanted.anchor()));
+        .or(() -> checkEqual(kind, "anchor", is.anchor(), wanted.anchor()));
   }
 
   private static Optional<Rejection> checkHeaders(GenesisPair pair) {
@@ -226,24 +229,26 @@ public final class GenesisGenerator {
     // An upgrade could otherwise forge receipts, and freeze accounts by their sequence numbers.
     if (alpha.predecessor().isPresent()
         && Stream.of(pair.alpha(), pair.delta())
-            .anyMatch(one -> one.parameters().restart().isPresent())) {
-      return impossible(ChainKind.ALPHA, "accounts of a relaunch", "none in an upgrade");
+            .anyMatch(one -> one.parameters().relaunch().isPresent())) {
+      return rejectParameters(ChainKind.ALPHA, "accounts of a relaunch", "none in an upgrade");
     }
-    return firstDifference(alpha, alpha(pair.alpha().parameters(), alpha.predecessor()).header())
+    return firstDifference(
+            alpha, generateAlpha(pair.alpha().parameters(), alpha.predecessor()).header())
         .or(
             () ->
                 firstDifference(
                     delta,
-                    delta(pair.delta().parameters(), alpha.predecessor(), alpha.hash()).header()));
+                    generateDelta(pair.delta().parameters(), alpha.predecessor(), alpha.hash())
+                        .header()));
   }
 
   private static Optional<Rejection> checkParameters(GenesisParameters parameters) {
     ChainKind kind = parameters.kind();
     if (parameters.committee().keys(Role.GOVERNOR).isEmpty()) {
-      return impossible(kind, "committee without a governor", "at least one governor");
+      return rejectParameters(kind, "committee without a governor", "at least one governor");
     }
     if (parameters.deltaMinAlphaBlocks() > ProposalRules.MAX_DELTA_MIN_ALPHA_BLOCKS) {
-      return impossible(
+      return rejectParameters(
           kind,
           "delta_min_alpha_blocks " + parameters.deltaMinAlphaBlocks(),
           "at most " + ProposalRules.MAX_DELTA_MIN_ALPHA_BLOCKS);
@@ -251,7 +256,7 @@ public final class GenesisGenerator {
     ChainParameters chain = parameters.chain();
     long least = chain.freeze() + parameters.committee().size();
     if (kind == ChainKind.ALPHA && chain.notice() < least) {
-      return impossible(
+      return rejectParameters(
           kind, "notice " + chain.notice(), "at least freeze + committee size = " + least);
     }
     return checkKeys(kind, parameters.committee().members())
@@ -263,29 +268,31 @@ public final class GenesisGenerator {
         .map(Member::key)
         .filter(key -> !Ed25519.isValid(key))
         .findFirst()
-        .flatMap(key -> impossible(kind, "member " + key, "a valid Ed25519 public key"));
+        .flatMap(key -> rejectParameters(kind, "member " + key, "a valid Ed25519 public key"));
   }
 
   private static Optional<Rejection> checkSupply(ChainKind kind, List<GenesisAccount> accounts) {
     long supply = 0;
     for (GenesisAccount account : accounts) {
       if (account.balance() > Long.MAX_VALUE - supply) {
-        return impossible(kind, "total balance that overflows", "at most 2^63 - 1 credits");
+        return rejectParameters(kind, "total balance that overflows", "at most 2^63 - 1 credits");
       }
       supply += account.balance();
     }
     return Optional.empty();
   }
 
-  private static Optional<Rejection> impossible(ChainKind kind, String is, String wanted) {
+  private static Optional<Rejection> rejectParameters(ChainKind kind, String is, String wanted) {
     return Optional.of(GenesisRejections.impossibleParameters(kind, is, wanted));
   }
 
-  private static Optional<Rejection> same(ChainKind kind, String field, Object is, Object wanted) {
+  private static Optional<Rejection> checkEqual(
+      ChainKind kind, String field, Object is, Object wanted) {
     return Objects.equals(is, wanted)
         ? Optional.empty()
         : Optional.of(
-            new GenesisDifference(kind, field, Rejection.text(is), Rejection.text(wanted)));
+            new GenesisDifference(
+                kind, field, Rejection.formatValue(is), Rejection.formatValue(wanted)));
   }
 
   private static Genesis generate(
@@ -304,7 +311,7 @@ public final class GenesisGenerator {
         parameters);
   }
 
-  private static GenesisParameters expectKind(GenesisParameters parameters, ChainKind kind) {
+  private static GenesisParameters requireKind(GenesisParameters parameters, ChainKind kind) {
     if (parameters.kind() != kind) {
       throw new IllegalArgumentException(
           "expected the parameters of " + kind + ", found those of " + parameters.kind());

@@ -110,7 +110,7 @@ public record GenesisParameters(
   }
 
   /** Returns these parameters with their accounts replaced by those of the predecessor. */
-  public GenesisParameters inheriting() {
+  public GenesisParameters withInheritedAccounts() {
     return new GenesisParameters(
         network,
         generation,
@@ -148,7 +148,7 @@ public record GenesisParameters(
   }
 
   /** Returns the old chain's last block, if this genesis restarts a network. */
-  public Optional<AccountsRoot.Restart> restart() {
+  public Optional<AccountsRoot.Restart> relaunch() {
     return stored.flatMap(AccountsRoot::restart);
   }
 

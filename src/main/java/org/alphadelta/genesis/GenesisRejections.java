@@ -38,8 +38,8 @@ final class GenesisRejections {
   static Rejection governorsDiffer(SortedSet<PublicKey> is, SortedSet<PublicKey> pinned) {
     return Rejection.of(
         "genesis-governors-differ",
-        is.size() + " governors " + briefs(is),
-        pinned.size() + " pinned governors " + briefs(pinned));
+        is.size() + " governors " + formatKeys(is),
+        pinned.size() + " pinned governors " + formatKeys(pinned));
   }
 
   /**
@@ -97,7 +97,7 @@ final class GenesisRejections {
   }
 
   /** Rejects a block whose signers had passed the chain on before its height. */
-  static Rejection replaced(Header header, History known) {
+  static Rejection committeeReplaced(Header header, History known) {
     long last = known.blocks().skip(header.epoch()).findFirst().map(BlockId::height).orElse(0L);
     return Rejection.of(
         Trust.REPLACED,
@@ -129,7 +129,7 @@ final class GenesisRejections {
             delta.height(), delta.chain(), anchor.height()));
   }
 
-  private static String briefs(SortedSet<PublicKey> keys) {
+  private static String formatKeys(SortedSet<PublicKey> keys) {
     return keys.stream().map(PublicKey::brief).collect(Collectors.joining(" "));
   }
 }

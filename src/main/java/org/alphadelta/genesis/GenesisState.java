@@ -64,13 +64,13 @@ public final class GenesisState {
    * Returns the journal event in which this node accepted the genesis of a network and generation,
    * or empty if it has accepted none.
    */
-  public Optional<GenesisEvent> accepted(NetworkId network, int generation) {
+  public Optional<GenesisEvent> findAcceptance(NetworkId network, int generation) {
     return Optional.ofNullable(accepted.get(new Slot(network, generation)));
   }
 
   /** Returns whether this node has accepted exactly this Alpha and Delta genesis. */
   public boolean hasAccepted(GenesisPairId pair) {
-    return accepted(pair.network(), pair.generation())
+    return findAcceptance(pair.network(), pair.generation())
         .filter(event -> event.pair().equals(pair))
         .isPresent();
   }
@@ -85,8 +85,8 @@ public final class GenesisState {
   }
 
   /** Returns why a genesis cannot be accepted, if another one of its generation has been. */
-  public Optional<Rejection> conflict(GenesisPairId pair) {
-    return accepted(pair.network(), pair.generation())
+  public Optional<Rejection> findConflict(GenesisPairId pair) {
+    return findAcceptance(pair.network(), pair.generation())
         .map(GenesisEvent::pair)
         .filter(before -> !before.equals(pair))
         .map(before -> GenesisRejections.otherPairAccepted(pair, before));
@@ -97,12 +97,12 @@ public final class GenesisState {
    *
    * @param counted the attestations that have proven it; empty if the operator has imported it
    * @param own this validator's attestation of it
-   * @throws UnsafeState if there is a {@link #conflict}
+   * @throws UnsafeState if there is a {@link #findConflict}
    */
-  public List<GenesisEvent> accept(
+  public List<GenesisEvent> acceptanceEvents(
       GenesisPair pair, List<SignedAttestation> counted, Optional<SignedAttestation> own) {
     GenesisPairId id = pair.id();
-    if (conflict(id).isPresent()) {
+    if (findConflict(id).isPresent()) {
       throw new UnsafeState(lenientFormat("another genesis than %s is already accepted", id));
     }
     List<GenesisEvent> events = new ArrayList<>();
@@ -123,21 +123,21 @@ public final class GenesisState {
    * {@code pins} gives the network and generation of that genesis. The list is empty if this node
    * never accepted a genesis for them.
    */
-  public List<GenesisEvent> quarantine(Pins pins, String reason) {
-    return accepted(pins.network(), pins.generation()).stream()
+  public List<GenesisEvent> quarantineEvents(Pins pins, String reason) {
+    return findAcceptance(pins.network(), pins.generation()).stream()
         .<GenesisEvent>map(b -> new GenesisEvent.CacheQuarantined(b.pair(), reason))
         .toList();
   }
 
-  public GenesisState after(GenesisEvent event) {
+  public GenesisState withEvent(GenesisEvent event) {
     Slot slot = Slot.of(event.pair());
     return switch (event) {
       case GenesisEvent.GenesisImported e ->
-          new GenesisState(put(accepted, slot, e), attested, contradictions);
+          new GenesisState(withEntry(accepted, slot, e), attested, contradictions);
       case GenesisEvent.GenesisAccepted e ->
-          new GenesisState(put(accepted, slot, e), attested, contradictions);
+          new GenesisState(withEntry(accepted, slot, e), attested, contradictions);
       case GenesisEvent.GenesisAttested e ->
-          new GenesisState(accepted, put(attested, slot, e.attestation()), contradictions);
+          new GenesisState(accepted, withEntry(attested, slot, e.attestation()), contradictions);
       case GenesisEvent.AttestedTwice e ->
           new GenesisState(accepted, attested, contradictions.with(e.evidence()));
       case GenesisEvent.CacheQuarantined e -> this;
@@ -148,20 +148,20 @@ public final class GenesisState {
    * Returns an event for each piece of evidence of conflicting attestations that is not in the
    * journal yet. There is at most one event per governor, network and generation.
    */
-  public List<GenesisEvent> accuse(List<DoubleAttestation> found) {
+  public List<GenesisEvent> evidenceEvents(List<DoubleAttestation> found) {
     List<GenesisEvent> events = new ArrayList<>();
     GenesisState state = this;
     for (DoubleAttestation one : found) {
-      if (state.contradictions.wants(one)) {
+      if (state.contradictions.shouldAdd(one)) {
         GenesisEvent event = new GenesisEvent.AttestedTwice(one);
         events.add(event);
-        state = state.after(event);
+        state = state.withEvent(event);
       }
     }
     return events;
   }
 
-  private static <K, V> SortedMap<K, V> put(SortedMap<K, V> map, K key, V value) {
+  private static <K, V> SortedMap<K, V> withEntry(SortedMap<K, V> map, K key, V value) {
     SortedMap<K, V> copy = new TreeMap<>(map);
     copy.put(key, value);
     return copy;

@@ -52,7 +52,7 @@ public sealed interface Inheritance extends Canonical {
           Family.of(Inheritance.class)
               .with(1, FromSource.class)
               .with(2, FromFirstBlock.class)
-              .complete());
+              .build());
 
   @Override
   default Bytes canonical() {
@@ -129,7 +129,7 @@ public sealed interface Inheritance extends Canonical {
           .or(
               () ->
                   new ChainTrust(source.chain(), founders, verifier)
-                      .follow(changes)
+                      .verifyChanges(changes)
                       .check(
                           alpha ->
                               alpha
@@ -138,7 +138,7 @@ public sealed interface Inheritance extends Canonical {
     }
 
     private Optional<Rejection> checkSource(GenesisHeader heir) {
-      return require(
+      return rejectUnless(
           heir.predecessor().equals(Optional.of(source.hash()))
               && source.committee().equals(founders.hash()),
           "inheritance-other-source",
@@ -155,7 +155,7 @@ public sealed interface Inheritance extends Canonical {
       ChainId delta =
           new ChainId(
               source.network(), source.generation(), ChainKind.DELTA, header.chain().genesis());
-      return require(
+      return rejectUnless(
               header.anchor().equals(Optional.of(anchor))
                   && block.stayers().equals(activation.stayers()),
               "inheritance-not-closing",
@@ -196,13 +196,13 @@ public sealed interface Inheritance extends Canonical {
   }
 
   private static Optional<Rejection> checkInherits(GenesisHeader heir) {
-    return require(
+    return rejectUnless(
         heir.inherits(),
         "inheritance-unexpected",
         "The genesis of " + heir.chain() + " inherits no accounts.");
   }
 
-  private static Optional<Rejection> require(boolean holds, String code, String message) {
+  private static Optional<Rejection> rejectUnless(boolean holds, String code, String message) {
     return holds ? Optional.empty() : Optional.of(Rejection.of(code, message));
   }
 }

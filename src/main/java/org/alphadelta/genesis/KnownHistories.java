@@ -42,11 +42,11 @@ public record KnownHistories(
   }
 
   /** Returns the own and the shown histories of a chain, and of rival geneses of that chain. */
-  List<History> of(ChainId chain) {
-    return of(chain.network(), chain.generation(), chain.kind());
+  List<History> historiesOf(ChainId chain) {
+    return historiesOf(chain.network(), chain.generation(), chain.kind());
   }
 
-  List<History> of(NetworkId network, int generation, ChainKind kind) {
+  List<History> historiesOf(NetworkId network, int generation, ChainKind kind) {
     return Stream.concat(shown.stream(), own.stream())
         .filter(
             one ->
@@ -59,7 +59,7 @@ public record KnownHistories(
     List<Hash> hashes =
         own.stream()
             .map(History::chain)
-            .filter(pins::areOf)
+            .filter(pins::matchesGeneration)
             .sorted(Comparator.comparing(ChainId::kind))
             .map(ChainId::genesis)
             .toList();
@@ -70,8 +70,8 @@ public record KnownHistories(
                 pins.network(), pins.generation(), hashes.getFirst(), hashes.getLast()));
   }
 
-  Optional<Dispute> rivals(ChainId chain) {
-    List<History> all = of(chain);
+  Optional<Dispute> findDispute(ChainId chain) {
+    List<History> all = historiesOf(chain);
     return all.stream()
         .filter(one -> one.contradicts(all.getFirst()))
         .findFirst()
@@ -80,22 +80,26 @@ public record KnownHistories(
 
   /** Replaces the own history of a chain, unless that continues the given one. */
   KnownHistories withOwn(History history) {
-    return own.stream().anyMatch(history::leadsTo)
+    return own.stream().anyMatch(history::isPrefixOf)
         ? this
         : new KnownHistories(
-            replacing(own, one -> one.chain().hasPlaceOf(history.chain()), history), shown);
+            replaceMatching(
+                own, one -> one.chain().equalsIgnoringGenesis(history.chain()), history),
+            shown);
   }
 
   /** Adds a history in place of its beginning. A third rival would add nothing to a dispute. */
   KnownHistories withShown(History history) {
     boolean disputed =
-        shown.stream().filter(one -> one.chain().hasPlaceOf(history.chain())).count() > 1;
-    return disputed || of(history.chain()).stream().anyMatch(history::leadsTo)
+        shown.stream().filter(one -> one.chain().equalsIgnoringGenesis(history.chain())).count()
+            > 1;
+    return disputed || historiesOf(history.chain()).stream().anyMatch(history::isPrefixOf)
         ? this
-        : new KnownHistories(own, replacing(shown, one -> one.leadsTo(history), history));
+        : new KnownHistories(own, replaceMatching(shown, one -> one.isPrefixOf(history), history));
   }
 
-  private static List<History> replacing(List<History> all, Predicate<History> old, History added) {
+  private static List<History> replaceMatching(
+      List<History> all, Predicate<History> old, History added) {
     return Stream.concat(all.stream().filter(old.negate()), Stream.of(added)).toList();
   }
 }

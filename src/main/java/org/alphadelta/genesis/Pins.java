@@ -85,7 +85,7 @@ public record Pins(
   }
 
   /** Returns the block that a chain must contain. Chains of other generations have none. */
-  public Optional<BlockPin> block(ChainId chain) {
+  public Optional<BlockPin> pinnedBlock(ChainId chain) {
     return Optional.ofNullable(blocks.get(chain.kind()))
         .filter(pin -> chain.network() == network && chain.generation() == generation);
   }
@@ -94,7 +94,7 @@ public record Pins(
    * Returns whether a genesis has the network and generation for which the operator trusts these
    * governors.
    */
-  public boolean areOf(GenesisPairId pair) {
+  public boolean matchesGeneration(GenesisPairId pair) {
     return pair.network() == network && pair.generation() == generation;
   }
 
@@ -118,19 +118,19 @@ public record Pins(
    * Returns how many of the trusted governors (67 %) must attest the same genesis before a node
    * accepts it.
    */
-  public long needed() {
-    return Quorum.governanceNeeded(governors.size());
+  public long attestationsNeeded() {
+    return Quorum.governanceThreshold(governors.size());
   }
 
   /** Returns whether a chain has the pinned network and generation. */
-  public boolean areOf(ChainId chain) {
+  public boolean matchesGeneration(ChainId chain) {
     return chain.network() == network && chain.generation() == generation;
   }
 
   /** Checks that a history begins with the pinned genesis and leads to the pinned block. */
   Optional<Rejection> check(History history) {
     return admits(history.chain())
-        ? block(history.chain()).flatMap(pin -> pin.check(history))
+        ? pinnedBlock(history.chain()).flatMap(pin -> pin.check(history))
         : Optional.of(
             Rejection.of(
                 BlockPin.CONTRADICTED,

@@ -6,5 +6,5 @@ public interface RemoteAttester {
    * Starts to send the genesis to the signer, with the certificates that lead to it. Blocks until
    * they have arrived, but for at most two seconds.
    */
-  void show(GenesisPair genesis);
+  void sendGenesis(GenesisPair genesis);
 }

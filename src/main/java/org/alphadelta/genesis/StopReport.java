@@ -99,7 +99,7 @@ public record StopReport(
    * Groups the precommits among these votes by height, round and block, in that order. Most groups
    * are no quorum.
    */
-  public static Stream<CommitCertificate> precommits(Stream<SignedVote> votes) {
+  public static Stream<CommitCertificate> groupPrecommits(Stream<SignedVote> votes) {
     Map<CommitCertificate, Map<PublicKey, VoteSignature>> groups =
         new TreeMap<>(
             Comparator.comparingLong(CommitCertificate::height)

@@ -36,7 +36,7 @@ public record Succession(Pins pinned, List<UpgradeCertificate> certificates) {
    * Returns the id of the Alpha and Delta chains that the last upgrade in this series created, or
    * empty if the series has no upgrades.
    */
-  public Optional<GenesisPairId> newest() {
+  public Optional<GenesisPairId> newestPair() {
     return last().map(certificate -> UpgradeCertificates.successor(certificate.terms()));
   }
 
@@ -44,16 +44,16 @@ public record Succession(Pins pinned, List<UpgradeCertificate> certificates) {
    * Returns the governors of the chains that the last upgrade in this series created. If the series
    * has no upgrades, returns the governors that the operator trusts.
    */
-  public Pins pins() {
-    return last().map(certificate -> successors(certificate.terms())).orElse(pinned);
+  public Pins newestPins() {
+    return last().map(certificate -> successorPins(certificate.terms())).orElse(pinned);
   }
 
-  Succession then(UpgradeCertificate next) {
+  Succession withUpgrade(UpgradeCertificate next) {
     return new Succession(pinned, Stream.concat(certificates.stream(), Stream.of(next)).toList());
   }
 
   /** Returns a series that holds only the first {@code upgrades} upgrades of this one. */
-  public Succession first(int upgrades) {
+  public Succession prefix(int upgrades) {
     return new Succession(pinned, certificates.subList(0, upgrades));
   }
 
@@ -61,10 +61,10 @@ public record Succession(Pins pinned, List<UpgradeCertificate> certificates) {
    * Returns the upgrades of this series that lead up to the network and generation of {@code pair},
    * or empty if the series never reaches them.
    */
-  public Optional<Succession> until(GenesisPairId pair) {
+  public Optional<Succession> findPrefixTo(GenesisPairId pair) {
     return IntStream.rangeClosed(0, certificates.size())
-        .mapToObj(this::first)
-        .filter(line -> line.pins().areOf(pair))
+        .mapToObj(this::prefix)
+        .filter(line -> line.newestPins().matchesGeneration(pair))
         .findFirst();
   }
 
@@ -84,12 +84,15 @@ public record Succession(Pins pinned, List<UpgradeCertificate> certificates) {
           UpgradeCertificates.source(one), one.activation().hash(), other.activation().hash());
     }
 
-    /** Says which keys the signatures of both histories prove guilty, like {@link Fork#blame}. */
-    public String blame(SignatureVerifier verifier) {
+    /**
+     * Says which keys the signatures of both histories prove guilty, like {@link
+     * Fork#describeCulprits}.
+     */
+    public String describeCulprits(SignatureVerifier verifier) {
       return one.signedHistory()
-          .and(other.signedHistory())
-          .judge(one.source().chain(), one.founders(), verifier)
-          .map(Fork::blame)
+          .merge(other.signedHistory())
+          .findFork(one.source().chain(), one.founders(), verifier)
+          .map(Fork::describeCulprits)
           .orElse(
               "They begin with different geneses, so their blocks prove nothing against a key.");
     }
@@ -102,7 +105,7 @@ public record Succession(Pins pinned, List<UpgradeCertificate> certificates) {
    * peer's generation, because the peer may hold a conflicting one. The certificates of later
    * upgrades follow.
    */
-  public static List<UpgradeCertificate> from(
+  public static List<UpgradeCertificate> orderForPeer(
       GenesisPairId pair, Collection<UpgradeCertificate> certificates) {
     List<UpgradeCertificate> ordered =
         certificates.stream()
@@ -127,7 +130,7 @@ public record Succession(Pins pinned, List<UpgradeCertificate> certificates) {
    * Returns the governors of the chains that an upgrade creates, with their network and generation.
    * A node that trusts the upgrade trusts these governors from then on.
    */
-  public static Pins successors(ProposalTerms terms) {
+  public static Pins successorPins(ProposalTerms terms) {
     return Pins.of(UpgradeCertificates.successor(terms), terms.successor());
   }
 

@@ -27,7 +27,7 @@ import org.alphadelta.ledger.History;
  *   <li>Of two that contradict each other neither counts, and nor does any generation after them.
  *   <li>A committee that is known to have been replaced certifies no later block.
  *   <li>Its signatures prove no earlier block either. Such a block counts only if hashes link it to
- *       a {@link #checkpoint}.
+ *       a {@link #findTrustedBlockFrom}.
  *   <li>A Delta block must have followed every change that Alpha made up to its anchor.
  * </ol>
  *
@@ -91,7 +91,10 @@ public final class Trust {
 
   /** What an upgrade certificate is worth. */
   public sealed interface Verdict {
-    /** It is valid, and {@link #certified} adds it. It may still be one side of a dispute. */
+    /**
+     * It is valid, and {@link #withVerifiedCertificate} adds it. It may still be one side of a
+     * dispute.
+     */
     record New() implements Verdict {}
 
     /** It is known already, or nothing that is trusted leads to its source. */
@@ -125,9 +128,9 @@ public final class Trust {
       SignatureVerifier verifier) {
     Trust trust = of(pins);
     for (History own : stored.own()) {
-      trust = trust.executed(own);
+      trust = trust.withOwnHistory(own);
     }
-    return trust.withCertificates(certificates, verifier).shown(stored.shown());
+    return trust.withCertificates(certificates, verifier).withShownHistory(stored.shown());
   }
 
   public Pins pins() {
@@ -143,17 +146,17 @@ public final class Trust {
   /**
    * Returns why the pin file or the node's own chains exclude a history, or its end before the pin.
    */
-  public Optional<Rejection> rulesOut(History history) {
+  public Optional<Rejection> findExclusion(History history) {
     return pins.check(history).or(() -> checkOwn(history));
   }
 
   /**
    * Returns why the pin file excludes an upgrade, unless a trusted one leads to the same genesis.
    */
-  public Optional<Rejection> revokes(UpgradeCertificate certificate) {
+  public Optional<Rejection> findRevocation(UpgradeCertificate certificate) {
     GenesisPairId target = UpgradeCertificates.successor(certificate.terms());
     return pins.check(certificate.history())
-        .filter(why -> inUse().noneMatch(upgrade -> upgrade.target().equals(target)));
+        .filter(why -> undisputedUpgrades().noneMatch(upgrade -> upgrade.target().equals(target)));
   }
 
   private Optional<Rejection> checkOwn(History history) {
@@ -163,12 +166,12 @@ public final class Trust {
         .map(
             own ->
                 new OwnContradicted(
-                    history.differenceFrom(own) + " of " + history.chain(),
-                    own.differenceFrom(history) + ", on which this node's chains rest"));
+                    history.describeDifferenceFrom(own) + " of " + history.chain(),
+                    own.describeDifferenceFrom(history) + ", on which this node's chains rest"));
   }
 
   private Optional<Rejection> checkSource(Upgrade upgrade) {
-    return rulesOut(upgrade.history())
+    return findExclusion(upgrade.history())
         .or(() -> checkGenesis(upgrade.source().chain(ChainKind.DELTA)));
   }
 
@@ -179,7 +182,7 @@ public final class Trust {
   /**
    * Adds the history of one of this node's chains. Below the pinned block, only its genesis counts.
    */
-  public Trust executed(History history) {
+  public Trust withOwnHistory(History history) {
     KnownHistories more =
         known.withOwn(pins.check(history).isEmpty() ? history : History.of(history.chain()));
     if (!pins.admits(history.chain()) || more.equals(known)) {
@@ -189,47 +192,50 @@ public final class Trust {
     for (Upgrade upgrade : upgrades) {
       trust = trust.with(upgrade);
     }
-    return trust.shown(known.shown());
+    return trust.withShownHistory(known.shown());
   }
 
   /** Adds a genesis that this node has accepted for good. */
-  public Trust accepted(GenesisPairId pair) {
-    return executed(History.of(pair.chain(ChainKind.ALPHA)))
-        .executed(History.of(pair.chain(ChainKind.DELTA)));
+  public Trust withAcceptedGenesis(GenesisPairId pair) {
+    return withOwnHistory(History.of(pair.chain(ChainKind.ALPHA)))
+        .withOwnHistory(History.of(pair.chain(ChainKind.DELTA)));
   }
 
   /**
    * Makes the upgrades that lead to a chain part of the own history, because this node now runs
    * that chain.
    */
-  public Trust running(ChainId chain) {
-    return inUse()
+  public Trust withRunningChain(ChainId chain) {
+    return undisputedUpgrades()
         .filter(upgrade -> upgrade.creates(chain))
         .findFirst()
-        .map(upgrade -> running(upgrade.history().chain()).confirmed(upgrade.certificate()))
+        .map(
+            upgrade ->
+                withRunningChain(upgrade.history().chain())
+                    .withConfirmedUpgrade(upgrade.certificate()))
         .orElse(this);
   }
 
   /**
    * Adds a verified certificate to the own history. The caller knows that its upgrade took place.
    */
-  public Trust confirmed(UpgradeCertificate certificate) {
-    return executed(certificate.history())
-        .accepted(UpgradeCertificates.source(certificate))
-        .certified(certificate);
+  public Trust withConfirmedUpgrade(UpgradeCertificate certificate) {
+    return withOwnHistory(certificate.history())
+        .withAcceptedGenesis(UpgradeCertificates.source(certificate))
+        .withVerifiedCertificate(certificate);
   }
 
   /** Returns whether this history, or a continuation of it, is part of the node's own. */
   public boolean isOwn(History history) {
-    return known.own().stream().anyMatch(history::leadsTo);
+    return known.own().stream().anyMatch(history::isPrefixOf);
   }
 
   // Rule 2
 
   /** Judges a certificate from any source. Signatures are checked last. */
-  public Verdict judge(UpgradeCertificate certificate, SignatureVerifier verifier) {
+  public Verdict evaluateCertificate(UpgradeCertificate certificate, SignatureVerifier verifier) {
     ChainId source = certificate.source().chain();
-    if (!reaches(source)) {
+    if (!hasTrustPathTo(source)) {
       return new Verdict.Ignored();
     }
     if (certificate.attestations().isEmpty()
@@ -239,27 +245,27 @@ public final class Trust {
     Upgrade upgrade = new Upgrade(certificate);
     Optional<Rejection> excluded = checkSource(upgrade);
     if (excluded.isPresent()) {
-      return new Verdict.RuledOut(excluded.get(), governors(certificate));
+      return new Verdict.RuledOut(excluded.get(), sourcePins(certificate));
     }
-    if (!wants(upgrade)) {
+    if (!shouldAdd(upgrade)) {
       return new Verdict.Ignored();
     }
-    return UpgradeCertificates.verify(certificate, governors(certificate), verifier)
+    return UpgradeCertificates.verify(certificate, sourcePins(certificate), verifier)
             instanceof UpgradeVerdict.Refused(Rejection why)
         ? new Verdict.Invalid(why)
         : new Verdict.New();
   }
 
   /** For a chain of this node, the genesis hash already fixes the founders in the certificate. */
-  private Pins governors(UpgradeCertificate certificate) {
+  private Pins sourcePins(UpgradeCertificate certificate) {
     ChainId source = certificate.source().chain();
-    if (pins.areOf(source)) {
+    if (pins.matchesGeneration(source)) {
       return new Pins(pins.network(), pins.generation(), pins.governors());
     }
     return upgrades.stream()
         .filter(upgrade -> upgrade.creates(source))
         .findFirst()
-        .map(upgrade -> Succession.successors(upgrade.certificate().terms()))
+        .map(upgrade -> Succession.successorPins(upgrade.certificate().terms()))
         .orElseGet(
             () ->
                 new Pins(
@@ -268,27 +274,27 @@ public final class Trust {
                     certificate.founders().keys(Role.GOVERNOR)));
   }
 
-  private boolean reaches(ChainId chain) {
-    return pins.areOf(chain)
+  private boolean hasTrustPathTo(ChainId chain) {
+    return pins.matchesGeneration(chain)
         || isOwn(History.of(chain))
         || upgrades.stream().anyMatch(upgrade -> upgrade.creates(chain));
   }
 
   /** Returns the number of upgrades that count towards {@link Succession#MAX_UPGRADES}. */
-  public long followedUpgrades() {
+  public long countFollowedUpgrades() {
     return upgrades.stream().filter(one -> !pins.retires(one.source())).count();
   }
 
   /** Keys from before the pinned generation can only repeat what the own history says. */
-  private boolean wants(Upgrade upgrade) {
+  private boolean shouldAdd(Upgrade upgrade) {
 
     long sameGeneration =
         upgrades.stream()
-            .filter(one -> one.history().chain().hasPlaceOf(upgrade.history().chain()))
+            .filter(one -> one.history().chain().equalsIgnoringGenesis(upgrade.history().chain()))
             .count();
     boolean hasRoom =
         sameGeneration == 1
-            || (sameGeneration == 0 && followedUpgrades() < Succession.MAX_UPGRADES);
+            || (sameGeneration == 0 && countFollowedUpgrades() < Succession.MAX_UPGRADES);
     return upgrades.stream().noneMatch(upgrade::isSame)
         && (isOwn(upgrade.history())
             ? sameGeneration == 0
@@ -300,25 +306,27 @@ public final class Trust {
    * once the own history has the split.
    */
   public boolean maySync(ChainId chain) {
-    return !pins.retires(chain) || history(chain).flatMap(History::split).isPresent();
+    return !pins.retires(chain) || longestHistory(chain).flatMap(History::split).isPresent();
   }
 
-  /** Adds a certificate that {@link #judge} has found new. */
-  public Trust certified(UpgradeCertificate certificate) {
+  /** Adds a certificate that {@link #evaluateCertificate} has found new. */
+  public Trust withVerifiedCertificate(UpgradeCertificate certificate) {
     return with(new Upgrade(certificate));
   }
 
   private Trust with(Upgrade upgrade) {
-    if (!reaches(upgrade.history().chain())
+    if (!hasTrustPathTo(upgrade.history().chain())
         || checkSource(upgrade).isPresent()
-        || !wants(upgrade)) {
+        || !shouldAdd(upgrade)) {
       return this;
     }
     List<Upgrade> more =
         Stream.concat(upgrades.stream(), Stream.of(upgrade))
             .sorted(Comparator.comparing(Upgrade::source, GenesisPairId.BY_SUCCESSION))
             .toList();
-    return new Trust(pins, known, more).attested(upgrade.source()).shown(upgrade.history());
+    return new Trust(pins, known, more)
+        .withAttestedGenesis(upgrade.source())
+        .withShownHistory(upgrade.history());
   }
 
   /** Judges certificates in any order, and adds those that are new. */
@@ -327,8 +335,8 @@ public final class Trust {
     Trust trust = this;
     for (UpgradeCertificate certificate : Succession.oldestFirst(certificates)) {
       trust =
-          trust.judge(certificate, verifier) instanceof Verdict.New
-              ? trust.certified(certificate)
+          trust.evaluateCertificate(certificate, verifier) instanceof Verdict.New
+              ? trust.withVerifiedCertificate(certificate)
               : trust;
     }
     return trust;
@@ -336,35 +344,39 @@ public final class Trust {
 
   /** Returns the undisputed certificates, oldest first. Only these may be followed or passed on. */
   public List<UpgradeCertificate> certificates() {
-    return inUse().map(Upgrade::certificate).toList();
+    return undisputedUpgrades().map(Upgrade::certificate).toList();
   }
 
   /** Returns those {@link #certificates} that the own history does not confirm yet. */
-  public List<UpgradeCertificate> unconfirmed() {
-    return inUse().filter(upgrade -> !isOwn(upgrade.history())).map(Upgrade::certificate).toList();
+  public List<UpgradeCertificate> unconfirmedCertificates() {
+    return undisputedUpgrades()
+        .filter(upgrade -> !isOwn(upgrade.history()))
+        .map(Upgrade::certificate)
+        .toList();
   }
 
-  private Stream<Upgrade> inUse() {
-    return upgrades.stream().filter(upgrade -> doubt(upgrade).isEmpty());
+  private Stream<Upgrade> undisputedUpgrades() {
+    return upgrades.stream().filter(upgrade -> findUpgradeDispute(upgrade).isEmpty());
   }
 
-  private Optional<Dispute> doubt(Upgrade upgrade) {
-    return isOwn(upgrade.history()) ? Optional.empty() : dispute(upgrade.source());
+  private Optional<Dispute> findUpgradeDispute(Upgrade upgrade) {
+    return isOwn(upgrade.history()) ? Optional.empty() : findDispute(upgrade.source());
   }
 
   /**
    * Returns the undisputed upgrades that lead on from the pinned generation. An own genesis counts
    * as pinned.
    */
-  public Succession line() {
+  public Succession succession() {
     Optional<GenesisPairId> first = pins.genesis().or(() -> known.ownGenesis(pins));
     Succession line =
         new Succession(
             new Pins(pins.network(), pins.generation(), pins.governors(), first, pins.blocks()),
             List.of());
-    for (Upgrade upgrade : inUse().toList()) {
-      if (line.pins().areOf(upgrade.source()) && line.pins().admits(upgrade.source())) {
-        line = line.then(upgrade.certificate());
+    for (Upgrade upgrade : undisputedUpgrades().toList()) {
+      if (line.newestPins().matchesGeneration(upgrade.source())
+          && line.newestPins().admits(upgrade.source())) {
+        line = line.withUpgrade(upgrade.certificate());
       }
     }
     return line;
@@ -373,23 +385,24 @@ public final class Trust {
   // Rules 3 and 4
 
   /** Adds a genesis that 67 % of the pinned governors attest. */
-  public Trust attested(GenesisPairId pair) {
-    return shown(Stream.of(ChainKind.values()).map(pair::chain).map(History::of).toList());
+  public Trust withAttestedGenesis(GenesisPairId pair) {
+    return withShownHistory(
+        Stream.of(ChainKind.values()).map(pair::chain).map(History::of).toList());
   }
 
   /** Adds a verified history from anybody, unless rule 1 or 2 excludes it. */
-  public Trust shown(History history) {
-    return !reaches(history.chain())
+  public Trust withShownHistory(History history) {
+    return !hasTrustPathTo(history.chain())
             || pins.retires(history.chain())
-            || rulesOut(history).isPresent()
+            || findExclusion(history).isPresent()
         ? this
         : new Trust(pins, known.withShown(history), upgrades);
   }
 
-  private Trust shown(List<History> histories) {
+  private Trust withShownHistory(List<History> histories) {
     Trust trust = this;
     for (History history : histories) {
-      trust = trust.shown(history);
+      trust = trust.withShownHistory(history);
     }
     return trust;
   }
@@ -398,45 +411,48 @@ public final class Trust {
    * Returns the longest history of a chain. It is empty during a dispute, and until one leads to
    * the pinned block.
    */
-  public Optional<History> history(ChainId chain) {
-    return Stream.concat(known.of(chain).stream(), Stream.of(History.of(chain)))
+  public Optional<History> longestHistory(ChainId chain) {
+    return Stream.concat(known.historiesOf(chain).stream(), Stream.of(History.of(chain)))
         .filter(one -> one.chain().equals(chain))
         .max(Comparator.comparingInt(History::epoch))
-        .filter(one -> reaches(chain) && dispute(chain).isEmpty())
+        .filter(one -> hasTrustPathTo(chain) && findDispute(chain).isEmpty())
         // Longer histories have passed rule 1 already, and this runs for every block.
-        .filter(one -> one.epoch() > 0 || rulesOut(one).isEmpty());
+        .filter(one -> one.epoch() > 0 || findExclusion(one).isEmpty());
   }
 
   /** Returns the dispute over a chain, or over an upgrade that leads to it. */
-  public Optional<Dispute> dispute(ChainId chain) {
+  public Optional<Dispute> findDispute(ChainId chain) {
 
     return upgrades.stream()
         .filter(upgrade -> upgrade.creates(chain))
         .findFirst()
-        .flatMap(this::doubt)
-        .or(() -> known.rivals(chain));
+        .flatMap(this::findUpgradeDispute)
+        .or(() -> known.findDispute(chain));
   }
 
   /** Returns the dispute over either chain of a pair. */
-  public Optional<Dispute> dispute(GenesisPairId pair) {
-    return dispute(pair.chain(ChainKind.ALPHA)).or(() -> known.rivals(pair.chain(ChainKind.DELTA)));
+  public Optional<Dispute> findDispute(GenesisPairId pair) {
+    return findDispute(pair.chain(ChainKind.ALPHA))
+        .or(() -> known.findDispute(pair.chain(ChainKind.DELTA)));
   }
 
   /** Returns any dispute, except over chains that this node has left in an upgrade. */
-  public Optional<Dispute> dispute() {
+  public Optional<Dispute> findDispute() {
     return known.shown().stream()
         .map(History::chain)
         .filter(
             chain ->
-                inUse()
+                undisputedUpgrades()
                     .filter(upgrade -> isOwn(History.of(upgrade.target().chain(ChainKind.ALPHA))))
-                    .noneMatch(upgrade -> upgrade.source().chain(chain.kind()).hasPlaceOf(chain)))
-        .flatMap(chain -> dispute(chain).stream())
+                    .noneMatch(
+                        upgrade ->
+                            upgrade.source().chain(chain.kind()).equalsIgnoringGenesis(chain)))
+        .flatMap(chain -> findDispute(chain).stream())
         .findFirst();
   }
 
   /** Returns the two certificates of a dispute between upgrades. A node must stop and keep both. */
-  public Optional<Succession.Contradiction> contradiction() {
+  public Optional<Succession.Contradiction> findContradiction() {
     for (int i = 1; i < upgrades.size(); i++) {
       if (upgrades.get(i - 1).history().contradicts(upgrades.get(i).history())) {
         return Optional.of(
@@ -453,10 +469,10 @@ public final class Trust {
    * Returns the lowest block at or above a height whose hash is known: a validator change, the
    * split or the pinned block.
    */
-  public Optional<BlockId> checkpoint(ChainId chain, long height) {
+  public Optional<BlockId> findTrustedBlockFrom(ChainId chain, long height) {
     return Stream.concat(
-            pins.block(chain).map(pin -> new BlockId(pin.height(), pin.hash())).stream(),
-            history(chain).stream().flatMap(History::blocks))
+            pins.pinnedBlock(chain).map(pin -> new BlockId(pin.height(), pin.hash())).stream(),
+            longestHistory(chain).stream().flatMap(History::blocks))
         .filter(block -> block.height() >= height)
         .min(Comparator.comparingLong(BlockId::height));
   }
@@ -469,17 +485,17 @@ public final class Trust {
    */
   public Optional<Rejection> check(History claim, Header header) {
     History whole = claim.with(header);
-    Trust trust = shown(whole);
-    Optional<History> longest = trust.history(header.chain()).filter(whole::leadsTo);
+    Trust trust = withShownHistory(whole);
+    Optional<History> longest = trust.longestHistory(header.chain()).filter(whole::isPrefixOf);
     if (longest.isEmpty()) {
       return trust
-          .dispute(header.chain())
+          .findDispute(header.chain())
           .map(Rejection.class::cast)
-          .or(() -> rulesOut(whole))
+          .or(() -> findExclusion(whole))
           .or(() -> Optional.of(GenesisRejections.untrustedChain(header.chain())));
     }
     if (header.epoch() != longest.get().epochAfter(header.height() - 1)) {
-      return Optional.of(GenesisRejections.replaced(header, longest.get()));
+      return Optional.of(GenesisRejections.committeeReplaced(header, longest.get()));
     }
     return header
         .anchor()
@@ -487,7 +503,7 @@ public final class Trust {
         .or(
             () ->
                 trust
-                    .checkpoint(header.chain(), header.height())
+                    .findTrustedBlockFrom(header.chain(), header.height())
                     .filter(block -> !block.hash().equals(header.hash()))
                     .map(block -> GenesisRejections.notCheckpoint(header, block)));
   }
@@ -495,7 +511,7 @@ public final class Trust {
   /** A disputed Alpha history proves nothing against a Delta block, or against its sender. */
   private Optional<Rejection> checkAnchor(Header delta, BlockId anchor) {
     ChainId chain = delta.chain();
-    return known.of(chain.network(), chain.generation(), ChainKind.ALPHA).stream()
+    return known.historiesOf(chain.network(), chain.generation(), ChainKind.ALPHA).stream()
         .filter(
             alpha ->
                 delta.nextEpoch() < alpha.epochAfter(anchor.height())
@@ -506,7 +522,7 @@ public final class Trust {
         .findFirst()
         .map(
             alpha ->
-                dispute(alpha.chain())
+                findDispute(alpha.chain())
                     .map(Rejection.class::cast)
                     .orElseGet(() -> GenesisRejections.chainsDiffer(delta, anchor)));
   }

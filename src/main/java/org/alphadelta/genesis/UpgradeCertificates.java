@@ -60,7 +60,7 @@ public final class UpgradeCertificates {
     return new UpgradeCertificate(
         source,
         founders,
-        enough(source, founders, attestations),
+        selectAttestationQuorum(source, founders, attestations),
         proposal.id(),
         proposal.terms(),
         proposal.proposer(),
@@ -73,7 +73,7 @@ public final class UpgradeCertificates {
   }
 
   /** A verifier accepts only equal attestations of the source, one from each founding governor. */
-  private static List<SignedAttestation> enough(
+  private static List<SignedAttestation> selectAttestationQuorum(
       GenesisHeader source, Committee founders, List<SignedAttestation> attestations) {
     SortedSet<PublicKey> governors = founders.keys(Role.GOVERNOR);
     SortedMap<Hash, SortedMap<PublicKey, SignedAttestation>> byDelta = new TreeMap<>();
@@ -88,7 +88,7 @@ public final class UpgradeCertificates {
     }
     return byDelta.values().stream().max(Comparator.comparingInt(SortedMap::size)).stream()
         .flatMap(equal -> equal.values().stream())
-        .limit(Quorum.governanceNeeded(governors.size()))
+        .limit(Quorum.governanceThreshold(governors.size()))
         .toList();
   }
 
@@ -96,13 +96,13 @@ public final class UpgradeCertificates {
    * Assembles the certificate of an approved proposal from the Alpha chain's blocks up to {@code
    * head}. Returns empty while the activation block, a Yes vote or an attestation is missing.
    */
-  public static Optional<UpgradeCertificate> ofChain(
+  public static Optional<UpgradeCertificate> assembleFromChain(
       ChainHead head, BlockStore store, Hash approved, List<SignedAttestation> attestations) {
     if (head.split().isEmpty()) {
       return Optional.empty();
     }
     Optional<Proposal> proposal = head.state().governance().proposal(approved);
-    Optional<CertifiedBlock> block = store.certified(head.split().getAsLong());
+    Optional<CertifiedBlock> block = store.certifiedBlock(head.split().getAsLong());
     return proposal.isEmpty() || block.isEmpty()
         ? Optional.empty()
         : Optional.of(
@@ -112,19 +112,20 @@ public final class UpgradeCertificates {
                     store.changes(),
                     attestations,
                     proposal.get(),
-                    yesVotes(head, store, approved),
+                    readYesVotes(head, store, approved),
                     block.get().block().header(),
                     block.get().certificate()))
             .filter(UpgradeCertificates::isComplete);
   }
 
   private static boolean isComplete(UpgradeCertificate built) {
-    return Quorum.governance(
+    return Quorum.isGovernanceQuorum(
             built.attestations().size(), built.founders().keys(Role.GOVERNOR).size())
         && built.stayers().hash().equals(built.activation().nextCommittee());
   }
 
-  private static List<SignedTransaction> yesVotes(ChainHead head, BlockStore store, Hash proposal) {
+  private static List<SignedTransaction> readYesVotes(
+      ChainHead head, BlockStore store, Hash proposal) {
     List<SignedTransaction> votes = new ArrayList<>();
     for (CastBallot vote : head.state().governance().votesOn(proposal).values()) {
       if (vote.ballot() == Ballot.YES) {
@@ -158,9 +159,9 @@ public final class UpgradeCertificates {
       SignatureVerifier verifier) {
     UpgradeCheck check = new UpgradeCheck(certificate, trusted, source, verifier);
     return check
-        .rejection()
+        .checkAll()
         .<UpgradeVerdict>map(UpgradeVerdict.Refused::new)
-        .orElseGet(() -> verified(certificate));
+        .orElseGet(() -> toVerifiedVerdict(certificate));
   }
 
   /**
@@ -180,11 +181,11 @@ public final class UpgradeCertificates {
     return certificate.attestations().getFirst().attestation().pair();
   }
 
-  private static UpgradeVerdict verified(UpgradeCertificate certificate) {
+  private static UpgradeVerdict toVerifiedVerdict(UpgradeCertificate certificate) {
     return new UpgradeVerdict.Verified(
         source(certificate),
         successor(certificate.terms()),
-        Succession.successors(certificate.terms()));
+        Succession.successorPins(certificate.terms()));
   }
 
   /** Returns the id of the Alpha and Delta chains that an upgrade with these terms creates. */

@@ -46,7 +46,7 @@ final class UpgradeCheck {
     this.chain = certificate.source().chain();
   }
 
-  Optional<Rejection> rejection() {
+  Optional<Rejection> checkAll() {
     return checkSource()
         .or(this::checkAttestations)
         .or(this::checkProposal)
@@ -60,16 +60,18 @@ final class UpgradeCheck {
   private Optional<Rejection> checkSource() {
     GenesisHeader source = certificate.source();
     Committee committee = certificate.founders();
-    return same("source kind", source.kind(), ChainKind.ALPHA)
-        .or(() -> same("source network", source.network(), trusted.network()))
-        .or(() -> same("source generation", source.generation(), trusted.generation()))
-        .or(() -> same("source committee", committee.hash(), source.committee()))
-        .or(() -> same("source governors", committee.keys(Role.GOVERNOR), trusted.governors()));
+    return checkEqual("source kind", source.kind(), ChainKind.ALPHA)
+        .or(() -> checkEqual("source network", source.network(), trusted.network()))
+        .or(() -> checkEqual("source generation", source.generation(), trusted.generation()))
+        .or(() -> checkEqual("source committee", committee.hash(), source.committee()))
+        .or(
+            () ->
+                checkEqual("source governors", committee.keys(Role.GOVERNOR), trusted.governors()));
   }
 
   private Optional<Rejection> checkAttestations() {
     AttestationTally tally = AttestationTally.of(trusted);
-    tally.expect(certificate.attestations(), verifier);
+    tally.preverify(certificate.attestations(), verifier);
     for (SignedAttestation one : certificate.attestations()) {
       AttestationTally.Added added = tally.with(one, verifier);
       if (added.rejection().isPresent()) {
@@ -77,7 +79,7 @@ final class UpgradeCheck {
             GenesisRejections.certificatePartRefused("attestation", added.rejection().get()));
       }
       if (!trusted.admits(one.attestation().pair())) {
-        return same("source pair", one.attestation().pair(), trusted.genesis().orElseThrow());
+        return checkEqual("source pair", one.attestation().pair(), trusted.genesis().orElseThrow());
       }
       tally = added.tally();
     }
@@ -85,27 +87,28 @@ final class UpgradeCheck {
       case AttestationTally.Result.Short few ->
           Optional.of(
               GenesisRejections.certificateTooFew("equal attestations", few.have(), few.needed()));
-      case AttestationTally.Result.Disputed both -> same("attested pairs", both.pairs().size(), 1);
+      case AttestationTally.Result.Disputed both ->
+          checkEqual("attested pairs", both.pairs().size(), 1);
       case AttestationTally.Result.Agreed agreed ->
-          same("attested alpha genesis", agreed.pair().alpha(), certificate.source().hash())
+          checkEqual("attested alpha genesis", agreed.pair().alpha(), certificate.source().hash())
               .or(
                   () ->
-                      same(
+                      checkEqual(
                           "attestations of another pair",
                           certificate.attestations().size() - agreed.attestations().size(),
                           0))
-              .or(() -> pair.flatMap(p -> same("source pair", agreed.pair(), p)));
+              .or(() -> pair.flatMap(p -> checkEqual("source pair", agreed.pair(), p)));
     };
   }
 
   private Optional<Rejection> checkProposal() {
-    return same(
+    return checkEqual(
             "proposal",
             certificate.proposal(),
             certificate.terms().id(chain, certificate.proposer(), certificate.sequence()))
         .or(
             () ->
-                same(
+                checkEqual(
                     "proposer in the committee",
                     certificate.committee().contains(certificate.proposer()),
                     true))
@@ -117,7 +120,7 @@ final class UpgradeCheck {
   }
 
   private Optional<Rejection> checkVotes() {
-    verifier.expect(
+    verifier.preverify(
         certificate.yesVotes().stream()
             .filter(vote -> certificate.committee().contains(vote.transaction().sender()))
             .toList(),
@@ -125,22 +128,22 @@ final class UpgradeCheck {
     for (SignedTransaction signed : certificate.yesVotes()) {
       Transaction vote = signed.transaction();
       Optional<Rejection> wrong =
-          same("yes vote chain", vote.chain(), chain)
+          checkEqual("yes vote chain", vote.chain(), chain)
               .or(
                   () ->
-                      same(
+                      checkEqual(
                           "yes vote",
                           vote.payload(),
                           new Payload.CastVote(certificate.proposal(), Ballot.YES)))
               .or(
                   () ->
-                      same(
+                      checkEqual(
                           "yes voter " + vote.sender().brief() + " in the committee",
                           certificate.committee().contains(vote.sender()),
                           true))
               .or(
                   () ->
-                      same(
+                      checkEqual(
                           "signature of yes voter " + vote.sender().brief() + " verifies",
                           signed.verify(verifier),
                           true));
@@ -148,8 +151,10 @@ final class UpgradeCheck {
         return wrong;
       }
     }
-    return same(
-        "stayers", certificate.stayers().hash(), certificate.committee().without(voters()).hash());
+    return checkEqual(
+        "stayers",
+        certificate.stayers().hash(),
+        certificate.committee().without(yesVoters()).hash());
   }
 
   /**
@@ -159,7 +164,7 @@ final class UpgradeCheck {
    * block.
    */
   private Optional<Rejection> checkApproval() {
-    SortedSet<PublicKey> yes = voters();
+    SortedSet<PublicKey> yes = yesVoters();
     SortedSet<PublicKey> committed = new TreeSet<>(yes);
     committed.retainAll(certificate.terms().successor().keys());
     return Approval.of(certificate.terms(), certificate.committee(), yes, committed)
@@ -172,11 +177,11 @@ final class UpgradeCheck {
 
   private Optional<Rejection> checkActivation() {
     Header block = certificate.activation();
-    return same("activation height", block.height(), certificate.terms().activationHeight())
-        .or(() -> same("upgrade", block.upgrade(), Optional.of(certificate.proposal())))
+    return checkEqual("activation height", block.height(), certificate.terms().activationHeight())
+        .or(() -> checkEqual("upgrade", block.upgrade(), Optional.of(certificate.proposal())))
         .or(
             () ->
-                same(
+                checkEqual(
                     "activation proposer in the committee",
                     certificate.committee().contains(block.proposer()),
                     true));
@@ -185,7 +190,7 @@ final class UpgradeCheck {
   /** The earlier checks have taken the certificate's last committee on trust. This proves it. */
   private Optional<Rejection> checkCommit() {
     return switch (new ChainTrust(chain, certificate.founders(), verifier)
-        .follow(certificate.changes())) {
+        .verifyChanges(certificate.changes())) {
       case ChainTrust.Followed.Refused(Rejection why) ->
           Optional.of(GenesisRejections.certificatePartRefused("validator change", why));
       case ChainTrust.Followed.Proven(ChainTrust trust) ->
@@ -201,13 +206,13 @@ final class UpgradeCheck {
         .map(why -> GenesisRejections.certificatePartRefused("terms", why));
   }
 
-  private SortedSet<PublicKey> voters() {
+  private SortedSet<PublicKey> yesVoters() {
     SortedSet<PublicKey> voters = new TreeSet<>();
     certificate.yesVotes().forEach(v -> voters.add(v.transaction().sender()));
     return voters;
   }
 
-  private static Optional<Rejection> same(String part, Object is, Object wanted) {
+  private static Optional<Rejection> checkEqual(String part, Object is, Object wanted) {
     return Objects.equals(is, wanted)
         ? Optional.empty()
         : Optional.of(

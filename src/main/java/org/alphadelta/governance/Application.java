@@ -65,8 +65,8 @@ public record Application(
   }
 
   /** Returns the applicant as a new validator. */
-  public Member member(Role role) {
-    return new Member(key, role).named(name);
+  public Member toMember(Role role) {
+    return new Member(key, role).withName(name);
   }
 
   /** Returns whether the key signed this for the chain, and is acceptable as a validator key. */

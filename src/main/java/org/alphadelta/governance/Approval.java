@@ -86,14 +86,14 @@ public record Approval(List<Rule> rules, SortedSet<PublicKey> yes, SortedSet<Pub
    */
   public static Approval evaluate(Proposal proposal, GovernanceState state, Committee committee) {
     SortedSet<PublicKey> yes = state.yesVoters(proposal.id());
-    return of(proposal.terms(), committee, yes, committed(proposal, state, yes));
+    return of(proposal.terms(), committee, yes, committedVoters(proposal, state, yes));
   }
 
   /**
    * Evaluates the approval rules for an upgrade's best case, in which every member of the current
    * committee votes Yes and reports that it is ready.
    */
-  static Approval best(ProposalTerms terms, Committee committee) {
+  static Approval evaluateBestCase(ProposalTerms terms, Committee committee) {
     SortedSet<PublicKey> all = new TreeSet<>(committee.keys());
     SortedSet<PublicKey> joining = new TreeSet<>(all);
     joining.retainAll(terms.successor().keys());
@@ -117,23 +117,26 @@ public record Approval(List<Rule> rules, SortedSet<PublicKey> yes, SortedSet<Pub
     long successorGovernors = successor.keys(Role.GOVERNOR).size();
     return new Approval(
         List.of(
-            new Rule("governors_yes", needed(governors), count(committee, Role.GOVERNOR, yes)),
+            new Rule(
+                "governors_yes",
+                votesNeeded(governors),
+                countWithRole(committee, Role.GOVERNOR, yes)),
             new Rule(
                 "committed_governors",
                 Math.max(1, terms.minGovernorValidators()),
-                count(committee, Role.GOVERNOR, committed)),
+                countWithRole(committee, Role.GOVERNOR, committed)),
             new Rule(
                 "committed_public",
                 terms.minPublicValidators(),
-                count(committee, Role.PUBLIC, committed)),
+                countWithRole(committee, Role.PUBLIC, committed)),
             new Rule(
                 "committed_of_new_committee",
                 Quorum.agreementNeeded(successor.size()),
                 committed.size()),
             new Rule(
                 "committed_governors_of_new_committee",
-                needed(successorGovernors),
-                count(successor, Role.GOVERNOR, committed))),
+                votesNeeded(successorGovernors),
+                countWithRole(successor, Role.GOVERNOR, committed))),
         yes,
         committed);
   }
@@ -143,17 +146,17 @@ public record Approval(List<Rule> rules, SortedSet<PublicKey> yes, SortedSet<Pub
    * committee. If the proposal requires readiness, a voter counts only if it has reported the
    * expected genesis hashes.
    */
-  private static SortedSet<PublicKey> committed(
+  private static SortedSet<PublicKey> committedVoters(
       Proposal proposal, GovernanceState state, SortedSet<PublicKey> yes) {
     SortedSet<PublicKey> committed = new TreeSet<>(yes);
     committed.retainAll(proposal.terms().successor().keys());
     if (proposal.terms().readinessRequired()) {
-      committed.removeIf(key -> !ready(proposal, state, key));
+      committed.removeIf(key -> !isReady(proposal, state, key));
     }
     return committed;
   }
 
-  static boolean ready(Proposal proposal, GovernanceState state, PublicKey key) {
+  static boolean isReady(Proposal proposal, GovernanceState state, PublicKey key) {
     return state
         .readiness(proposal.id(), key)
         .filter(r -> matches(proposal.terms(), r))
@@ -164,7 +167,7 @@ public record Approval(List<Rule> rules, SortedSet<PublicKey> yes, SortedSet<Pub
    * Returns the Yes voters that computed and reported genesis hashes different from those in the
    * upgrade proposal.
    */
-  public static SortedSet<PublicKey> divergent(Proposal proposal, GovernanceState state) {
+  public static SortedSet<PublicKey> divergentVoters(Proposal proposal, GovernanceState state) {
     SortedSet<PublicKey> divergent = new TreeSet<>();
     for (PublicKey key : state.yesVoters(proposal.id())) {
       state
@@ -188,11 +191,11 @@ public record Approval(List<Rule> rules, SortedSet<PublicKey> yes, SortedSet<Pub
    * Returns the number of votes needed for 67 %. It is at least one, so that an empty electorate
    * approves nothing.
    */
-  private static long needed(long total) {
-    return Math.max(1, Quorum.governanceNeeded(total));
+  private static long votesNeeded(long total) {
+    return Math.max(1, Quorum.governanceThreshold(total));
   }
 
-  private static long count(Committee committee, Role role, SortedSet<PublicKey> keys) {
+  private static long countWithRole(Committee committee, Role role, SortedSet<PublicKey> keys) {
     return committee.members().stream()
         .filter(m -> m.role() == role && keys.contains(m.key()))
         .count();

@@ -32,7 +32,7 @@ public record CastBallot(
   }
 
   /** Returns this vote as the journal records it, with {@link #changes} set to 0. */
-  public CastBallot recorded() {
+  public CastBallot withoutChangeCount() {
     return new CastBallot(ballot, height, transaction);
   }
 }

@@ -44,7 +44,7 @@ public record ChangeOutlook(
       Set<PublicKey> seen) {
     SortedSet<PublicKey> running = new TreeSet<>(seen);
     if (proposal.confirmedAtHeight() > 0 && height - proposal.confirmedAtHeight() <= FRESH_BLOCKS) {
-      proposal.change().incoming().ifPresent(newcomer -> running.add(newcomer.key()));
+      proposal.change().incomingApplication().ifPresent(newcomer -> running.add(newcomer.key()));
     }
     return of(proposal.change(), Optional.of(proposal.id()), state, committee, running);
   }
@@ -72,29 +72,29 @@ public record ChangeOutlook(
     return new ChangeOutlook(
         next,
         next.keys().stream().filter(key -> !running.contains(key)).toList(),
-        state.changes().open().stream()
+        state.changes().openChanges().stream()
             .filter(other -> !other.change().isRequest() && !id.equals(Optional.of(other.id())))
             .map(ChangeProposal::id)
             .toList(),
-        state.open().stream().map(Proposal::id).toList());
+        state.openProposals().stream().map(Proposal::id).toList());
   }
 
   /** Returns how many members of the new committee the node has seen lately. */
-  public int seen() {
+  public int countSeen() {
     return next.size() - unseen.size();
   }
 
   /** Returns how many members the new committee needs for a block. */
-  public long needed() {
+  public long quorumSize() {
     return Quorum.agreementNeeded(next.size());
   }
 
   public boolean hasQuorum() {
-    return seen() >= needed();
+    return countSeen() >= quorumSize();
   }
 
   /** Returns why the node should not support the change, or empty if it may. */
-  public Optional<Rejection> refusal(NetworkId network) {
+  public Optional<Rejection> checkQuorumSeen(NetworkId network) {
     if (hasQuorum()) {
       return Optional.empty();
     }
@@ -102,11 +102,11 @@ public record ChangeOutlook(
         Rejection.of(
             NO_QUORUM,
             "The new committee would need "
-                + needed()
+                + quorumSize()
                 + " of its "
                 + next.size()
                 + " validators for a block, but this node has seen only "
-                + seen()
+                + countSeen()
                 + " lately, so both chains could stop. Start or connect "
                 + unseen.stream()
                     .map(key -> new Address(network, key).toString())

@@ -121,7 +121,7 @@ public record ChangeProposal(
         : Optional.empty();
   }
 
-  public Optional<ChangeVote> vote(PublicKey voter) {
+  public Optional<ChangeVote> findVote(PublicKey voter) {
     return votes.stream().filter(vote -> vote.voter().equals(voter)).findFirst();
   }
 
@@ -141,7 +141,7 @@ public record ChangeProposal(
   public boolean awaitsConfirmationOf(PublicKey key, Committee committee) {
     return change.newVersion().isPresent()
         ? committee.contains(key) && !confirmed.contains(key)
-        : awaitsConfirmation() && change.incoming().orElseThrow().key().equals(key);
+        : awaitsConfirmation() && change.incomingApplication().orElseThrow().key().equals(key);
   }
 
   /** Returns whether this key is a governor of {@code committee} whose vote can still matter. */
@@ -150,37 +150,38 @@ public record ChangeProposal(
         && !change.isRequest()
         && !hasWon()
         && committee.role(key).equals(Optional.of(Role.GOVERNOR))
-        && vote(key).isEmpty();
+        && findVote(key).isEmpty();
   }
 
   ChangeProposal with(ChangeVote vote) {
-    return progressed(
-        plus(votes, vote), challenges, confirmedAtHeight, noticeEndsHeight, confirmed);
+    return withProgress(
+        append(votes, vote), challenges, confirmedAtHeight, noticeEndsHeight, confirmed);
   }
 
-  ChangeProposal won(long noticeEnds) {
-    return progressed(votes, challenges, confirmedAtHeight, noticeEnds, confirmed);
+  ChangeProposal withNoticeEnd(long noticeEnds) {
+    return withProgress(votes, challenges, confirmedAtHeight, noticeEnds, confirmed);
   }
 
   /** Adds a challenge. The one before it stays valid, for a confirmation that is on its way. */
-  ChangeProposal challenged(BlockId block) {
+  ChangeProposal withChallenge(BlockId block) {
     List<BlockId> recent =
         challenges.isEmpty() ? List.of(block) : List.of(challenges.getLast(), block);
-    return progressed(votes, recent, confirmedAtHeight, noticeEndsHeight, confirmed);
+    return withProgress(votes, recent, confirmedAtHeight, noticeEndsHeight, confirmed);
   }
 
   /** Begins a roll call, in which no earlier answer counts. */
-  ChangeProposal rollCalled(BlockId block) {
-    return progressed(votes, List.of(block), confirmedAtHeight, noticeEndsHeight, List.of());
+  ChangeProposal withRollCall(BlockId block) {
+    return withProgress(votes, List.of(block), confirmedAtHeight, noticeEndsHeight, List.of());
   }
 
-  ChangeProposal confirmedBy(PublicKey key, BlockId block, long height) {
+  ChangeProposal withConfirmation(PublicKey key, BlockId block, long height) {
     return change.needsConfirmation()
-        ? progressed(votes, List.of(block), height, noticeEndsHeight, confirmed)
-        : progressed(votes, challenges, confirmedAtHeight, noticeEndsHeight, plus(confirmed, key));
+        ? withProgress(votes, List.of(block), height, noticeEndsHeight, confirmed)
+        : withProgress(
+            votes, challenges, confirmedAtHeight, noticeEndsHeight, append(confirmed, key));
   }
 
-  ChangeProposal closed(ChangeStatus next, long height) {
+  ChangeProposal withClosure(ChangeStatus next, long height) {
     return new ChangeProposal(
         id,
         change,
@@ -196,7 +197,7 @@ public record ChangeProposal(
         confirmed);
   }
 
-  private ChangeProposal progressed(
+  private ChangeProposal withProgress(
       List<ChangeVote> cast,
       List<BlockId> asked,
       long confirmedAt,
@@ -217,7 +218,7 @@ public record ChangeProposal(
         answered);
   }
 
-  private static <T> List<T> plus(List<T> list, T last) {
+  private static <T> List<T> append(List<T> list, T last) {
     return Stream.concat(list.stream(), Stream.of(last)).toList();
   }
 }

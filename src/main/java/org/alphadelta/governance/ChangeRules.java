@@ -56,7 +56,7 @@ public final class ChangeRules {
       long sequence,
       ValidatorChange asked) {
     ValidatorChanges changes = state.changes();
-    ValidatorChange change = asked.naming(key -> changes.newestKey(key, context.committee()));
+    ValidatorChange change = asked.mapMemberKey(key -> changes.newestKey(key, context.committee()));
     Optional<Rejection> refused =
         checkSender(context, state, sender, change)
             .or(() -> checkTime(context, state))
@@ -65,14 +65,14 @@ public final class ChangeRules {
                     change.isRequest()
                         ? checkRequest(context, changes, sender, change)
                         : checkProposal(context, changes, sender))
-            .or(() -> checkCurrent(change, context))
+            .or(() -> checkParametersCurrent(change, context))
             .or(() -> check(change, context.committee(), changes))
             .or(() -> HistoryBudget.check(context, changes, change));
     if (refused.isPresent()) {
       return new Refused(refused.get());
     }
     long height = context.height();
-    return accepted(
+    return acceptWith(
         state,
         new ChangeProposal(
             asked.id(context.chain(), sender, sequence),
@@ -105,7 +105,7 @@ public final class ChangeRules {
       return Optional.of(ChangeRejections.committeeFull());
     }
     return change
-        .incoming()
+        .incomingApplication()
         .flatMap(application -> checkApplication(application, change, committee, changes))
         .or(
             () ->
@@ -126,22 +126,25 @@ public final class ChangeRules {
       return new Refused(ChangeRejections.needsNoVotes(id));
     }
     if (ballot == Ballot.NO && voter.equals(proposal.proposer())) {
-      return accepted(state, proposal.closed(ChangeStatus.WITHDRAWN, context.height()));
+      return acceptWith(state, proposal.withClosure(ChangeStatus.WITHDRAWN, context.height()));
     }
-    Optional<ChangeVote> before = proposal.vote(voter);
+    Optional<ChangeVote> before = proposal.findVote(voter);
     return before.isPresent()
         ? new Refused(ChangeRejections.alreadyVoted(before.get()))
-        : accepted(
+        : acceptWith(
             state,
-            counted(proposal.with(new ChangeVote(voter, ballot, context.height())), context));
+            startNoticeIfWon(
+                proposal.with(new ChangeVote(voter, ballot, context.height())), context));
   }
 
   /** Starts the notice period of new parameters with the Yes that wins their vote. */
-  private static ChangeProposal counted(ChangeProposal proposal, GovernanceContext context) {
+  private static ChangeProposal startNoticeIfWon(
+      ChangeProposal proposal, GovernanceContext context) {
     return proposal.change() instanceof ValidatorChange.SetParameters
             && !proposal.hasWon()
             && proposal.count(Ballot.YES) >= ChangeSchedule.votesNeeded(context.committee())
-        ? proposal.won(LongMath.saturatedAdd(context.height(), context.parameters().notice()))
+        ? proposal.withNoticeEnd(
+            LongMath.saturatedAdd(context.height(), context.parameters().notice()))
         : proposal;
   }
 
@@ -160,12 +163,13 @@ public final class ChangeRules {
       return new Refused(ChangeRejections.confirmationNotAwaited(id, sender));
     }
     return proposal.challenges().contains(block)
-        ? accepted(state, proposal.confirmedBy(sender, block, context.height()))
+        ? acceptWith(state, proposal.withConfirmation(sender, block, context.height()))
         : new Refused(ChangeRejections.notInSync(block));
   }
 
   /** Refuses a proposal of any kind while its voters are about to be replaced. */
-  static Optional<Rejection> checkSettled(GovernanceContext context, ValidatorChanges changes) {
+  static Optional<Rejection> checkNoChangeScheduled(
+      GovernanceContext context, ValidatorChanges changes) {
     long effective = changes.lastEffectiveHeight();
     return context.height() < effective
         ? Optional.of(ChangeRejections.changeScheduled(effective))
@@ -182,7 +186,7 @@ public final class ChangeRules {
     }
     ValidatorChanges changes = state.changes();
     return Stream.concat(
-            changes.open().stream(),
+            changes.openChanges().stream(),
             changes.scheduled().filter(one -> one.change().isRequest()).stream())
         .filter(
             one -> one.proposer().equals(sender) && one.change().isRequest() == change.isRequest())
@@ -199,7 +203,7 @@ public final class ChangeRules {
         : ChangeSchedule.upgradeHeight(context, state).map(ChangeRejections::upgradeScheduled);
   }
 
-  private static Optional<Rejection> checkCurrent(
+  private static Optional<Rejection> checkParametersCurrent(
       ValidatorChange change, GovernanceContext context) {
     return change instanceof ValidatorChange.SetParameters set
             && !set.before().equals(context.parameters())
@@ -209,11 +213,11 @@ public final class ChangeRules {
 
   private static Optional<Rejection> checkProposal(
       GovernanceContext context, ValidatorChanges changes, PublicKey sender) {
-    return checkSettled(context, changes)
+    return checkNoChangeScheduled(context, changes)
         .or(
             () ->
                 changes
-                    .lastRefusedOf(sender)
+                    .lastRefusalHeightOf(sender)
                     .map(
                         closed ->
                             LongMath.saturatedAdd(closed, context.parameters().resubmissionPause()))
@@ -232,7 +236,7 @@ public final class ChangeRules {
     }
     if (changes.effective().containsKey(context.height() + 1)) {
       // This block has already named the next committee, and checked the older requests against it.
-      return checkSettled(context, changes);
+      return checkNoChangeScheduled(context, changes);
     }
     Optional<PublicKey> earlier =
         change instanceof ValidatorChange.Rotate ? Optional.of(sender) : Optional.empty();
@@ -249,7 +253,9 @@ public final class ChangeRules {
   }
 
   private static Optional<ChangeProposal> rotationTo(PublicKey key, ValidatorChanges changes) {
-    return changes.entered(key).filter(entry -> entry.change() instanceof ValidatorChange.Rotate);
+    return changes
+        .findEntryChange(key)
+        .filter(entry -> entry.change() instanceof ValidatorChange.Rotate);
   }
 
   private static Optional<Rejection> checkApplication(
@@ -271,7 +277,7 @@ public final class ChangeRules {
       DisplayName name, ValidatorChange change, Committee committee) {
     if (change.member().isEmpty()) {
       return committee
-          .resembling(name)
+          .findByLookalikeName(name)
           .flatMap(Member::name)
           .map(taken -> ChangeRejections.nameTaken(name, taken));
     }
@@ -287,7 +293,8 @@ public final class ChangeRules {
       return Optional.of(ChangeRejections.alreadyMember(key));
     }
     // A first key that left before an upgrade would give two members one identity.
-    return changes.ended(key).isPresent() || committee.key(new ValidatorId(key)).isPresent()
+    return changes.findExitChange(key).isPresent()
+            || committee.key(new ValidatorId(key)).isPresent()
         ? Optional.of(ChangeRejections.keyRetired(key))
         : Optional.empty();
   }
@@ -305,7 +312,7 @@ public final class ChangeRules {
         : proposal.filter(one -> one.status() != ChangeStatus.OPEN).map(ChangeRejections::notOpen);
   }
 
-  private static GovernanceOutcome accepted(GovernanceState state, ChangeProposal proposal) {
+  private static GovernanceOutcome acceptWith(GovernanceState state, ChangeProposal proposal) {
     return new Accepted(state.with(proposal));
   }
 }

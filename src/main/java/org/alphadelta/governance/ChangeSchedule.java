@@ -56,8 +56,8 @@ public final class ChangeSchedule {
    */
   public static Advanced advance(GovernanceContext context, Hash previous, GovernanceState state) {
     Committee committee = context.committee();
-    if (state.approved().isPresent()) {
-      return new Advanced(lapse(state, context.height(), proposal -> true), committee);
+    if (state.approvedProposal().isPresent()) {
+      return new Advanced(lapseMatching(state, context.height(), proposal -> true), committee);
     }
     Optional<ChangeProposal> scheduled = state.changes().scheduled();
     if (scheduled.isPresent()) {
@@ -65,7 +65,7 @@ public final class ChangeSchedule {
           ? takeEffect(context, state, scheduled.get())
           : new Advanced(state, committee);
     }
-    List<ChangeProposal> open = state.changes().open();
+    List<ChangeProposal> open = state.changes().openChanges();
     Optional<ChangeProposal> voted =
         open.stream()
             .filter(proposal -> hasPassed(proposal, context, state))
@@ -73,16 +73,16 @@ public final class ChangeSchedule {
     if (voted.isPresent()) {
       return new Advanced(approve(state, voted.get(), context.height()), committee);
     }
-    GovernanceState reviewed = review(context, previous, state);
+    GovernanceState reviewed = closeOrChallengeProposals(context, previous, state);
     return new Advanced(
-        dueRequest(context, reviewed)
+        findDueRequest(context, reviewed)
             .map(request -> approve(reviewed, request, context.height()))
             .orElse(reviewed),
         committee);
   }
 
   public static long votesNeeded(Committee committee) {
-    return Math.max(1, Quorum.governanceNeeded(committee.keys(Role.GOVERNOR).size()));
+    return Math.max(1, Quorum.governanceThreshold(committee.keys(Role.GOVERNOR).size()));
   }
 
   /**
@@ -96,7 +96,7 @@ public final class ChangeSchedule {
    * Returns the last height at which proposals can hold back a request, unless another change comes
    * first, or an upgrade or new parameters win their vote.
    */
-  public static long patienceEndsHeight(
+  public static long maxDeferralHeight(
       ChangeProposal request, ValidatorChanges changes, ChainParameters parameters) {
     long since = Math.max(request.createdAtHeight(), changes.lastEffectiveHeight());
     return LongMath.saturatedAdd(since, LongMath.saturatedMultiply(2, parameters.votingPeriod()));
@@ -133,83 +133,86 @@ public final class ChangeSchedule {
   }
 
   /** Closes the proposals that can no longer pass, and renews the challenges of the others. */
-  private static GovernanceState review(
+  private static GovernanceState closeOrChallengeProposals(
       GovernanceContext context, Hash previous, GovernanceState state) {
     GovernanceState after = state;
     long height = context.height();
-    for (ChangeProposal proposal : state.changes().open()) {
+    for (ChangeProposal proposal : state.changes().openChanges()) {
       if (proposal.change().isRequest()) {
         continue;
       }
       long possible = context.committee().keys(Role.GOVERNOR).size() - proposal.count(Ballot.NO);
       if (possible < votesNeeded(context.committee())) {
-        after = after.with(proposal.closed(ChangeStatus.REJECTED, height));
+        after = after.with(proposal.withClosure(ChangeStatus.REJECTED, height));
       } else if (height > proposal.expiryHeight()) {
-        after = after.with(proposal.closed(ChangeStatus.EXPIRED, height));
+        after = after.with(proposal.withClosure(ChangeStatus.EXPIRED, height));
       } else if (proposal.awaitsConfirmation()
           && (height - 1 - proposal.createdAtHeight()) % CHALLENGE_BLOCKS == 0) {
-        after = after.with(proposal.challenged(new BlockId(height - 1, previous)));
+        after = after.with(proposal.withChallenge(new BlockId(height - 1, previous)));
       } else if (isRollCallDue(proposal, height - 1)) {
-        after = after.with(proposal.rollCalled(new BlockId(height - 1, previous)));
+        after = after.with(proposal.withRollCall(new BlockId(height - 1, previous)));
       }
     }
     return after;
   }
 
   /** Returns the oldest request, if it need not wait any longer. */
-  private static Optional<ChangeProposal> dueRequest(
+  private static Optional<ChangeProposal> findDueRequest(
       GovernanceContext context, GovernanceState state) {
     ValidatorChanges changes = state.changes();
     long height = context.height();
     long last = changes.lastEffectiveHeight();
     Optional<ChangeProposal> oldest =
-        changes.open().stream().filter(one -> one.change().isRequest()).findFirst();
+        changes.openChanges().stream().filter(one -> one.change().isRequest()).findFirst();
     if (oldest.isEmpty() || (last > 0 && height < last + GAP_BLOCKS)) {
       return Optional.empty();
     }
     long freeze = context.parameters().freeze();
     List<Proposal> upgrades =
-        state.open().stream()
+        state.openProposals().stream()
             .filter(one -> Tally.canStillPass(one, state, context.committee(), freeze, height - 1))
             .toList();
     if (upgrades.stream().anyMatch(upgrade -> height > upgrade.votingEndsHeight())) {
       return Optional.empty();
     }
     boolean voting =
-        !upgrades.isEmpty() || changes.open().stream().anyMatch(one -> !one.change().isRequest());
-    long patienceEnds = patienceEndsHeight(oldest.get(), changes, context.parameters());
+        !upgrades.isEmpty()
+            || changes.openChanges().stream().anyMatch(one -> !one.change().isRequest());
+    long patienceEnds = maxDeferralHeight(oldest.get(), changes, context.parameters());
     boolean inNotice =
-        changes.open().stream()
+        changes.openChanges().stream()
             .anyMatch(one -> one.hasWon() && one.createdAtHeight() <= patienceEnds);
     return oldest.filter(request -> !inNotice && (!voting || height > patienceEnds));
   }
 
   private static GovernanceState approve(
       GovernanceState state, ChangeProposal approved, long height) {
-    GovernanceState scheduled = state.with(approved.closed(ChangeStatus.SCHEDULED, height));
-    return Governance.lapseOthers(
-        lapse(scheduled, height, other -> !other.change().isRequest()), height);
+    GovernanceState scheduled = state.with(approved.withClosure(ChangeStatus.SCHEDULED, height));
+    return Governance.lapseOpenProposals(
+        lapseMatching(scheduled, height, other -> !other.change().isRequest()), height);
   }
 
   private static Advanced takeEffect(
       GovernanceContext context, GovernanceState state, ChangeProposal scheduled) {
     Committee next = scheduled.change().applyTo(context.committee());
     GovernanceState after =
-        state.with(scheduled.closed(ChangeStatus.EFFECTIVE, scheduled.closedAtHeight()));
+        state.with(scheduled.withClosure(ChangeStatus.EFFECTIVE, scheduled.closedAtHeight()));
     return new Advanced(
-        lapse(
+        lapseMatching(
             after,
             context.height(),
             request -> ChangeRules.check(request.change(), next, after.changes()).isPresent()),
         next);
   }
 
-  private static GovernanceState lapse(
+  private static GovernanceState lapseMatching(
       GovernanceState state, long height, Predicate<ChangeProposal> lapses) {
     GovernanceState after = state;
-    for (ChangeProposal proposal : state.changes().open()) {
+    for (ChangeProposal proposal : state.changes().openChanges()) {
       after =
-          lapses.test(proposal) ? after.with(proposal.closed(ChangeStatus.LAPSED, height)) : after;
+          lapses.test(proposal)
+              ? after.with(proposal.withClosure(ChangeStatus.LAPSED, height))
+              : after;
     }
     return after;
   }

@@ -52,25 +52,25 @@ public record ChangeVoterState(
     }
   }
 
-  public ChangeVoterState after(ChangeEvent event) {
+  public ChangeVoterState withEvent(ChangeEvent event) {
     return switch (event) {
       case ChangeRequested e ->
           with(
-              Stream.concat(without(e.chain(), e.change()).stream(), Stream.of(e)).toList(),
+              Stream.concat(requestsWithout(e.chain(), e.change()).stream(), Stream.of(e)).toList(),
               ballots);
-      case RequestAbandoned e -> with(without(e.chain(), e.change()), ballots);
+      case RequestAbandoned e -> with(requestsWithout(e.chain(), e.change()), ballots);
       case BallotCast e ->
           with(
               requests, e.ballot() == Ballot.YES ? ballots.plus(e.id(), e) : ballots.minus(e.id()));
       case BallotAbandoned e -> with(requests, ballots.minus(e.id()));
       case DeltaFollowed e ->
-          new ChangeVoterState(recorded, counted(followed, e.chain()), requests, ballots);
+          new ChangeVoterState(recorded, increment(followed, e.chain()), requests, ballots);
       case Step step ->
           new ChangeVoterState(
-              counted(recorded, step.id()),
+              increment(recorded, step.id()),
               followed,
               requests.stream().filter(own -> !fulfils(step, own)).toList(),
-              ballot(step.id()).filter(own -> fulfils(step, own)).isPresent()
+              findPendingBallot(step.id()).filter(own -> fulfils(step, own)).isPresent()
                   ? ballots.minus(step.id())
                   : ballots);
     };
@@ -114,13 +114,13 @@ public record ChangeVoterState(
    */
   public Optional<Rejection> check(
       ChangeRequested asked, GovernanceContext next, GovernanceState state) {
-    return refusal(asked, next, state)
+    return findRejection(asked, next, state)
         .or(
             () ->
                 requests.stream()
                     .filter(
                         own ->
-                            sameSlot(own, asked.chain(), asked.change())
+                            isSameSlot(own, asked.chain(), asked.change())
                                 && !own.change().equals(asked.change()))
                     .findFirst()
                     .map(own -> stillSending("an earlier change (" + own.change().kind() + ")")));
@@ -137,10 +137,10 @@ public record ChangeVoterState(
                 .get(vote.id())
                 .filter(one -> one.proposer().equals(vote.voter()))
                 .isPresent();
-    return refusal(vote, next, state)
+    return findRejection(vote, next, state)
         .or(
             () ->
-                ballot(vote.id())
+                findPendingBallot(vote.id())
                     .filter(own -> own.ballot() != vote.ballot() && !withdraws)
                     .map(
                         own ->
@@ -161,7 +161,7 @@ public record ChangeVoterState(
 
   /** Returns whether the same vote is already being sent. */
   public boolean isSending(BallotCast vote) {
-    return ballot(vote.id()).equals(Optional.of(vote));
+    return findPendingBallot(vote.id()).equals(Optional.of(vote));
   }
 
   /**
@@ -169,13 +169,13 @@ public record ChangeVoterState(
    * journal must hold all steps of {@code state}. A proposal or request is given up after one
    * voting period, so that a node that was down does not act on an old wish.
    */
-  public List<Own> abandoned(GovernanceContext next, GovernanceState state) {
+  public List<Own> abandonmentEvents(GovernanceContext next, GovernanceState state) {
     Hash chain = next.chain().genesis();
     List<Own> events = new ArrayList<>();
     for (ChangeRequested own : requests) {
       if (own.chain().equals(chain) && own.height() < next.height()) {
         boolean late = next.height() - own.height() > next.parameters().votingPeriod();
-        refusal(own, next, state)
+        findRejection(own, next, state)
             .map(Rejection::message)
             .or(
                 () ->
@@ -187,24 +187,24 @@ public record ChangeVoterState(
     }
     for (BallotCast own : ballots.values()) {
       if (own.chain().equals(chain) && state.changes().get(own.id()).isPresent()) {
-        refusal(own, next, state)
+        findRejection(own, next, state)
             .ifPresent(why -> events.add(new BallotAbandoned(chain, own.id(), why.message())));
       }
     }
     return events;
   }
 
-  private static Optional<Rejection> refusal(
+  private static Optional<Rejection> findRejection(
       ChangeRequested own, GovernanceContext next, GovernanceState state) {
-    return refusal(ChangeRules.propose(next, state, own.sender(), 0, own.change()));
+    return findRejection(ChangeRules.propose(next, state, own.sender(), 0, own.change()));
   }
 
-  private static Optional<Rejection> refusal(
+  private static Optional<Rejection> findRejection(
       BallotCast own, GovernanceContext next, GovernanceState state) {
-    return refusal(ChangeRules.vote(next, state, own.voter(), own.id(), own.ballot()));
+    return findRejection(ChangeRules.vote(next, state, own.voter(), own.id(), own.ballot()));
   }
 
-  private static Optional<Rejection> refusal(GovernanceOutcome outcome) {
+  private static Optional<Rejection> findRejection(GovernanceOutcome outcome) {
     return outcome instanceof GovernanceOutcome.Refused(Rejection why)
         ? Optional.of(why)
         : Optional.empty();
@@ -217,7 +217,7 @@ public record ChangeVoterState(
 
   private static boolean fulfils(Step step, ChangeRequested own) {
     return step instanceof ChangeProposed e
-        && sameSlot(own, e.chain(), e.change())
+        && isSameSlot(own, e.chain(), e.change())
         && e.proposer().equals(own.sender())
         && e.height() > own.height();
   }
@@ -229,16 +229,16 @@ public record ChangeVoterState(
   }
 
   /** The chain allows a validator one open proposal and one open request. */
-  private static boolean sameSlot(ChangeRequested own, Hash chain, ValidatorChange change) {
+  private static boolean isSameSlot(ChangeRequested own, Hash chain, ValidatorChange change) {
     return own.chain().equals(chain) && own.change().isRequest() == change.isRequest();
   }
 
-  private Optional<BallotCast> ballot(Hash change) {
+  private Optional<BallotCast> findPendingBallot(Hash change) {
     return Optional.ofNullable(ballots.get(change));
   }
 
-  private List<ChangeRequested> without(Hash chain, ValidatorChange change) {
-    return requests.stream().filter(own -> !sameSlot(own, chain, change)).toList();
+  private List<ChangeRequested> requestsWithout(Hash chain, ValidatorChange change) {
+    return requests.stream().filter(own -> !isSameSlot(own, chain, change)).toList();
   }
 
   private ChangeVoterState with(
@@ -246,7 +246,7 @@ public record ChangeVoterState(
     return new ChangeVoterState(recorded, followed, newRequests, newBallots);
   }
 
-  private static TreePMap<Hash, Integer> counted(TreePMap<Hash, Integer> counts, Hash key) {
+  private static TreePMap<Hash, Integer> increment(TreePMap<Hash, Integer> counts, Hash key) {
     return counts.plus(key, counts.getOrDefault(key, 0) + 1);
   }
 }

@@ -36,7 +36,10 @@ public final class Governance {
 
   private Governance() {}
 
-  /** The result of {@link #closeAt}: the new state, and the id of the approved proposal, if any. */
+  /**
+   * The result of {@link #closeDueProposals}: the new state, and the id of the approved proposal,
+   * if any.
+   */
   public record Closed(GovernanceState state, Optional<Hash> approved) {}
 
   /** Submits a proposal. Its id is derived from the terms, the proposer and the sequence number. */
@@ -68,7 +71,7 @@ public final class Governance {
     Hash id = terms.id(context.chain(), proposer, sequence);
     Optional<Rejection> refused =
         checkProposer(context, state, proposer)
-            .or(() -> ChangeRules.checkSettled(context, state.changes()))
+            .or(() -> ChangeRules.checkNoChangeScheduled(context, state.changes()))
             .or(() -> checkNoneRetired(state, terms))
             .or(() -> checkIdFree(state, id))
             .or(
@@ -117,7 +120,7 @@ public final class Governance {
           GovernanceRejections.votingOver(context.height(), proposal.votingEndsHeight()));
     }
     Optional<CastBallot> before = state.vote(id, voter);
-    Optional<Rejection> unchangeable = before.flatMap(cast -> checkChange(cast, ballot));
+    Optional<Rejection> unchangeable = before.flatMap(cast -> checkBallotChange(cast, ballot));
     if (unchangeable.isPresent()) {
       return new Refused(unchangeable.get());
     }
@@ -132,7 +135,7 @@ public final class Governance {
   }
 
   /** Checks that a voter may replace its vote {@code before} with {@code ballot}. */
-  static Optional<Rejection> checkChange(CastBallot before, Ballot ballot) {
+  static Optional<Rejection> checkBallotChange(CastBallot before, Ballot ballot) {
     if (before.ballot() == Ballot.YES) {
       return Optional.of(GovernanceRejections.yesIsFinal(ballot));
     }
@@ -150,7 +153,7 @@ public final class Governance {
    * that differ from the proposal's are recorded for everybody to see, but the voter does not count
    * as ready.
    */
-  public static GovernanceOutcome attest(
+  public static GovernanceOutcome attestReadiness(
       GovernanceContext context,
       GovernanceState state,
       PublicKey voter,
@@ -191,7 +194,7 @@ public final class Governance {
       return new Refused(
           GovernanceRejections.votingOver(context.height(), proposal.votingEndsHeight()));
     }
-    return new Accepted(state.closed(proposal, ProposalStatus.WITHDRAWN, context.height()));
+    return new Accepted(state.withClosure(proposal, ProposalStatus.WITHDRAWN, context.height()));
   }
 
   /**
@@ -199,9 +202,9 @@ public final class Governance {
    * This runs before the block's transactions. Proposals are evaluated oldest first, then by id.
    * Once one is approved, all other open proposals are closed as lapsed.
    */
-  public static Closed closeAt(GovernanceContext context, GovernanceState state) {
+  public static Closed closeDueProposals(GovernanceContext context, GovernanceState state) {
     List<Proposal> due =
-        state.open().stream()
+        state.openProposals().stream()
             .filter(p -> p.terms().activationHeight() == context.height())
             .sorted(FIRST_COME)
             .toList();
@@ -209,21 +212,21 @@ public final class Governance {
     for (Proposal proposal : due) {
       if (Approval.evaluate(proposal, after, context.committee()).approved()) {
         return new Closed(
-            lapseOthers(
-                after.closed(proposal, ProposalStatus.APPROVED, context.height()),
+            lapseOpenProposals(
+                after.withClosure(proposal, ProposalStatus.APPROVED, context.height()),
                 context.height()),
             Optional.of(proposal.id()));
       }
-      after = after.closed(proposal, ProposalStatus.REJECTED, context.height());
+      after = after.withClosure(proposal, ProposalStatus.REJECTED, context.height());
     }
     return new Closed(after, Optional.empty());
   }
 
   /** Closes all open upgrade proposals as lapsed. */
-  static GovernanceState lapseOthers(GovernanceState state, long height) {
+  static GovernanceState lapseOpenProposals(GovernanceState state, long height) {
     GovernanceState after = state;
-    for (Proposal proposal : state.open()) {
-      after = after.closed(proposal, ProposalStatus.LAPSED, height);
+    for (Proposal proposal : state.openProposals()) {
+      after = after.withClosure(proposal, ProposalStatus.LAPSED, height);
     }
     return after;
   }
@@ -233,7 +236,7 @@ public final class Governance {
     if (context.chain().kind() != ChainKind.ALPHA) {
       return Optional.of(GovernanceRejections.notAlpha(context.chain().kind()));
     }
-    Optional<Proposal> approved = state.approved();
+    Optional<Proposal> approved = state.approvedProposal();
     if (approved.isPresent()) {
       return Optional.of(GovernanceRejections.upgradeApproved(approved.get().id()));
     }
@@ -244,13 +247,13 @@ public final class Governance {
       return Optional.of(
           GovernanceRejections.tooEarly(context.height(), context.deltaMinAlphaBlocks()));
     }
-    Optional<Proposal> open = state.openOf(proposer);
+    Optional<Proposal> open = state.openProposalOf(proposer);
     if (open.isPresent()) {
       return Optional.of(GovernanceRejections.openProposal(proposer, open.get().id()));
     }
     long pause = context.parameters().resubmissionPause();
     return state
-        .lastClosedOf(proposer)
+        .lastClosingHeightOf(proposer)
         .filter(closed -> context.height() - closed < pause)
         .map(
             closed ->
@@ -261,7 +264,7 @@ public final class Governance {
   /** A key that has left may be stolen, so an outdated list of members must not bring it back. */
   private static Optional<Rejection> checkNoneRetired(GovernanceState state, ProposalTerms terms) {
     return terms.successor().keys().stream()
-        .filter(key -> state.changes().ended(key).isPresent())
+        .filter(key -> state.changes().findExitChange(key).isPresent())
         .findFirst()
         .map(ChangeRejections::successorRetired);
   }
@@ -291,13 +294,13 @@ public final class Governance {
       Proposal proposal, Role role, Optional<Ballot> before, Ballot now) {
     return switch (role) {
       case GOVERNOR ->
-          proposal.withCounts(replace(proposal.governors(), before, now), proposal.publics());
+          proposal.withCounts(replaceBallot(proposal.governors(), before, now), proposal.publics());
       case PUBLIC ->
-          proposal.withCounts(proposal.governors(), replace(proposal.publics(), before, now));
+          proposal.withCounts(proposal.governors(), replaceBallot(proposal.publics(), before, now));
     };
   }
 
-  private static BallotCount replace(BallotCount count, Optional<Ballot> before, Ballot now) {
+  private static BallotCount replaceBallot(BallotCount count, Optional<Ballot> before, Ballot now) {
     return before.map(count::minus).orElse(count).plus(now);
   }
 }

@@ -36,13 +36,13 @@ final class GovernanceDiff {
             .toList();
   }
 
-  static List<GovernorEvent> since(GovernanceState known, Observe now) {
+  static List<GovernorEvent> eventsSince(GovernanceState known, Observe now) {
     GovernanceDiff diff = new GovernanceDiff(known, now);
-    diff.proposals();
-    diff.votes();
-    diff.readiness();
-    diff.tallies();
-    diff.statuses();
+    diff.addProposalEvents();
+    diff.addVoteEvents();
+    diff.addReadinessEvents();
+    diff.addTallyEvents();
+    diff.addStatusEvents();
     diff.events.sort(Comparator.comparingLong(event -> ((FromBlock) event).place().height()));
     return diff.events;
   }
@@ -51,7 +51,7 @@ final class GovernanceDiff {
    * Adds an event for each proposal that is on chain but not yet in the journal. The event shows
    * the proposal as open and without votes, because votes and status changes get their own events.
    */
-  private void proposals() {
+  private void addProposalEvents() {
     changed.stream()
         .filter(p -> known.proposal(p.id()).isEmpty())
         .sorted(Comparator.comparingLong(Proposal::createdAtHeight).thenComparing(Proposal::id))
@@ -59,10 +59,10 @@ final class GovernanceDiff {
         .forEach(p -> events.add(new GovernorEvent.ProposalRecorded(now.chain(), p)));
   }
 
-  private void votes() {
+  private void addVoteEvents() {
     changed.stream()
         .flatMap(p -> now.state().votesOn(p.id()).entrySet().stream())
-        .filter(e -> !e.getValue().recorded().equals(known.votes().get(e.getKey())))
+        .filter(e -> !e.getValue().withoutChangeCount().equals(known.votes().get(e.getKey())))
         .sorted(Comparator.comparingLong(e -> e.getValue().height()))
         .forEach(
             e ->
@@ -75,7 +75,7 @@ final class GovernanceDiff {
                         e.getValue())));
   }
 
-  private void readiness() {
+  private void addReadinessEvents() {
     changed.stream()
         .flatMap(p -> now.state().readinessOn(p.id()).entrySet().stream())
         .filter(e -> !e.getValue().equals(known.readiness().get(e.getKey())))
@@ -87,7 +87,7 @@ final class GovernanceDiff {
                         now.chain(), e.getKey().proposal(), e.getKey().voter(), e.getValue())));
   }
 
-  private void tallies() {
+  private void addTallyEvents() {
     for (Proposal proposal : changed) {
       BallotCount governors =
           known.proposal(proposal.id()).map(Proposal::governors).orElse(BallotCount.NONE);
@@ -108,7 +108,7 @@ final class GovernanceDiff {
     }
   }
 
-  private void statuses() {
+  private void addStatusEvents() {
     for (ClosedProposal closing : now.state().closedSince(known)) {
       ProposalStatus status = now.state().proposal(closing.proposal()).orElseThrow().status();
       events.add(

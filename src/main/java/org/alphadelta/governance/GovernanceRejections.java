@@ -112,7 +112,11 @@ public final class GovernanceRejections {
         "forbidden-target",
         lenientFormat(
             "An upgrade from %s g%s to %s g%s is not allowed. Allowed targets: %s.",
-            source, generation, target, targetGeneration, Progression.allowed(source, generation)));
+            source,
+            generation,
+            target,
+            targetGeneration,
+            Progression.describeAllowedTargets(source, generation)));
   }
 
   /**

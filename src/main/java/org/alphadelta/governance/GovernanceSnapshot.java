@@ -24,13 +24,13 @@ public record GovernanceSnapshot(
     GovernanceState state,
     PSortedMap<Long, Hash> closingBlocks) {
   /** Returns the committee of the next height. */
-  public Committee next() {
+  public Committee nextCommittee() {
     return committees.current();
   }
 
   /** Returns the committee that votes on upgrades, or that voted on the approved upgrade. */
-  public Committee source() {
-    return state.approved().map(this::voters).orElseGet(this::next);
+  public Committee sourceCommittee() {
+    return state.approvedProposal().map(this::voters).orElseGet(this::nextCommittee);
   }
 
   /** Returns the committee that votes or voted on a proposal. */
@@ -47,8 +47,8 @@ public record GovernanceSnapshot(
    * Returns the context for checking a governance transaction that is sent now. It describes the
    * next block, which is the earliest that can include the transaction.
    */
-  public GovernanceContext nextBlock() {
+  public GovernanceContext nextBlockContext() {
     return new GovernanceContext(
-        pair.chain(ChainKind.ALPHA), parameters, next(), height + 1, deltaMinAlphaBlocks);
+        pair.chain(ChainKind.ALPHA), parameters, nextCommittee(), height + 1, deltaMinAlphaBlocks);
   }
 }

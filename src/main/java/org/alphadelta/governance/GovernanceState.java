@@ -22,7 +22,7 @@ import org.pcollections.TreePMap;
  * which changes are allowed. An update takes logarithmic time, because the maps share structure.
  *
  * <p>A closed proposal and its votes never change again, and their number has no limit. Code that
- * runs for each block must therefore use {@link #open}, {@link #closedSince} and {@link
+ * runs for each block must therefore use {@link #openProposals}, {@link #closedSince} and {@link
  * #changedSince}, whose cost does not grow with that number.
  */
 public final class GovernanceState {
@@ -70,7 +70,8 @@ public final class GovernanceState {
     ProposalIndex index = ProposalIndex.EMPTY;
     for (Proposal proposal : proposals.values()) {
       ClosedAt closure = closures.get(proposal.id());
-      index = closure == null ? index.with(proposal) : index.closed(proposal, closure.height());
+      index =
+          closure == null ? index.with(proposal) : index.withClosure(proposal, closure.height());
     }
     return new GovernanceState(
         new Upgrades(
@@ -115,24 +116,24 @@ public final class GovernanceState {
   }
 
   /** Returns the open proposals, sorted by id. There is at most one for each committee member. */
-  public Collection<Proposal> open() {
+  public Collection<Proposal> openProposals() {
     return index.open().values();
   }
 
   /** Returns the approved proposal, if any. A chain approves at most one. */
-  public Optional<Proposal> approved() {
+  public Optional<Proposal> approvedProposal() {
     return index.approved();
   }
 
-  public Optional<Proposal> openOf(PublicKey proposer) {
-    return open().stream().filter(p -> p.proposer().equals(proposer)).findFirst();
+  public Optional<Proposal> openProposalOf(PublicKey proposer) {
+    return openProposals().stream().filter(p -> p.proposer().equals(proposer)).findFirst();
   }
 
   /**
    * Returns the height at which the proposer's most recent proposal, with any of its keys, was
    * closed.
    */
-  public Optional<Long> lastClosedOf(PublicKey proposer) {
+  public Optional<Long> lastClosingHeightOf(PublicKey proposer) {
     return changes
         .keysUpTo(proposer)
         .flatMap(key -> Stream.ofNullable(index.lastClosed().get(key)))
@@ -189,15 +190,15 @@ public final class GovernanceState {
 
   /** Returns all votes on a proposal, sorted by voter. The cost is linear in their number. */
   public SortedMap<VoteKey, CastBallot> votesOn(Hash proposal) {
-    return of(votes, proposal);
+    return entriesOf(votes, proposal);
   }
 
   /** Returns all readiness reports on a proposal, sorted by voter. */
   public SortedMap<VoteKey, Readiness> readinessOn(Hash proposal) {
-    return of(readiness, proposal);
+    return entriesOf(readiness, proposal);
   }
 
-  private static <V> SortedMap<VoteKey, V> of(SortedMap<VoteKey, V> all, Hash proposal) {
+  private static <V> SortedMap<VoteKey, V> entriesOf(SortedMap<VoteKey, V> all, Hash proposal) {
     SortedMap<VoteKey, V> found = new TreeMap<>();
     for (var entry : all.tailMap(VoteKey.first(proposal)).entrySet()) {
       if (!entry.getKey().proposal().equals(proposal)) {
@@ -245,7 +246,7 @@ public final class GovernanceState {
    * Returns this state with nothing left of a proposal but its closing height. Only a node's own
    * record of the chain ({@link GovernorState}) forgets proposals.
    */
-  GovernanceState forgotten(Hash proposal, long height) {
+  GovernanceState withOnlyClosingHeight(Hash proposal, long height) {
     return new GovernanceState(
         new Upgrades(
             proposals.minus(proposal),
@@ -256,7 +257,7 @@ public final class GovernanceState {
         changes);
   }
 
-  public GovernanceState closed(Proposal proposal, ProposalStatus status, long height) {
+  public GovernanceState withClosure(Proposal proposal, ProposalStatus status, long height) {
     Proposal closed = proposal.withStatus(status);
     return new GovernanceState(
         new Upgrades(
@@ -264,7 +265,7 @@ public final class GovernanceState {
             votes,
             readiness,
             closures.plus(proposal.id(), new ClosedAt(height)),
-            index.closed(closed, height)),
+            index.withClosure(closed, height)),
         changes);
   }
 

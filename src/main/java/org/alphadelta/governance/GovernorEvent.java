@@ -51,7 +51,7 @@ public sealed interface GovernorEvent extends Canonical {
         Codec.of(VoteRecorded.class).with(5, FieldType.message(CastBallot.RECORDED));
 
     public VoteRecorded {
-      cast = cast.recorded();
+      cast = cast.withoutChangeCount();
     }
 
     @Override

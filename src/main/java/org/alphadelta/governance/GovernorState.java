@@ -66,18 +66,20 @@ public final class GovernorState {
   }
 
   /** Returns a chain's proposals and votes as far as this node has written them to its journal. */
-  public GovernanceState journaled(Hash chain) {
+  public GovernanceState journaledState(Hash chain) {
     return chains.getOrDefault(chain, GovernanceState.EMPTY);
   }
 
-  public SortedMap<Cid, Long> pinned() {
+  public SortedMap<Cid, Long> pinnedFiles() {
     return pinned;
   }
 
   /** Returns the open and the approved proposals of all chains. Only they need their files. */
   public List<Proposal> openOrApproved() {
     return chains.values().stream()
-        .flatMap(chain -> Stream.concat(chain.open().stream(), chain.approved().stream()))
+        .flatMap(
+            chain ->
+                Stream.concat(chain.openProposals().stream(), chain.approvedProposal().stream()))
         .toList();
   }
 
@@ -92,7 +94,7 @@ public final class GovernorState {
         .anyMatch(Ballot.YES::equals);
   }
 
-  public Optional<GenesisRebuilt> rebuilt(Hash proposal) {
+  public Optional<GenesisRebuilt> findRebuiltGenesis(Hash proposal) {
     return Optional.ofNullable(rebuilt.get(proposal));
   }
 
@@ -104,11 +106,11 @@ public final class GovernorState {
   public GovernorDecision decide(GovernorCommand command) {
     return switch (command) {
       case GovernorCommand.Observe observe ->
-          new Decided(GovernanceDiff.since(journaled(observe.chain()), observe));
+          new Decided(GovernanceDiff.eventsSince(journaledState(observe.chain()), observe));
       case GovernorCommand.CastVote vote -> castVote(vote);
       case GovernorCommand.DismissYes dismiss -> dismissYes(dismiss);
       case GovernorCommand.AttestReadiness attest -> attestReadiness(attest);
-      case GovernorCommand.PinParameters pin -> pin(pin);
+      case GovernorCommand.PinParameters pin -> pinParameters(pin);
       case GovernorCommand.RecordRebuild rebuild -> recordRebuild(rebuild);
     };
   }
@@ -117,19 +119,23 @@ public final class GovernorState {
    * Returns the state after an event. No rule is checked, because an event in the journal has
    * already happened.
    */
-  public GovernorState after(GovernorEvent event) {
+  public GovernorState withEvent(GovernorEvent event) {
     Hash chain = event.chain();
     return switch (event) {
-      case GovernorEvent.ProposalRecorded e -> seen(chain, journaled(chain).with(e.proposal()));
+      case GovernorEvent.ProposalRecorded e ->
+          withChainState(chain, journaledState(chain).with(e.proposal()));
       case GovernorEvent.VoteRecorded e ->
-          seen(chain, journaled(chain).with(new VoteKey(e.proposal(), e.voter()), e.cast()));
+          withChainState(
+              chain, journaledState(chain).with(new VoteKey(e.proposal(), e.voter()), e.cast()));
       case GovernorEvent.ReadinessRecorded e ->
-          seen(chain, journaled(chain).with(new VoteKey(e.proposal(), e.voter()), e.readiness()));
+          withChainState(
+              chain,
+              journaledState(chain).with(new VoteKey(e.proposal(), e.voter()), e.readiness()));
       case GovernorEvent.TallyRecorded e ->
-          seen(chain, recounted(chain, e.proposal(), e.governors(), e.publics()));
+          withChainState(chain, stateWithTally(chain, e.proposal(), e.governors(), e.publics()));
       case GovernorEvent.StatusRecorded e ->
-          seen(chain, closed(chain, e.proposal(), e.status(), e.height()))
-              .released(e, journaled(chain));
+          withChainState(chain, stateWithClosure(chain, e.proposal(), e.status(), e.height()))
+              .withoutClosedProposal(e, journaledState(chain));
       case ParametersPinned e ->
           new GovernorState(chains, pinned.plus(e.cid(), e.size()), rebuilt, votes, attested);
       case GenesisRebuilt e ->
@@ -154,7 +160,7 @@ public final class GovernorState {
    */
   public List<VoteCast> yesVotesToSend(
       Hash chain, GovernanceState state, PublicKey self, long height) {
-    return state.open().stream()
+    return state.openProposals().stream()
         .filter(p -> height <= p.votingEndsHeight())
         .flatMap(p -> ownVote(p.id()).stream())
         .filter(v -> v.ballot() == Ballot.YES && v.chain().equals(chain))
@@ -162,7 +168,7 @@ public final class GovernorState {
             v ->
                 state
                     .vote(v.proposal(), self)
-                    .flatMap(cast -> Governance.checkChange(cast, v.ballot()))
+                    .flatMap(cast -> Governance.checkBallotChange(cast, v.ballot()))
                     .isEmpty())
         .toList();
   }
@@ -173,10 +179,10 @@ public final class GovernorState {
    */
   public List<ReadinessAttested> readinessToSend(
       Hash chain, GovernanceState state, PublicKey self, long height, long freeze) {
-    return state.open().stream()
+    return state.openProposals().stream()
         .flatMap(p -> Stream.ofNullable(attested.get(p.id())))
         .filter(a -> a.chain().equals(chain))
-        .filter(a -> attestable(state, a.proposal(), height, freeze))
+        .filter(a -> canAttestReadiness(state, a.proposal(), height, freeze))
         .filter(a -> state.readiness(a.proposal(), self).isEmpty())
         .toList();
   }
@@ -188,10 +194,10 @@ public final class GovernorState {
    * reported on are left out.
    */
   public List<Hash> readinessDue(GovernanceState state, PublicKey self, long height, long freeze) {
-    return state.open().stream()
+    return state.openProposals().stream()
         .map(Proposal::id)
         .filter(rebuilt::containsKey)
-        .filter(id -> !attested.containsKey(id) && attestable(state, id, height, freeze))
+        .filter(id -> !attested.containsKey(id) && canAttestReadiness(state, id, height, freeze))
         .filter(id -> state.vote(id, self).filter(v -> v.ballot() == Ballot.YES).isPresent())
         .filter(id -> state.readiness(id, self).isEmpty())
         .toList();
@@ -221,7 +227,7 @@ public final class GovernorState {
       // different ones.
       GenesisPairId now = c.rebuilt().orElseThrow();
       GenesisRebuilt own = new GenesisRebuilt(chain, c.proposal(), now.alpha(), now.delta(), true);
-      if (!rebuilt(c.proposal()).equals(Optional.of(own))) {
+      if (!findRebuiltGenesis(c.proposal()).equals(Optional.of(own))) {
         events.add(own);
       }
     }
@@ -230,14 +236,14 @@ public final class GovernorState {
   }
 
   private GovernorDecision dismissYes(GovernorCommand.DismissYes c) {
-    if (journaled(c.chain())
+    if (journaledState(c.chain())
         .vote(c.proposal(), c.self())
         .filter(counted -> counted.ballot() == Ballot.YES)
         .isPresent()) {
       return new Refused(GovernanceRejections.yesStands("A block holds it."));
     }
     return ownVote(c.proposal()).filter(own -> own.ballot() == Ballot.YES).isPresent()
-        ? decided(new YesDismissed(c.chain(), c.proposal()))
+        ? decisionOf(new YesDismissed(c.chain(), c.proposal()))
         : new Decided(List.of());
   }
 
@@ -250,24 +256,25 @@ public final class GovernorState {
       return new Refused(GovernanceRejections.genesisNotRebuilt(c.proposal()));
     }
     GovernanceOutcome rules =
-        Governance.attest(c.context(), c.state(), c.self(), c.proposal(), own.alpha(), own.delta());
+        Governance.attestReadiness(
+            c.context(), c.state(), c.self(), c.proposal(), own.alpha(), own.delta());
     return switch (rules) {
       case GovernanceOutcome.Refused refused -> new Refused(refused.rejection());
       case GovernanceOutcome.Accepted accepted ->
-          decided(
+          decisionOf(
               new ReadinessAttested(
                   c.context().chain().genesis(), c.proposal(), own.alpha(), own.delta()));
     };
   }
 
-  private GovernorDecision pin(GovernorCommand.PinParameters c) {
+  private GovernorDecision pinParameters(GovernorCommand.PinParameters c) {
     return pinned.containsKey(c.cid())
         ? new Decided(List.of())
-        : decided(new ParametersPinned(c.chain(), c.cid(), c.size()));
+        : decisionOf(new ParametersPinned(c.chain(), c.cid(), c.size()));
   }
 
   private GovernorDecision recordRebuild(GovernorCommand.RecordRebuild c) {
-    Optional<Proposal> proposal = journaled(c.chain()).proposal(c.proposal());
+    Optional<Proposal> proposal = journaledState(c.chain()).proposal(c.proposal());
     if (proposal.isEmpty()) {
       return new Refused(GovernanceRejections.unknownProposal(c.proposal()));
     }
@@ -275,9 +282,9 @@ public final class GovernorState {
     boolean matches =
         terms.alphaExpectedHash().equals(c.alpha()) && terms.deltaExpectedHash().equals(c.delta());
     var event = new GenesisRebuilt(c.chain(), c.proposal(), c.alpha(), c.delta(), matches);
-    return rebuilt(c.proposal()).filter(event::equals).isPresent()
+    return findRebuiltGenesis(c.proposal()).filter(event::equals).isPresent()
         ? new Decided(List.of())
-        : decided(event);
+        : decisionOf(event);
   }
 
   /**
@@ -309,36 +316,38 @@ public final class GovernorState {
                     alpha, delta, terms.alphaExpectedHash(), terms.deltaExpectedHash())));
   }
 
-  private static GovernorDecision decided(GovernorEvent event) {
+  private static GovernorDecision decisionOf(GovernorEvent event) {
     return new Decided(List.of(event));
   }
 
-  private static Optional<Proposal> open(GovernanceState state, Hash proposal) {
+  private static Optional<Proposal> findOpenProposal(GovernanceState state, Hash proposal) {
     return state.proposal(proposal).filter(p -> p.status() == ProposalStatus.OPEN);
   }
 
-  private static boolean attestable(
+  private static boolean canAttestReadiness(
       GovernanceState state, Hash proposal, long height, long freeze) {
-    return open(state, proposal)
+    return findOpenProposal(state, proposal)
         .filter(p -> height <= p.terms().activationHeight() - freeze)
         .isPresent();
   }
 
-  private GovernanceState recounted(
+  private GovernanceState stateWithTally(
       Hash chain, Hash id, BallotCount governors, BallotCount publics) {
-    GovernanceState state = journaled(chain);
+    GovernanceState state = journaledState(chain);
     return state.proposal(id).map(p -> state.with(p.withCounts(governors, publics))).orElse(state);
   }
 
-  private GovernanceState closed(Hash chain, Hash id, ProposalStatus status, long height) {
-    GovernanceState state = journaled(chain);
+  private GovernanceState stateWithClosure(
+      Hash chain, Hash id, ProposalStatus status, long height) {
+    GovernanceState state = journaledState(chain);
     return status == ProposalStatus.APPROVED
-        ? state.proposal(id).map(p -> state.closed(p, status, height)).orElse(state)
-        : state.forgotten(id, height);
+        ? state.proposal(id).map(p -> state.withClosure(p, status, height)).orElse(state)
+        : state.withOnlyClosingHeight(id, height);
   }
 
   /** Returns this state without the facts that only a closed, unapproved proposal needed. */
-  private GovernorState released(GovernorEvent.StatusRecorded end, GovernanceState before) {
+  private GovernorState withoutClosedProposal(
+      GovernorEvent.StatusRecorded end, GovernanceState before) {
     if (end.status() == ProposalStatus.APPROVED) {
       return this;
     }
@@ -350,7 +359,7 @@ public final class GovernorState {
         chains, pinned.minusAll(unused), rebuilt.minus(id), votes.minus(id), attested.minus(id));
   }
 
-  private GovernorState seen(Hash chain, GovernanceState state) {
+  private GovernorState withChainState(Hash chain, GovernanceState state) {
     return new GovernorState(chains.plus(chain, state), pinned, rebuilt, votes, attested);
   }
 }

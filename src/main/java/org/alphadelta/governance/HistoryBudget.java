@@ -33,13 +33,13 @@ public final class HistoryBudget {
   private HistoryBudget() {}
 
   /** Returns about how many changes a chain allows before it refuses rotations and departures. */
-  public static long requests(NetworkId network, int members) {
+  public static long estimateMaxRequests(NetworkId network, int members) {
     return (Progression.isFinal(network) ? MAX_MAINNET_CHANGES : MAX_BYTES / proofBytes(members))
         / 2;
   }
 
   /** Returns how many bytes of proofs a node with this heap verifies when it joins. */
-  public static long followedBytes(long heapBytes) {
+  public static long maxVerifiedBytes(long heapBytes) {
     return Math.max(MAX_BYTES, heapBytes / 16);
   }
 
@@ -56,7 +56,8 @@ public final class HistoryBudget {
     int members =
         context.committee().size() + (context.committee().parameters().isPresent() ? 1 : 0);
     // Besides the requests, there is this change, and one that is scheduled or wins its vote.
-    long waiting = 2 + changes.open().stream().filter(one -> one.change().isRequest()).count();
+    long waiting =
+        2 + changes.openChanges().stream().filter(one -> one.change().isRequest()).count();
     if (Progression.isFinal(context.chain().network())) {
       int made = changes.effective().size();
       return made + waiting <= (change.isRequest() ? MAX_MAINNET_CHANGES / 2 : MAX_MAINNET_CHANGES)
@@ -71,16 +72,16 @@ public final class HistoryBudget {
     long bytes = waiting * proofBytes(members + 1);
     for (ChangeProposal past : List.copyOf(changes.effective().values()).reversed()) {
       if (past.effectiveHeight().orElseThrow() <= context.height()) {
-        members -= growth(past.change());
+        members -= committeeGrowth(past.change());
       }
       bytes += proofBytes(members);
     }
     return bytes <= (change.isRequest() ? MAX_BYTES / 2 : MAX_BYTES)
         ? Optional.empty()
-        : Optional.of(full(changes.effective().size(), change));
+        : Optional.of(historyFullRejection(changes.effective().size(), change));
   }
 
-  private static int growth(ValidatorChange change) {
+  private static int committeeGrowth(ValidatorChange change) {
     return switch (change) {
       case ValidatorChange.Add add -> 1;
       case ValidatorChange.Remove remove -> -1;
@@ -92,7 +93,7 @@ public final class HistoryBudget {
     };
   }
 
-  private static Rejection full(int count, ValidatorChange change) {
+  private static Rejection historyFullRejection(int count, ValidatorChange change) {
     return Rejection.of(
         "history-full",
         "This chain has had "

@@ -61,37 +61,37 @@ public final class ParameterBounds {
 
   private Optional<Rejection> check(int members) {
     return Stream.of(
-            range(
+            checkRange(
                 "version of the rules",
                 "",
                 ChainParameters::rulesVersion,
                 before.rulesVersion(),
                 Long.MAX_VALUE),
-            range(
+            checkRange(
                 "block interval",
                 " ms",
                 ChainParameters::blockIntervalMillis,
                 MIN_INTERVAL_MILLIS,
                 MAX_INTERVAL_MILLIS),
-            range(
+            checkRange(
                 "minimum block interval",
                 " % of the block interval",
                 ParameterBounds::intervalPercent,
                 MIN_INTERVAL_PERCENT,
                 100),
-            period("voting period", ChainParameters::votingPeriod),
-            period("notice", ChainParameters::notice),
-            period("resubmission pause", ChainParameters::resubmissionPause),
-            time("horizon", ChainParameters::horizon, 0, MAX_HORIZON_SECONDS),
-            range(
+            checkPeriod("voting period", ChainParameters::votingPeriod),
+            checkPeriod("notice", ChainParameters::notice),
+            checkPeriod("resubmission pause", ChainParameters::resubmissionPause),
+            checkDuration("horizon", ChainParameters::horizon, 0, MAX_HORIZON_SECONDS),
+            checkRange(
                 "notice before the freeze",
                 " blocks",
                 one -> one.notice() - one.freeze(),
                 members,
                 Long.MAX_VALUE),
-            fee("transfer fee", ChainParameters::transferFee, 1),
-            fee("fee per memo byte", ChainParameters::memoByteFee, 0),
-            fee("fee for a new account", ChainParameters::newAccountFee, 1))
+            checkFee("transfer fee", ChainParameters::transferFee, 1),
+            checkFee("fee per memo byte", ChainParameters::memoByteFee, 0),
+            checkFee("fee for a new account", ChainParameters::newAccountFee, 1))
         .flatMap(Optional::stream)
         .findFirst();
   }
@@ -102,9 +102,9 @@ public final class ParameterBounds {
   }
 
   /** Traffic shortens the periods of a chain with a low minimum interval, so a vote must not. */
-  private Optional<Rejection> period(String name, ToLongFunction<ChainParameters> blocks) {
+  private Optional<Rejection> checkPeriod(String name, ToLongFunction<ChainParameters> blocks) {
     boolean isPaced = intervalPercent(after) >= MIN_INTERVAL_PERCENT;
-    return range(
+    return checkRange(
             name,
             " blocks",
             blocks,
@@ -112,16 +112,16 @@ public final class ParameterBounds {
             MAX_PERIOD_BLOCKS)
         .or(
             () ->
-                time(
+                checkDuration(
                     name,
                     blocks,
                     isPaced ? MIN_PERIOD_SECONDS : Long.MAX_VALUE,
                     MAX_PERIOD_SECONDS));
   }
 
-  private Optional<Rejection> time(
+  private Optional<Rejection> checkDuration(
       String name, ToLongFunction<ChainParameters> blocks, long leastSeconds, long mostSeconds) {
-    return range(
+    return checkRange(
         name,
         " s at the block interval",
         one ->
@@ -130,13 +130,13 @@ public final class ParameterBounds {
         mostSeconds);
   }
 
-  private Optional<Rejection> fee(
+  private Optional<Rejection> checkFee(
       String name, ToLongFunction<ChainParameters> credits, long least) {
     long raised = LongMath.saturatedMultiply(MAX_FEE_FACTOR, credits.applyAsLong(before));
-    return range(name, " credits", credits, least, Math.max(SMALL_FEE, raised));
+    return checkRange(name, " credits", credits, least, Math.max(SMALL_FEE, raised));
   }
 
-  private Optional<Rejection> range(
+  private Optional<Rejection> checkRange(
       String name, String unit, ToLongFunction<ChainParameters> value, long least, long most) {
     long now = value.applyAsLong(before);
     long next = value.applyAsLong(after);

@@ -29,7 +29,7 @@ public final class Progression {
    * Lists the networks and generations to which the given network and generation may be upgraded,
    * for error messages.
    */
-  public static String allowed(NetworkId source, int generation) {
+  public static String describeAllowedTargets(NetworkId source, int generation) {
     if (isFinal(source)) {
       return "none, because mainnet cannot be upgraded";
     }

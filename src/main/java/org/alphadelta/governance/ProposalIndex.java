@@ -40,7 +40,7 @@ record ProposalIndex(
     return new ProposalIndex(open.minus(proposal), approved, lastClosed, closings);
   }
 
-  ProposalIndex closed(Proposal proposal, long height) {
+  ProposalIndex withClosure(Proposal proposal, long height) {
     long last = Math.max(height, lastClosed.getOrDefault(proposal.proposer(), height));
     return new ProposalIndex(
             open,

@@ -114,16 +114,16 @@ public final class ProposalRules {
       long earliest = window.earliest();
       long latest = window.latest();
       if (activation < earliest || activation > latest) {
-        return impossible(
+        return rejectHeight(
             "activation_height", activation, "a height from " + earliest + " to " + latest);
       }
       return Optional.empty();
     } catch (ArithmeticException tooLarge) {
-      return impossible("height", created, "heights that fit in 63 bits");
+      return rejectHeight("height", created, "heights that fit in 63 bits");
     }
   }
 
-  private static Optional<Rejection> impossible(String what, long found, String expected) {
+  private static Optional<Rejection> rejectHeight(String what, long found, String expected) {
     return Optional.of(GovernanceRejections.impossibleHeights(what, found, expected));
   }
 
@@ -144,10 +144,10 @@ public final class ProposalRules {
     Optional<BlockId> wanted = Optional.of(new BlockId(0, t.alphaExpectedHash()));
     return checkHeader(
             t, source, ChainKind.DELTA, t.deltaHeader(), t.deltaExpectedHash(), t.deltaParams())
-        .or(() -> same(ChainKind.DELTA, "anchor", t.deltaHeader().anchor(), wanted))
+        .or(() -> checkEqual(ChainKind.DELTA, "anchor", t.deltaHeader().anchor(), wanted))
         .or(
             () ->
-                same(
+                checkEqual(
                     ChainKind.DELTA,
                     "inherits_accounts",
                     t.deltaHeader().inherits(),
@@ -161,29 +161,32 @@ public final class ProposalRules {
       GenesisHeader header,
       Hash expected,
       Cid parameters) {
-    return same(kind, "chain", header.kind(), kind)
-        .or(() -> same(kind, "network", header.network(), terms.targetNetwork()))
-        .or(() -> same(kind, "generation", header.generation(), terms.targetGeneration()))
-        .or(() -> same(kind, "predecessor", header.predecessor(), Optional.of(source.genesis())))
-        .or(() -> same(kind, "parameters", header.parameters(), parameters.digest()))
-        .or(() -> same(kind, "committee", header.committee(), terms.successor().hash()))
+    return checkEqual(kind, "chain", header.kind(), kind)
+        .or(() -> checkEqual(kind, "network", header.network(), terms.targetNetwork()))
+        .or(() -> checkEqual(kind, "generation", header.generation(), terms.targetGeneration()))
         .or(
             () ->
-                same(
+                checkEqual(
+                    kind, "predecessor", header.predecessor(), Optional.of(source.genesis())))
+        .or(() -> checkEqual(kind, "parameters", header.parameters(), parameters.digest()))
+        .or(() -> checkEqual(kind, "committee", header.committee(), terms.successor().hash()))
+        .or(
+            () ->
+                checkEqual(
                     kind,
                     "delta_min_alpha_blocks",
                     header.deltaMinAlphaBlocks(),
                     terms.deltaMinAlphaBlocks()))
-        .or(() -> same(kind, "hash", header.hash(), expected));
+        .or(() -> checkEqual(kind, "hash", header.hash(), expected));
   }
 
-  private static Optional<Rejection> same(
+  private static Optional<Rejection> checkEqual(
       ChainKind kind, String field, Object found, Object wanted) {
     return Objects.equals(found, wanted)
         ? Optional.empty()
         : Optional.of(
             GovernanceRejections.headerDiffers(
-                kind, field, Rejection.text(found), Rejection.text(wanted)));
+                kind, field, Rejection.formatValue(found), Rejection.formatValue(wanted)));
   }
 
   /** Checks that this committee could approve the terms. */
@@ -191,7 +194,7 @@ public final class ProposalRules {
     if (terms.minGovernorValidators() < 1) {
       return Optional.of(GovernanceRejections.noGovernorRequired(terms.minGovernorValidators()));
     }
-    for (Approval.Rule rule : Approval.best(terms, committee).rules()) {
+    for (Approval.Rule rule : Approval.evaluateBestCase(terms, committee).rules()) {
       if (!rule.ok()) {
         return Optional.of(GovernanceRejections.canNeverPass(rule));
       }

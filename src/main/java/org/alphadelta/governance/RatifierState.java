@@ -35,7 +35,7 @@ public final class RatifierState {
   }
 
   /** Returns the approved upgrade of the chain with this Alpha genesis hash, if any. */
-  public Optional<RatifierEvent.ProposalApproved> approved(Hash chain) {
+  public Optional<RatifierEvent.ProposalApproved> findApproval(Hash chain) {
     return Optional.ofNullable(approvals.get(chain));
   }
 
@@ -51,7 +51,7 @@ public final class RatifierState {
    * @param blockAt returns the hash of the block at a height, if this node has it; called only for
    *     heights up to that of {@code state}
    */
-  public List<RatifierEvent> decide(
+  public List<RatifierEvent> newOutcomeEvents(
       Hash chain,
       GovernanceState state,
       GovernanceState handled,
@@ -64,11 +64,12 @@ public final class RatifierState {
                 blockAt.apply(c.height()).stream()
                     .map(
                         block ->
-                            decision(chain, state, committees, c.proposal(), c.height(), block)))
+                            outcomeEvent(
+                                chain, state, committees, c.proposal(), c.height(), block)))
         .toList();
   }
 
-  public RatifierState after(RatifierEvent event) {
+  public RatifierState withEvent(RatifierEvent event) {
     if (decisions.containsKey(event.proposal())) {
       return this;
     }
@@ -79,7 +80,7 @@ public final class RatifierState {
             : approvals);
   }
 
-  private static RatifierEvent decision(
+  private static RatifierEvent outcomeEvent(
       Hash chain,
       GovernanceState state,
       CommitteeHistory committees,

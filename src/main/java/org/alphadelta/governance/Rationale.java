@@ -37,11 +37,11 @@ public record Rationale(@Field(1) String title, @Field(2) String reason) impleme
    */
   public Rationale {
     checkArgument(!title.isEmpty(), "the title must not be empty");
-    check("title", title, MAX_TITLE_BYTES);
-    check("reason", reason, MAX_REASON_BYTES);
+    requireValidText("title", title, MAX_TITLE_BYTES);
+    requireValidText("reason", reason, MAX_REASON_BYTES);
   }
 
-  private static void check(String what, String text, int maxBytes) {
+  private static void requireValidText(String what, String text, int maxBytes) {
     checkArgument(
         !MISLEADING.matcher(text).find(),
         "the %s must be one line of visible characters, with single spaces between words",
@@ -53,15 +53,15 @@ public record Rationale(@Field(1) String title, @Field(2) String reason) impleme
 
   /** Returns the title in quotation marks, which it cannot close. */
   public String quotedTitle() {
-    return quoted(title);
+    return quote(title);
   }
 
   /** Returns both texts as a quotation. Show it after the facts, which it may contradict. */
   public String sentence() {
-    return "The proposer says " + quotedTitle() + (reason.isEmpty() ? "" : ": " + quoted(reason));
+    return "The proposer says " + quotedTitle() + (reason.isEmpty() ? "" : ": " + quote(reason));
   }
 
-  private static String quoted(String text) {
+  private static String quote(String text) {
     return "\"" + text.replace("\"", "'") + "\"";
   }
 }

@@ -19,7 +19,7 @@ public final class ScheduledActivation {
    * certain to be approved. Once present, the result never changes.
    */
   public static Optional<Long> of(GovernanceSnapshot chain) {
-    return of(chain.state(), chain.parameters(), chain.next(), chain.height());
+    return of(chain.state(), chain.parameters(), chain.nextCommittee(), chain.height());
   }
 
   /**
@@ -30,9 +30,9 @@ public final class ScheduledActivation {
   static Optional<Long> of(
       GovernanceState state, ChainParameters parameters, Committee committee, long height) {
     return state
-        .approved()
-        .or(() -> certain(state, committee, parameters.freeze(), height))
-        .map(ScheduledActivation::height);
+        .approvedProposal()
+        .or(() -> findCertainProposal(state, committee, parameters.freeze(), height))
+        .map(ScheduledActivation::activationHeight);
   }
 
   /**
@@ -40,15 +40,17 @@ public final class ScheduledActivation {
    * and its votes and readiness reports can no longer change. If several qualify, returns the one
    * that the chain will evaluate first.
    */
-  static Optional<Proposal> certain(
+  static Optional<Proposal> findCertainProposal(
       GovernanceState state, Committee committee, long freeze, long height) {
-    return state.open().stream()
-        .filter(proposal -> height >= height(proposal) - freeze)
+    return state.openProposals().stream()
+        .filter(proposal -> height >= activationHeight(proposal) - freeze)
         .filter(proposal -> Approval.evaluate(proposal, state, committee).approved())
-        .min(comparingLong(ScheduledActivation::height).thenComparing(Governance.FIRST_COME));
+        .min(
+            comparingLong(ScheduledActivation::activationHeight)
+                .thenComparing(Governance.FIRST_COME));
   }
 
-  private static long height(Proposal proposal) {
+  private static long activationHeight(Proposal proposal) {
     return proposal.terms().activationHeight();
   }
 }

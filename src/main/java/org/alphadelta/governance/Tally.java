@@ -44,9 +44,9 @@ public record Tally(
     Tolerance oldChain) {
   public Tally {
     rules = List.copyOf(rules);
-    committed = frozen(committed);
-    divergent = frozen(divergent);
-    stayersSeen = frozen(stayersSeen);
+    committed = immutableCopy(committed);
+    divergent = immutableCopy(divergent);
+    stayersSeen = immutableCopy(stayersSeen);
   }
 
   /**
@@ -54,7 +54,7 @@ public record Tally(
    * validators.
    */
   public record Electorate(int total, BallotCount votes) {
-    public int silent() {
+    public int countNotVoted() {
       return total - votes.total();
     }
   }
@@ -100,7 +100,7 @@ public record Tally(
         canStillPass(proposal, state, committee, freeze, height),
         now.rules(),
         now.committed(),
-        Approval.divergent(proposal, state),
+        Approval.divergentVoters(proposal, state),
         stayers,
         seen,
         Tolerance.of(proposal.terms().successor(), now.committed().size()),
@@ -117,7 +117,8 @@ public record Tally(
     if (proposal.status() != ProposalStatus.OPEN) {
       return proposal.status() == ProposalStatus.APPROVED;
     }
-    Optional<Proposal> certain = ScheduledActivation.certain(state, committee, freeze, height);
+    Optional<Proposal> certain =
+        ScheduledActivation.findCertainProposal(state, committee, freeze, height);
     if (certain.isPresent()) {
       return certain.get().id().equals(proposal.id());
     }
@@ -141,7 +142,7 @@ public record Tally(
     return Approval.of(terms, committee, yes, committed).approved();
   }
 
-  private static SortedSet<PublicKey> frozen(SortedSet<PublicKey> keys) {
+  private static SortedSet<PublicKey> immutableCopy(SortedSet<PublicKey> keys) {
     return Collections.unmodifiableSortedSet(new TreeSet<>(keys));
   }
 }

@@ -45,7 +45,7 @@ public sealed interface ValidatorChange extends Canonical {
               .with(5, Rotate.class)
               .with(6, Leave.class)
               .with(7, SetParameters.class)
-              .complete());
+              .build());
 
   @Encoded(name = "add validator")
   record Add(
@@ -122,7 +122,7 @@ public sealed interface ValidatorChange extends Canonical {
           "add "
               + name.apply(add.application().key())
               + " as "
-              + noun(add.role())
+              + describeRole(add.role())
               + newName().map(one -> " named " + one).orElse("");
       case Remove remove -> "remove " + name.apply(remove.validator());
       case Replace replace ->
@@ -130,7 +130,7 @@ public sealed interface ValidatorChange extends Canonical {
               + name.apply(replace.validator())
               + " with "
               + name.apply(replace.application().key());
-      case SetRole set -> "make " + name.apply(set.validator()) + " " + noun(set.role());
+      case SetRole set -> "make " + name.apply(set.validator()) + " " + describeRole(set.role());
       case Rotate rotate ->
           "rotate the key of "
               + name.apply(rotate.validator())
@@ -143,12 +143,12 @@ public sealed interface ValidatorChange extends Canonical {
                   one ->
                       lenientFormat(
                           "%s from %s to %s",
-                          one.key(), one.text(set.before()), one.text(set.after())))
+                          one.key(), one.format(set.before()), one.format(set.after())))
               .collect(Collectors.joining("; ", "change ", ""));
     };
   }
 
-  private static String noun(Role role) {
+  private static String describeRole(Role role) {
     return role == Role.GOVERNOR ? "a governor" : "a public validator";
   }
 
@@ -191,7 +191,7 @@ public sealed interface ValidatorChange extends Canonical {
   }
 
   /** Returns the application of the key that this change brings into the committee, if any. */
-  default Optional<Application> incoming() {
+  default Optional<Application> incomingApplication() {
     return switch (this) {
       case Add add -> Optional.of(add.application());
       case Replace replace -> Optional.of(replace.application());
@@ -204,7 +204,7 @@ public sealed interface ValidatorChange extends Canonical {
   }
 
   /** Returns the same change with the key of its {@link #member} mapped by {@code lookUp}. */
-  default ValidatorChange naming(UnaryOperator<PublicKey> lookUp) {
+  default ValidatorChange mapMemberKey(UnaryOperator<PublicKey> lookUp) {
     return switch (this) {
       case Remove remove -> new Remove(lookUp.apply(remove.validator()), rationale());
       case Replace replace ->
@@ -223,7 +223,7 @@ public sealed interface ValidatorChange extends Canonical {
     Optional<Member> before = member().flatMap(committee::member);
     before.ifPresent(members::remove);
     switch (this) {
-      case Add add -> members.add(add.application().member(add.role()));
+      case Add add -> members.add(add.application().toMember(add.role()));
       case SetRole role -> members.add(before.orElseThrow().with(role.role()));
       case Replace replace -> members.add(before.orElseThrow().with(replace.application().key()));
       case Rotate rotate -> members.add(before.orElseThrow().with(rotate.application().key()));

@@ -62,7 +62,7 @@ public final class ValidatorChanges {
 
     Index with(ChangeProposal proposal) {
       return switch (proposal.status()) {
-        case EFFECTIVE -> tookEffect(proposal);
+        case EFFECTIVE -> withEffectiveChange(proposal);
         case REJECTED, WITHDRAWN -> {
           long last =
               Math.max(proposal.closedAtHeight(), refused.getOrDefault(proposal.proposer(), 0L));
@@ -72,11 +72,14 @@ public final class ValidatorChanges {
       };
     }
 
-    private Index tookEffect(ChangeProposal proposal) {
+    private Index withEffectiveChange(ChangeProposal proposal) {
       ValidatorChange change = proposal.change();
       return new Index(
           effective.plus(proposal.effectiveHeight().orElseThrow(), proposal),
-          change.incoming().map(next -> entered.plus(next.key(), proposal)).orElse(entered),
+          change
+              .incomingApplication()
+              .map(next -> entered.plus(next.key(), proposal))
+              .orElse(entered),
           change
               .member()
               .filter(key -> !(change instanceof ValidatorChange.SetRole))
@@ -118,7 +121,7 @@ public final class ValidatorChanges {
   }
 
   /** Returns the open changes, oldest first. A member has at most one proposal and one request. */
-  public List<ChangeProposal> open() {
+  public List<ChangeProposal> openChanges() {
     return pending.values().stream()
         .filter(proposal -> proposal.status() == ChangeStatus.OPEN)
         .sorted(FIRST_COME)
@@ -171,7 +174,8 @@ public final class ValidatorChanges {
     CommitteeHistory history = CommitteeHistory.of(founders);
     for (Map.Entry<Long, ChangeProposal> entry : effective().entrySet()) {
       history =
-          history.after(entry.getKey() - 1, entry.getValue().change().applyTo(history.current()));
+          history.withChange(
+              entry.getKey() - 1, entry.getValue().change().applyTo(history.current()));
     }
     return history;
   }
@@ -204,12 +208,12 @@ public final class ValidatorChanges {
   }
 
   /** Returns the change with which a key joined the committee, or empty for any other key. */
-  public Optional<ChangeProposal> entered(PublicKey key) {
+  public Optional<ChangeProposal> findEntryChange(PublicKey key) {
     return Optional.ofNullable(index.entered().get(key));
   }
 
   /** Returns the change with which a key left the committee, or empty for any other key. */
-  public Optional<ChangeProposal> ended(PublicKey key) {
+  public Optional<ChangeProposal> findExitChange(PublicKey key) {
     return Optional.ofNullable(index.ended().get(key));
   }
 
@@ -218,9 +222,12 @@ public final class ValidatorChanges {
    * upgrade, only the first is known, from {@code committee}. Other keys map to themselves.
    */
   public PublicKey newestKey(PublicKey key, Committee committee) {
-    return last(
+    return lastInSeries(
         committee.key(new ValidatorId(key)).orElse(key),
-        one -> ended(one).flatMap(end -> end.change().incoming()).map(Application::key));
+        one ->
+            findExitChange(one)
+                .flatMap(end -> end.change().incomingApplication())
+                .map(Application::key));
   }
 
   /** Returns a key and the earlier keys of its validator, newest first. */
@@ -231,11 +238,12 @@ public final class ValidatorChanges {
   }
 
   Optional<PublicKey> predecessor(PublicKey key) {
-    return entered(key).flatMap(entry -> entry.change().member());
+    return findEntryChange(key).flatMap(entry -> entry.change().member());
   }
 
   /** Follows a series of keys to its end. It has no cycle, because a key joins only once. */
-  private static PublicKey last(PublicKey first, Function<PublicKey, Optional<PublicKey>> next) {
+  private static PublicKey lastInSeries(
+      PublicKey first, Function<PublicKey, Optional<PublicKey>> next) {
     PublicKey key = first;
     for (Optional<PublicKey> step = next.apply(key); step.isPresent(); step = next.apply(key)) {
       key = step.get();
@@ -244,7 +252,7 @@ public final class ValidatorChanges {
   }
 
   /** Returns the last height at which a proposal of this validator was rejected or withdrawn. */
-  Optional<Long> lastRefusedOf(PublicKey proposer) {
+  Optional<Long> lastRefusalHeightOf(PublicKey proposer) {
     return keysUpTo(proposer)
         .flatMap(key -> Stream.ofNullable(index.refused().get(key)))
         .findFirst();

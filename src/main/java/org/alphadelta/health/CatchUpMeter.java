@@ -24,7 +24,7 @@ public final class CatchUpMeter {
    * @param millis a monotonic time
    * @param lag the number of blocks by which the node is behind its peers
    */
-  public HealthSnapshot.CatchUp take(long millis, long height, long lag) {
+  public HealthSnapshot.CatchUp recordSample(long millis, long height, long lag) {
     // A distance that has just become known starts a new measurement.
     samples.removeIf(old -> millis - old.millis() > WINDOW_MILLIS || (old.lag() == 0 && lag > 0));
     if (samples.isEmpty() || millis - samples.getLast().millis() >= SAMPLE_MILLIS) {

@@ -35,31 +35,31 @@ final class ChainRules {
             .flatMap(
                 c ->
                     Stream.of(
-                        stalled(facts, c),
-                        behind(facts, c),
-                        barred(facts, c).or(() -> notSigning(facts, c)),
-                        mempoolStuck(facts, c),
-                        snapshotFailed(facts, c)))
+                        detectStall(facts, c),
+                        detectLag(facts, c),
+                        detectBarred(facts, c).or(() -> detectNotSigning(facts, c)),
+                        detectStuckMempool(facts, c),
+                        detectSnapshotFailure(facts, c)))
             .flatMap(Optional::stream),
-        Stream.concat(marginLost(facts).stream(), evidence(facts).stream()));
+        Stream.concat(detectMarginLost(facts).stream(), detectEvidence(facts).stream()));
   }
 
   /**
    * Both chains have the same validators, so they share one condition. Old blocks say nothing about
    * the present.
    */
-  private static Optional<Condition> marginLost(HealthSnapshot facts) {
+  private static Optional<Condition> detectMarginLost(HealthSnapshot facts) {
     return facts.chains().stream()
-        .filter(chain -> !chain.liveness().stalled() && behind(facts, chain).isEmpty())
-        .flatMap(chain -> marginLost(facts, chain).stream())
+        .filter(chain -> !chain.liveness().stalled() && detectLag(facts, chain).isEmpty())
+        .flatMap(chain -> detectMarginLost(facts, chain).stream())
         .findFirst();
   }
 
-  private static Optional<Condition> marginLost(HealthSnapshot facts, Chain chain) {
+  private static Optional<Condition> detectMarginLost(HealthSnapshot facts, Chain chain) {
     List<PublicKey> absent = chain.liveness().notSigning();
     int size = chain.committee().size();
     int signing = size - absent.size();
-    if (chain.committee().tolerates() == 0 || Quorum.margin(signing, size) > 0) {
+    if (chain.committee().toleratedFaults() == 0 || Quorum.margin(signing, size) > 0) {
       return Optional.empty();
     }
     String sentence =
@@ -69,16 +69,16 @@ final class ChainRules {
             signing,
             size,
             Quorum.agreementNeeded(size),
-            ConditionRules.addresses(facts, absent) + slowLinks(facts, chain));
+            ConditionRules.formatAddresses(facts, absent) + describeSlowLinks(facts, chain));
     return Optional.of(
         Condition.of(ConditionCode.MARGIN_LOST, Condition.NODE, facts.nowMillis(), sentence)
             .with("signing", signing)
             .with("needed", Quorum.agreementNeeded(size))
             .with("committee", size)
-            .naming(absent));
+            .withValidators(absent));
   }
 
-  private static Optional<Condition> snapshotFailed(HealthSnapshot facts, Chain chain) {
+  private static Optional<Condition> detectSnapshotFailure(HealthSnapshot facts, Chain chain) {
     return chain
         .snapshotFailure()
         .map(
@@ -90,13 +90,13 @@ final class ChainRules {
                     "the last snapshot was not written: " + why));
   }
 
-  private static Optional<Condition> stalled(HealthSnapshot facts, Chain chain) {
+  private static Optional<Condition> detectStall(HealthSnapshot facts, Chain chain) {
     Liveness now = chain.liveness();
     if (!now.stalled()) {
       return Optional.empty();
     }
     if (chain.gap().isConfirmed()) {
-      return Optional.of(pruned(facts, chain));
+      return Optional.of(blocksPrunedCondition(facts, chain));
     }
     if (waitsForPrunedChain(facts, chain)) {
       return Optional.empty();
@@ -109,33 +109,34 @@ final class ChainRules {
             "%s is stalled at height %s: no block for %s; %s",
             chain.name(),
             chain.height(),
-            Durations.text(now.idleMillis()),
+            Durations.format(now.idleMillis()),
             own.orElseGet(
                 () ->
-                    cause(facts, chain)
-                        + slowLinks(facts, chain)
-                        + (chain.gap().pruned() > 0 ? "; " + gap(chain) : "")));
+                    describeStallCause(facts, chain)
+                        + describeSlowLinks(facts, chain)
+                        + (chain.gap().pruned() > 0 ? "; " + describePrunedPeers(chain) : "")));
     return Optional.of(
         Condition.of(CHAIN_STALLED, chain.name(), facts.nowMillis() - now.idleMillis(), sentence)
             .with("height", chain.height())
             .with("idle_seconds", now.idleMillis() / 1000)
-            .with("online", now.online())
+            .with("online", now.countOnline())
             .with("not_voting", now.notVoting().size())
             .with("needed", Quorum.agreementNeeded(now.committee()))
             .with("committee", now.committee())
-            .naming(own.isPresent() ? List.of() : absent(now)));
+            .withValidators(own.isPresent() ? List.of() : absentValidators(now)));
   }
 
-  private static Condition pruned(HealthSnapshot facts, Chain chain) {
+  private static Condition blocksPrunedCondition(HealthSnapshot facts, Chain chain) {
     String sentence =
         lenientFormat(
-            "this node is stuck at height %s of %s: %s", chain.height(), chain.name(), gap(chain));
+            "this node is stuck at height %s of %s: %s",
+            chain.height(), chain.name(), describePrunedPeers(chain));
     return Condition.of(ConditionCode.BLOCKS_PRUNED, chain.name(), facts.nowMillis(), sentence)
         .with("height", chain.height())
         .with("pruned_peers", chain.gap().pruned());
   }
 
-  private static String gap(Chain chain) {
+  private static String describePrunedPeers(Chain chain) {
     return lenientFormat(
         "%s of %s peers say that they are ahead but no longer have block %s",
         chain.gap().pruned(), chain.gap().peers(), chain.height() + 1);
@@ -147,9 +148,10 @@ final class ChainRules {
         && facts.chains().stream().anyMatch(other -> other.gap().isConfirmed());
   }
 
-  private static String cause(HealthSnapshot facts, Chain chain) {
+  private static String describeStallCause(HealthSnapshot facts, Chain chain) {
     Liveness now = chain.liveness();
-    if (now.online() == 0 && now.missing().stream().allMatch(m -> m.silentMillis().isEmpty())) {
+    if (now.countOnline() == 0
+        && now.missing().stream().allMatch(m -> m.silentMillis().isEmpty())) {
       return "this node has not heard from any validator directly, so it may be cut off";
     }
     if (lacksAllOthers(facts, chain) && now.notVoting().isEmpty()) {
@@ -159,25 +161,27 @@ final class ChainRules {
         new StringBuilder(
             lenientFormat(
                 "%s of %s validators online, %s needed",
-                now.online(), now.committee(), Quorum.agreementNeeded(now.committee())));
+                now.countOnline(), now.committee(), Quorum.agreementNeeded(now.committee())));
     if (!now.missing().isEmpty()) {
       text.append("; missing: ")
-          .append(ConditionRules.few(now.missing(), ", ", one -> lastSeen(facts, one)));
+          .append(
+              ConditionRules.joinTruncated(
+                  now.missing(), ", ", one -> describeLastSeen(facts, one)));
     }
     if (!now.notVoting().isEmpty()) {
       text.append("; online, but no vote has arrived from: ")
-          .append(ConditionRules.addresses(facts, now.notVoting()));
-    } else if (chain.round() > 0 && Quorum.agreement(now.online(), now.committee())) {
+          .append(ConditionRules.formatAddresses(facts, now.notVoting()));
+    } else if (chain.round() > 0 && Quorum.isConsensusQuorum(now.countOnline(), now.committee())) {
       text.append("; they have not agreed on a block in ").append(chain.round() + 1);
       text.append(" rounds");
     }
-    if (!blamed(facts, chain).equals(absent(now))) {
+    if (!blamableValidators(facts, chain).equals(absentValidators(now))) {
       text.append("; this node's own links may be the reason");
     }
     return text.toString();
   }
 
-  static List<PublicKey> absent(Liveness now) {
+  static List<PublicKey> absentValidators(Liveness now) {
     return Stream.concat(
             now.missing().stream().map(Liveness.Missing::validator), now.notVoting().stream())
         .toList();
@@ -189,19 +193,19 @@ final class ChainRules {
         chain.committee().keys().stream()
             .filter(key -> !facts.self().equals(Optional.of(key)))
             .toList();
-    return others.size() > 1 && absent(chain.liveness()).containsAll(others);
+    return others.size() > 1 && absentValidators(chain.liveness()).containsAll(others);
   }
 
   /**
    * A node that does not vote may never have had a connection to a working validator. A former
    * holder of the seat has also lost its tunnels.
    */
-  private static List<PublicKey> blamed(HealthSnapshot facts, Chain chain) {
+  private static List<PublicKey> blamableValidators(HealthSnapshot facts, Chain chain) {
     if (lacksAllOthers(facts, chain) || (facts.seat().isPresent() && chain.signing().isEmpty())) {
       return List.of();
     }
     Liveness now = chain.liveness();
-    return absent(now).stream()
+    return absentValidators(now).stream()
         .filter(
             key ->
                 chain.signing().isPresent()
@@ -213,16 +217,16 @@ final class ChainRules {
    * Removes the validators from a stall that this node cannot blame. {@link InhibitionRules} needs
    * them all, and comes first.
    */
-  static Condition withoutGuesses(HealthSnapshot facts, Condition found) {
+  static Condition withOnlyBlamable(HealthSnapshot facts, Condition found) {
     return facts.chains().stream()
         .filter(any -> found.code() == CHAIN_STALLED && !found.validators().isEmpty())
         .filter(chain -> chain.name().equals(found.subject()))
         .findFirst()
-        .map(chain -> found.naming(blamed(facts, chain)))
+        .map(chain -> found.withValidators(blamableValidators(facts, chain)))
         .orElse(found);
   }
 
-  private static String slowLinks(HealthSnapshot facts, Chain chain) {
+  private static String describeSlowLinks(HealthSnapshot facts, Chain chain) {
     List<PublicKey> slow =
         chain.committee().keys().stream()
             .filter(
@@ -231,24 +235,25 @@ final class ChainRules {
     return slow.isEmpty()
         ? ""
         : "; the network may be at fault, because this node has only slow links to "
-            + ConditionRules.addresses(facts, slow);
+            + ConditionRules.formatAddresses(facts, slow);
   }
 
-  private static String lastSeen(HealthSnapshot facts, Liveness.Missing one) {
+  private static String describeLastSeen(HealthSnapshot facts, Liveness.Missing one) {
     return new Address(facts.network(), one.validator())
         + one.silentMillis()
-            .map(silent -> " (last seen " + Durations.text(silent) + " ago)")
+            .map(silent -> " (last seen " + Durations.format(silent) + " ago)")
             .orElse(" (not seen since this node started)");
   }
 
-  private static Optional<Condition> behind(HealthSnapshot facts, Chain chain) {
+  private static Optional<Condition> detectLag(HealthSnapshot facts, Chain chain) {
     if (chain.liveness().stalled() && !chain.freshness().isUnproven()) {
       return Optional.empty();
     }
     Freshness freshness = chain.freshness();
     Optional<Long> ageSeconds =
         BlockAge.of(freshness.ageMillis() - chain.clockAheadMillis()).map(age -> age / 1000);
-    String progress = distance(chain.catchUp(), ageSeconds) + pace(chain.catchUp());
+    String progress =
+        describeLag(chain.catchUp(), ageSeconds) + describeCatchUpRate(chain.catchUp());
     String sentence;
     if (freshness.isUnproven()) {
       sentence = freshness.sentence() + (chain.height() > 0 ? "; " + progress : "");
@@ -273,28 +278,28 @@ final class ChainRules {
             .with("seconds_left", now.secondsLeft()));
   }
 
-  private static String distance(HealthSnapshot.CatchUp now, Optional<Long> ageSeconds) {
+  private static String describeLag(HealthSnapshot.CatchUp now, Optional<Long> ageSeconds) {
     String age =
         "newest block is "
             + ageSeconds
-                .map(seconds -> Durations.text(1000 * seconds) + " old")
+                .map(seconds -> Durations.format(1000 * seconds) + " old")
                 .orElse("from the future");
     return now.blocks() > 0
         ? "this node is " + now.blocks() + " blocks behind its peers, and its " + age
         : "this node's " + age;
   }
 
-  private static String pace(HealthSnapshot.CatchUp now) {
+  private static String describeCatchUpRate(HealthSnapshot.CatchUp now) {
     String outlook =
         now.secondsLeft()
-            .map(left -> ", and should catch up in about " + Durations.text(1000 * left))
+            .map(left -> ", and should catch up in about " + Durations.format(1000 * left))
             .orElse(now.blocks() > 0 ? ", and does not gain on them" : "");
     return now.blocksPerMinute()
         .map(pace -> "; it executes " + pace + " blocks a minute" + outlook)
         .orElse("");
   }
 
-  private static Optional<Condition> barred(HealthSnapshot facts, Chain chain) {
+  private static Optional<Condition> detectBarred(HealthSnapshot facts, Chain chain) {
     return chain
         .signing()
         .flatMap(HealthSnapshot.Signing::bar)
@@ -306,11 +311,11 @@ final class ChainRules {
                         facts.nowMillis(),
                         lenientFormat(
                             "this validator never signs on %s again, because %s; %s",
-                            chain.name(), bar.reason(), wayOut(bar)))
+                            chain.name(), bar.reason(), describeRemedy(bar)))
                     .with("height", chain.height()));
   }
 
-  private static String wayOut(Bar bar) {
+  private static String describeRemedy(Bar bar) {
     return switch (bar) {
       case RECOVERED_LATER ->
           "if the node does not move to them, run 'adn upgrade follow --node URL' with one of their nodes, and add --skip-closing for mainnet";
@@ -318,7 +323,7 @@ final class ChainRules {
     };
   }
 
-  private static Optional<Condition> notSigning(HealthSnapshot facts, Chain chain) {
+  private static Optional<Condition> detectNotSigning(HealthSnapshot facts, Chain chain) {
     return chain
         .signing()
         .flatMap(
@@ -332,7 +337,7 @@ final class ChainRules {
   private static Optional<String> whyNotSigning(
       HealthSnapshot facts, Chain chain, HealthSnapshot.Signing own) {
     // A node that is catching up passes heights of keys that have left since.
-    if (own.missingKey().isPresent() && behind(facts, chain).isEmpty()) {
+    if (own.missingKey().isPresent() && detectLag(facts, chain).isEmpty()) {
       return Optional.of(
           lenientFormat(
               "%s needs this validator's key %s, whose file is missing; restore it into keys/ and restart the node",
@@ -368,24 +373,25 @@ final class ChainRules {
   private static String whyNoVote(HealthSnapshot facts, Chain chain) {
     long connected =
         chain.committee().keys().stream().filter(facts.peers().validators()::contains).count();
-    return Quorum.agreement((int) connected + 1, chain.committee().size())
+    return Quorum.isConsensusQuorum((int) connected + 1, chain.committee().size())
         ? "it is connected to enough validators"
         : "it is connected to too few validators, and only downloads the final blocks";
   }
 
   /** Missing or old blocks say nothing about the transactions that the proposers have. */
-  private static Optional<Condition> mempoolStuck(HealthSnapshot facts, Chain chain) {
+  private static Optional<Condition> detectStuckMempool(HealthSnapshot facts, Chain chain) {
     return chain
         .passedOver()
-        .filter(pool -> !chain.liveness().stalled() && behind(facts, chain).isEmpty())
-        .map(pool -> mempoolStuck(facts, chain.name(), pool));
+        .filter(pool -> !chain.liveness().stalled() && detectLag(facts, chain).isEmpty())
+        .map(pool -> stuckMempoolCondition(facts, chain.name(), pool));
   }
 
-  private static Condition mempoolStuck(HealthSnapshot facts, String chain, FullPool pool) {
+  private static Condition stuckMempoolCondition(
+      HealthSnapshot facts, String chain, FullPool pool) {
     List<PublicKey> named = pool.largest().validator().stream().toList();
     String holder =
         switch (pool.largest().kind()) {
-          case VALIDATOR -> ConditionRules.addresses(facts, named);
+          case VALIDATOR -> ConditionRules.formatAddresses(facts, named);
           case CONFIGURED -> "a configured peer";
           case UNTRUSTED -> "untrusted peers";
           case CLIENTS -> "this node's clients";
@@ -402,10 +408,10 @@ final class ChainRules {
         .with("pending", pool.pending())
         .with("largest_share", pool.ofLargest())
         .with("client_room", pool.clientRoom())
-        .naming(named);
+        .withValidators(named);
   }
 
-  private static Optional<Condition> evidence(HealthSnapshot facts) {
+  private static Optional<Condition> detectEvidence(HealthSnapshot facts) {
     List<PublicKey> offenders = facts.offenders();
     if (offenders.isEmpty()) {
       return Optional.empty();
@@ -413,11 +419,11 @@ final class ChainRules {
     boolean own = facts.self().filter(offenders::contains).isPresent();
     String sentence =
         "found conflicting signatures of "
-            + ConditionRules.addresses(facts, offenders)
+            + ConditionRules.formatAddresses(facts, offenders)
             + (own ? "; this validator's key is among them" : "");
     return Optional.of(
         Condition.of(EVIDENCE_FOUND, Condition.NODE, facts.nowMillis(), sentence)
             .with("offenders", offenders.size())
-            .naming(offenders));
+            .withValidators(offenders));
   }
 }

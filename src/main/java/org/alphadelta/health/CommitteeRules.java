@@ -35,15 +35,15 @@ final class CommitteeRules {
   }
 
   static Stream<Condition> evaluate(HealthSnapshot facts) {
-    return facts.changes().stream().flatMap(now -> new CommitteeRules(facts, now).all());
+    return facts.changes().stream().flatMap(now -> new CommitteeRules(facts, now).detectAll());
   }
 
-  private Stream<Condition> all() {
+  private Stream<Condition> detectAll() {
     List<Condition> found = new ArrayList<>();
-    changes.open().forEach(open -> found.add(pending(open)));
-    changes.scheduled().ifPresent(scheduled -> found.addAll(scheduled(scheduled)));
-    Stream.concat(changes.open().stream(), changes.scheduled().stream())
-        .flatMap(proposal -> unknownRules(proposal).stream())
+    changes.openChanges().forEach(open -> found.add(pendingChangeCondition(open)));
+    changes.scheduled().ifPresent(scheduled -> found.addAll(scheduledChangeConditions(scheduled)));
+    Stream.concat(changes.openChanges().stream(), changes.scheduled().stream())
+        .flatMap(proposal -> detectUnknownRules(proposal).stream())
         .forEach(
             unknown -> {
               found.removeIf(
@@ -54,19 +54,19 @@ final class CommitteeRules {
             });
     if (!isMember()) {
       now.held().stream()
-          .flatMap(key -> changes.ended(key).stream())
+          .flatMap(key -> changes.findExitChange(key).stream())
           .max(Comparator.comparingLong(ChangeProposal::closedAtHeight))
           .filter(end -> !isRotationToHeldKey(end.change()))
-          .map(this::ended)
+          .map(this::membershipEndedCondition)
           .ifPresent(found::add);
     }
     return found.stream();
   }
 
   /** Only a member receives the messages that show which validators are running. */
-  private List<Condition> scheduled(ChangeProposal scheduled) {
-    Condition usual = pending(scheduled);
-    return withoutQuorum(scheduled)
+  private List<Condition> scheduledChangeConditions(ChangeProposal scheduled) {
+    Condition usual = pendingChangeCondition(scheduled);
+    return detectMissingQuorum(scheduled)
         .filter(alarm -> isMember())
         .map(
             alarm ->
@@ -76,48 +76,50 @@ final class CommitteeRules {
         .orElse(List.of(usual));
   }
 
-  private Condition pending(ChangeProposal proposal) {
+  private Condition pendingChangeCondition(ChangeProposal proposal) {
     ValidatorChange change = proposal.change();
     boolean own = change.member().filter(now.held()::contains).isPresent();
     if (own && change instanceof ValidatorChange.Rotate) {
       return isRotationToHeldKey(change)
-          ? about(ConditionCode.CHANGE_PENDING, proposal, progress(proposal))
-          : about(
+          ? changeCondition(ConditionCode.CHANGE_PENDING, proposal, describeProgress(proposal))
+          : changeCondition(
               ConditionCode.KEY_STOLEN,
               proposal,
-              progress(proposal) + ", and this node does not hold the new key");
+              describeProgress(proposal) + ", and this node does not hold the new key");
     }
     if (own) {
-      return about(ConditionCode.CHANGE_CONCERNS_VALIDATOR, proposal, progress(proposal));
+      return changeCondition(
+          ConditionCode.CHANGE_CONCERNS_VALIDATOR, proposal, describeProgress(proposal));
     }
     return now.held().stream().anyMatch(key -> proposal.awaitsVoteOf(key, now.committee()))
-        ? about(
+        ? changeCondition(
             ConditionCode.CHANGE_VOTE_NEEDED,
             proposal,
-            progress(proposal) + ", and this governor has not voted")
-        : about(ConditionCode.CHANGE_PENDING, proposal, progress(proposal));
+            describeProgress(proposal) + ", and this governor has not voted")
+        : changeCondition(ConditionCode.CHANGE_PENDING, proposal, describeProgress(proposal));
   }
 
-  private Optional<Condition> unknownRules(ChangeProposal proposal) {
+  private Optional<Condition> detectUnknownRules(ChangeProposal proposal) {
     String text =
         "needs a newer build, because this one has the rules only up to version "
             + RulesVersion.newest();
     return proposal
         .change()
         .newVersion()
-        .flatMap(RulesVersion::check)
-        .map(unknown -> about(ConditionCode.RULES_UNKNOWN, proposal, text));
+        .flatMap(RulesVersion::checkSupported)
+        .map(unknown -> changeCondition(ConditionCode.RULES_UNKNOWN, proposal, text));
   }
 
-  private Condition ended(ChangeProposal end) {
+  private Condition membershipEndedCondition(ChangeProposal end) {
     String when = "took effect at height " + end.effectiveHeight().orElseThrow();
     return end.change() instanceof ValidatorChange.Rotate
-        ? about(ConditionCode.KEY_STOLEN, end, when + ", and this node does not hold the new key")
-        : about(
+        ? changeCondition(
+            ConditionCode.KEY_STOLEN, end, when + ", and this node does not hold the new key")
+        : changeCondition(
             ConditionCode.VALIDATOR_REMOVED, end, when + ", so this node no longer signs on Alpha");
   }
 
-  private Optional<Condition> withoutQuorum(ChangeProposal scheduled) {
+  private Optional<Condition> detectMissingQuorum(ChangeProposal scheduled) {
     Set<PublicKey> seen = new TreeSet<>(facts.peers().validators());
     seen.addAll(now.committee().keys());
     now.missing().forEach(seen::remove);
@@ -130,12 +132,15 @@ final class CommitteeRules {
     String why =
         lenientFormat(
             "leaves a committee that needs %s validators, but this node sees only %s; not seen: %s",
-            outlook.needed(), outlook.seen(), ConditionRules.addresses(facts, outlook.unseen()));
+            outlook.quorumSize(),
+            outlook.countSeen(),
+            ConditionRules.formatAddresses(facts, outlook.unseen()));
     return Optional.of(
-        about(ConditionCode.NEW_QUORUM_MISSING, scheduled, why).naming(outlook.unseen()));
+        changeCondition(ConditionCode.NEW_QUORUM_MISSING, scheduled, why)
+            .withValidators(outlook.unseen()));
   }
 
-  private String progress(ChangeProposal proposal) {
+  private String describeProgress(ChangeProposal proposal) {
     if (proposal.status() == ChangeStatus.SCHEDULED) {
       return "takes effect at height " + proposal.effectiveHeight().orElseThrow();
     }
@@ -156,7 +161,7 @@ final class CommitteeRules {
         proposal.votingEndsHeight());
   }
 
-  private Condition about(ConditionCode code, ChangeProposal proposal, String text) {
+  private Condition changeCondition(ConditionCode code, ChangeProposal proposal, String text) {
     String summary = proposal.change().summary(key -> new Address(facts.network(), key).toString());
     return Condition.of(
             code,

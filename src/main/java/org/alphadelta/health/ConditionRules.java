@@ -47,12 +47,12 @@ public final class ConditionRules {
             .flatMap(Function.identity())
             .sorted(ORDER)
             .toList();
-    return InhibitionRules.fold(
+    return InhibitionRules.inhibitEffects(
             facts,
             found,
             one -> one.code().startsAfter().isZero() || active.test(one.code(), one.subject()))
         .stream()
-        .map(one -> ChainRules.withoutGuesses(facts, one))
+        .map(one -> ChainRules.withOnlyBlamable(facts, one))
         .toList();
   }
 
@@ -67,16 +67,22 @@ public final class ConditionRules {
     }
 
     if (facts.machine().whyMessagesAreUnread().isEmpty()) {
-      facts.peers().silence().map(silence -> describeSilence(facts, silence)).ifPresent(found::add);
+      facts
+          .peers()
+          .silence()
+          .map(silence -> silenceCondition(facts, silence))
+          .ifPresent(found::add);
     }
     return found;
   }
 
-  private static Condition describeSilence(HealthSnapshot facts, MemberHeights.Silence silence) {
+  private static Condition silenceCondition(HealthSnapshot facts, MemberHeights.Silence silence) {
     String sentence =
         lenientFormat(
             "nothing arrives from %s of the %s other validators: %s",
-            silence.validators().size(), silence.others(), addresses(facts, silence.validators()));
+            silence.validators().size(),
+            silence.others(),
+            formatAddresses(facts, silence.validators()));
     return Condition.of(
         ConditionCode.QUORUM_UNHEARD,
         Condition.NODE,
@@ -84,12 +90,12 @@ public final class ConditionRules {
         sentence);
   }
 
-  static String addresses(HealthSnapshot facts, Collection<PublicKey> validators) {
-    return few(validators, ", ", key -> new Address(facts.network(), key).toString());
+  static String formatAddresses(HealthSnapshot facts, Collection<PublicKey> validators) {
+    return joinTruncated(validators, ", ", key -> new Address(facts.network(), key).toString());
   }
 
   /** Lists the first items, and counts the rest. */
-  static <T> String few(Collection<T> items, String separator, Function<T, String> text) {
+  static <T> String joinTruncated(Collection<T> items, String separator, Function<T, String> text) {
     String first = items.stream().limit(MAX_NAMED).map(text).collect(joining(separator));
     return items.size() > MAX_NAMED
         ? first + " and " + (items.size() - MAX_NAMED) + " more"

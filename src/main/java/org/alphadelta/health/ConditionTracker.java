@@ -100,7 +100,7 @@ public final class ConditionTracker {
       Episode episode =
           episodes.computeIfAbsent(
               key, first -> new Episode(now, nowMillis, facts.nowMillis() - now.sinceMillis()));
-      episode.condition = now.since(episode.condition.sinceMillis());
+      episode.condition = now.withSinceMillis(episode.condition.sinceMillis());
       episode.end = Optional.empty();
       episode.active |= nowMillis - episode.seenMillis >= now.code().startsAfter().toMillis();
       episode.due |= nowMillis - episode.seenMillis >= now.code().journaledAfter().toMillis();
@@ -110,7 +110,7 @@ public final class ConditionTracker {
       Map.Entry<Key, Episode> next = all.next();
       Episode episode = next.getValue();
       if (found.contains(next.getKey())) {
-        reportNews(episode, nowMillis, facts.nowMillis()).ifPresent(changes::add);
+        reportStartOrChange(episode, nowMillis, facts.nowMillis()).ifPresent(changes::add);
         continue;
       }
       long age = nowMillis - episode.beganMillis;
@@ -132,7 +132,7 @@ public final class ConditionTracker {
   /** Returns both the start and the end of a past condition, or neither if there are too many. */
   public List<Change> reportPast(PastCondition past, long nowMillis) {
     Condition condition = past.condition();
-    if (!takeAllowance(condition, past.lastedMillis(), nowMillis)) {
+    if (!tryTakeAllowance(condition, past.lastedMillis(), nowMillis)) {
       skipped.add(condition.code());
       return List.of();
     }
@@ -157,12 +157,12 @@ public final class ConditionTracker {
     return episode != null && episode.active;
   }
 
-  private Optional<Change> reportNews(Episode episode, long nowMillis, long wallMillis) {
+  private Optional<Change> reportStartOrChange(Episode episode, long nowMillis, long wallMillis) {
     Condition condition = episode.condition;
     boolean isNews = !episode.reported || !episode.named.containsAll(condition.validators());
     if (!episode.due
         || !isNews
-        || !takeAllowance(condition, nowMillis - episode.beganMillis, nowMillis)) {
+        || !tryTakeAllowance(condition, nowMillis - episode.beganMillis, nowMillis)) {
       return Optional.empty();
     }
     episode.named.addAll(condition.validators());
@@ -177,7 +177,7 @@ public final class ConditionTracker {
     return new Started(condition, skipped.setCount(condition.code(), 0), wallMillis);
   }
 
-  private boolean takeAllowance(Condition condition, long lastedMillis, long nowMillis) {
+  private boolean tryTakeAllowance(Condition condition, long lastedMillis, long nowMillis) {
     Allowance allowance = new Allowance(condition.code(), lastedMillis >= LONG_MILLIS);
     return limiter.tryAcquire(allowance, nowMillis);
   }

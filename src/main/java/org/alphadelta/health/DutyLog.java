@@ -59,7 +59,7 @@ public final class DutyLog {
     misses.forgetIdle(nowMillis);
     absences.forgetIdle(nowMillis);
     List<DutyEvent> events = new ArrayList<>();
-    List.copyOf(sums.keySet()).forEach(key -> release(key, nowMillis).ifPresent(events::add));
+    List.copyOf(sums.keySet()).forEach(key -> emitIfAllowed(key, nowMillis).ifPresent(events::add));
     for (Stretch found : stretches) {
       Stretch stretch = found.isOwn() ? withoutRecordedHeights(found) : found;
       if (stretch.count() > 0) {
@@ -70,14 +70,14 @@ public final class DutyLog {
                 stretch.isOwn(),
                 stretch.count() <= MAX_BRIEF_HEIGHTS);
         sums.merge(key, stretch, Stretch::plus);
-        release(key, nowMillis).ifPresent(events::add);
+        emitIfAllowed(key, nowMillis).ifPresent(events::add);
       }
     }
     return events;
   }
 
   /** Returns the sums that still wait, because the term ends. */
-  public List<DutyEvent> close() {
+  public List<DutyEvent> drain() {
     List<DutyEvent> rest = sums.values().stream().map(this::toEvent).toList();
     sums.clear();
     return rest;
@@ -90,7 +90,7 @@ public final class DutyLog {
         own.chain(), own.validator(), true, first, own.last(), own.last() - first + 1);
   }
 
-  private Optional<DutyEvent> release(Key key, long nowMillis) {
+  private Optional<DutyEvent> emitIfAllowed(Key key, long nowMillis) {
     int slowdown = 1 + (misses.keyCount() + absences.keyCount()) / MAX_AT_FULL_RATE;
     boolean isAllowed =
         key.isOwn()

@@ -90,13 +90,13 @@ public final class DutyTracker {
   }
 
   /** Takes heights without a vote, and keeps those at which the validator was a member. */
-  public void unvoted(
+  public void onMissedHeights(
       ChainId chain, VoteGaps.Gap gap, CommitteeHistory committees, long nowMillis) {
     long first = Math.max(gap.first(), reported.getOrDefault(chain, 0L) + 1);
     for (long at = first; at <= gap.last(); ) {
       long last = Math.min(gap.last(), committees.nextChangeAfter(at - 1).orElse(gap.last()));
-      Optional<ValidatorId> self = selfIn(committees.at(at));
-      boolean dutyEnds = !self.equals(selfIn(committees.at(last + 1)));
+      Optional<ValidatorId> self = findOwnValidator(committees.at(at));
+      boolean dutyEnds = !self.equals(findOwnValidator(committees.at(last + 1)));
       if (self.isPresent()) {
         Key key = new Key(chain, self.get());
         Open open = misses.computeIfAbsent(key, any -> new Open(nowMillis));
@@ -116,7 +116,7 @@ public final class DutyTracker {
     }
   }
 
-  private Optional<ValidatorId> selfIn(Committee committee) {
+  private Optional<ValidatorId> findOwnValidator(Committee committee) {
     return committee.keys().stream().filter(own).findFirst().map(committee::id);
   }
 
@@ -132,7 +132,7 @@ public final class DutyTracker {
    * Takes the members' votes at a height. Heights must increase. Silence counts only where this
    * node has itself voted, and has seen the votes of a quorum.
    */
-  public void votes(
+  public void onVotes(
       ChainId chain,
       long height,
       Committee committee,
@@ -148,7 +148,8 @@ public final class DutyTracker {
         absences.remove(key);
       }
     }
-    if (voters.stream().noneMatch(own) || !Quorum.agreement(voters.size(), committee.size())) {
+    if (voters.stream().noneMatch(own)
+        || !Quorum.isConsensusQuorum(voters.size(), committee.size())) {
       return;
     }
     for (Member member : committee.members()) {
@@ -173,17 +174,17 @@ public final class DutyTracker {
 
   /** Makes the stretches due that have lasted long enough. */
   public void tick(long nowMillis) {
-    report((key, open) -> open.pollDue(nowMillis));
+    reportMatching((key, open) -> open.pollDue(nowMillis));
   }
 
   /** Ends the stretches of some chains, because the term or those chains end. */
-  public void close(Predicate<ChainId> chains) {
-    report((key, open) -> chains.test(key.chain()));
+  public void endStretches(Predicate<ChainId> chains) {
+    reportMatching((key, open) -> chains.test(key.chain()));
     Stream.of(misses, absences)
         .forEach(all -> all.keySet().removeIf(key -> chains.test(key.chain())));
   }
 
-  private void report(BiPredicate<Key, Open> which) {
+  private void reportMatching(BiPredicate<Key, Open> which) {
     misses.forEach(
         (key, open) -> {
           if (which.test(key, open)) {
@@ -199,7 +200,7 @@ public final class DutyTracker {
   }
 
   /** Removes and returns the stretches that are due. */
-  public List<Stretch> take() {
+  public List<Stretch> takeDue() {
     List<Stretch> taken = List.copyOf(due);
     due.clear();
     return taken;

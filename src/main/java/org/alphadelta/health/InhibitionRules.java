@@ -58,9 +58,9 @@ final class InhibitionRules {
               NEW_QUORUM_MISSING,
               NODE_BEHIND),
           rule(DATABASE_TROUBLE, NOT_SIGNING, NO_COMMITTEE_PEERS),
-          withholdsVote(DATABASE_TROUBLE),
+          withheldVoteRule(DATABASE_TROUBLE),
           rule(CHAIN_BARRED, SIGNER_REFUSES),
-          withholdsVote(CHAIN_BARRED),
+          withheldVoteRule(CHAIN_BARRED),
           rule(
               CHAIN_BARRED,
               (facts, cause, effect) -> isOnLeftChains(facts),
@@ -74,9 +74,9 @@ final class InhibitionRules {
               (facts, cause, effect) -> isOnLeftChains(facts) && facts.peers().connected() == 0,
               NODE_BEHIND),
           rule(SIGNER_AWAY, NOT_SIGNING, NO_COMMITTEE_PEERS),
-          withholdsVote(SIGNER_AWAY),
+          withheldVoteRule(SIGNER_AWAY),
           rule(SIGNER_REFUSES, NOT_SIGNING),
-          withholdsVote(SIGNER_REFUSES),
+          withheldVoteRule(SIGNER_REFUSES),
           rule(HISTORIES_DIFFER, NODE_BEHIND),
           rule(BLOCKS_PRUNED, NODE_BEHIND),
           rule(OTHER_NETWORK, CHAIN_STALLED, NO_COMMITTEE_PEERS, NODE_BEHIND),
@@ -88,8 +88,8 @@ final class InhibitionRules {
               NO_COMMITTEE_PEERS,
               NODE_BEHIND),
           rule(TOO_FEW_PEERS, CHAIN_STALLED, NO_COMMITTEE_PEERS, NODE_BEHIND),
-          withholdsVote(NOT_SIGNING),
-          sameValidators(CHAIN_STALLED, NO_COMMITTEE_PEERS, MARGIN_LOST, LINKS_MISSING),
+          withheldVoteRule(NOT_SIGNING),
+          sameValidatorsRule(CHAIN_STALLED, NO_COMMITTEE_PEERS, MARGIN_LOST, LINKS_MISSING),
           rule(
               NO_COMMITTEE_PEERS,
               (facts, cause, effect) ->
@@ -100,7 +100,7 @@ final class InhibitionRules {
               INHERITANCE_AWAITED,
               (facts, cause, effect) -> cause.subject().startsWith(effect.subject()),
               UPGRADE_STALLED),
-          sameValidators(MARGIN_LOST, LINKS_MISSING));
+          sameValidatorsRule(MARGIN_LOST, LINKS_MISSING));
 
   private InhibitionRules() {}
 
@@ -112,12 +112,15 @@ final class InhibitionRules {
     return new Rule(cause, link, Set.of(effects));
   }
 
-  private static Rule withholdsVote(ConditionCode code) {
+  private static Rule withheldVoteRule(ConditionCode code) {
     return rule(
-        code, (facts, cause, effect) -> endsWithOwnVote(facts, effect), CHAIN_STALLED, MARGIN_LOST);
+        code,
+        (facts, cause, effect) -> wouldOwnVoteResolve(facts, effect),
+        CHAIN_STALLED,
+        MARGIN_LOST);
   }
 
-  private static Rule sameValidators(ConditionCode code, ConditionCode... effects) {
+  private static Rule sameValidatorsRule(ConditionCode code, ConditionCode... effects) {
     return rule(
         code,
         (facts, cause, effect) -> cause.validators().containsAll(effect.validators()),
@@ -128,7 +131,7 @@ final class InhibitionRules {
    * Only a cause that has {@code started} counts. One that comes and goes would hide its effects
    * and never show itself.
    */
-  static List<Condition> fold(
+  static List<Condition> inhibitEffects(
       HealthSnapshot facts, List<Condition> found, Predicate<Condition> started) {
     List<Condition> all = found;
     for (Rule rule : RULES) {
@@ -144,13 +147,14 @@ final class InhibitionRules {
                   && causes.stream().anyMatch(cause -> rule.link().explains(facts, cause, one));
       all =
           all.stream()
-              .flatMap(one -> follows.test(one) ? asEffect(one, rule.cause()) : Stream.of(one))
+              .flatMap(
+                  one -> follows.test(one) ? dropOrMarkEffect(one, rule.cause()) : Stream.of(one))
               .toList();
     }
     return all;
   }
 
-  private static Stream<Condition> asEffect(Condition effect, ConditionCode cause) {
+  private static Stream<Condition> dropOrMarkEffect(Condition effect, ConditionCode cause) {
     boolean stays =
         effect.code() == CHAIN_STALLED || effect.severity().compareTo(cause.severity()) < 0;
     return stays ? Stream.of(effect.causedBy(cause)) : Stream.empty();
@@ -171,7 +175,7 @@ final class InhibitionRules {
   }
 
   /** If too many other validators are absent as well, they are a problem of their own. */
-  private static boolean endsWithOwnVote(HealthSnapshot facts, Condition effect) {
+  private static boolean wouldOwnVoteResolve(HealthSnapshot facts, Condition effect) {
     long others =
         effect.validators().stream().filter(key -> !facts.self().equals(Optional.of(key))).count();
     long spare = effect.number("committee").orElse(0L) - effect.number("needed").orElse(0L);

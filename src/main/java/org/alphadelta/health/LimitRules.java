@@ -41,7 +41,7 @@ final class LimitRules {
             new Limit(
                 "validator-changes",
                 made,
-                HistoryBudget.requests(facts.network(), members),
+                HistoryBudget.estimateMaxRequests(facts.network(), members),
                 "validator changes are made, after which the chain refuses rotations and departures"),
             new Limit(
                 "validator-keys",
@@ -54,7 +54,7 @@ final class LimitRules {
                 Succession.MAX_UPGRADES,
                 "upgrades that a node follows from its pin file have taken place"));
     long followed =
-        HistoryBudget.followedBytes(facts.machine().heap().limit() << 20)
+        HistoryBudget.maxVerifiedBytes(facts.machine().heap().limit() << 20)
             / HistoryBudget.proofBytes(members);
     return Progression.isFinal(facts.network())
         ? Stream.concat(

@@ -17,12 +17,14 @@ public final class MachineGauges {
 
   private MachineGauges() {}
 
-  public static List<HealthSnapshot.Volume> volumes(HomeLayout home, FreeSpaceCheck room) {
+  public static List<HealthSnapshot.Volume> measureVolumes(HomeLayout home, FreeSpaceCheck room) {
     return room.folders().stream()
         .map(
             at ->
                 new HealthSnapshot.Volume(
-                    home.nameOf(at).toString(), Volumes.freeBytes(at) / MIB, room.warnBelowMib()))
+                    home.publicNameOf(at).toString(),
+                    Volumes.freeBytes(at) / MIB,
+                    room.warnBelowMib()))
         .toList();
   }
 
@@ -30,7 +32,7 @@ public final class MachineGauges {
    * Returns the MiB of long-lived objects that the last collection has left. Of the heap's pools,
    * only the one for such objects supports a usage threshold.
    */
-  public static Usage heap() {
+  public static Usage measureHeap() {
     for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
       if (pool.getType() == MemoryType.HEAP && pool.isUsageThresholdSupported()) {
         MemoryUsage now = pool.getUsage();
@@ -43,7 +45,7 @@ public final class MachineGauges {
     return Usage.UNKNOWN;
   }
 
-  public static Usage descriptors() {
+  public static Usage measureDescriptors() {
     return AcceptPause.Descriptors.ofProcess()
         .map(now -> new Usage(now.open(), now.most()))
         .orElse(Usage.UNKNOWN);

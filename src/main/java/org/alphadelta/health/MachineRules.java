@@ -36,19 +36,20 @@ public final class MachineRules {
     long now = facts.nowMillis();
     List<Condition> found = new ArrayList<>();
     for (HealthSnapshot.Volume volume : facts.machine().volumes()) {
-      disk(volume, active.test(DISK_LOW, volume.folder()), now).ifPresent(found::add);
+      detectLowDisk(volume, active.test(DISK_LOW, volume.folder()), now).ifPresent(found::add);
     }
     Usage heap = facts.machine().heap();
-    if (isLow(heap, active.test(HEAP_LOW, NODE))) {
+    if (isNearLimit(heap, active.test(HEAP_LOW, NODE))) {
       found.add(
-          Condition.of(HEAP_LOW, NODE, now, inUse(heap, "MiB of heap") + " after a collection")
+          Condition.of(
+                  HEAP_LOW, NODE, now, describeUsage(heap, "MiB of heap") + " after a collection")
               .with("used_mib", heap.used())
               .with("limit_mib", heap.limit()));
     }
     Usage files = facts.machine().descriptors();
-    if (isLow(files, active.test(FILE_DESCRIPTORS_LOW, NODE))) {
+    if (isNearLimit(files, active.test(FILE_DESCRIPTORS_LOW, NODE))) {
       found.add(
-          Condition.of(FILE_DESCRIPTORS_LOW, NODE, now, inUse(files, "file descriptors"))
+          Condition.of(FILE_DESCRIPTORS_LOW, NODE, now, describeUsage(files, "file descriptors"))
               .with("used", files.used())
               .with("limit", files.limit()));
     }
@@ -61,10 +62,10 @@ public final class MachineRules {
                 Condition.of(
                     ConditionCode.NODE_STUCK, NODE, now - 1000L * hang.seconds(), hang.sentence()))
         .ifPresent(found::add);
-    clock(facts).ifPresent(found::add);
-    futureBlock(facts).ifPresent(found::add);
-    facts.seat().flatMap(seat -> seat(seat, now)).ifPresent(found::add);
-    facts.seat().flatMap(seat -> unable(seat, now)).ifPresent(found::add);
+    detectClockSkew(facts).ifPresent(found::add);
+    detectFutureBlock(facts).ifPresent(found::add);
+    facts.seat().flatMap(seat -> detectSeatProblem(seat, now)).ifPresent(found::add);
+    facts.seat().flatMap(seat -> detectSigningObstacle(seat, now)).ifPresent(found::add);
     facts
         .seat()
         .flatMap(HealthSnapshot.Seat::asynchronous)
@@ -80,7 +81,11 @@ public final class MachineRules {
         .flatMap(HealthSnapshot.Seat::unreadyStandbys)
         .map(sentence -> Condition.of(ConditionCode.STANDBY_UNREADY, NODE, now, sentence))
         .ifPresent(found::add);
-    facts.machine().signer().flatMap(signer -> signer(signer, now)).ifPresent(found::add);
+    facts
+        .machine()
+        .signer()
+        .flatMap(signer -> detectSignerProblem(signer, now))
+        .ifPresent(found::add);
     facts
         .machine()
         .signer()
@@ -97,7 +102,7 @@ public final class MachineRules {
     return found.stream();
   }
 
-  private static Optional<Condition> signer(HealthSnapshot.Signer signer, long now) {
+  private static Optional<Condition> detectSignerProblem(HealthSnapshot.Signer signer, long now) {
     if (!signer.connected()) {
       return Optional.of(
           Condition.of(ConditionCode.SIGNER_AWAY, NODE, now, "the remote signer is not connected"));
@@ -115,7 +120,7 @@ public final class MachineRules {
   }
 
   /** Judges one volume. This is the only rule that also applies to a stopped node. */
-  public static Optional<Condition> disk(
+  public static Optional<Condition> detectLowDisk(
       HealthSnapshot.Volume volume, boolean active, long nowMillis) {
     long margin = active ? volume.warnBelowMib() * DISK_MARGIN_PERCENT / 100 : 0;
     if (volume.freeMib() >= volume.warnBelowMib() + margin) {
@@ -134,16 +139,16 @@ public final class MachineRules {
             .with("warn_below_mib", volume.warnBelowMib()));
   }
 
-  private static boolean isLow(Usage usage, boolean active) {
+  private static boolean isNearLimit(Usage usage, boolean active) {
     int percent = active ? ENOUGH_PERCENT : LOW_PERCENT;
     return usage.limit() > 0 && 100.0 * usage.used() / usage.limit() > percent;
   }
 
-  private static String inUse(Usage usage, String what) {
+  private static String describeUsage(Usage usage, String what) {
     return usage.used() + " of " + usage.limit() + " " + what + " are in use";
   }
 
-  private static Optional<Condition> clock(HealthSnapshot facts) {
+  private static Optional<Condition> detectClockSkew(HealthSnapshot facts) {
     return facts.chains().stream()
         .map(HealthSnapshot.Chain::clockAheadMillis)
         .filter(ahead -> Math.abs(ahead) > BlockExecutor.MAX_DRIFT_MILLIS)
@@ -160,8 +165,10 @@ public final class MachineRules {
                     .with("ahead_seconds", ahead / 1000));
   }
 
-  /** A block that is ahead only of this machine's slow clock is left to {@link #clock}. */
-  private static Optional<Condition> futureBlock(HealthSnapshot facts) {
+  /**
+   * A block that is ahead only of this machine's slow clock is left to {@link #detectClockSkew}.
+   */
+  private static Optional<Condition> detectFutureBlock(HealthSnapshot facts) {
     return facts.chains().stream()
         .map(chain -> chain.freshness().ageMillis() - Math.min(0, chain.clockAheadMillis()))
         .filter(elapsed -> BlockAge.of(elapsed).isEmpty())
@@ -173,12 +180,12 @@ public final class MachineRules {
                         NODE,
                         facts.nowMillis(),
                         "the newest block is dated "
-                            + Durations.text(-elapsed)
+                            + Durations.format(-elapsed)
                             + " in the future, so its age is unknown")
                     .with("ahead_seconds", -elapsed / 1000));
   }
 
-  private static Optional<Condition> seat(HealthSnapshot.Seat seat, long now) {
+  private static Optional<Condition> detectSeatProblem(HealthSnapshot.Seat seat, long now) {
     if (seat.trouble().isPresent()) {
       String sentence = "this machine cannot sign: " + seat.trouble().get();
       return Optional.of(Condition.of(DATABASE_TROUBLE, NODE, now, sentence));
@@ -189,7 +196,7 @@ public final class MachineRules {
         : Optional.of(Condition.of(NOT_SIGNING, NODE, now, vacant));
   }
 
-  private static Optional<Condition> unable(HealthSnapshot.Seat seat, long now) {
+  private static Optional<Condition> detectSigningObstacle(HealthSnapshot.Seat seat, long now) {
     ConditionCode code = seat.heldHere() ? NOT_SIGNING : ConditionCode.CANNOT_TAKE_OVER;
     return seat.obstacle().map(why -> Condition.of(code, NODE, now, why));
   }

@@ -30,34 +30,34 @@ final class PeerRules {
     Optional<Condition> search =
         facts
             .search()
-            .filter(s -> facts.peers().connected() > 0 && s.have() < s.pins().needed())
-            .filter(s -> joining(facts).isEmpty())
-            .map(s -> search(facts, s));
+            .filter(s -> facts.peers().connected() > 0 && s.have() < s.pins().attestationsNeeded())
+            .filter(s -> detectJoinProblem(facts).isEmpty())
+            .map(s -> genesisSearchCondition(facts, s));
     return Stream.of(
-            alone(facts),
+            detectNoPeers(facts),
             search,
-            joining(facts),
-            unattested(facts),
-            contested(facts),
+            detectJoinProblem(facts),
+            detectMissingAttestations(facts),
+            detectContestedHistory(facts),
             // A standby does not connect as a member. Its readiness says whether it has enough
             // peers.
-            withoutQuorum(facts)
-                .or(() -> unlinked(facts))
+            detectUnreachableQuorum(facts)
+                .or(() -> detectMissingLinks(facts))
                 .filter(any -> facts.seat().map(HealthSnapshot.Seat::heldHere).orElse(true)),
-            sentries(facts),
-            slow(facts),
-            exhausted(facts),
-            full(facts))
+            detectSentryDown(facts),
+            detectSlowLinks(facts),
+            detectExhaustedShares(facts),
+            detectFullSlots(facts))
         .flatMap(Optional::stream);
   }
 
-  private static Optional<Condition> joining(HealthSnapshot facts) {
+  private static Optional<Condition> detectJoinProblem(HealthSnapshot facts) {
     return facts
         .joining()
         .dispute()
         .map(
             dispute ->
-                ofNode(
+                nodeCondition(
                     facts,
                     ConditionCode.HISTORIES_DIFFER,
                     dispute.message() + "; this node trusts neither"))
@@ -69,20 +69,20 @@ final class PeerRules {
                     .filter(what -> !awaitsSigner(facts))
                     .map(
                         what ->
-                            ofNode(
+                            nodeCondition(
                                     facts,
                                     ConditionCode.JOIN_INCOMPLETE,
                                     "this node cannot join yet: it waits for "
                                         + what
-                                        + absent(facts))
-                                .naming(facts.joining().unattested())));
+                                        + describeMissingAttesters(facts))
+                                .withValidators(facts.joining().unattested())));
   }
 
-  private static String absent(HealthSnapshot facts) {
+  private static String describeMissingAttesters(HealthSnapshot facts) {
     List<PublicKey> governors = facts.joining().unattested();
     return governors.isEmpty()
         ? ""
-        : "; no attestation has arrived from " + ConditionRules.addresses(facts, governors);
+        : "; no attestation has arrived from " + ConditionRules.formatAddresses(facts, governors);
   }
 
   /**
@@ -97,49 +97,50 @@ final class PeerRules {
   }
 
   /** Until the first block, the founders are still starting, and other conditions name them. */
-  private static Optional<Condition> unattested(HealthSnapshot facts) {
+  private static Optional<Condition> detectMissingAttestations(HealthSnapshot facts) {
     return facts
         .upgrades()
         .unattested()
         .filter(few -> facts.upgrades().height() > 0)
         .map(
             few ->
-                ofNode(
+                nodeCondition(
                         facts,
                         ConditionCode.ATTESTATIONS_MISSING,
                         lenientFormat(
                             "no new node can join: the genesis needs the attestations of %s more of these %s founding governors: %s",
                             few.needed(),
                             few.founders().size(),
-                            ConditionRules.addresses(facts, few.founders())))
+                            ConditionRules.formatAddresses(facts, few.founders())))
                     .with("needed", few.needed())
                     .with("missing", few.founders().size())
-                    .naming(few.founders()));
+                    .withValidators(few.founders()));
   }
 
-  private static Optional<Condition> contested(HealthSnapshot facts) {
+  private static Optional<Condition> detectContestedHistory(HealthSnapshot facts) {
     return facts
         .joining()
         .contested()
         .map(
             why ->
-                ofNode(
+                nodeCondition(
                     facts,
                     ConditionCode.HISTORY_CONTESTED,
                     "a validly signed upgrade certificate contradicts the one that this node followed: "
                         + why.message()));
   }
 
-  private static Condition ofNode(HealthSnapshot facts, ConditionCode code, String sentence) {
+  private static Condition nodeCondition(
+      HealthSnapshot facts, ConditionCode code, String sentence) {
     return Condition.of(code, Condition.NODE, facts.nowMillis(), sentence);
   }
 
   /** Returns the committees from which this node expects the next blocks of its current chains. */
-  private static Stream<Committee> awaited(HealthSnapshot facts) {
-    return facts.chains().stream().filter(PeerRules::isAwaited).map(Chain::committee);
+  private static Stream<Committee> activeCommittees(HealthSnapshot facts) {
+    return facts.chains().stream().filter(PeerRules::expectsBlocks).map(Chain::committee);
   }
 
-  private static boolean isAwaited(Chain chain) {
+  private static boolean expectsBlocks(Chain chain) {
     return chain.liveness().committee() > 0;
   }
 
@@ -154,25 +155,27 @@ final class PeerRules {
    * One peer is enough to follow a chain. A peer of another network counts only if there is no
    * other, because validators that part in an upgrade keep each other's addresses.
    */
-  private static Optional<Condition> alone(HealthSnapshot facts) {
+  private static Optional<Condition> detectNoPeers(HealthSnapshot facts) {
     HealthSnapshot.Peers peers = facts.peers();
     boolean needsPeer =
         facts.search().isPresent()
             || facts.chains().stream()
-                .filter(PeerRules::isAwaited)
+                .filter(PeerRules::expectsBlocks)
                 .anyMatch(chain -> !isSoleMember(facts, chain));
     if (peers.connected() > 0 || !needsPeer) {
       return Optional.empty();
     }
     Condition found =
         peers.foreign().isEmpty() || peers.fullPeers() > 0
-            ? Condition.of(TOO_FEW_PEERS, Condition.NODE, facts.nowMillis(), unreached(peers))
-            : Condition.of(OTHER_NETWORK, Condition.NODE, facts.nowMillis(), foreign(facts))
+            ? Condition.of(
+                TOO_FEW_PEERS, Condition.NODE, facts.nowMillis(), describeUnreachablePeers(peers))
+            : Condition.of(
+                    OTHER_NETWORK, Condition.NODE, facts.nowMillis(), describeForeignPeers(facts))
                 .with("foreign", peers.foreign().size());
     return Optional.of(found.with("configured", peers.configured()));
   }
 
-  private static String unreached(HealthSnapshot.Peers peers) {
+  private static String describeUnreachablePeers(HealthSnapshot.Peers peers) {
     if (peers.fullPeers() > 0) {
       return peers.fullPeers() == 1
           ? "this node has no peer: the one that it reaches is full"
@@ -185,14 +188,14 @@ final class PeerRules {
             + " that are configured, and its log says why";
   }
 
-  private static String foreign(HealthSnapshot facts) {
+  private static String describeForeignPeers(HealthSnapshot facts) {
     List<String> foreign = facts.peers().foreign();
     return lenientFormat(
         "this %s node has no peer: %s of its %s configured peers refused it, and claim to run %s%s",
         facts.network(),
         foreign.size(),
         facts.peers().configured(),
-        ConditionRules.few(foreign.stream().distinct().toList(), " or ", text -> text),
+        ConditionRules.joinTruncated(foreign.stream().distinct().toList(), " or ", text -> text),
         !facts.chains().isEmpty()
                 && Stream.of(NetworkId.values())
                     .anyMatch(one -> Progression.isFinal(one) && foreign.contains(one.toString()))
@@ -200,7 +203,8 @@ final class PeerRules {
             : "");
   }
 
-  private static Condition search(HealthSnapshot facts, HealthSnapshot.Search search) {
+  private static Condition genesisSearchCondition(
+      HealthSnapshot facts, HealthSnapshot.Search search) {
     Pins pins = search.pins();
     String pinned =
         lenientFormat(
@@ -208,7 +212,7 @@ final class PeerRules {
             pins.network(), pins.generation(), search.progress());
     String own =
         facts.self().filter(pins.governors()::contains).isPresent()
-                && search.have() + 1 == pins.needed()
+                && search.have() + 1 == pins.attestationsNeeded()
             ? "; if this validator's own is missing, stop the node and run 'adn genesis import'"
             : "";
     Condition found =
@@ -217,34 +221,34 @@ final class PeerRules {
                     GENESIS_MISSING,
                     Condition.NODE,
                     facts.nowMillis(),
-                    pinned + absent(facts) + own)
-                .naming(facts.joining().unattested())
+                    pinned + describeMissingAttesters(facts) + own)
+                .withValidators(facts.joining().unattested())
             : Condition.of(
                     OTHER_GOVERNORS,
                     Condition.NODE,
                     facts.nowMillis(),
                     pinned
                         + "; peers offer a genesis from governors that are not in the pin file: "
-                        + ConditionRules.addresses(facts, search.unpinned()))
+                        + ConditionRules.formatAddresses(facts, search.unpinned()))
                 .with("unpinned", search.unpinned().size());
     return found
         .with("have", search.have())
-        .with("needed", pins.needed())
+        .with("needed", pins.attestationsNeeded())
         .with("pinned", pins.governors().size());
   }
 
-  private static Optional<Condition> withoutQuorum(HealthSnapshot facts) {
+  private static Optional<Condition> detectUnreachableQuorum(HealthSnapshot facts) {
     return facts
         .self()
         .flatMap(
             self ->
-                awaited(facts)
+                activeCommittees(facts)
                     .filter(committee -> committee.contains(self))
-                    .flatMap(committee -> withoutQuorum(facts, self, committee).stream())
+                    .flatMap(committee -> detectUnreachableQuorum(facts, self, committee).stream())
                     .findFirst());
   }
 
-  private static Optional<Condition> withoutQuorum(
+  private static Optional<Condition> detectUnreachableQuorum(
       HealthSnapshot facts, PublicKey self, Committee committee) {
     List<PublicKey> absent =
         committee.keys().stream()
@@ -258,21 +262,24 @@ final class PeerRules {
     String sentence =
         lenientFormat(
             "this validator is connected to %s of the %s others, and needs %s; not connected: %s",
-            connected, committee.size() - 1, needed, ConditionRules.addresses(facts, absent));
+            connected, committee.size() - 1, needed, ConditionRules.formatAddresses(facts, absent));
     return Optional.of(
         Condition.of(NO_COMMITTEE_PEERS, Condition.NODE, facts.nowMillis(), sentence)
             .with("connected", connected)
             .with("needed", needed)
-            .naming(absent));
+            .withValidators(absent));
   }
 
   /** Only a member needs a connection to every other member. */
-  private static Optional<Condition> unlinked(HealthSnapshot facts) {
+  private static Optional<Condition> detectMissingLinks(HealthSnapshot facts) {
     List<PublicKey> others =
         facts
             .self()
             .flatMap(
-                self -> awaited(facts).filter(committee -> committee.contains(self)).findFirst())
+                self ->
+                    activeCommittees(facts)
+                        .filter(committee -> committee.contains(self))
+                        .findFirst())
             .stream()
             .flatMap(committee -> committee.keys().stream())
             .filter(key -> !facts.self().equals(Optional.of(key)))
@@ -282,38 +289,39 @@ final class PeerRules {
     List<PublicKey> indirect = others.stream().filter(facts.peers().detoured()::contains).toList();
     List<String> parts = new ArrayList<>();
     if (!unreached.isEmpty()) {
-      parts.add("does not reach " + ConditionRules.addresses(facts, unreached));
+      parts.add("does not reach " + ConditionRules.formatAddresses(facts, unreached));
     }
     if (!indirect.isEmpty()) {
       parts.add(
           "reaches "
-              + ConditionRules.addresses(facts, indirect)
+              + ConditionRules.formatAddresses(facts, indirect)
               + " only through other validators");
     }
     return parts.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            ofNode(
+            nodeCondition(
                     facts,
                     ConditionCode.LINKS_MISSING,
                     "this validator " + String.join(", and ", parts))
                 .with("unreached", unreached.size())
                 .with("indirect", indirect.size())
-                .naming(Stream.concat(unreached.stream(), indirect.stream()).toList()));
+                .withValidators(Stream.concat(unreached.stream(), indirect.stream()).toList()));
   }
 
-  private static Optional<Condition> slow(HealthSnapshot facts) {
+  private static Optional<Condition> detectSlowLinks(HealthSnapshot facts) {
     return Optional.of(facts.peers().slow())
         .filter(links -> !links.isEmpty())
         .map(
             links ->
-                ofNode(
+                nodeCondition(
                         facts,
                         ConditionCode.LINK_SLOW,
                         "pings take more than a second to "
-                            + ConditionRules.few(links, "; ", link -> describe(facts, link)))
+                            + ConditionRules.joinTruncated(
+                                links, "; ", link -> describe(facts, link)))
                     .with("slow", links.size())
-                    .naming(
+                    .withValidators(
                         links.stream()
                             .flatMap(link -> link.members().stream().limit(1))
                             .distinct()
@@ -323,34 +331,34 @@ final class PeerRules {
   private static String describe(HealthSnapshot facts, HealthSnapshot.SlowLink link) {
     return (link.members().isEmpty()
             ? "node " + link.node().brief()
-            : ConditionRules.addresses(facts, link.members().subList(0, 1)))
+            : ConditionRules.formatAddresses(facts, link.members().subList(0, 1)))
         + link.relay().map(relay -> ", in a tunnel via node " + relay.brief()).orElse("")
         + (link.unclaimed()
             ? ", over an address that is listed without a key and not claimed"
             : "");
   }
 
-  private static Optional<Condition> exhausted(HealthSnapshot facts) {
+  private static Optional<Condition> detectExhaustedShares(HealthSnapshot facts) {
     return Optional.of(facts.peers().exhausted())
         .filter(keys -> !keys.isEmpty())
         .map(
             keys ->
-                ofNode(
+                nodeCondition(
                         facts,
                         ConditionCode.SHARE_EXHAUSTED,
                         "this node has closed connections of "
-                            + ConditionRules.addresses(facts, keys)
+                            + ConditionRules.formatAddresses(facts, keys)
                             + " for taking more than a validator's share of memory or connection slots")
-                    .naming(keys));
+                    .withValidators(keys));
   }
 
-  private static Optional<Condition> full(HealthSnapshot facts) {
+  private static Optional<Condition> detectFullSlots(HealthSnapshot facts) {
     return facts
         .peers()
         .full()
         .map(
             slots ->
-                ofNode(
+                nodeCondition(
                         facts,
                         ConditionCode.SLOTS_FULL,
                         lenientFormat(
@@ -361,7 +369,7 @@ final class PeerRules {
                     .with("largest_subnet", slots.largestSubnet()));
   }
 
-  private static Optional<Condition> sentries(HealthSnapshot facts) {
+  private static Optional<Condition> detectSentryDown(HealthSnapshot facts) {
     HealthSnapshot.Sentries own = facts.peers().sentries();
     String sentence =
         Stream.concat(
@@ -376,7 +384,7 @@ final class PeerRules {
     return sentence.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            ofNode(facts, ConditionCode.SENTRY_DOWN, sentence)
+            nodeCondition(facts, ConditionCode.SENTRY_DOWN, sentence)
                 .with("absent", own.absent().size())
                 .with("not_relaying", own.unaware().size()));
   }

@@ -29,48 +29,53 @@ final class UpgradeRules {
     HealthSnapshot.Upgrades now = facts.upgrades();
     List<Condition> found = new ArrayList<>();
     for (Proposal proposal : now.open()) {
-      found.add(open(facts, proposal));
+      found.add(openProposalCondition(facts, proposal));
       if (!proposal.divergent().isEmpty()) {
-        found.add(divergent(facts, proposal));
+        found.add(divergentGenesisCondition(facts, proposal));
       }
     }
     now.activation()
         .filter(height -> height > now.height())
-        .ifPresent(height -> found.addAll(scheduled(facts, height)));
+        .ifPresent(height -> found.addAll(scheduledUpgradeConditions(facts, height)));
     List<String> obstacles = new ArrayList<>(now.obstacles());
     now.unattested()
         .filter(few -> !now.open().isEmpty())
         .ifPresent(
             few ->
                 obstacles.addFirst(
-                    "an approved upgrade would wait for " + attestations(facts, few)));
+                    "an approved upgrade would wait for "
+                        + describeMissingAttestations(facts, few)));
     if (!obstacles.isEmpty()) {
-      String all = ConditionRules.few(obstacles, "; ", text -> text);
-      found.add(ofNode(facts, PREFLIGHT_FAILED, all).with("obstacles", obstacles.size()));
+      String all = ConditionRules.joinTruncated(obstacles, "; ", text -> text);
+      found.add(nodeCondition(facts, PREFLIGHT_FAILED, all).with("obstacles", obstacles.size()));
     }
     now.pending()
         .filter(step -> now.blocked().isEmpty())
-        .flatMap(step -> stalled(facts, step))
+        .flatMap(step -> detectStalledUpgrade(facts, step))
         .ifPresent(found::add);
     now.blocked()
         .ifPresent(
             why ->
                 found.add(
-                    ofNode(facts, SWAP_BLOCKED, "the upgrade is blocked: " + why + remedy(why))));
-    now.missed().ifPresent(terms -> found.add(leftBehind(facts, terms)));
-    facts.awaited().ifPresent(chain -> found.add(awaited(facts, chain)));
+                    nodeCondition(
+                        facts,
+                        SWAP_BLOCKED,
+                        "the upgrade is blocked: " + why + describeRemedy(why))));
+    now.missed().ifPresent(terms -> found.add(leftBehindCondition(facts, terms)));
+    facts.awaited().ifPresent(chain -> found.add(inheritanceCondition(facts, chain)));
     return found.stream();
   }
 
   /** Peers that have dropped the old chains refuse this node, so a retry alone may never help. */
-  private static String remedy(String obstacle) {
+  private static String describeRemedy(String obstacle) {
     return obstacle.startsWith("parameters-missing")
         ? "; if the new chains already run, get the file with 'adn upgrade follow --node URL' and one of their nodes"
         : "";
   }
 
   /** Each step is a subject of its own, so the condition's delay starts again after progress. */
-  private static Optional<Condition> stalled(HealthSnapshot facts, HealthSnapshot.Pending step) {
+  private static Optional<Condition> detectStalledUpgrade(
+      HealthSnapshot facts, HealthSnapshot.Pending step) {
     Optional<HealthSnapshot.Unattested> few =
         step == HealthSnapshot.Pending.CERTIFICATE
             ? facts.upgrades().unattested()
@@ -79,12 +84,12 @@ final class UpgradeRules {
         switch (step) {
           case CERTIFICATE ->
               Optional.of(
-                  few.map(some -> attestations(facts, some))
+                  few.map(some -> describeMissingAttestations(facts, some))
                       .orElse(
                           "its certificate, which needs a peer that has it or the blocks with the Yes votes"));
           case GENESIS -> Optional.of("the genesis and the initial state of the new chains");
-          case ALPHA -> blocks(facts, ChainKind.ALPHA);
-          case DELTA -> blocks(facts, ChainKind.DELTA);
+          case ALPHA -> whyNoBlocks(facts, ChainKind.ALPHA);
+          case DELTA -> whyNoBlocks(facts, ChainKind.DELTA);
           case HANDOVER ->
               Optional.of(
                   "the old Delta's closing block, which needs the votes of the old committee");
@@ -96,16 +101,18 @@ final class UpgradeRules {
                     step.label(),
                     facts.nowMillis(),
                     "the approved upgrade waits for " + what)
-                .naming(few.map(HealthSnapshot.Unattested::founders).orElse(List.of())));
+                .withValidators(few.map(HealthSnapshot.Unattested::founders).orElse(List.of())));
   }
 
   /** Says what keeps a target chain from making blocks. Empty while it or its accounts advance. */
-  private static Optional<String> blocks(HealthSnapshot facts, ChainKind kind) {
+  private static Optional<String> whyNoBlocks(HealthSnapshot facts, ChainKind kind) {
     Optional<HealthSnapshot.Chain> open =
         facts.chains().stream().filter(chain -> chain.name().startsWith(kind.label())).findFirst();
     if (open.isPresent()) {
       return open.filter(chain -> chain.liveness().stalled())
-          .map(chain -> "blocks of " + chain.name() + absent(facts, chain.liveness()));
+          .map(
+              chain ->
+                  "blocks of " + chain.name() + describeMissingVoters(facts, chain.liveness()));
     }
     return facts.awaited().isEmpty()
         ? Optional.of("the new " + kind + " chain to open")
@@ -115,20 +122,21 @@ final class UpgradeRules {
             .map(chain -> "inherited accounts: " + chain.sentence());
   }
 
-  private static String absent(HealthSnapshot facts, Liveness liveness) {
-    List<PublicKey> keys = ChainRules.absent(liveness);
+  private static String describeMissingVoters(HealthSnapshot facts, Liveness liveness) {
+    List<PublicKey> keys = ChainRules.absentValidators(liveness);
     return keys.isEmpty()
         ? ""
-        : ", on which this node lacks the votes of " + ConditionRules.addresses(facts, keys);
+        : ", on which this node lacks the votes of " + ConditionRules.formatAddresses(facts, keys);
   }
 
-  private static String attestations(HealthSnapshot facts, HealthSnapshot.Unattested few) {
+  private static String describeMissingAttestations(
+      HealthSnapshot facts, HealthSnapshot.Unattested few) {
     return lenientFormat(
         "the genesis attestations of %s more of the founders %s, which its certificate needs",
-        few.needed(), ConditionRules.addresses(facts, few.founders()));
+        few.needed(), ConditionRules.formatAddresses(facts, few.founders()));
   }
 
-  private static Condition leftBehind(HealthSnapshot facts, ProposalTerms terms) {
+  private static Condition leftBehindCondition(HealthSnapshot facts, ProposalTerms terms) {
     String sentence =
         lenientFormat(
             "the network moved to %s g%s at height %s; this validator did not vote Yes and has stayed on the source chains, but the new committee of %s includes it and lacks its votes",
@@ -136,18 +144,18 @@ final class UpgradeRules {
             terms.targetGeneration(),
             terms.activationHeight(),
             terms.successor().size());
-    return ofNode(facts, ConditionCode.LEFT_BEHIND, sentence)
+    return nodeCondition(facts, ConditionCode.LEFT_BEHIND, sentence)
         .with("activation_height", terms.activationHeight());
   }
 
-  private static Condition awaited(HealthSnapshot facts, AwaitedAccounts chain) {
+  private static Condition inheritanceCondition(HealthSnapshot facts, AwaitedAccounts chain) {
     return Condition.of(
             ConditionCode.INHERITANCE_AWAITED, chain.name(), facts.nowMillis(), chain.sentence())
         .with("activation_height", chain.activationHeight())
         .with("source_height", chain.sourceHeight());
   }
 
-  private static Condition open(HealthSnapshot facts, Proposal proposal) {
+  private static Condition openProposalCondition(HealthSnapshot facts, Proposal proposal) {
     long blocksLeft = Math.max(0, proposal.votingEndsHeight() - facts.upgrades().height());
     boolean needed = proposal.awaitsVote() && proposal.canStillPass() && blocksLeft > 0;
     String voting =
@@ -171,29 +179,30 @@ final class UpgradeRules {
         .with("drops_balances", proposal.dropsBalances() ? 1 : 0);
   }
 
-  private static Condition divergent(HealthSnapshot facts, Proposal proposal) {
+  private static Condition divergentGenesisCondition(HealthSnapshot facts, Proposal proposal) {
     String sentence =
         lenientFormat(
             "%s computed a different genesis for proposal %s, which does not count as ready",
-            ConditionRules.addresses(facts, proposal.divergent()), proposal.id().brief());
+            ConditionRules.formatAddresses(facts, proposal.divergent()), proposal.id().brief());
     return Condition.of(GENESIS_DIFFERS, proposal.id().hex(), facts.nowMillis(), sentence)
-        .naming(proposal.divergent());
+        .withValidators(proposal.divergent());
   }
 
-  private static List<Condition> scheduled(HealthSnapshot facts, long activation) {
+  private static List<Condition> scheduledUpgradeConditions(HealthSnapshot facts, long activation) {
     long blocksLeft = activation - facts.upgrades().height();
     String when = lenientFormat("at height %s, in %s blocks", activation, blocksLeft);
     Condition scheduled =
-        ofNode(facts, UPGRADE_SCHEDULED, "an upgrade takes effect " + when)
+        nodeCondition(facts, UPGRADE_SCHEDULED, "an upgrade takes effect " + when)
             .with("activation_height", activation)
             .with("blocks_left", blocksLeft);
     String unknown = "other validators announce an upgrade that this node's chain does not show";
     return facts.upgrades().stale()
-        ? List.of(scheduled, ofNode(facts, NODE_BEHIND, unknown))
+        ? List.of(scheduled, nodeCondition(facts, NODE_BEHIND, unknown))
         : List.of(scheduled);
   }
 
-  private static Condition ofNode(HealthSnapshot facts, ConditionCode code, String sentence) {
+  private static Condition nodeCondition(
+      HealthSnapshot facts, ConditionCode code, String sentence) {
     return Condition.of(code, Condition.NODE, facts.nowMillis(), sentence);
   }
 }

@@ -19,11 +19,11 @@ public final class HomeFormat {
    *
    * @throws OperatorError with exit code 11 if it cannot
    */
-  public static void requireKnown(
+  public static void requireKnownEventTypes(
       HomeLayout home, Collection<String> manifests, EventCodecs codecs) {
     for (String manifest : manifests) {
       if (!codecs.canReplay(manifest)) {
-        throw new FormatFile(home).newer("its journal has the event type " + manifest);
+        throw new FormatFile(home).newerVersionError("its journal has the event type " + manifest);
       }
     }
   }

@@ -29,14 +29,15 @@ public final class JournalCopy {
    * Replaces the home's journal with all records of {@code source}. The result is durable on
    * return. The caller must hold the home's lock, and must verify the home's files afterwards.
    */
-  public static void replace(Disk disk, HomeLayout home, RecordSource source) throws IOException {
-    finish(disk, home);
+  public static void replaceJournal(Disk disk, HomeLayout home, RecordSource source)
+      throws IOException {
+    recoverAfterCrash(disk, home);
     Path copy = home.unfinishedJournal();
     disk.mkdirs(copy);
     try (DB journal = LevelEngine.current().open(copy)) {
       int number = AkkaKey.FIRST_STREAM;
       for (String stream : source.streams()) {
-        write(journal, number++, stream, source);
+        writeStream(journal, number++, stream, source);
       }
     }
     // LevelDB itself syncs only its newest log.
@@ -48,11 +49,11 @@ public final class JournalCopy {
     disk.syncDirectory(copy);
     disk.rename(copy, home.replacementJournal());
     disk.syncDirectory(home.journal());
-    finish(disk, home);
+    recoverAfterCrash(disk, home);
   }
 
-  private static void write(DB journal, int number, String stream, RecordSource source) {
-    journal.put(AkkaKey.name(number), Bytes.utf8(stream).toArray());
+  private static void writeStream(DB journal, int number, String stream, RecordSource source) {
+    journal.put(AkkaKey.encodeNameKey(number), Bytes.utf8(stream).toArray());
     long[] highest = {0};
     source.read(
         stream,
@@ -62,11 +63,14 @@ public final class JournalCopy {
             throw new UnsafeState("a verified journal contains an unreadable entry: " + entry);
           }
           highest[0] = recorded.sequence();
-          journal.put(AkkaKey.record(number, highest[0]), AkkaEnvelope.of(recorded.record()));
+          journal.put(
+              AkkaKey.encodeRecordKey(number, highest[0]), AkkaEnvelope.encode(recorded.record()));
           return true;
         });
     journal.put(
-        AkkaKey.record(number, 0), Longs.toByteArray(highest[0]), new WriteOptions().sync(true));
+        AkkaKey.encodeRecordKey(number, 0),
+        Longs.toByteArray(highest[0]),
+        new WriteOptions().sync(true));
   }
 
   /**
@@ -77,7 +81,7 @@ public final class JournalCopy {
    *
    * @throws org.alphadelta.core.OperatorError if another program has the journal open
    */
-  public static void finish(Disk disk, HomeLayout home) {
+  public static void recoverAfterCrash(Disk disk, HomeLayout home) {
     OtherPrograms.requireClosed(home.journal());
     FileTree journal = new FileTree(disk, home.journal());
     journal.finishMove();

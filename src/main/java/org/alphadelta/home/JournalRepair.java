@@ -23,8 +23,8 @@ import org.alphadelta.store.signing.JournalAnchorFile;
 
 /**
  * The two ways to recover when a node refuses to start because its journal fails verification:
- * {@link #accept} the journal as it is, or {@link #retire} it and start a new one. Neither changes
- * a record. The caller must hold the home's lock.
+ * {@link #resetAnchor} the journal as it is, or {@link #quarantineJournal} it and start a new one.
+ * Neither changes a record. The caller must hold the home's lock.
  */
 public record JournalRepair(Disk disk, HomeLayout home) {
 
@@ -35,24 +35,24 @@ public record JournalRepair(Disk disk, HomeLayout home) {
    *
    * @throws StoreDamage if the journal itself is damaged
    */
-  public JournalAnchor accept() {
-    JournalAnchor now = scan();
+  public JournalAnchor resetAnchor() {
+    JournalAnchor now = verifyAndBuildAnchor();
     replaceAnchor(now);
     return now;
   }
 
-  /** Like {@link #accept()}, on an operator's word. The next start journals that. */
-  public JournalAnchor accept(Instant time) {
-    JournalAnchor now = scan();
+  /** Like {@link #resetAnchor()}, on an operator's word. The next start journals that. */
+  public JournalAnchor resetAnchor(Instant time) {
+    JournalAnchor now = verifyAndBuildAnchor();
     PendingEvents pending = new PendingEvents(disk, home);
     // An interrupted attempt has seen the old anchor, which may be gone now.
-    if (pending.all().stream()
+    if (pending.readAll().stream()
         .noneMatch(
             event ->
                 event instanceof HomeEvent.AnchorAccepted same
                     && same.kept().equals(now.newest()))) {
       pending.add(
-          new HomeEvent.AnchorAccepted(time.toEpochMilli(), now.newest(), anchored()),
+          new HomeEvent.AnchorAccepted(time.toEpochMilli(), now.newest(), readAnchoredEnds()),
           last -> false);
     }
     replaceAnchor(now);
@@ -60,22 +60,22 @@ public record JournalRepair(Disk disk, HomeLayout home) {
   }
 
   /** Returns the last record of each stream that the journal or its anchor still shows. */
-  public List<HashChain> ends() {
+  public List<HashChain> readKnownEnds() {
     JournalScan scan = new JournalScan(JournalAnchor.EMPTY);
-    LevelFiles.look(home.journal(), scan);
-    return scan.newest(anchored());
+    LevelFiles.checkAll(home.journal(), scan);
+    return scan.streamHeads(readAnchoredEnds());
   }
 
-  private JournalAnchor scan() {
-    JournalCopy.finish(disk, home);
+  private JournalAnchor verifyAndBuildAnchor() {
+    JournalCopy.recoverAfterCrash(disk, home);
     JournalScan scan = new JournalScan(JournalAnchor.EMPTY);
-    LevelFiles.look(home.journal(), scan).requireUndamaged();
+    LevelFiles.checkAll(home.journal(), scan).requireUndamaged();
     new LevelFiles.Report(scan.damages(home.journal()), List.of()).requireUndamaged();
     Optional<JournalRecord> first =
-        scan.source(home.journal())
+        scan.toRecordSource(home.journal())
             .find(new EventId(Streams.NODE, 1))
-            .flatMap(StoredEntry::readable);
-    return JournalAnchor.of(first.map(JournalRecord::link), scan.newest());
+            .flatMap(StoredEntry::asRecord);
+    return JournalAnchor.of(first.map(JournalRecord::link), scan.streamHeads());
   }
 
   /**
@@ -94,18 +94,18 @@ public record JournalRepair(Disk disk, HomeLayout home) {
    * last record hash of each old stream. If the journal is unreadable or already gone, those hashes
    * come from {@code signing/journal.anchor}.
    */
-  public Retired retire() {
-    JournalCopy.finish(disk, home);
-    List<HashChain> links = ends();
+  public Retired quarantineJournal() {
+    JournalCopy.recoverAfterCrash(disk, home);
+    List<HashChain> links = readKnownEnds();
     Optional<Path> kept = Optional.empty();
     if (!disk.list(home.journal()).isEmpty()) {
-      kept = Optional.of(new Quarantine(disk, home).take(home.journal()));
+      kept = Optional.of(new Quarantine(disk, home).moveIn(home.journal()));
     }
-    replaceAnchor(JournalAnchor.after(links));
+    replaceAnchor(JournalAnchor.emptySuccessorOf(links));
     return new Retired(kept, links);
   }
 
-  private List<HashChain> anchored() {
+  private List<HashChain> readAnchoredEnds() {
     try {
       return StoredJournalAnchor.read(home)
           .map(anchor -> anchor.newest().isEmpty() ? anchor.before() : anchor.newest())
@@ -117,15 +117,15 @@ public record JournalRepair(Disk disk, HomeLayout home) {
 
   private void replaceAnchor(JournalAnchor next) {
     if (disk.exists(home.journalAnchor())) {
-      new Quarantine(disk, home).take(home.journalAnchor());
+      new Quarantine(disk, home).moveIn(home.journalAnchor());
     }
     JournalAnchorFile.create(disk, home, next.canonical()).close();
   }
 
   /** Returns the last sequence number and record hash of every stream in a journal. */
-  static List<HashChain> last(Path journal) {
+  static List<HashChain> readStreamEnds(Path journal) {
     JournalScan scan = new JournalScan(JournalAnchor.EMPTY);
-    LevelFiles.look(journal, scan);
-    return scan.newest();
+    LevelFiles.checkAll(journal, scan);
+    return scan.streamHeads();
   }
 }

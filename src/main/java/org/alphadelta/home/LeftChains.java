@@ -30,7 +30,8 @@ import org.alphadelta.store.genesis.GenesisSummary;
  * Genesis files, attestations, certificates, committee changes and signing state stay.
  *
  * <p>A pair is first marked as dropped, and then nothing reads its stores. After a crash, {@link
- * #finish} deletes the rest. The caller must hold the lock of each home that it changes.
+ * #finishInterruptedDrops} deletes the rest. The caller must hold the lock of each home that it
+ * changes.
  */
 public record LeftChains(Disk disk, HomeLayout home) {
   /**
@@ -41,7 +42,7 @@ public record LeftChains(Disk disk, HomeLayout home) {
   public record Stored(GenesisPairId id, HomeLayout place) {}
 
   /** Returns the pairs of the home and of its archive, the oldest first. */
-  public List<Stored> all() {
+  public List<Stored> listPairs() {
     return Stream.of(home.archive(), home)
         .flatMap(
             place ->
@@ -58,7 +59,7 @@ public record LeftChains(Disk disk, HomeLayout home) {
 
   /** Returns the block stores of the chains that the node has left, whether or not they exist. */
   private List<Path> leftStores() {
-    return all().stream()
+    return listPairs().stream()
         .filter(pair -> status(pair) == PairStatus.LEFT)
         .flatMap(
             pair -> Stream.of(ChainKind.values()).map(kind -> pair.place().blocks(pair.id(), kind)))
@@ -82,8 +83,8 @@ public record LeftChains(Disk disk, HomeLayout home) {
   }
 
   /** Returns whether the pair is dropped, and none of its blocks are left. */
-  public boolean isGone(Stored pair) {
-    return directory(pair).isDropped() && stores(pair).noneMatch(FileTree::holdsFile);
+  public boolean isFullyDropped(Stored pair) {
+    return directory(pair).isDropped() && stores(pair).noneMatch(FileTree::containsAnyFile);
   }
 
   /**
@@ -91,15 +92,15 @@ public record LeftChains(Disk disk, HomeLayout home) {
    *
    * @param unclosed the Alpha genesis hashes of the pairs that this validator is still leaving
    */
-  public Optional<String> obstacle(Stored pair, Set<Hash> unclosed) {
+  public Optional<String> whyNotDroppable(Stored pair, Set<Hash> unclosed) {
     return switch (status(pair)) {
       case CURRENT -> Optional.of("the node runs these chains");
       case AWAITED -> Optional.of("the node has yet to move to these chains");
-      case LEFT -> directory(pair).isDropped() ? Optional.empty() : need(pair, unclosed);
+      case LEFT -> directory(pair).isDropped() ? Optional.empty() : whyStillNeeded(pair, unclosed);
     };
   }
 
-  private Optional<String> need(Stored pair, Set<Hash> unclosed) {
+  private Optional<String> whyStillNeeded(Stored pair, Set<Hash> unclosed) {
     if (unclosed.contains(pair.id().alpha())) {
       return Optional.of(
           "this validator has not seen their closing block; run the node until 'adn upgrade status' shows that the upgrade is complete");
@@ -107,7 +108,7 @@ public record LeftChains(Disk disk, HomeLayout home) {
     // A chain with a block has its accounts, and its members need no proof from the source chains.
     GenesisPairId current = new ChainPointer(disk, home).read().orElseThrow();
     return Stream.of(ChainKind.values())
-        .filter(kind -> StoredBlocks.height(home.blocks(current, kind)) == 0)
+        .filter(kind -> StoredBlocks.readHeight(home.blocks(current, kind)) == 0)
         .findFirst()
         .map(
             kind ->
@@ -117,35 +118,37 @@ public record LeftChains(Disk disk, HomeLayout home) {
   }
 
   /** Returns the bytes that {@link #drop} frees, without snapshots, logs and shared tables. */
-  public long bytes(Stored pair) {
+  public long reclaimableBytes(Stored pair) {
     return stores(pair).mapToLong(FileTree::unsharedBytes).sum();
   }
 
-  /** Drops a pair that has no {@link #obstacle}, durably. It can be repeated after a crash. */
+  /**
+   * Drops a pair that has no {@link #whyNotDroppable}, durably. It can be repeated after a crash.
+   */
   public void drop(Stored pair) {
     if (!directory(pair).isDropped()) {
-      Stream.of(ChainKind.values()).forEach(kind -> keepChanges(pair, kind));
+      Stream.of(ChainKind.values()).forEach(kind -> saveCommitteeChanges(pair, kind));
       directory(pair).markDropped();
     }
-    delete(pair);
+    deleteData(pair);
   }
 
   /** Deletes what a crash during {@link #drop} has left in the home. */
-  public void finish() {
-    ChainDirectory.dropped(disk, home).stream()
+  public void finishInterruptedDrops() {
+    ChainDirectory.readDroppedPairs(disk, home).stream()
         .map(id -> new Stored(id, home))
-        .filter(pair -> !isGone(pair))
-        .forEach(this::delete);
+        .filter(pair -> !isFullyDropped(pair))
+        .forEach(this::deleteData);
   }
 
   /** Joiners verify certificates with these files, which only an open chain would write again. */
-  private void keepChanges(Stored pair, ChainKind kind) {
+  private void saveCommitteeChanges(Stored pair, ChainKind kind) {
     Path blocks = pair.place().blocks(pair.id(), kind);
     ChainId chain = pair.id().chain(kind);
     ChangeFiles files = new ChangeFiles(disk, home);
     try {
-      List<CommitteeChange> changes = StoredBlocks.changes(blocks);
-      Optional<SplitProof> split = StoredBlocks.split(blocks);
+      List<CommitteeChange> changes = StoredBlocks.readChanges(blocks);
+      Optional<SplitProof> split = StoredBlocks.readSplit(blocks);
       if (split.isPresent() || changes.size() > files.read(chain).size()) {
         files.write(chain, changes, split);
       }
@@ -155,7 +158,7 @@ public record LeftChains(Disk disk, HomeLayout home) {
   }
 
   /** The stores go last, because they show that something is left to delete. */
-  private void delete(Stored pair) {
+  private void deleteData(Stored pair) {
     for (HomeLayout place : Stream.of(home, pair.place()).distinct().toList()) {
       new SnapshotFiles(disk, place).drop(pair.id());
     }
@@ -163,7 +166,7 @@ public record LeftChains(Disk disk, HomeLayout home) {
       new FileTree(disk, pair.place().mempool(pair.id().chain(kind))).delete();
       new FileTree(disk, pair.place().readerCopy(pair.id(), kind)).delete();
       // A cluster's consensus log is in its database. Only the log of the standby role is local.
-      HomeLayout own = disk.exists(home.clusterKey()) ? pair.place().follower() : pair.place();
+      HomeLayout own = disk.exists(home.clusterKey()) ? pair.place().machineLayout() : pair.place();
       new FileTree(disk, own.consensusLog(pair.id(), kind)).delete();
     }
     stores(pair).forEach(FileTree::delete);

@@ -72,7 +72,7 @@ public record MainnetHandover(Disk disk, HomeLayout home, SignatureVerifier veri
    * Returns the id of the mainnet Alpha and Delta chains that an upgrade has prepared in this home,
    * or empty if the home was not upgraded to mainnet.
    */
-  public static Optional<GenesisPairId> handedOver(Disk disk, HomeLayout home) {
+  public static Optional<GenesisPairId> findMainnetPair(Disk disk, HomeLayout home) {
     return disk.exists(home.upgradeInfo())
         ? GenesisFiles.read(disk, home).pairs().stream()
             .map(GenesisSummary::pair)
@@ -96,20 +96,22 @@ public record MainnetHandover(Disk disk, HomeLayout home, SignatureVerifier veri
       Optional<ValidatorKeys> keys,
       Retention retention,
       long nowMillis) {
-    GenesisPair genesis = genesis(pair);
-    Pins proven = pins(pinned, pair);
+    GenesisPair genesis = readGenesis(pair);
+    Pins proven = derivePins(pinned, pair);
     Optional<Rejection> wrong = GenesisGenerator.check(genesis, proven);
     if (wrong.isPresent()) {
       throw new StoreDamage(home.genesis(pair), 0, wrong.get().sentence());
     }
-    List<GenesisPair> earlier = earlier(genesis);
+    List<GenesisPair> earlier = readEarlierPairs(genesis);
     if (!earlier.isEmpty()) {
       requireRoom(earlier);
-      keys.flatMap(held -> held.in(genesis.committee())).ifPresent(key -> attest(genesis, key));
+      keys.flatMap(held -> held.findSignerIn(genesis.committee()))
+          .ifPresent(key -> attestIfGovernor(genesis, key));
       // The cache gets the mainnet genesis after this step, and before any source chain is moved.
-      if (genesis.alpha().header().inherits() && cached().filter(pair::equals).isEmpty()) {
+      if (genesis.alpha().header().inherits()
+          && readCachedPairId().filter(pair::equals).isEmpty()) {
         new MainnetHandoverAccounts(disk, home, verifier)
-            .take(genesis, earlier.getLast(), retention, nowMillis);
+            .copyFromSource(genesis, earlier.getLast(), retention, nowMillis);
       }
       archiveEarlier(genesis, earlier);
     }
@@ -124,12 +126,12 @@ public record MainnetHandover(Disk disk, HomeLayout home, SignatureVerifier veri
    * home. These are normally the home's current chains. If the home was upgraded to mainnet but its
    * old chains are not archived yet, they are the chains that ran before the upgrade.
    */
-  public Optional<GenesisPairId> archived() {
-    return handedOver(disk, home)
+  public Optional<GenesisPairId> findArchivePair() {
+    return findMainnetPair(disk, home)
         .filter(pair -> !isArchiving())
-        .flatMap(pair -> earlier(genesis(pair)).reversed().stream().findFirst())
+        .flatMap(pair -> readEarlierPairs(readGenesis(pair)).reversed().stream().findFirst())
         .map(GenesisPair::id)
-        .or(() -> handedOver(disk, home))
+        .or(() -> findMainnetPair(disk, home))
         .or(() -> new ChainPointer(disk, home).read());
   }
 
@@ -146,8 +148,8 @@ public record MainnetHandover(Disk disk, HomeLayout home, SignatureVerifier veri
    * Returns the id of the Alpha and Delta genesis in the file {@code genesis.cache}, or empty if
    * that file holds no valid genesis. After an upgrade, the home may also have a newer genesis.
    */
-  public Optional<GenesisPairId> cached() {
-    return cache(home).read() instanceof GenesisCache.Valid valid
+  public Optional<GenesisPairId> readCachedPairId() {
+    return genesisCache(home).readOrQuarantine() instanceof GenesisCache.Valid valid
         ? Optional.of(valid.genesis().pair().id())
         : Optional.empty();
   }
@@ -160,7 +162,7 @@ public record MainnetHandover(Disk disk, HomeLayout home, SignatureVerifier veri
    * @throws StoreDamage if no certificates lead to {@code pair}, or if two certificates contradict
    *     each other
    */
-  public Pins pins(Pins pinned, GenesisPairId pair) {
+  public Pins derivePins(Pins pinned, GenesisPairId pair) {
     if (pinned.network() == pair.network() && pinned.generation() == pair.generation()) {
       return pinned;
     }
@@ -168,30 +170,35 @@ public record MainnetHandover(Disk disk, HomeLayout home, SignatureVerifier veri
     Trust trust = store.get();
     Pins proven =
         trust
-            .line()
-            .until(pair)
-            .map(Succession::pins)
+            .succession()
+            .findPrefixTo(pair)
+            .map(Succession::newestPins)
             .filter(governors -> governors.admits(pair))
             .orElseThrow(
-                () -> unproven(trust.dispute().map(Dispute::message).orElse(noLine(pinned, pair))));
+                () ->
+                    unprovenError(
+                        trust
+                            .findDispute()
+                            .map(Dispute::message)
+                            .orElse(describeMissingCertificates(pinned, pair))));
     // The node runs with the returned pins, and must go on serving the certificates before them.
-    store.update(known -> known.running(pair.chain(ChainKind.ALPHA)));
+    store.update(known -> known.withRunningChain(pair.chain(ChainKind.ALPHA)));
     return proven;
   }
 
-  private static String noLine(Pins pinned, GenesisPairId pair) {
+  private static String describeMissingCertificates(Pins pinned, GenesisPairId pair) {
     return lenientFormat(
         "no chain of upgrade certificates leads from the pinned governors of %s g%s to %s",
         pinned.network(), pinned.generation(), pair);
   }
 
-  private StoreDamage unproven(String what) {
+  private StoreDamage unprovenError(String what) {
     return new StoreDamage(home.certificates(), 0, what);
   }
 
-  private GenesisPair genesis(GenesisPairId pair) {
+  private GenesisPair readGenesis(GenesisPairId pair) {
     return new ChainDirectory(disk, home, pair)
-        .genesis()
+        .readGenesis()
         .orElseThrow(
             () ->
                 new StoreDamage(
@@ -205,13 +212,13 @@ public record MainnetHandover(Disk disk, HomeLayout home, SignatureVerifier veri
    * not on the same network as {@code now}. The chains that were upgraded to {@code now} come last
    * in the list.
    */
-  private List<GenesisPair> earlier(GenesisPair now) {
-    return earlier(now, home);
+  private List<GenesisPair> readEarlierPairs(GenesisPair now) {
+    return readEarlierPairs(now, home);
   }
 
-  private List<GenesisPair> earlier(GenesisPair now, HomeLayout in) {
+  private List<GenesisPair> readEarlierPairs(GenesisPair now, HomeLayout in) {
     Optional<?> predecessor = now.alpha().header().predecessor();
-    return ChainDirectory.all(disk, in).stream()
+    return ChainDirectory.readAllPairs(disk, in).stream()
         .filter(pair -> pair.id().network() != now.id().network())
         .sorted(comparing(pair -> predecessor.filter(pair.alpha().hash()::equals).isPresent()))
         .toList();
@@ -222,7 +229,7 @@ public record MainnetHandover(Disk disk, HomeLayout home, SignatureVerifier veri
    * can trust them. This happens here, in the mainnet build of adn, because the build that carried
    * out the upgrade does not sign for mainnet.
    */
-  private void attest(GenesisPair genesis, Signer key) {
+  private void attestIfGovernor(GenesisPair genesis, Signer key) {
     boolean governor =
         genesis.committee().role(key.publicKey()).filter(role -> role == Role.GOVERNOR).isPresent();
     GenesisPairId id = genesis.id();
@@ -243,10 +250,10 @@ public record MainnetHandover(Disk disk, HomeLayout home, SignatureVerifier veri
    * Returns why the journal and these chains could not be moved to the archive now, as a sentence
    * that says what to do. Returns empty if they could.
    */
-  public static Optional<OperatorError> archiveProblem(
+  public static Optional<OperatorError> findArchiveProblem(
       Disk disk, HomeLayout home, List<GenesisPairId> pairs) {
     HomeLayout archive = home.archive();
-    if (disk.exists(archive.current())) {
+    if (disk.exists(archive.currentPairFile())) {
       return Optional.of(
           OperatorError.usage(
               archive.root() + " already holds an archive. Move its content somewhere else."));
@@ -272,22 +279,22 @@ public record MainnetHandover(Disk disk, HomeLayout home, SignatureVerifier veri
 
   private void requireRoom(List<GenesisPair> earlier) {
     Optional<OperatorError> problem =
-        archiveProblem(disk, home, earlier.stream().map(GenesisPair::id).toList());
+        findArchiveProblem(disk, home, earlier.stream().map(GenesisPair::id).toList());
     if (problem.isPresent()) {
       throw problem.get();
     }
   }
 
   private boolean isArchiving() {
-    return disk.exists(home.archive().pins()) && !disk.exists(home.archive().current());
+    return disk.exists(home.archive().pins()) && !disk.exists(home.archive().currentPairFile());
   }
 
   /** The configuration comes late, because it makes the archive a home that a node can start in. */
   private void completeArchive(GenesisPair now) {
     HomeLayout archive = home.archive();
-    List<GenesisPair> archived = earlier(now, archive);
+    List<GenesisPair> archived = readEarlierPairs(now, archive);
     if (!archived.isEmpty()) {
-      ConfigLoader.included(home).stream()
+      ConfigLoader.listIncludes(home).stream()
           .filter(file -> file.startsWith(home.config().resolveSibling(".").normalize()))
           .forEach(file -> copy(file, archive.root().resolve(home.root().relativize(file))));
       copy(home.config(), archive.config());
@@ -299,19 +306,19 @@ public record MainnetHandover(Disk disk, HomeLayout home, SignatureVerifier veri
     HomeLayout archive = home.archive();
     GenesisPair last = earlier.get(earlier.size() - 1);
     disk.mkdirs(archive.chains());
-    new FormatFile(archive).write(disk);
+    new FormatFile(archive).writeIfAbsent(disk);
     copy(home.pins(), archive.pins());
     CertificateStore proofs = new CertificateStore(disk, archive);
-    new CertificateStore(disk, home).all().forEach(proofs::keep);
+    new CertificateStore(disk, home).readAll().forEach(proofs::save);
     Stream.concat(earlier.stream(), Stream.of(now))
         .forEach(
             pair -> new SnapshotFiles(disk, home).copy(pair, new SnapshotFiles(disk, archive)));
     disk.read(home.histories(), KnownHistories.MAX_BYTES)
         .ifPresent(content -> new AtomicFile(disk, archive.histories()).replace(content));
     copyParameters(archive);
-    journal(archive);
-    cache(archive).write(new CachedGenesis(last, List.of()));
-    cache(home).write(new CachedGenesis(now, List.of()));
+    archiveJournal(archive);
+    genesisCache(archive).write(new CachedGenesis(last, List.of()));
+    genesisCache(home).write(new CachedGenesis(now, List.of()));
     new ChainPointer(disk, home).pointAt(now.id());
     for (GenesisPair pair : earlier) {
       for (ChainKind kind : ChainKind.values()) {
@@ -343,7 +350,7 @@ public record MainnetHandover(Disk disk, HomeLayout home, SignatureVerifier veri
     }
   }
 
-  private GenesisCache cache(HomeLayout of) {
+  private GenesisCache genesisCache(HomeLayout of) {
     return new GenesisCache(disk, of, cached -> Optional.empty());
   }
 
@@ -352,15 +359,15 @@ public record MainnetHandover(Disk disk, HomeLayout home, SignatureVerifier veri
    * in {@code signing/journal.anchor}, so that the new mainnet journal can record where the old
    * journal ended. This method can be repeated after a crash.
    */
-  private void journal(HomeLayout archive) {
+  private void archiveJournal(HomeLayout archive) {
     if (!disk.list(home.journal()).isEmpty()) {
-      List<HashChain> links = JournalRepair.last(home.journal());
+      List<HashChain> links = JournalRepair.readStreamEnds(home.journal());
       try (JournalAnchorFile anchor = JournalAnchorFile.open(disk, home).orElseThrow()) {
-        anchor.replace(JournalAnchor.after(links).canonical());
+        anchor.replace(JournalAnchor.emptySuccessorOf(links).canonical());
       }
       new FileTree(disk, home.journal()).moveTo(archive.journal());
     }
-    new JournalRepair(disk, archive).accept();
+    new JournalRepair(disk, archive).resetAnchor();
   }
 
   private void copy(Path from, Path to) {

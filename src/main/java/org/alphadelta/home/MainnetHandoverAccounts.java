@@ -30,7 +30,7 @@ record MainnetHandoverAccounts(Disk disk, HomeLayout home, SignatureVerifier ver
    * @param nowMillis the time, in milliseconds since 1970
    * @throws OperatorError if the disk has too little space
    */
-  void take(GenesisPair target, GenesisPair source, Retention retention, long nowMillis) {
+  void copyFromSource(GenesisPair target, GenesisPair source, Retention retention, long nowMillis) {
     InheritedStores stores = new InheritedStores(disk, home);
 
     try (LevelBlockStore alpha = LevelBlockStore.open(home.blocks(source.id(), ChainKind.ALPHA));
@@ -39,13 +39,13 @@ record MainnetHandoverAccounts(Disk disk, HomeLayout home, SignatureVerifier ver
           new SourceAccounts.Stores(source.alpha(), alpha, Optional.of(delta));
       long ageMillis =
           alpha.split().map(split -> nowMillis - split.header().timeMillis()).orElse(0L);
-      boolean late = retention.isLate(ageMillis, target.alpha());
+      boolean late = retention.mayPeersHavePruned(ageMillis, target.alpha());
       for (ChainKind kind : ChainKind.values()) {
         Optional<SourceAccounts> found = SourceAccounts.find(target, kind, own, verifier);
         if (late) {
-          found.ifPresent(accounts -> write(target, accounts, stores));
+          found.ifPresent(accounts -> writeStateFiles(target, accounts, stores));
         } else {
-          found.ifPresent(accounts -> stores.fromSource(target, accounts));
+          found.ifPresent(accounts -> stores.createFromSource(target, accounts));
         }
       }
     } catch (DiskFailure failure) {
@@ -60,11 +60,12 @@ record MainnetHandoverAccounts(Disk disk, HomeLayout home, SignatureVerifier ver
     }
   }
 
-  private void write(GenesisPair target, SourceAccounts accounts, InheritedStores stores) {
+  private void writeStateFiles(
+      GenesisPair target, SourceAccounts accounts, InheritedStores stores) {
     InheritanceFiles files = new InheritanceFiles(disk, home);
-    files.trees().keepInherited(accounts.proof().root());
-    StateFiles.writing(
+    files.trees().markInherited(accounts.proof().root());
+    StateFiles.runWithoutCleanup(
         () -> files.trees().write(accounts.tree(), () -> stores.requireRoom(home.state())));
-    files.offer(target.id().chain(accounts.proof().kind()), accounts.proof());
+    files.saveProof(target.id().chain(accounts.proof().kind()), accounts.proof());
   }
 }

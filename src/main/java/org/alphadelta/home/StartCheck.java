@@ -34,8 +34,8 @@ public final class StartCheck {
 
   /** Checks and repairs a home. Returns one log line for each repair. */
   public static List<PublicText> run(Disk disk, HomeLayout home) {
-    JournalCopy.finish(disk, home);
-    return run(disk, home, FileCheck::journal);
+    JournalCopy.recoverAfterCrash(disk, home);
+    return run(disk, home, FileCheck::checkJournal);
   }
 
   /**
@@ -44,8 +44,11 @@ public final class StartCheck {
    * checks only the end of the audit, which the node does not replay.
    */
   public static List<PublicText> run(Disk disk, HomeLayout home, EventCodecs codecs) {
-    JournalCopy.finish(disk, home);
-    return run(disk, home, files -> HomeFormat.requireKnown(home, files.journalForStart(), codecs));
+    JournalCopy.recoverAfterCrash(disk, home);
+    return run(
+        disk,
+        home,
+        files -> HomeFormat.requireKnownEventTypes(home, files.checkJournalForStart(), codecs));
   }
 
   private static List<PublicText> run(Disk disk, HomeLayout home, Consumer<FileCheck> journal) {
@@ -55,17 +58,17 @@ public final class StartCheck {
     List<Path> databases = new ArrayList<>(new HomeView(home).databases());
     databases.add(home.journal());
     databases.forEach(OtherPrograms::requireClosed);
-    FileCheck files = checked(disk, home, journal);
-    List<PublicText> lines = new ArrayList<>(files.genesis().restore(disk));
-    new LeftChains(disk, home).finish();
-    files.torn().forEach(torn -> lines.add(cut(disk, home, torn)));
+    FileCheck files = checkFiles(disk, home, journal);
+    List<PublicText> lines = new ArrayList<>(files.genesis().repairFaults(disk));
+    new LeftChains(disk, home).finishInterruptedDrops();
+    files.tornWrites().forEach(torn -> lines.add(quarantineTornWrite(disk, home, torn)));
     for (Path database : databases) {
       if (OtherPrograms.renameTables(disk, database) > 0) {
         lines.add(
             PublicText.of(
                 "%s: another LevelDB program has opened this directory, so its .ldb files were"
                     + " renamed to .sst; let such programs use a copy",
-                home.nameOf(database)));
+                home.publicNameOf(database)));
       }
     }
     return List.copyOf(lines);
@@ -75,24 +78,24 @@ public final class StartCheck {
    * Checks the signing files and the journal with which a cluster's machine is about to sign. The
    * node may be running, because this uses no LevelDB. Returns one log line for each repair.
    */
-  public static List<PublicText> ofTerm(Disk disk, HomeLayout home, RecordSource journal) {
+  public static List<PublicText> runForTerm(Disk disk, HomeLayout home, RecordSource journal) {
     Consumer<StoreDamage> stop =
         damage -> {
           throw new LeftChains(disk, home).withAdvice(damage);
         };
-    List<LevelFiles.Torn> torn = SigningCheck.ofTerm(home, stop);
-    FileCheck.sharedJournal(home, journal, stop);
-    return torn.stream().map(one -> cut(disk, home, one)).toList();
+    List<LevelFiles.Torn> torn = SigningCheck.runForTerm(home, stop);
+    FileCheck.checkSharedJournal(home, journal, stop);
+    return torn.stream().map(one -> quarantineTornWrite(disk, home, one)).toList();
   }
 
-  private static PublicText cut(Disk disk, HomeLayout home, LevelFiles.Torn torn) {
-    Path kept = new Quarantine(disk, home).takeEnd(torn.file(), torn.offset());
+  private static PublicText quarantineTornWrite(Disk disk, HomeLayout home, LevelFiles.Torn torn) {
+    Path kept = new Quarantine(disk, home).truncateAndSaveTail(torn.file(), torn.offset());
     return PublicText.of(
         "%s: removed an incomplete write at byte %s; the removed bytes are kept in %s",
-        home.nameOf(torn.file()), PublicText.number(torn.offset()), home.nameOf(kept));
+        home.publicNameOf(torn.file()), PublicText.number(torn.offset()), home.publicNameOf(kept));
   }
 
-  private static FileCheck checked(Disk disk, HomeLayout home, Consumer<FileCheck> journal) {
+  private static FileCheck checkFiles(Disk disk, HomeLayout home, Consumer<FileCheck> journal) {
     try {
       FileCheck files =
           new FileCheck(
@@ -100,7 +103,7 @@ public final class StartCheck {
               damage -> {
                 throw new LeftChains(disk, home).withAdvice(damage);
               });
-      files.chains(store -> store.check(LevelFiles::checkBeforeOpening));
+      files.checkChains(store -> store.check(LevelFiles::checkBeforeOpening));
       journal.accept(files);
       return files;
     } catch (DiskFailure failure) {

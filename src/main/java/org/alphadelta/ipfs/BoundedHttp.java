@@ -48,7 +48,7 @@ record BoundedHttp(Duration timeout, Optional<SSLContext> tls) {
         timeout,
         Optional.ofNullable(environment.get(AUTHORITIES))
             .filter(file -> !file.isEmpty() && servers.stream().anyMatch(IpfsUrl::isHttps))
-            .map(file -> PemTls.trusting(new PemTls.Source(AUTHORITIES, Path.of(file)))));
+            .map(file -> PemTls.clientTrusting(new PemTls.Source(AUTHORITIES, Path.of(file)))));
   }
 
   /**
@@ -77,20 +77,20 @@ record BoundedHttp(Duration timeout, Optional<SSLContext> tls) {
               .whenComplete(
                   (response, failure) -> {
                     if (failure != null) {
-                      outcome.complete(failed(failure));
+                      outcome.complete(classifyFailure(failure));
                     }
                   });
       return outcome.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException late) {
       return new Failed(Fault.TOO_SLOW);
     } catch (ExecutionException failure) {
-      return failed(failure);
+      return classifyFailure(failure);
     } finally {
       client.shutdownNow();
     }
   }
 
-  private static Failed failed(Throwable failure) {
+  private static Failed classifyFailure(Throwable failure) {
     List<Throwable> causes = Throwables.getCausalChain(failure);
     if (causes.stream().anyMatch(SSLException.class::isInstance)) {
       return new Failed(Fault.TLS);

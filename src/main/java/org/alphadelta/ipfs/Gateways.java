@@ -63,7 +63,7 @@ public final class Gateways {
    */
   public Optional<Fetched> fetch(Cid cid, Consumer<Failure> failures) throws InterruptedException {
     for (IpfsUrl gateway : urls) {
-      switch (ask(gateway, cid)) {
+      switch (fetchFrom(gateway, cid)) {
         case Fetched fetched -> {
           return Optional.of(fetched);
         }
@@ -73,7 +73,7 @@ public final class Gateways {
     return Optional.empty();
   }
 
-  private Answer ask(IpfsUrl gateway, Cid cid) throws InterruptedException {
+  private Answer fetchFrom(IpfsUrl gateway, Cid cid) throws InterruptedException {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(gateway.resolve("/ipfs", cid.toString(), "format=raw"))
             .header("Accept", "application/vnd.ipld.raw")
@@ -83,13 +83,13 @@ public final class Gateways {
         request.build(), GenesisParameters.MAX_FILE_BYTES, status -> status == 200)) {
       case BoundedHttp.Failed(Fault fault) -> new Failure(gateway, cid, fault);
       case BoundedHttp.Response response ->
-          response.status() == 200 && cid.names(response.body())
+          response.status() == 200 && cid.matches(response.body())
               ? new Fetched(gateway, cid, response.body())
-              : new Failure(gateway, cid, fault(response));
+              : new Failure(gateway, cid, classifyResponse(response));
     };
   }
 
-  private static Fault fault(BoundedHttp.Response response) {
+  private static Fault classifyResponse(BoundedHttp.Response response) {
     if (response.status() != 200) {
       return Fault.ofStatus(response.status());
     }

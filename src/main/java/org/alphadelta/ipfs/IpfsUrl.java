@@ -70,11 +70,11 @@ public final class IpfsUrl {
   /** Returns the Authorization header for the URL's user and password, if it has any. */
   Optional<String> authorization() {
     return Optional.ofNullable(url.getUserInfo())
-        .map(user -> basic(user.contains(":") ? user : user + ":"));
+        .map(user -> basicAuthorization(user.contains(":") ? user : user + ":"));
   }
 
   /** Returns the Authorization header for {@code user:password} (RFC 7617). */
-  static String basic(String credentials) {
+  static String basicAuthorization(String credentials) {
     return BASIC + Base64.getEncoder().encodeToString(credentials.getBytes(StandardCharsets.UTF_8));
   }
 

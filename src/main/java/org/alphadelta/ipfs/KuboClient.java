@@ -56,7 +56,7 @@ public final class KuboClient {
     String header =
         basic.equals(secret)
             ? "Bearer " + secret.replaceFirst("^bearer:", "")
-            : basic.contains(":") ? IpfsUrl.basic(basic) : "Basic " + basic;
+            : basic.contains(":") ? IpfsUrl.basicAuthorization(basic) : "Basic " + basic;
     if (!header.matches("[A-Za-z]+ [!-~][ -~]*")) {
       throw OperatorError.usage(
           "--api-secret-file: the first line must be bearer:TOKEN or basic:USER:PASSWORD.");
@@ -83,9 +83,9 @@ public final class KuboClient {
       throw OperatorError.no(
           lenientFormat(
               "The IPFS node at %s did not store %s (%s). See its log.",
-              api, cid, field(response, "Message").orElse("status " + response.status())));
+              api, cid, findJsonField(response, "Message").orElse("status " + response.status())));
     }
-    String stored = field(response, "Key").orElseThrow(this::notTheApi);
+    String stored = findJsonField(response, "Key").orElseThrow(this::wrongApiError);
     if (!stored.equals(cid.toString())) {
       throw OperatorError.no(
           lenientFormat(
@@ -105,17 +105,17 @@ public final class KuboClient {
     authorization.ifPresent(value -> request.header("Authorization", value));
     return switch (http.send(
         request.build(), MAX_RESPONSE_BYTES, status -> status == 200 || status == 500)) {
-      case BoundedHttp.Failed(Fault fault) -> throw unreachable(fault);
+      case BoundedHttp.Failed(Fault fault) -> throw unreachableError(fault);
       case BoundedHttp.Response response ->
           switch (response.status()) {
-            case 401, 403 -> throw denied();
-            case 301, 302, 303, 307, 308, 404, 405, 501 -> throw notTheApi();
+            case 401, 403 -> throw deniedError();
+            case 301, 302, 303, 307, 308, 404, 405, 501 -> throw wrongApiError();
             default -> response;
           };
     };
   }
 
-  private static Optional<String> field(BoundedHttp.Response response, String name) {
+  private static Optional<String> findJsonField(BoundedHttp.Response response, String name) {
     try {
       return Optional.ofNullable(
               new JsonMapper().readTree(response.body().utf8()).path(name).textValue())
@@ -125,7 +125,7 @@ public final class KuboClient {
     }
   }
 
-  private OperatorError unreachable(Fault fault) {
+  private OperatorError unreachableError(Fault fault) {
     return new OperatorError(
         ExitCode.UNREACHABLE,
         lenientFormat(
@@ -133,7 +133,7 @@ public final class KuboClient {
             api, fault.predicate(), ADDRESS_HINT));
   }
 
-  private OperatorError notTheApi() {
+  private OperatorError wrongApiError() {
     return new OperatorError(
         ExitCode.UNREACHABLE,
         lenientFormat(
@@ -141,7 +141,7 @@ public final class KuboClient {
             api, ADDRESS_HINT));
   }
 
-  private OperatorError denied() {
+  private OperatorError deniedError() {
     return OperatorError.no(
         lenientFormat(
             "The IPFS node at %s %s. Give --api-secret-file a file with an AuthSecret from its"

@@ -9,7 +9,7 @@ final class AdminCodecs {
           new EventCodec<>(
               "node.info.admin-request.1",
               AdminEvent.AdminRequested.class,
-              e -> "Caller " + caller(e) + " requested " + request(e) + "."),
+              e -> "Caller " + describeCaller(e) + " requested " + describeRequest(e) + "."),
           new EventCodec<>(
               "node.info.admin-outcome.1", AdminEvent.AdminOutcome.class, e -> describe(e)));
 
@@ -24,9 +24,9 @@ final class AdminCodecs {
           default -> "was refused: " + event.outcome();
         };
     return "The request "
-        + request(event)
+        + describeRequest(event)
         + " by "
-        + caller(event)
+        + describeCaller(event)
         + " "
         + outcome
         + "."
@@ -37,11 +37,11 @@ final class AdminCodecs {
                 + " repeated or refused requests were not journaled.");
   }
 
-  private static String caller(AdminEvent event) {
+  private static String describeCaller(AdminEvent event) {
     return event.caller() + (event.machine().isEmpty() ? "" : " on machine " + event.machine());
   }
 
-  private static String request(AdminEvent event) {
+  private static String describeRequest(AdminEvent event) {
     return event.operation()
         + (event.detail().isEmpty() ? "" : " (" + event.detail() + ")")
         + event.proposal().map(id -> " for proposal " + id.brief()).orElse("");

@@ -43,7 +43,7 @@ public sealed interface AdminEvent extends NodeEvent.Informational {
       @Field(4) String detail,
       @Field(5) Optional<Hash> proposal)
       implements AdminEvent {
-    public AdminOutcome ended(String outcome) {
+    public AdminOutcome toOutcome(String outcome) {
       return new AdminOutcome(
           caller, machine, operation, detail, proposal, outcome, Optional.empty(), 0);
     }

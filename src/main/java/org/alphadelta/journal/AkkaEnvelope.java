@@ -40,7 +40,7 @@ public record AkkaEnvelope(
       AkkaEnvelope payload = new AkkaEnvelope(0, "", 0, Bytes.EMPTY, Bytes.EMPTY);
       for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
         switch (WireFormat.getTagFieldNumber(tag)) {
-          case PAYLOAD -> payload = payload(in, bytes);
+          case PAYLOAD -> payload = parsePayload(in, bytes);
           case SEQUENCE_NR -> sequence = in.readInt64();
           case PERSISTENCE_ID -> persistenceId = in.readString();
           case DELETED -> checkArgument(!in.readBool(), "the record is marked as deleted");
@@ -56,7 +56,7 @@ public record AkkaEnvelope(
   }
 
   /** Wraps a record in an envelope that Akka's journal can read. */
-  public static byte[] of(JournalRecord record) {
+  public static byte[] encode(JournalRecord record) {
     Bytes payload =
         new CanonicalWriter()
             .uint(SERIALIZER_ID, JournalFormat.SERIALIZER)
@@ -71,7 +71,7 @@ public record AkkaEnvelope(
         .toArray();
   }
 
-  private static AkkaEnvelope payload(CodedInputStream in, byte[] bytes) throws IOException {
+  private static AkkaEnvelope parsePayload(CodedInputStream in, byte[] bytes) throws IOException {
     int outer = in.pushLimit(in.readRawVarint32());
     int serializer = 0;
     Bytes manifest = Bytes.EMPTY;
@@ -79,8 +79,8 @@ public record AkkaEnvelope(
     for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
       switch (WireFormat.getTagFieldNumber(tag)) {
         case SERIALIZER_ID -> serializer = in.readInt32();
-        case CONTENT -> content = field(in, bytes);
-        case MANIFEST -> manifest = field(in, bytes);
+        case CONTENT -> content = readBytesField(in, bytes);
+        case MANIFEST -> manifest = readBytesField(in, bytes);
         default -> in.skipField(tag);
       }
     }
@@ -92,10 +92,10 @@ public record AkkaEnvelope(
    * Reads a length-delimited field. It copies the bytes only once, because node startup calls this
    * for every record.
    */
-  private static Bytes field(CodedInputStream in, byte[] bytes) throws IOException {
+  private static Bytes readBytesField(CodedInputStream in, byte[] bytes) throws IOException {
     int length = in.readRawVarint32();
     in.skipRawBytes(length);
-    return Bytes.between(bytes, in.getTotalBytesRead() - length, in.getTotalBytesRead());
+    return Bytes.copyOfRange(bytes, in.getTotalBytesRead() - length, in.getTotalBytesRead());
   }
 
   /** Returns whether the payload is a journal record. */

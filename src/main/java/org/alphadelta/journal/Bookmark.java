@@ -54,7 +54,7 @@ public record Bookmark(long sequence, String history) {
   }
 
   /** Returns the sentence for a reader whose bookmarks in these streams are of another history. */
-  public static String gap(List<String> streams) {
+  public static String describeHistoryChange(List<String> streams) {
     return "The journal has a different history than the one read so far, as after a restore. These streams begin again: "
         + String.join(", ", streams)
         + ".";

@@ -22,8 +22,8 @@ import org.alphadelta.governance.ChangeStatus;
 /** The codecs for the journal stream {@code validators}, which records validator changes. */
 final class ChangeCodecs {
   static final List<EventCodec<?>> ALL =
-      EventCodec.family(
-          ChangeCodecs::subject,
+      EventCodec.allWithSubject(
+          ChangeCodecs::correlationOf,
           List.of(
               codec("change-requested", ChangeRequested.class),
               codec("request-abandoned", RequestAbandoned.class),
@@ -43,11 +43,11 @@ final class ChangeCodecs {
     return new EventCodec<E>(
         Streams.VALIDATORS + "." + kind + ".1",
         type,
-        (event, names) -> sentence(event, names.on(event.chain())));
+        (event, names) -> describe(event, names.forChain(event.chain())));
   }
 
   /** A change gets its id only from the transaction that a block includes. */
-  private static Optional<Correlation> subject(ChangeEvent event) {
+  private static Optional<Correlation> correlationOf(ChangeEvent event) {
     return switch (event) {
       case ChangeRequested e -> Optional.empty();
       case RequestAbandoned e -> Optional.empty();
@@ -58,13 +58,13 @@ final class ChangeCodecs {
     };
   }
 
-  private static String sentence(ChangeEvent event, Names names) {
+  private static String describe(ChangeEvent event, Names names) {
     return switch (event) {
       case ChangeRequested e ->
-          "This validator decided to ask the chain to " + e.change().summary(names::of) + ".";
+          "This validator decided to ask the chain to " + e.change().summary(names::format) + ".";
       case RequestAbandoned e ->
           "This validator stopped asking the chain to "
-              + e.change().summary(names::of)
+              + e.change().summary(names::format)
               + ": "
               + withFullStop(e.reason());
       case BallotCast e ->
@@ -77,15 +77,15 @@ final class ChangeCodecs {
       case ChangeProposed e ->
           lenientFormat(
               "%s %s change %s at height %s: %s.",
-              names.of(e.proposer()),
+              names.format(e.proposer()),
               e.change().isRequest() ? "requested" : "proposed",
               e.id().brief(),
               e.height(),
-              e.change().summary(names::of));
+              e.change().summary(names::format));
       case BallotCounted e ->
           lenientFormat(
               "%s voted %s on change %s at height %s.",
-              names.of(e.voter()), e.ballot(), e.id().brief(), e.height());
+              names.format(e.voter()), e.ballot(), e.id().brief(), e.height());
       case SyncConfirmed e ->
           lenientFormat(
               "The new key of change %s showed at height %s that its node has block %s.",
@@ -97,11 +97,11 @@ final class ChangeCodecs {
       case ChangeClosed e ->
           lenientFormat(
               "Change %s ended at height %s as %s: %s.",
-              e.id().brief(), e.height(), e.status(), cause(e.status()));
+              e.id().brief(), e.height(), e.status(), describeCause(e.status()));
       case ChangeEffective e ->
           lenientFormat(
               "Change %s took effect on Alpha at height %s: %s. Validators now: %s.",
-              e.id().brief(), e.height(), e.change().summary(names::of), e.members());
+              e.id().brief(), e.height(), e.change().summary(names::format), e.members());
       case DeltaFollowed e ->
           lenientFormat(
               "Delta followed change %s: its block %s is the last one of the old committee.",
@@ -109,7 +109,7 @@ final class ChangeCodecs {
     };
   }
 
-  private static String cause(ChangeStatus status) {
+  private static String describeCause(ChangeStatus status) {
     return switch (status) {
       case REJECTED -> "too many governors voted no";
       case WITHDRAWN -> "its proposer voted no";

@@ -14,12 +14,15 @@ final class DutyCodecs {
               DutyEvent.HeightsMissed.class,
               (e, names) ->
                   lenientFormat(
-                      "Validator %s missed %s.%s", name(e, names), heights(e), describeGuess(e))),
+                      "Validator %s missed %s.%s",
+                      validatorName(e, names), describeHeights(e), describeGuess(e))),
           new EventCodec<>(
               "node.info.validator-absent.1",
               DutyEvent.ValidatorAbsent.class,
               (e, names) ->
-                  lenientFormat("This node saw no vote of %s at %s.", name(e, names), heights(e))));
+                  lenientFormat(
+                      "This node saw no vote of %s at %s.",
+                      validatorName(e, names), describeHeights(e))));
 
   private DutyCodecs() {}
 
@@ -31,11 +34,11 @@ final class DutyCodecs {
         .orElse("");
   }
 
-  private static String name(DutyEvent event, Names names) {
-    return names.on(event.chain().network()).of(event.validator().firstKey());
+  private static String validatorName(DutyEvent event, Names names) {
+    return names.withNetwork(event.chain().network()).format(event.validator().firstKey());
   }
 
-  private static String heights(DutyEvent e) {
+  private static String describeHeights(DutyEvent e) {
     String heights =
         e.missed() == 1
             ? "height " + e.firstHeight()
@@ -50,6 +53,6 @@ final class DutyCodecs {
         heights,
         e.chain().kind().label(),
         e.chain().generation(),
-        millis < 1_000 ? "" : ", which span " + Durations.text(millis));
+        millis < 1_000 ? "" : ", which span " + Durations.format(millis));
   }
 }

@@ -57,7 +57,7 @@ public sealed interface DutyEvent extends NodeEvent.Informational, Dated {
       implements DutyEvent {
     public HeightsMissed { // the encoding omits an empty text
       cause = cause.filter(text -> !text.isEmpty());
-      detail = detail.filter(text -> !text.isEmpty()).map(NodeEvent::cut);
+      detail = detail.filter(text -> !text.isEmpty()).map(NodeEvent::truncate);
     }
   }
 

@@ -27,7 +27,7 @@ public record EventCodec<E extends Canonical>(
     BiFunction<E, Names, String> formatter,
     Function<E, Optional<Correlation>> subject) {
   public EventCodec {
-    if (!JournalRecord.isManifest(manifest)) {
+    if (!JournalRecord.isValidManifest(manifest)) {
       throw new IllegalArgumentException(
           "a manifest must have the form 'name.version', found '" + manifest + "'");
     }
@@ -56,12 +56,12 @@ public record EventCodec<E extends Canonical>(
    * Correlation}. That tag groups the journal records about one proposal, one upgrade or this
    * node's joining of a network.
    */
-  public static <F extends Canonical> List<EventCodec<?>> family(
+  public static <F extends Canonical> List<EventCodec<?>> allWithSubject(
       Function<F, Optional<Correlation>> subject, List<EventCodec<? extends F>> codecs) {
-    return codecs.stream().<EventCodec<?>>map(codec -> codec.about(subject)).toList();
+    return codecs.stream().<EventCodec<?>>map(codec -> codec.withSubject(subject)).toList();
   }
 
-  private EventCodec<E> about(Function<? super E, Optional<Correlation>> belongs) {
+  private EventCodec<E> withSubject(Function<? super E, Optional<Correlation>> belongs) {
     return new EventCodec<>(manifest, type, formatter, belongs::apply);
   }
 
@@ -81,19 +81,19 @@ public record EventCodec<E extends Canonical>(
   }
 
   /** Decodes a payload into an event, or reports it as malformed. */
-  EventReading read(String stored, Bytes payload, Names names) {
+  EventReading decode(String stored, Bytes payload, Names names) {
     if (stored.equals(manifest)) {
-      return read(stored, payload, Optional.empty(), names);
+      return decode(stored, payload, Optional.empty(), names);
     }
     return switch (BlockEvent.CODEC.decode(payload)) {
       case Decoded.Malformed<BlockEvent> malformed ->
           new EventReading.Malformed(stored, malformed.rejection().sentence());
       case Decoded.Ok<BlockEvent> ok ->
-          read(stored, ok.value().event(), Optional.of(ok.value().blockTimeMillis()), names);
+          decode(stored, ok.value().event(), Optional.of(ok.value().blockTimeMillis()), names);
     };
   }
 
-  private EventReading read(String stored, Bytes event, Optional<Long> blockMillis, Names names) {
+  private EventReading decode(String stored, Bytes event, Optional<Long> blockMillis, Names names) {
     return switch (Codec.forType(type).decode(event)) {
       case Decoded.Malformed<E> malformed ->
           new EventReading.Malformed(stored, malformed.rejection().sentence());

@@ -48,7 +48,7 @@ public final class EventCodecs {
   }
 
   /** Returns these codecs plus {@code more}. */
-  public EventCodecs and(List<? extends EventCodec<?>> more) {
+  public EventCodecs withCodecs(List<? extends EventCodec<?>> more) {
     List<EventCodec<?>> all = new ArrayList<>(all());
     all.addAll(more);
     return new EventCodecs(all, names);
@@ -58,24 +58,24 @@ public final class EventCodecs {
    * Returns a copy of these codecs that uses this network's address prefix when it describes an
    * event that mentions a validator.
    */
-  public EventCodecs on(NetworkId network) {
-    return new EventCodecs(all(), names.on(network));
+  public EventCodecs withNetwork(NetworkId network) {
+    return new EventCodecs(all(), names.withNetwork(network));
   }
 
   /**
    * Returns a copy of these codecs that knows which network a chain pair belongs to. When it
    * describes an event of those chains, it prints validator addresses with that network's prefix.
    */
-  public EventCodecs knowing(GenesisPairId pair) {
-    return new EventCodecs(all(), names.knowing(pair));
+  public EventCodecs withPair(GenesisPairId pair) {
+    return new EventCodecs(all(), names.withPair(pair));
   }
 
   /**
    * Returns a validator's name for display: its address if the network is known, otherwise the
    * first digits of its key. {@code chain} is an Alpha genesis hash and selects the network.
    */
-  public String name(Hash chain, PublicKey validator) {
-    return names.on(chain).of(validator);
+  public String validatorName(Hash chain, PublicKey validator) {
+    return names.forChain(chain).format(validator);
   }
 
   /** Returns the network of events that name no chain, if it is known. */
@@ -103,22 +103,22 @@ public final class EventCodecs {
    * Returns the event kind in a manifest, such as {@code vote-cast} for {@code
    * governor.vote-cast.1}.
    */
-  public static String kind(String manifest) {
+  public static String kindOf(String manifest) {
     int end = manifest.lastIndexOf('.');
     return manifest.substring(manifest.lastIndexOf('.', end - 1) + 1, end);
   }
 
   /** Returns the event kinds that this build can read, sorted. */
   public List<String> kinds() {
-    return byManifest.keySet().stream().map(EventCodecs::kind).distinct().sorted().toList();
+    return byManifest.keySet().stream().map(EventCodecs::kindOf).distinct().sorted().toList();
   }
 
   /**
    * Describes a record's event in one sentence for users. If the event cannot be decoded, the
    * sentence says why.
    */
-  public String sentence(JournalRecord record) {
-    return switch (read(record)) {
+  public String describe(JournalRecord record) {
+    return switch (decode(record)) {
       case EventReading.Known known -> known.sentence();
       case EventReading.Unknown unknown ->
           "This build cannot read events of type "
@@ -131,18 +131,20 @@ public final class EventCodecs {
 
   /** Returns when a record's event happened or, if that is unknown, when it was recorded. */
   public long occurredMillis(JournalRecord record) {
-    return ownMillis(record).orElse(record.timeMillis());
+    return findEventTimeMillis(record).orElse(record.timeMillis());
   }
 
   /** Returns the time that an event carries, which is that of its block. */
-  public Optional<Long> ownMillis(JournalRecord record) {
-    return read(record) instanceof EventReading.Known known ? known.ownMillis() : Optional.empty();
+  public Optional<Long> findEventTimeMillis(JournalRecord record) {
+    return decode(record) instanceof EventReading.Known known
+        ? known.eventTimeMillis()
+        : Optional.empty();
   }
 
   /** Rates a record's event. One of an unknown type may be important, so it is a warning. */
   public Severity severity(JournalRecord record) {
-    return switch (read(record)) {
-      case EventReading.Known known -> EventSeverity.of(kind(record.manifest()), known.event());
+    return switch (decode(record)) {
+      case EventReading.Known known -> EventSeverity.of(kindOf(record.manifest()), known.event());
       case EventReading.Unknown unknown -> Severity.WARNING;
       case EventReading.Malformed malformed -> Severity.CRITICAL;
     };
@@ -150,20 +152,20 @@ public final class EventCodecs {
 
   /** Like {@link #severity}, but rates a recovery like the trouble that it ends. */
   public Severity troubleSeverity(JournalRecord record) {
-    return read(record) instanceof EventReading.Known known
-        ? EventSeverity.ofTrouble(kind(record.manifest()), known.event())
+    return decode(record) instanceof EventReading.Known known
+        ? EventSeverity.ofTrouble(kindOf(record.manifest()), known.event())
         : severity(record);
   }
 
-  public EventReading read(JournalRecord record) {
-    return read(record.manifest(), record.payload());
+  public EventReading decode(JournalRecord record) {
+    return decode(record.manifest(), record.payload());
   }
 
-  public EventReading read(String manifest, Bytes payload) {
+  public EventReading decode(String manifest, Bytes payload) {
     EventCodec<?> codec = byManifest.get(manifest);
     return codec == null
         ? new EventReading.Unknown(manifest)
-        : codec.read(manifest, payload, names);
+        : codec.decode(manifest, payload, names);
   }
 
   /** Returns whether a build that lacks this record's event type may skip it. */
@@ -184,8 +186,8 @@ public final class EventCodecs {
    * Returns the event for a replay, which may be a {@link SkippedEvent}. Returns empty if the
    * replay must stop.
    */
-  public Optional<Canonical> forReplay(JournalRecord record) {
-    return switch (read(record)) {
+  public Optional<Canonical> decodeForReplay(JournalRecord record) {
+    return switch (decode(record)) {
       case EventReading.Known known -> Optional.of(known.event());
       case EventReading.Unknown(String manifest) ->
           isInformational(record)

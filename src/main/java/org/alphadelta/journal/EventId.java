@@ -19,8 +19,8 @@ public record EventId(@Field(1) String stream, @Field(2) long sequence) implemen
   }
 
   /** Returns this id as a record of {@code other} means it: on the same machine of a cluster. */
-  public EventId beside(String other) {
-    return new EventId(Streams.beside(other, stream), sequence);
+  public EventId onSameMachineAs(String other) {
+    return new EventId(Streams.onSameMachineAs(other, stream), sequence);
   }
 
   @Override

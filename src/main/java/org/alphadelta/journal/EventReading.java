@@ -24,7 +24,7 @@ public sealed interface EventReading {
   record Known(Canonical event, Optional<Long> blockMillis, Supplier<String> telling)
       implements EventReading {
     /** Returns the time that the event carries, in its own fields or beside them. */
-    public Optional<Long> ownMillis() {
+    public Optional<Long> eventTimeMillis() {
       return event instanceof Dated dated
           ? Optional.of(dated.occurredMillis()).filter(millis -> millis > 0)
           : blockMillis;

@@ -16,22 +16,22 @@ import org.alphadelta.consensus.message.Offence;
  */
 final class EvidenceCodecs {
   static final List<EventCodec<?>> ALL =
-      List.of(new EventCodec<>("evidence.found.1", Offence.class, EvidenceCodecs::sentence));
+      List.of(new EventCodec<>("evidence.found.1", Offence.class, EvidenceCodecs::describe));
 
   private EvidenceCodecs() {}
 
-  private static String sentence(Offence offence, Names names) {
+  private static String describe(Offence offence, Names names) {
     Evidence evidence = offence.evidence();
     return lenientFormat(
         "Validator %s %s at height %s, round %s of %s.",
-        names.of(evidence.offender()),
-        action(evidence),
+        names.format(evidence.offender()),
+        describeAction(evidence),
         evidence.height(),
         evidence.round(),
         offence.chain());
   }
 
-  private static String action(Evidence evidence) {
+  private static String describeAction(Evidence evidence) {
     return switch (evidence) {
       case DoubleVote e -> "voted twice";
       case DoubleProposal e -> "proposed twice";

@@ -16,7 +16,7 @@ import org.alphadelta.genesis.GenesisEvent.GenesisImported;
  */
 final class GenesisCodecs {
   static final List<EventCodec<?>> ALL =
-      EventCodec.family(
+      EventCodec.allWithSubject(
           (GenesisEvent event) -> Correlation.join(event.pair().alpha()),
           List.of(
               new EventCodec<>(
@@ -40,7 +40,7 @@ final class GenesisCodecs {
                   (e, names) ->
                       lenientFormat(
                           "Governor %s attested both %s and %s.",
-                          names.on(e.pair().network()).of(e.evidence().offender()),
+                          names.withNetwork(e.pair().network()).format(e.evidence().offender()),
                           e.pair(),
                           e.evidence().second().attestation().pair())),
               new EventCodec<>(

@@ -23,11 +23,11 @@ import org.alphadelta.governance.GovernorEvent.YesDismissed;
  */
 final class GovernorCodecs {
   static final List<EventCodec<?>> ALL =
-      EventCodec.family(
-          GovernorCodecs::subject,
+      EventCodec.allWithSubject(
+          GovernorCodecs::correlationOf,
           List.of(
               new EventCodec<>(
-                  "governor.proposal-recorded.1", ProposalRecorded.class, GovernorCodecs::sentence),
+                  "governor.proposal-recorded.1", ProposalRecorded.class, GovernorCodecs::describe),
               new EventCodec<>(
                   "governor.vote-recorded.1",
                   VoteRecorded.class,
@@ -37,7 +37,7 @@ final class GovernorCodecs {
                           e.cast().height(),
                           e.cast().ballot(),
                           e.role(),
-                          names.on(e.chain()).of(e.voter()),
+                          names.forChain(e.chain()).format(e.voter()),
                           e.proposal().brief())),
               new EventCodec<>(
                   "governor.readiness-recorded.1",
@@ -47,7 +47,7 @@ final class GovernorCodecs {
                           "Block %s recorded that %s computed alpha %s and delta %s for proposal"
                               + " %s.",
                           e.readiness().height(),
-                          names.on(e.chain()).of(e.voter()),
+                          names.forChain(e.chain()).format(e.voter()),
                           e.readiness().alpha().brief(),
                           e.readiness().delta().brief(),
                           e.proposal().brief())),
@@ -60,8 +60,8 @@ final class GovernorCodecs {
                               + " validators %s.",
                           e.height(),
                           e.proposal().brief(),
-                          count(e.governors()),
-                          count(e.publics()))),
+                          formatBallotCount(e.governors()),
+                          formatBallotCount(e.publics()))),
               new EventCodec<>(
                   "governor.status-recorded.1",
                   StatusRecorded.class,
@@ -118,7 +118,7 @@ final class GovernorCodecs {
    * Returns the proposal that an event belongs to. The event for storing a parameter file belongs
    * to none, because several proposals may share the file.
    */
-  private static Optional<Correlation> subject(GovernorEvent event) {
+  private static Optional<Correlation> correlationOf(GovernorEvent event) {
     return switch (event) {
       case ProposalRecorded e -> Correlation.proposal(e.proposal().id());
       case VoteRecorded e -> Correlation.proposal(e.proposal());
@@ -133,20 +133,20 @@ final class GovernorCodecs {
     };
   }
 
-  private static String sentence(ProposalRecorded event, Names names) {
+  private static String describe(ProposalRecorded event, Names names) {
     return lenientFormat(
         "Block %s recorded proposal %s by %s: upgrade to %s generation %s at height %s, with"
             + " voting until height %s.",
         event.proposal().createdAtHeight(),
         event.proposal().id().brief(),
-        names.on(event.chain()).of(event.proposal().proposer()),
+        names.forChain(event.chain()).format(event.proposal().proposer()),
         event.proposal().terms().targetNetwork(),
         event.proposal().terms().targetGeneration(),
         event.proposal().terms().activationHeight(),
         event.proposal().votingEndsHeight());
   }
 
-  static String count(BallotCount count) {
+  static String formatBallotCount(BallotCount count) {
     return count.yes() + " yes, " + count.no() + " no, " + count.abstain() + " abstain";
   }
 }

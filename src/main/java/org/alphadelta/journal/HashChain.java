@@ -22,7 +22,7 @@ public record HashChain(@Field(1) String stream, @Field(2) long sequence, @Field
   public static final Codec<HashChain> CODEC = Codec.of(HashChain.class);
 
   /** Returns the position of a stream in a list, or its start if the list lacks it. */
-  public static HashChain among(List<HashChain> ends, String stream) {
+  public static HashChain findOrStart(List<HashChain> ends, String stream) {
     return ends.stream()
         .filter(end -> end.stream().equals(stream))
         .findFirst()
@@ -30,7 +30,7 @@ public record HashChain(@Field(1) String stream, @Field(2) long sequence, @Field
   }
 
   /** Returns the position that a record claims to follow. */
-  public static HashChain before(JournalRecord record) {
+  public static HashChain positionBefore(JournalRecord record) {
     return new HashChain(record.stream(), record.sequence() - 1, record.previous());
   }
 
@@ -43,8 +43,9 @@ public record HashChain(@Field(1) String stream, @Field(2) long sequence, @Field
    * Wraps an event as the next record of this stream. {@code timeMillis} is the time of the command
    * that caused it.
    */
-  public <E extends Canonical> HashLinked<E> next(E event, EventCodecs codecs, long timeMillis) {
-    return next(event, codecs, timeMillis, subject -> Optional.empty());
+  public <E extends Canonical> HashLinked<E> linkEvent(
+      E event, EventCodecs codecs, long timeMillis) {
+    return linkEvent(event, codecs, timeMillis, subject -> Optional.empty());
   }
 
   /**
@@ -52,7 +53,7 @@ public record HashChain(@Field(1) String stream, @Field(2) long sequence, @Field
    * {@code causes} receives the id of the proposal or genesis that the event is about, and returns
    * that earlier record.
    */
-  public <E extends Canonical> HashLinked<E> next(
+  public <E extends Canonical> HashLinked<E> linkEvent(
       E event, EventCodecs codecs, long timeMillis, Function<Hash, Optional<EventId>> causes) {
     EventCodec<?> codec = codecs.codecOf(event);
     Optional<Correlation> correlation = codec.correlation(event);
@@ -67,7 +68,7 @@ public record HashChain(@Field(1) String stream, @Field(2) long sequence, @Field
             link,
             correlation,
             correlation.map(Correlation::id).flatMap(causes));
-    return new HashLinked<>(open.linked(), event);
+    return new HashLinked<>(open.withComputedLink(), event);
   }
 
   /**
@@ -76,7 +77,7 @@ public record HashChain(@Field(1) String stream, @Field(2) long sequence, @Field
    * @throws UnsafeState if the record is not the stream's next one or has a wrong hash; the caller
    *     must then write nothing more to the journal
    */
-  public HashChain after(HashLinked<?> linked) {
+  public HashChain withRecord(HashLinked<?> linked) {
     JournalRecord record = linked.record();
     boolean follows = record.sequence() == sequence + 1 && record.previous().equals(link);
     if (!record.stream().equals(stream)
@@ -112,7 +113,7 @@ public record HashChain(@Field(1) String stream, @Field(2) long sequence, @Field
           record.sequence() == next
               && (i == 0 || record.previous().equals(records.get(i - 1).link()));
       if (!follows
-          || !record.stream().equals(Streams.stored(stream))
+          || !record.stream().equals(Streams.withoutMachine(stream))
           || !record.link().equals(record.expectedLink())) {
         throw JournalDamage.missing(stream, next);
       }

@@ -27,7 +27,7 @@ public record HashLinked<E extends Canonical>(JournalRecord record, E event) {
   }
 
   /** Returns a new record of a {@link FromBlock} event in the version that has its block's time. */
-  public HashLinked<E> dated(long blockMillis, EventCodecs codecs) {
+  public HashLinked<E> withBlockTime(long blockMillis, EventCodecs codecs) {
     JournalRecord open =
         new JournalRecord(
             record.stream(),
@@ -39,7 +39,7 @@ public record HashLinked<E extends Canonical>(JournalRecord record, E event) {
             record.link(),
             record.correlation(),
             record.cause());
-    return new HashLinked<>(open.linked(), event);
+    return new HashLinked<>(open.withComputedLink(), event);
   }
 
   public long sequence() {

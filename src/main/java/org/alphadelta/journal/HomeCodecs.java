@@ -25,25 +25,31 @@ public final class HomeCodecs {
   private HomeCodecs() {}
 
   private static <E extends HomeEvent> EventCodec<E> codec(String kind, Class<E> type) {
-    return new EventCodec<>("node.info." + kind + ".1", type, event -> sentence(event));
+    return new EventCodec<>("node.info." + kind + ".1", type, event -> describeEvent(event));
   }
 
-  public static String sentence(HomeEvent event) {
+  public static String describeEvent(HomeEvent event) {
     return switch (event) {
       case Restored e ->
           lenientFormat(
               "This home was restored at %s from the backup '%s' of %s. Any history between those times is gone. %s",
-              time(e.occurredMillis()),
+              toWholeSecondInstant(e.occurredMillis()),
               e.backup(),
-              time(e.backupMillis()),
-              lost("journal", e.kept(), e.replaced()));
+              toWholeSecondInstant(e.backupMillis()),
+              describeLostEvents("journal", e.kept(), e.replaced()));
       case AnchorAccepted e ->
           lenientFormat(
               "At %s, 'adn journal anchor --accept' accepted the journal as it was. %s",
-              time(e.occurredMillis()), lost("anchor", e.kept(), e.replaced()));
-      case Recovered e -> "At " + time(e.occurredMillis()) + ", " + describe(e) + ".";
+              toWholeSecondInstant(e.occurredMillis()),
+              describeLostEvents("anchor", e.kept(), e.replaced()));
+      case Recovered e ->
+          "At " + toWholeSecondInstant(e.occurredMillis()) + ", " + describe(e) + ".";
       case Moved e ->
-          "At " + time(e.occurredMillis()) + ", the validator moved " + describe(e) + ".";
+          "At "
+              + toWholeSecondInstant(e.occurredMillis())
+              + ", the validator moved "
+              + describe(e)
+              + ".";
       case ReleaseChanged e ->
           lenientFormat(
               "The release is now %s. The last recorded start was of %s.",
@@ -72,13 +78,14 @@ public final class HomeCodecs {
     };
   }
 
-  private static String lost(String what, List<HashChain> kept, List<HashChain> replaced) {
+  private static String describeLostEvents(
+      String what, List<HashChain> kept, List<HashChain> replaced) {
     if (replaced.isEmpty()) {
       return "No earlier " + what + " could be read, so the number of lost events is unknown.";
     }
     List<String> spans = new ArrayList<>();
     for (HashChain end : replaced) {
-      HashChain now = HashChain.among(kept, end.stream());
+      HashChain now = HashChain.findOrStart(kept, end.stream());
       if (now.sequence() + 1 < end.sequence()) {
         spans.add(end.stream() + " " + (now.sequence() + 1) + " to " + end.sequence());
       } else if (now.sequence() <= end.sequence() && !now.equals(end)) {
@@ -90,7 +97,7 @@ public final class HomeCodecs {
         : "Lost from the replaced " + what + ": " + String.join(", ", spans) + ".";
   }
 
-  private static Instant time(long millis) {
+  private static Instant toWholeSecondInstant(long millis) {
     return Instant.ofEpochMilli(millis).truncatedTo(ChronoUnit.SECONDS);
   }
 }

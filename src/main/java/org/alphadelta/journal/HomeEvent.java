@@ -35,7 +35,7 @@ public sealed interface HomeEvent extends NodeEvent.Informational {
       @Field(value = 5, max = JournalAnchor.MAX_STREAMS) List<HashChain> replaced)
       implements HomeEvent, Dated {
     public Restored {
-      backup = NodeEvent.cut(backup);
+      backup = NodeEvent.truncate(backup);
       kept = List.copyOf(kept);
       replaced = List.copyOf(replaced);
     }
@@ -69,7 +69,7 @@ public sealed interface HomeEvent extends NodeEvent.Informational {
     public static final String DATABASE = "database";
 
     public Recovered {
-      reason = NodeEvent.cut(reason);
+      reason = NodeEvent.truncate(reason);
     }
   }
 

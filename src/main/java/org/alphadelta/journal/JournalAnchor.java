@@ -50,8 +50,8 @@ public record JournalAnchor(
    * replaces an older one, {@code before} holds the last sequence number and record hash of each
    * old stream.
    */
-  public static JournalAnchor after(List<HashChain> before) {
-    return new JournalAnchor(Optional.empty(), List.of(), sorted(before));
+  public static JournalAnchor emptySuccessorOf(List<HashChain> before) {
+    return new JournalAnchor(Optional.empty(), List.of(), sortByStream(before));
   }
 
   /**
@@ -59,10 +59,10 @@ public record JournalAnchor(
    * each stream.
    */
   public static JournalAnchor of(Optional<Hash> journal, List<HashChain> newest) {
-    return new JournalAnchor(journal, sorted(newest), List.of());
+    return new JournalAnchor(journal, sortByStream(newest), List.of());
   }
 
-  public Optional<HashChain> of(String stream) {
+  public Optional<HashChain> findEnd(String stream) {
     return newest.stream().filter(position -> position.stream().equals(stream)).findFirst();
   }
 
@@ -76,7 +76,7 @@ public record JournalAnchor(
    * @param anchored the hash that the journal now has at the sequence number of {@code known}, if
    *     that record exists
    */
-  public static Optional<JournalAnchorMismatch> judge(
+  public static Optional<JournalAnchorMismatch> findMismatch(
       HashChain known, long last, Optional<Hash> anchored) {
     if (last < known.sequence() || anchored.isEmpty()) {
       return Optional.of(
@@ -95,8 +95,8 @@ public record JournalAnchor(
    * journal stream. Returns this object unchanged if it already has the same or a higher sequence
    * number for that stream.
    */
-  public JournalAnchor with(HashChain position) {
-    if (of(position.stream())
+  public JournalAnchor withEnd(HashChain position) {
+    if (findEnd(position.stream())
         .filter(known -> known.sequence() >= position.sequence())
         .isPresent()) {
       return this;
@@ -106,11 +106,11 @@ public record JournalAnchor(
     next.add(position);
     boolean begins = position.stream().equals(Streams.NODE) && position.sequence() == 1;
     return begins
-        ? new JournalAnchor(Optional.of(position.link()), sorted(next), List.of())
-        : new JournalAnchor(journal, sorted(next), before);
+        ? new JournalAnchor(Optional.of(position.link()), sortByStream(next), List.of())
+        : new JournalAnchor(journal, sortByStream(next), before);
   }
 
-  private static List<HashChain> sorted(List<HashChain> positions) {
+  private static List<HashChain> sortByStream(List<HashChain> positions) {
     return Ascending.sorted(positions, HashChain::stream);
   }
 }

@@ -68,7 +68,7 @@ public record JournalRecord(
   }
 
   /** Returns whether a text is a valid stream name. */
-  public static boolean isStream(String text) {
+  public static boolean isValidStreamName(String text) {
     return STREAM.matches(text);
   }
 
@@ -78,7 +78,7 @@ public record JournalRecord(
   }
 
   /** Returns this record with its hash ({@code link}) recomputed from the other fields. */
-  public JournalRecord linked() {
+  public JournalRecord withComputedLink() {
     return new JournalRecord(
         stream,
         sequence,
@@ -95,7 +95,7 @@ public record JournalRecord(
    * Returns whether a text is a valid event type name (manifest), such as {@code
    * governor.vote-cast.1}: lower-case words separated by dots, then a version number.
    */
-  static boolean isManifest(String text) {
+  static boolean isValidManifest(String text) {
     return MANIFEST.matches(text);
   }
 
@@ -106,11 +106,11 @@ public record JournalRecord(
   public Hash expectedLink() {
     List<Bytes> parts = new ArrayList<>();
     parts.add(Bytes.utf8(stream));
-    parts.add(number(sequence));
+    parts.add(encodeLong(sequence));
     parts.add(previous.bytes());
     parts.add(Bytes.utf8(manifest));
     parts.add(payload);
-    parts.add(number(timeMillis));
+    parts.add(encodeLong(timeMillis));
     if (correlation.isPresent() || cause.isPresent()) {
       parts.add(correlation.map(Correlation::canonical).orElse(Bytes.EMPTY));
       parts.add(cause.map(EventId::canonical).orElse(Bytes.EMPTY));
@@ -118,7 +118,7 @@ public record JournalRecord(
     return Sha256.tagged("adn/journal", parts.toArray(Bytes[]::new));
   }
 
-  private static Bytes number(long value) {
+  private static Bytes encodeLong(long value) {
     return Bytes.of(ByteBuffer.allocate(Long.BYTES).putLong(0, value).array());
   }
 }

@@ -19,12 +19,12 @@ import org.alphadelta.core.chain.NetworkId;
 record Names(Optional<NetworkId> network, Map<Hash, NetworkId> chains) {
   static final Names WITHOUT_NETWORK = new Names(Optional.empty(), Map.of());
 
-  Names on(NetworkId other) {
+  Names withNetwork(NetworkId other) {
     return new Names(Optional.of(other), chains);
   }
 
-  Names on(Hash chain) {
-    return Optional.ofNullable(chains.get(chain)).map(this::on).orElse(this);
+  Names forChain(Hash chain) {
+    return Optional.ofNullable(chains.get(chain)).map(this::withNetwork).orElse(this);
   }
 
   /**
@@ -32,13 +32,13 @@ record Names(Optional<NetworkId> network, Map<Hash, NetworkId> chains) {
    * network. If no default network is set yet, that network also becomes the default, which is used
    * for events that name no chain.
    */
-  Names knowing(GenesisPairId pair) {
+  Names withPair(GenesisPairId pair) {
     Map<Hash, NetworkId> all = new HashMap<>(chains);
     all.put(pair.alpha(), pair.network());
     return new Names(Optional.of(network.orElse(pair.network())), all);
   }
 
-  String of(PublicKey key) {
+  String format(PublicKey key) {
     return network.map(known -> new Address(known, key).toString()).orElseGet(key::brief);
   }
 }

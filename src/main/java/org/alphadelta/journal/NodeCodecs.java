@@ -63,16 +63,17 @@ final class NodeCodecs {
               (e, names) ->
                   lenientFormat(
                       "Key %s has a signing state for %s.",
-                      names.on(e.chain().network()).of(e.key().firstKey()), e.chain())),
+                      names.withNetwork(e.chain().network()).format(e.key().firstKey()),
+                      e.chain())),
           new EventCodec<>(
               "node.sign-state-raised.1",
               SignStateRaised.class,
               (e, names) ->
                   e.isForEver()
-                      ? barred(names, e.key(), e.chain(), Bar.RECOVERED_LATER)
+                      ? describeBar(names, e.key(), e.chain(), Bar.RECOVERED_LATER)
                       : lenientFormat(
                           "The watermark of key %s on %s was raised up to height %s.",
-                          names.on(e.chain().network()).of(e.key().firstKey()),
+                          names.withNetwork(e.chain().network()).format(e.key().firstKey()),
                           e.chain(),
                           e.height())),
           new EventCodec<>(
@@ -80,10 +81,10 @@ final class NodeCodecs {
               SignStateEnded.class,
               (e, names) ->
                   e.lastHeight() == 0
-                      ? barred(names, e.key(), e.chain(), Bar.STOPPED)
+                      ? describeBar(names, e.key(), e.chain(), Bar.STOPPED)
                       : lenientFormat(
                           "Key %s will never sign above height %s of %s.",
-                          names.on(e.chain().network()).of(e.key().firstKey()),
+                          names.withNetwork(e.chain().network()).format(e.key().firstKey()),
                           e.lastHeight(),
                           e.chain())),
           new EventCodec<>(
@@ -120,15 +121,15 @@ final class NodeCodecs {
               e ->
                   e.key()
                       + e.lastedMillis()
-                          .map(millis -> " ended after " + Durations.text(millis) + ".")
+                          .map(millis -> " ended after " + Durations.format(millis) + ".")
                           .orElse(" has no recorded end in the previous run or term.")));
 
   private NodeCodecs() {}
 
-  private static String barred(Names names, ValidatorId key, ChainId chain, Bar bar) {
+  private static String describeBar(Names names, ValidatorId key, ChainId chain, Bar bar) {
     return lenientFormat(
         "Validator %s never signs on %s again, because %s.",
-        names.on(chain.network()).of(key.firstKey()), chain, bar.reason());
+        names.withNetwork(chain.network()).format(key.firstKey()), chain, bar.reason());
   }
 
   /** A condition's sentence names only the first validators, so this adds a longer list. */
@@ -139,7 +140,7 @@ final class NodeCodecs {
         ? text
         : text
             + " All validators: "
-            + String.join(", ", validators.stream().map(names::of).toList())
+            + String.join(", ", validators.stream().map(names::format).toList())
             + ".";
   }
 

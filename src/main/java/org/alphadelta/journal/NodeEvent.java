@@ -54,7 +54,7 @@ public sealed interface NodeEvent extends Canonical {
   sealed interface Informational extends NodeEvent permits AdminEvent, DutyEvent, HomeEvent {}
 
   /** Truncates a text to {@link #MAX_TEXT}. */
-  static String cut(String text) {
+  static String truncate(String text) {
     return text.substring(0, Math.min(MAX_TEXT, text.length()));
   }
 
@@ -87,8 +87,8 @@ public sealed interface NodeEvent extends Canonical {
     public static final String NO_END = "unknown, because no end is recorded";
 
     public NodeStarted {
-      lastEnd = cut(lastEnd);
-      recovered = recovered.stream().limit(MAX_LINES).map(NodeEvent::cut).toList();
+      lastEnd = truncate(lastEnd);
+      recovered = recovered.stream().limit(MAX_LINES).map(NodeEvent::truncate).toList();
       changedSettings = changedSettings.stream().limit(MAX_LINES).toList();
     }
 
@@ -110,7 +110,7 @@ public sealed interface NodeEvent extends Canonical {
   record NodeStopped(@Field(1) int exitCode, @Field(2) String reason) implements NodeEvent {
 
     public NodeStopped {
-      reason = cut(reason);
+      reason = truncate(reason);
     }
   }
 
@@ -141,7 +141,7 @@ public sealed interface NodeEvent extends Canonical {
       implements NodeEvent {
 
     public SeatTaken {
-      reason = cut(reason);
+      reason = truncate(reason);
     }
   }
 
@@ -154,7 +154,7 @@ public sealed interface NodeEvent extends Canonical {
       implements NodeEvent {
 
     public SeatLost {
-      reason = cut(reason);
+      reason = truncate(reason);
     }
   }
 
@@ -269,8 +269,8 @@ public sealed interface NodeEvent extends Canonical {
 
     public ConditionStarted {
       height = height.filter(some -> some > 0); // the encoding omits a zero
-      subject = cut(subject);
-      sentence = cut(sentence);
+      subject = truncate(subject);
+      sentence = truncate(sentence);
       validators = validators.stream().limit(Committee.MAX_MEMBERS).toList();
     }
 
@@ -289,8 +289,8 @@ public sealed interface NodeEvent extends Canonical {
       implements OfCondition {
 
     public ConditionChanged {
-      subject = cut(subject);
-      sentence = cut(sentence);
+      subject = truncate(subject);
+      sentence = truncate(sentence);
       validators = validators.stream().limit(Committee.MAX_MEMBERS).toList();
     }
   }
@@ -305,7 +305,7 @@ public sealed interface NodeEvent extends Canonical {
 
     public ConditionEnded {
       lastedMillis = lastedMillis.map(millis -> Math.max(1, millis)); // the encoding omits a zero
-      subject = cut(subject);
+      subject = truncate(subject);
     }
   }
 }

@@ -5,7 +5,7 @@ import java.util.List;
 
 /**
  * The codecs for the journal events that all builds of adn have in common. A build that supports
- * upgrades adds its further codecs with {@link EventCodecs#and}.
+ * upgrades adds its further codecs with {@link EventCodecs#withCodecs}.
  */
 public final class NodeEvents {
   private NodeEvents() {}

@@ -14,25 +14,25 @@ import org.alphadelta.governance.RatifierEvent.ProposalClosed;
 final class RatifierCodecs {
 
   static final List<EventCodec<?>> ALL =
-      EventCodec.family(
+      EventCodec.allWithSubject(
           (RatifierEvent event) -> Correlation.proposal(event.proposal()),
           List.of(
               new EventCodec<>(
                   "ratifier.proposal-approved.2",
                   ProposalApproved.class,
                   e ->
-                      sentence(e, "approved proposal ", "")
+                      describe(e, "approved proposal ", "")
                           + ". Validators remaining on the source chain: "
                           + e.stayers().size()
                           + "."),
               new EventCodec<>(
                   "ratifier.proposal-closed.2",
                   ProposalClosed.class,
-                  e -> sentence(e, "closed proposal ", " as " + e.status()) + ".")));
+                  e -> describe(e, "closed proposal ", " as " + e.status()) + ".")));
 
   private RatifierCodecs() {}
 
-  private static String sentence(RatifierEvent event, String action, String as) {
+  private static String describe(RatifierEvent event, String action, String as) {
     return lenientFormat(
         "Block %s at height %s %s%s%s with these votes: governors %s; public validators %s",
         event.block().brief(),
@@ -40,7 +40,7 @@ final class RatifierCodecs {
         action,
         event.proposal().brief(),
         as,
-        GovernorCodecs.count(event.governors()),
-        GovernorCodecs.count(event.publics()));
+        GovernorCodecs.formatBallotCount(event.governors()),
+        GovernorCodecs.formatBallotCount(event.publics()));
   }
 }

@@ -46,7 +46,7 @@ public final class Streams {
    * only its end, and a view of limited size leaves it out unless the reader asks for it.
    */
   public static boolean isAudit(String name) {
-    return stored(name).equals(AUDIT);
+    return withoutMachine(name).equals(AUDIT);
   }
 
   public static List<String> withoutAudit(List<String> names) {
@@ -85,15 +85,15 @@ public final class Streams {
   }
 
   /** Returns the name without a machine. Only this name is stored and hashed in the records. */
-  public static String stored(String name) {
+  public static String withoutMachine(String name) {
     return isOfMachine(name) ? name.substring(0, name.indexOf('@')) : name;
   }
 
   /**
    * Returns the name of {@code stream} on the machine that {@code other} names, if it names one.
    */
-  public static String beside(String other, String stream) {
-    return stream + other.substring(stored(other).length());
+  public static String onSameMachineAs(String other, String stream) {
+    return stream + other.substring(withoutMachine(other).length());
   }
 
   /** Returns the machine in a name such as {@code node@m1}. */

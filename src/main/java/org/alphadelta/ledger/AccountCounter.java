@@ -34,12 +34,14 @@ public final class AccountCounter {
    * @param maxNodes the most tree nodes that this step reads; it must exceed the tree's depth
    * @throws IllegalArgumentException if the store has pruned this version of the tree
    */
-  public Optional<AccountTotals> step(StateTree accounts, int maxNodes) {
+  public Optional<AccountTotals> continueCount(StateTree accounts, int maxNodes) {
     nodesLeft = maxNodes;
-    return count(accounts, accounts.root(), root) ? Optional.of(root.totals) : Optional.empty();
+    return tryCountSubtree(accounts, accounts.root(), root)
+        ? Optional.of(root.totals)
+        : Optional.empty();
   }
 
-  private boolean count(StateTree tree, StateNode node, Subtotal known) {
+  private boolean tryCountSubtree(StateTree tree, StateNode node, Subtotal known) {
     if (node.hash().equals(known.hash)) {
       return true;
     }
@@ -54,7 +56,8 @@ public final class AccountCounter {
       }
       Subtotal zero = known.halves.getFirst();
       Subtotal one = known.halves.getLast();
-      if (!count(tree, branch.zero(), zero) || !count(tree, branch.one(), one)) {
+      if (!tryCountSubtree(tree, branch.zero(), zero)
+          || !tryCountSubtree(tree, branch.one(), one)) {
         return false;
       }
       known.totals = zero.totals.plus(one.totals);

@@ -19,10 +19,10 @@ public interface AccountIndex {
    * Returns the heights from {@code least} upwards, read lazily. One that is pruned meanwhile reads
    * as 0.
    */
-  LongStream upFrom(PublicKey owner, long least);
+  LongStream heightsUpFrom(PublicKey owner, long least);
 
-  /** Like {@link #upFrom}, from {@code most} downwards. */
-  LongStream downFrom(PublicKey owner, long most);
+  /** Like {@link #heightsUpFrom}, from {@code most} downwards. */
+  LongStream heightsDownFrom(PublicKey owner, long most);
 
   /** Returns the indexes of the transfers in a covered block that paid for a new account. */
   BitSet newAccounts(long height);

@@ -38,7 +38,7 @@ final class AnchorRules {
     if (header.height() == 1 && anchor.height() < gate) {
       return new Outcome.Breaks(LedgerRejections.belowGate(anchor.height(), gate));
     }
-    long cap = cap(parent, alpha);
+    long cap = maxAnchorHeight(parent, alpha);
     if (anchor.height() > cap) {
       return new Outcome.Breaks(LedgerRejections.anchorPassesActivation(anchor.height(), cap));
     }
@@ -59,13 +59,13 @@ final class AnchorRules {
   static Optional<AlphaBlock> choose(ChainHead head, AlphaView alpha) {
     BlockId parent = head.anchor().orElseThrow();
     long newest = alpha.newest().height();
-    long height = Math.min(newest, cap(parent, alpha));
+    long height = Math.min(newest, maxAnchorHeight(parent, alpha));
     long least =
         head.height() == 0 ? head.origin().genesis().deltaMinAlphaBlocks() : parent.height();
     return height < least ? Optional.empty() : alpha.at(height);
   }
 
-  private static long cap(BlockId parent, AlphaView alpha) {
+  private static long maxAnchorHeight(BlockId parent, AlphaView alpha) {
     return alpha.nextChangeAfter(parent.height()).orElse(Long.MAX_VALUE);
   }
 }

@@ -78,19 +78,20 @@ public final class Block implements Canonical {
 
   /** Returns the Merkle root (RFC 6962) over the canonical bytes of the signed transactions. */
   public static Hash transactionRoot(List<SignedTransaction> transactions) {
-    return MerkleTree.root(transactions.stream().map(t -> MerkleTree.leaf(t.canonical())).toList());
+    return MerkleTree.root(
+        transactions.stream().map(t -> MerkleTree.leafHash(t.canonical())).toList());
   }
 
   /**
    * Returns whether {@code body} encodes the block with hash {@code value}, including the
    * transactions that its header commits to.
    */
-  public static boolean isNamed(Hash value, Bytes body) {
-    return named(value, body).isPresent();
+  public static boolean matchesHash(Hash value, Bytes body) {
+    return decodeIfMatches(value, body).isPresent();
   }
 
-  /** Decodes {@code body} if {@link #isNamed} holds for it. */
-  public static Optional<Block> named(Hash value, Bytes body) {
+  /** Decodes {@code body} if {@link #matchesHash} holds for it. */
+  public static Optional<Block> decodeIfMatches(Hash value, Bytes body) {
     return CODEC
         .decode(body)
         .toOptional()

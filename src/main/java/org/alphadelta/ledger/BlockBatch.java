@@ -56,7 +56,7 @@ public record BlockBatch(List<Block> linked, CertifiedBlock last) {
       if (next.certificate().isEmpty()) {
         linked.add(next.block());
       } else {
-        batches.add(new BlockBatch(linked, next.certified().orElseThrow()));
+        batches.add(new BlockBatch(linked, next.toCertified().orElseThrow()));
         linked.clear();
       }
     }
@@ -77,9 +77,10 @@ public record BlockBatch(List<Block> linked, CertifiedBlock last) {
   }
 
   /** Returns all blocks as they are stored, oldest first. */
-  public List<CommittedBlock> committed() {
+  public List<CommittedBlock> toCommittedBlocks() {
     return Stream.concat(
-            linked.stream().map(CommittedBlock::linked), Stream.of(CommittedBlock.of(last)))
+            linked.stream().map(CommittedBlock::withoutCertificate),
+            Stream.of(CommittedBlock.of(last)))
         .toList();
   }
 
@@ -90,7 +91,7 @@ public record BlockBatch(List<Block> linked, CertifiedBlock last) {
   }
 
   /** Returns the batch without its linked blocks up to a height. */
-  public BlockBatch above(long height) {
+  public BlockBatch withoutBlocksUpTo(long height) {
     return height < first().height()
         ? this
         : new BlockBatch(linked.stream().filter(block -> block.height() > height).toList(), last);

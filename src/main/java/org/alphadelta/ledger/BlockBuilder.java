@@ -23,7 +23,7 @@ public final class BlockBuilder {
       long nowMillis,
       List<SignedTransaction> candidates,
       SignatureVerifier verifier) {
-    if (head.concluded()) {
+    if (head.hasEnded()) {
       return new BuiltBlock.Refused(LedgerRejections.concluded(head.height()));
     }
     if (!head.committee().contains(proposer)) {
@@ -36,12 +36,15 @@ public final class BlockBuilder {
         return new BuiltBlock.BeforeGate(head.origin().genesis().deltaMinAlphaBlocks());
       }
     }
-    Selection selection = Execution.select(head.state(), head.next(anchor), candidates, verifier);
-    Header header = header(head, proposer, nowMillis, selection, anchor.map(AlphaBlock::anchor));
+    Selection selection =
+        Execution.selectTransactions(
+            head.state(), head.nextBlockContext(anchor), candidates, verifier);
+    Header header =
+        buildHeader(head, proposer, nowMillis, selection, anchor.map(AlphaBlock::anchor));
     return new BuiltBlock.Built(new Block(header, selection.transactions()), selection);
   }
 
-  private static Header header(
+  private static Header buildHeader(
       ChainHead head,
       PublicKey proposer,
       long nowMillis,

@@ -46,8 +46,8 @@ public final class BlockExecutor {
 
     /**
      * The proposed block cannot be validated yet, because its timestamp is in the future or it
-     * refers to an Alpha block that is not executed yet. {@link #held} returns the block for
-     * another attempt.
+     * refers to an Alpha block that is not executed yet. {@link #drainPostponed} returns the block
+     * for another attempt.
      */
     record Later() implements Verdict {}
   }
@@ -83,15 +83,15 @@ public final class BlockExecutor {
   }
 
   /** Decodes and validates a block proposed for the height after {@code head}. */
-  public Verdict judge(Candidate candidate, ChainHead head, long nowMillis) {
+  public Verdict validate(Candidate candidate, ChainHead head, long nowMillis) {
     return switch (Block.CODEC.decode(candidate.body())) {
       case Decoded.Malformed<Block> malformed -> new Verdict.Invalid(malformed.rejection());
-      case Decoded.Ok<Block> ok -> judge(candidate, ok.value(), head, nowMillis);
+      case Decoded.Ok<Block> ok -> validate(candidate, ok.value(), head, nowMillis);
     };
   }
 
   /** Validates a proposed block whose body is already decoded as {@code block}. */
-  public Verdict judge(Candidate candidate, Block block, ChainHead head, long nowMillis) {
+  public Verdict validate(Candidate candidate, Block block, ChainHead head, long nowMillis) {
     waiting.removeIf(held -> held.candidate().id().equals(candidate.id()));
     admit(candidate.id());
     long least = head.timeMillis() + 1; // always accepted, whatever the clock shows
@@ -100,25 +100,25 @@ public final class BlockExecutor {
         && BlockRules.checkDrift(block.header(), nowMillis, MAX_DRIFT_MILLIS).isPresent()) {
       // Validity must not depend on a clock, so a block from the future is postponed, not
       // rejected.
-      return later(candidate, block);
+      return postpone(candidate, block);
     }
     return switch (BlockRules.check(head, block, alpha.snapshot(), verifier)) {
       case BlockVerdict.Valid valid -> {
-        remember(candidate.id(), new Checked(block, valid.executed()));
+        cacheResult(candidate.id(), new Checked(block, valid.executed()));
         yield new Verdict.Valid();
       }
       case BlockVerdict.Invalid invalid -> new Verdict.Invalid(invalid.rejection());
-      case BlockVerdict.Waits waits -> later(candidate, block);
+      case BlockVerdict.Waits waits -> postpone(candidate, block);
     };
   }
 
-  private Verdict later(Candidate candidate, Block block) {
+  private Verdict postpone(Candidate candidate, Block block) {
 
     waiting.add(new Postponed(candidate, block));
     return new Verdict.Later();
   }
 
-  private void remember(Hash id, Checked one) {
+  private void cacheResult(Hash id, Checked one) {
     admit(id);
     checked.put(id, one);
   }
@@ -127,7 +127,7 @@ public final class BlockExecutor {
    * Removes and returns the proposed blocks whose validation was postponed, so that the caller can
    * try them again.
    */
-  public List<Postponed> held() {
+  public List<Postponed> drainPostponed() {
     List<Postponed> held = List.copyOf(waiting);
     waiting.clear();
     return held;
@@ -138,7 +138,7 @@ public final class BlockExecutor {
     BuiltBlock result =
         BlockBuilder.build(head, alpha.snapshot(), self, nowMillis, candidates, verifier);
     if (result instanceof BuiltBlock.Built built) {
-      remember(built.block().hash(), new Checked(built.block(), built.selection().executed()));
+      cacheResult(built.block().hash(), new Checked(built.block(), built.selection().executed()));
     }
     return result;
   }
@@ -147,7 +147,7 @@ public final class BlockExecutor {
    * Applies a block that consensus has decided, reusing the execution result that was cached when
    * the block was built or validated. Returns empty if no result is cached.
    */
-  public Optional<LedgerStep.Applied> known(ChainHead head, CommitCertificate certificate) {
+  public Optional<LedgerStep.Applied> applyCached(ChainHead head, CommitCertificate certificate) {
     return Optional.ofNullable(checked.get(certificate.value()))
         .map(c -> Ledger.applied(head, new CertifiedBlock(c.block(), certificate), c.executed()));
   }
@@ -156,7 +156,7 @@ public final class BlockExecutor {
    * Drops the cached execution results after a block becomes final, along with any postponed blocks
    * for past heights.
    */
-  public void advanced(ChainHead head) {
+  public void onHeadAdvanced(ChainHead head) {
     checked.clear();
     waiting.removeIf(held -> held.candidate().height() < head.nextHeight());
   }

@@ -51,14 +51,14 @@ public record BlockPin(long height, Hash hash, Hash history, Optional<Hash> spli
    */
   public Optional<Rejection> check(History shown) {
     BlockPin found = of(shown, height, hash);
-    return require(
+    return rejectUnless(
             found.history.equals(history),
             "The genesis and the validator changes of %s do not lead to the pinned block %s.",
             shown.chain(),
             height)
         .or(
             () ->
-                require(
+                rejectUnless(
                     found.split.equals(split),
                     "The history of %s omits or invents an upgrade before the pinned block %s.",
                     shown.chain(),
@@ -70,7 +70,7 @@ public record BlockPin(long height, Hash hash, Hash history, Optional<Hash> spli
     boolean splitFits =
         header.upgrade().isEmpty()
             || split.map(header.hash()::equals).orElse(header.height() > height);
-    return require(
+    return rejectUnless(
         splitFits && (header.height() != height || header.hash().equals(hash)),
         OTHER_BLOCK,
         header.height(),
@@ -91,10 +91,11 @@ public record BlockPin(long height, Hash hash, Hash history, Optional<Hash> spli
             () ->
                 store
                     .hash(height)
-                    .flatMap(own -> require(own.equals(hash), OTHER_BLOCK, height, chain, height)));
+                    .flatMap(
+                        own -> rejectUnless(own.equals(hash), OTHER_BLOCK, height, chain, height)));
   }
 
-  private static Optional<Rejection> require(boolean holds, String message, Object... values) {
+  private static Optional<Rejection> rejectUnless(boolean holds, String message, Object... values) {
     return holds
         ? Optional.empty()
         : Optional.of(Rejection.of(CONTRADICTED, lenientFormat(message, values)));

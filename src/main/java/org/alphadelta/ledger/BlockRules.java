@@ -49,7 +49,7 @@ public final class BlockRules {
   private static BlockVerdict execute(
       ChainHead head, Block block, Optional<AlphaBlock> alpha, SignatureVerifier verifier) {
     return switch (Execution.execute(
-        head.state(), head.next(alpha), block.transactions(), verifier)) {
+        head.state(), head.nextBlockContext(alpha), block.transactions(), verifier)) {
       case ExecutionResult.Refused refused -> new Invalid(refused.rejection());
       case ExecutionResult.Done done ->
           checkOutcome(block.header(), done.executed())
@@ -63,18 +63,18 @@ public final class BlockRules {
    * block. This needs no signature check and no execution.
    */
   public static Optional<Rejection> checkHeader(ChainHead head, Header header) {
-    if (head.concluded()) {
+    if (head.hasEnded()) {
       return Optional.of(LedgerRejections.concluded(head.height()));
     }
-    return RulesVersion.check(head.parameters().rulesVersion())
-        .or(() -> same("chain", header.chain(), head.chain()))
-        .or(() -> same("height", header.height(), head.nextHeight()))
-        .or(() -> same("previous", header.previous(), head.hash()))
-        .or(() -> same("ancestor-root", header.ancestorRoot(), head.tree().root()))
-        .or(() -> same("inherited", header.inherited(), head.nextInherited()))
+    return RulesVersion.checkSupported(head.parameters().rulesVersion())
+        .or(() -> checkEqual("chain", header.chain(), head.chain()))
+        .or(() -> checkEqual("height", header.height(), head.nextHeight()))
+        .or(() -> checkEqual("previous", header.previous(), head.hash()))
+        .or(() -> checkEqual("ancestor-root", header.ancestorRoot(), head.tree().root()))
+        .or(() -> checkEqual("inherited", header.inherited(), head.nextInherited()))
         .or(() -> checkTime(head, header))
-        .or(() -> same("committee", header.committee(), head.committee().hash()))
-        .or(() -> same("epoch", header.epoch(), head.nextEpoch()))
+        .or(() -> checkEqual("committee", header.committee(), head.committee().hash()))
+        .or(() -> checkEqual("epoch", header.epoch(), head.nextEpoch()))
         .or(
             () ->
                 head.committee().contains(header.proposer())
@@ -93,19 +93,23 @@ public final class BlockRules {
     return count > BlockLimits.MAX_TRANSACTIONS
         ? Optional.of(
             LedgerRejections.blockTooLarge("transactions", count, BlockLimits.MAX_TRANSACTIONS))
-        : same("transaction-root", block.header().transactionRoot(), block.transactionRoot());
+        : checkEqual("transaction-root", block.header().transactionRoot(), block.transactionRoot());
   }
 
   private static Optional<Rejection> checkOutcome(Header header, Executed executed) {
-    return same("upgrade", header.upgrade(), executed.upgrade())
-        .or(() -> same("next-committee", header.nextCommittee(), executed.nextCommittee().hash()))
-        .or(() -> same("state-root", header.stateRoot(), executed.state().root()));
+    return checkEqual("upgrade", header.upgrade(), executed.upgrade())
+        .or(
+            () ->
+                checkEqual(
+                    "next-committee", header.nextCommittee(), executed.nextCommittee().hash()))
+        .or(() -> checkEqual("state-root", header.stateRoot(), executed.state().root()));
   }
 
-  private static Optional<Rejection> same(String field, Object is, Object wanted) {
+  private static Optional<Rejection> checkEqual(String field, Object is, Object wanted) {
     return is.equals(wanted)
         ? Optional.empty()
         : Optional.of(
-            LedgerRejections.fieldDiffers(field, Rejection.text(is), Rejection.text(wanted)));
+            LedgerRejections.fieldDiffers(
+                field, Rejection.formatValue(is), Rejection.formatValue(wanted)));
   }
 }

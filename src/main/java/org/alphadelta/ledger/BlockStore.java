@@ -51,7 +51,7 @@ public interface BlockStore {
   long height();
 
   /** Returns the height above which the store has every block. */
-  default long pruned() {
+  default long prunedHeight() {
     return 0;
   }
 
@@ -62,16 +62,16 @@ public interface BlockStore {
    * Returns the block at a height if it has a certificate of its own. The latest block has one. So
    * have block 1, every block that changes the committee, and every block whose state is kept.
    */
-  default Optional<CertifiedBlock> certified(long height) {
-    return block(height).flatMap(CommittedBlock::certified);
+  default Optional<CertifiedBlock> certifiedBlock(long height) {
+    return block(height).flatMap(CommittedBlock::toCertified);
   }
 
   /** Returns the block at a height as its canonical bytes, without decoding its transactions. */
-  Optional<Bytes> encoded(long height);
+  Optional<Bytes> encodedBlock(long height);
 
-  /** Like {@link #encoded}, but leaves out the certificate. */
-  default Optional<Bytes> encodedAsLinked(long height) {
-    return block(height).map(found -> CommittedBlock.linked(found.block()).canonical());
+  /** Like {@link #encodedBlock}, but leaves out the certificate. */
+  default Optional<Bytes> encodedWithoutCertificate(long height) {
+    return block(height).map(found -> CommittedBlock.withoutCertificate(found.block()).canonical());
   }
 
   /**
@@ -79,11 +79,12 @@ public interface BlockStore {
    * has more than {@code count} blocks only if none of those has a certificate. It is empty if the
    * store lacks the first block, or has pruned the end of its batch.
    */
-  default List<Bytes> answer(long from, int count) {
+  default List<Bytes> readSyncResponse(long from, int count) {
     List<Bytes> blocks = new ArrayList<>();
     for (long bytes = 0; blocks.size() < count && BlockBatch.hasRoom(blocks.size(), bytes); ) {
       long at = from + blocks.size();
-      Optional<Bytes> next = isServedCertified(at) ? encoded(at) : encodedAsLinked(at);
+      Optional<Bytes> next =
+          isServedCertified(at) ? encodedBlock(at) : encodedWithoutCertificate(at);
       if (next.isEmpty()) {
         break;
       }
@@ -96,13 +97,13 @@ public interface BlockStore {
       Optional<Bytes> last =
           Optional.of(blocks.removeLast())
               .filter(CommittedBlock::hasCertificate)
-              .or(() -> encoded(at).filter(CommittedBlock::hasCertificate));
+              .or(() -> encodedBlock(at).filter(CommittedBlock::hasCertificate));
       if (last.isPresent()) {
         blocks.add(last.get());
         return List.copyOf(blocks);
       }
     }
-    return mayGoOn ? answer(from, BlockBatch.MAX_BLOCKS) : List.of();
+    return mayGoOn ? readSyncResponse(from, BlockBatch.MAX_BLOCKS) : List.of();
   }
 
   private boolean isServedCertified(long at) {
@@ -120,17 +121,19 @@ public interface BlockStore {
   }
 
   /**
-   * Returns the nodes of the block tree that a block {@linkplain BlockTree#completedBy completed}.
-   * The height must be above {@link #pruned}, or among the {@link BlockTree#ends} of that height.
-   * Only the first hash of such an end is sure to be there.
+   * Returns the nodes of the block tree that a block {@linkplain BlockTree#subtreesCompletedBy
+   * completed}. The height must be above {@link #prunedHeight}, or among the {@link
+   * BlockTree#subtreeEndHeights} of that height. Only the first hash of such an end is sure to be
+   * there.
    */
   List<Hash> subtrees(long height);
 
   /**
    * Proves the block at a height to somebody who knows the later block at {@code under}. That works
-   * for all blocks that the store has, even below {@link #pruned}. Otherwise it may return empty.
+   * for all blocks that the store has, even below {@link #prunedHeight}. Otherwise it may return
+   * empty.
    */
-  Optional<AncestorProof> prove(long height, long under);
+  Optional<AncestorProof> proveAncestor(long height, long under);
 
   Optional<CommittedBlock> block(Hash hash);
 
@@ -145,7 +148,7 @@ public interface BlockStore {
    * Returns the block hashes and transaction ids that may begin with these bytes, at most {@code
    * limit}. Look each up to be sure.
    */
-  default List<Hash> completions(Bytes prefix, int limit) {
+  default List<Hash> findHashesByPrefix(Bytes prefix, int limit) {
     return List.of();
   }
 
@@ -173,7 +176,7 @@ public interface BlockStore {
    * Keeps the state after a block readable, however many blocks follow. The later states stay too,
    * so release it soon. Returns empty if it is too late. Any thread may call this.
    */
-  default Optional<Hold> hold(long height) {
+  default Optional<Hold> holdState(long height) {
     return Optional.of(() -> {});
   }
 

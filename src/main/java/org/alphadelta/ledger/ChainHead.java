@@ -65,17 +65,17 @@ public record ChainHead(
     if (store.height() == 0) {
       return genesis(origin);
     }
-    Header header = header(store, store.height());
+    Header header = requireHeader(store, store.height());
 
     CommitteeHistory committees = CommitteeHistory.of(origin.founders());
     for (CommitteeChange change : store.changes()) {
-      committees = committees.after(change.header().height(), change.next());
+      committees = committees.withChange(change.header().height(), change.next());
     }
-    OptionalLong split = store.nextChangeAfter(committees.lastChange());
+    OptionalLong split = store.nextChangeAfter(committees.lastChangeHeight());
     if (split.isPresent()) {
       committees =
-          committees.after(
-              split.getAsLong(), StoredAlphaView.committee(store, header.nextCommittee()));
+          committees.withChange(
+              split.getAsLong(), StoredAlphaView.requireCommittee(store, header.nextCommittee()));
     }
     checkArgument(
         committees.current().hash().equals(header.nextCommittee()),
@@ -84,7 +84,7 @@ public record ChainHead(
     // A snapshot under unknown rules may have entries that this build cannot decode.
     int version = committees.current().parametersOr(origin.parameters()).rulesVersion();
     ChainState state =
-        RulesVersion.check(version)
+        RulesVersion.checkSupported(version)
             .flatMap(unknown -> store.state(header.height()))
             .orElseGet(store::state);
     if (!state.root().equals(header.stateRoot())) {
@@ -111,7 +111,7 @@ public record ChainHead(
   }
 
   /** Returns the new chain head after a block that this node has validated and executed. */
-  public ChainHead after(Header header, Executed executed) {
+  public ChainHead withBlock(Header header, Executed executed) {
     Committee next = executed.nextCommittee();
     return new ChainHead(
         origin,
@@ -119,7 +119,7 @@ public record ChainHead(
         header.hash(),
         header.timeMillis(),
         executed.state(),
-        next.equals(committee()) ? committees : committees.after(header.height(), next),
+        next.equals(committee()) ? committees : committees.withChange(header.height(), next),
         header.anchor(),
         executed.upgrade().isPresent() ? OptionalLong.of(header.height()) : split,
         tree());
@@ -129,7 +129,7 @@ public record ChainHead(
    * Returns a copy of this chain head with its state replaced by {@code stored}, which has the same
    * content but reads it from the block store on demand. Used after the block has been stored.
    */
-  ChainHead in(ChainState stored) {
+  ChainHead withStoredState(ChainState stored) {
     return new ChainHead(
         origin, height, hash, timeMillis, stored, committees, anchor, split, ancestors);
   }
@@ -145,7 +145,7 @@ public record ChainHead(
   }
 
   /** Returns the committee that approved an upgrade, or the current one if none is approved. */
-  public Committee lastBeforeSplit() {
+  public Committee committeeBeforeSplit() {
     return committees.at(split.orElse(Long.MAX_VALUE));
   }
 
@@ -159,7 +159,7 @@ public record ChainHead(
 
   /** Returns the parameters of the next block. They do not change after a split. */
   public ChainParameters parameters() {
-    return lastBeforeSplit().parametersOr(origin.parameters());
+    return committeeBeforeSplit().parametersOr(origin.parameters());
   }
 
   public long nextHeight() {
@@ -173,35 +173,35 @@ public record ChainHead(
 
   /** Returns what the next block must have in {@link Header#inherited}. */
   public Optional<Hash> nextInherited() {
-    return height == 0 ? origin.inherited() : Optional.empty();
+    return height == 0 ? origin.inheritedRoot() : Optional.empty();
   }
 
   /** Returns whether the chain has ended because all its validators left in an upgrade. */
-  public boolean concluded() {
+  public boolean hasEnded() {
     return committee().isEmpty();
   }
 
   /** Returns the keys that have left the committee, by a validator change or an upgrade. */
-  public SortedSet<PublicKey> departed() {
+  public SortedSet<PublicKey> departedKeys() {
     return new TreeSet<>(committees.departed().keySet());
   }
 
   /** Returns whether a key has left the committee, by a validator change or an upgrade. */
-  public boolean departed(PublicKey key) {
-    return committees.leftAfter(key).isPresent();
+  public boolean hasDeparted(PublicKey key) {
+    return committees.lastHeightOf(key).isPresent();
   }
 
   /** Returns whether a key that {@code own} accepts has left the chain in its upgrade. */
   public boolean leftInUpgrade(Predicate<PublicKey> own) {
     return split.isPresent()
-        && lastBeforeSplit().keys().stream().filter(own).anyMatch(this::departed);
+        && committeeBeforeSplit().keys().stream().filter(own).anyMatch(this::hasDeparted);
   }
 
   /**
    * Returns the context of the next block. For a Delta block, {@code alpha} is the Alpha block that
    * it refers to.
    */
-  public BlockContext next(Optional<AlphaBlock> alpha) {
+  public BlockContext nextBlockContext(Optional<AlphaBlock> alpha) {
     return new BlockContext(
         chain(),
         parameters(),
@@ -212,7 +212,7 @@ public record ChainHead(
         alpha);
   }
 
-  private static Header header(BlockStore store, long height) {
+  private static Header requireHeader(BlockStore store, long height) {
     return store
         .header(height)
         .orElseThrow(

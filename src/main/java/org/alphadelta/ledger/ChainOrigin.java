@@ -51,7 +51,7 @@ public record ChainOrigin(
    * Returns a copy with the genesis state replaced by {@code stored}, which has the same content
    * but reads it from the block store on demand.
    */
-  public ChainOrigin in(ChainState stored) {
+  public ChainOrigin withStoredState(ChainState stored) {
     return new ChainOrigin(genesis, parameters, founders, stored);
   }
 
@@ -60,7 +60,7 @@ public record ChainOrigin(
    * empty if the chain inherits nothing, and on a node that began from a later snapshot and so
    * never had the state at height 0.
    */
-  public Optional<Hash> inherited() {
+  public Optional<Hash> inheritedRoot() {
     return Optional.of(state.accountsRoot())
         .filter(root -> genesis.inherits() && !root.equals(GenesisHeader.INHERITED));
   }

@@ -54,7 +54,7 @@ public final class ChainState {
     this.trees = List.copyOf(trees);
     this.governance = governance;
     this.recent = recent;
-    this.root = Mappings.root(Mappings.program(kind), roots());
+    this.root = Mappings.stateRoot(Mappings.program(kind), roots());
   }
 
   /**
@@ -74,7 +74,7 @@ public final class ChainState {
    * Returns the state root of a state that has only accounts, given the root of the accounts tree.
    */
   public static Hash root(ChainKind kind, Hash accounts) {
-    return Mappings.root(
+    return Mappings.stateRoot(
         Mappings.program(kind),
         Mappings.of(kind).stream()
             .map(name -> name.equals(Mappings.ACCOUNT) ? accounts : StateTree.EMPTY.root().hash())
@@ -119,7 +119,7 @@ public final class ChainState {
     for (int i = 0; i < names.size(); i++) {
       String mapping = names.get(i);
       if (!mapping.equals(Mappings.ACCOUNT)) {
-        trees.get(i).forEach((key, value) -> reader.read(mapping, key.utf8(), value));
+        trees.get(i).forEach((key, value) -> reader.addEntry(mapping, key.utf8(), value));
       }
     }
     return reader.state();
@@ -129,7 +129,7 @@ public final class ChainState {
    * Returns an equal state that reads its entries from the block store on demand. {@code stored}
    * are this state's trees, as the store returned them after writing them.
    */
-  public ChainState in(List<StateTree> stored) {
+  public ChainState withStoredTrees(List<StateTree> stored) {
     ChainState same = new ChainState(network, kind, stored, governance, recent.enabled());
     if (!same.equals(this)) {
       throw new UnsafeState(lenientFormat("found %s in the store, expected %s", same, this));
@@ -159,14 +159,14 @@ public final class ChainState {
 
   /** Returns the account of a key, or {@link Account#EMPTY} if it has none. */
   public Account account(PublicKey owner) {
-    return existing(owner).orElse(Account.EMPTY);
+    return findAccount(owner).orElse(Account.EMPTY);
   }
 
-  public Optional<Account> existing(PublicKey owner) {
-    return recent.get(owner, this::read);
+  public Optional<Account> findAccount(PublicKey owner) {
+    return recent.get(owner, this::readAccount);
   }
 
-  private Optional<Account> read(PublicKey owner) {
+  private Optional<Account> readAccount(PublicKey owner) {
     return trees
         .getFirst()
         .value(owner.bytes())
@@ -221,7 +221,7 @@ public final class ChainState {
   }
 
   private StateProof prove(StateKey at, StateTree tree, Bytes key) {
-    StateTree.Way way = tree.way(Sha256.plain(key));
+    StateTree.Way way = tree.proofPath(Sha256.plain(key));
     StateProof.End end =
         way.end() instanceof StateNode.Leaf leaf
             ? leaf.key().equals(key)
@@ -251,7 +251,7 @@ public final class ChainState {
       putGovernance(proposal, next, changes);
     }
     for (ChangeProposal change : next.changes().changedSince(governance().changes())) {
-      put(changes, Mappings.change(change.id()), change);
+      put(changes, Mappings.changeKey(change.id()), change);
     }
     List<StateTree> after = new ArrayList<>();
     List<String> names = Mappings.of(kind);
@@ -280,18 +280,19 @@ public final class ChainState {
     GovernanceState before = governance();
     Hash id = proposal.id();
     if (!proposal.equals(before.proposals().get(id))) {
-      put(changes, Mappings.proposal(kind, id), proposal);
+      put(changes, Mappings.proposalKey(kind, id), proposal);
     }
-    put(before.votes(), next.votesOn(id), key -> Mappings.ballot(network, kind, key), changes);
-    put(
+    putChanged(
+        before.votes(), next.votesOn(id), key -> Mappings.ballotKey(network, kind, key), changes);
+    putChanged(
         before.readiness(),
         next.readinessOn(id),
-        key -> Mappings.readiness(network, kind, key),
+        key -> Mappings.readinessKey(network, kind, key),
         changes);
-    next.closure(id).ifPresent(closure -> put(changes, Mappings.closure(kind, id), closure));
+    next.closure(id).ifPresent(closure -> put(changes, Mappings.closureKey(kind, id), closure));
   }
 
-  private static <K, V extends Canonical> void put(
+  private static <K, V extends Canonical> void putChanged(
       SortedMap<K, V> before,
       SortedMap<K, V> after,
       Function<K, StateKey> at,

@@ -117,26 +117,26 @@ public final class ChainTrust {
   }
 
   /** Returns the verifier that has followed at most the first {@code count} of these changes. */
-  public ChainTrust first(int count) {
+  public ChainTrust withFirstChanges(int count) {
     if (count >= changes.size()) {
       return this;
     }
     long end = List.copyOf(changes.keySet()).get(count);
-    return new ChainTrust(chain, committees.before(end), verifier, changes.headMap(end));
+    return new ChainTrust(chain, committees.truncatedBefore(end), verifier, changes.headMap(end));
   }
 
   /**
    * Verifies the changes that come after those already followed, oldest first. A long list may be
    * followed in several calls.
    */
-  public Followed follow(List<CommitteeChange> next) {
+  public Followed verifyChanges(List<CommitteeChange> next) {
     ChainTrust trust = this;
     for (CommitteeChange change : next) {
-      Optional<Rejection> wrong = trust.checkNext(change);
+      Optional<Rejection> wrong = trust.checkNextChange(change);
       if (wrong.isPresent()) {
         return new Followed.Refused(wrong.get());
       }
-      trust = trust.after(change);
+      trust = trust.withUnverifiedChange(change);
     }
     return new Followed.Proven(trust);
   }
@@ -144,16 +144,16 @@ public final class ChainTrust {
   /**
    * Adds the next change without verifying it. Use this only for a change of the node's own chain.
    */
-  public ChainTrust after(CommitteeChange change) {
+  public ChainTrust withUnverifiedChange(CommitteeChange change) {
     long height = change.header().height();
     return new ChainTrust(
         chain,
-        committees.after(height, change.next()),
+        committees.withChange(height, change.next()),
         verifier,
         changes.plus(height, change.header().hash()));
   }
 
-  private Optional<Rejection> checkNext(CommitteeChange change) {
+  private Optional<Rejection> checkNextChange(CommitteeChange change) {
     Header header = change.header();
     boolean passes =
         header.upgrade().isEmpty()
@@ -162,16 +162,16 @@ public final class ChainTrust {
     return checkChain(header)
         .or(
             () ->
-                require(
-                    header.height() > committees.lastChange(),
+                rejectUnless(
+                    header.height() > committees.lastChangeHeight(),
                     "change-out-of-order",
                     "The validator change in block %s cannot follow the one in block %s.",
                     header.height(),
-                    committees.lastChange()))
+                    committees.lastChangeHeight()))
         .or(() -> checkCertified(header, change.certificate(), committees.current()))
         .or(
             () ->
-                require(
+                rejectUnless(
                     passes,
                     "change-wrong",
                     "Block %s does not change one validator, or only the parameters, to give the claimed committee.",
@@ -192,7 +192,7 @@ public final class ChainTrust {
     List<Member> added = next.members().stream().filter(one -> !before.contains(one)).toList();
     int removed = before.size() + added.size() - next.size();
     return Math.max(added.size(), removed) == 1
-        && added.stream().allMatch(one -> committees.leftAfter(one.key()).isEmpty());
+        && added.stream().allMatch(one -> committees.lastHeightOf(one.key()).isEmpty());
   }
 
   /** Verifies that the newest committee passed the chain to {@code stayers} in this block. */
@@ -207,11 +207,11 @@ public final class ChainTrust {
         header.nextCommittee().equals(stayers.hash())
             && !stayers.equals(committees.current())
             && header.upgrade().isPresent()
-            && header.height() > committees.lastChange();
+            && header.height() > committees.lastChangeHeight();
     return checkChain(header)
         .or(
             () ->
-                require(
+                rejectUnless(
                     splits,
                     "split-wrong",
                     "Block %s does not pass the chain to the claimed committee.",
@@ -255,7 +255,11 @@ public final class ChainTrust {
    */
   public Optional<Rejection> checkFits(Header header, Optional<SplitProof> split) {
     return checkChain(header)
-        .or(() -> split.isPresent() ? checkAgainst(split.get(), header) : checkKnown(header))
+        .or(
+            () ->
+                split.isPresent()
+                    ? checkAgainstSplit(split.get(), header)
+                    : checkCommitteeKnown(header))
         .or(() -> checkAgainstChanges(header));
   }
 
@@ -267,24 +271,28 @@ public final class ChainTrust {
       Header header, CommitCertificate certificate, List<Hash> trees, Optional<SplitProof> split) {
     return checkHeader(header, certificate, split)
         .or(() -> checkTrees(header, trees))
-        .or(() -> before(header.height(), split).flatMap(at -> checkGovernance(at, trees)));
+        .or(
+            () ->
+                findSplitBefore(header.height(), split).flatMap(at -> checkGovernance(at, trees)));
   }
 
   /** Returns the committee that certifies a height. The caller must have verified {@code split}. */
   public Committee committee(long height, Optional<SplitProof> split) {
-    return before(height, split).map(SplitProof::stayers).orElseGet(() -> committees.at(height));
+    return findSplitBefore(height, split)
+        .map(SplitProof::stayers)
+        .orElseGet(() -> committees.at(height));
   }
 
-  private static Optional<SplitProof> before(long height, Optional<SplitProof> split) {
+  private static Optional<SplitProof> findSplitBefore(long height, Optional<SplitProof> split) {
     return split.filter(at -> at.header().height() < height);
   }
 
   private int epoch(long height, Optional<SplitProof> split) {
-    return changes.headMap(height).size() + (before(height, split).isPresent() ? 1 : 0);
+    return changes.headMap(height).size() + (findSplitBefore(height, split).isPresent() ? 1 : 0);
   }
 
   private static Optional<Rejection> checkEpoch(Header header, int epoch) {
-    return require(
+    return rejectUnless(
         header.epoch() == epoch,
         "wrong-epoch",
         "Block %s follows %s changes of the committee, but %s were shown.",
@@ -294,7 +302,7 @@ public final class ChainTrust {
   }
 
   private Optional<Rejection> checkChain(Header header) {
-    return require(
+    return rejectUnless(
         header.chain().equals(chain),
         OTHER_CHAIN,
         "Block %s belongs to %s, not to %s.",
@@ -303,9 +311,9 @@ public final class ChainTrust {
         chain);
   }
 
-  private Optional<Rejection> checkKnown(Header header) {
-    return require(
-        header.height() <= committees.lastChange()
+  private Optional<Rejection> checkCommitteeKnown(Header header) {
+    return rejectUnless(
+        header.height() <= committees.lastChangeHeight()
             || header.committee().equals(committees.current().hash()),
         SPLIT_UNKNOWN,
         "Block %s names committee %s, and nothing proves that a validator change or an upgrade led"
@@ -320,22 +328,22 @@ public final class ChainTrust {
     boolean fits =
         change != null
             ? change.equals(header.hash())
-            : header.height() > committees.lastChange()
+            : header.height() > committees.lastChangeHeight()
                 || (header.upgrade().isEmpty()
                     && header.nextCommittee().equals(header.committee()));
-    return require(
+    return rejectUnless(
         fits,
         "change-contradicted",
         "Block %s contradicts the proven validator changes.",
         header.height());
   }
 
-  private Optional<Rejection> checkAgainst(SplitProof split, Header header) {
+  private Optional<Rejection> checkAgainstSplit(SplitProof split, Header header) {
     return checkSplit(split)
         .or(
             () ->
-                require(
-                    fits(header, split.header()),
+                rejectUnless(
+                    isConsistentWithSplit(header, split.header()),
                     "split-contradicted",
                     "Block %s contradicts block %s, in which an upgrade changed the committee.",
                     header.height(),
@@ -343,7 +351,7 @@ public final class ChainTrust {
   }
 
   /** Returns whether one chain can contain both a header and the header of its split. */
-  private boolean fits(Header header, Header split) {
+  private boolean isConsistentWithSplit(Header header, Header split) {
     if (header.height() == split.height()) {
       return header.equals(split);
     }
@@ -360,7 +368,7 @@ public final class ChainTrust {
 
   private Optional<Rejection> checkCertified(
       Header header, CommitCertificate certificate, Committee committee) {
-    return require(
+    return rejectUnless(
             header.committee().equals(committee.hash()),
             "wrong-committee",
             "Block %s names committee %s, but only committee %s may certify that height.",
@@ -369,7 +377,7 @@ public final class ChainTrust {
             committee.hash().brief())
         .or(
             () ->
-                require(
+                rejectUnless(
                     certificate.height() == header.height()
                         && certificate.value().equals(header.hash()),
                     "other-block-certified",
@@ -383,9 +391,9 @@ public final class ChainTrust {
   }
 
   private Optional<Rejection> checkTrees(Header header, List<Hash> trees) {
-    return require(
+    return rejectUnless(
         trees.size() == Mappings.of(chain.kind()).size()
-            && Mappings.root(Mappings.program(chain.kind()), trees).equals(header.stateRoot()),
+            && Mappings.stateRoot(Mappings.program(chain.kind()), trees).equals(header.stateRoot()),
         "other-state",
         "The state does not match the state root of block %s.",
         header.height());
@@ -393,7 +401,7 @@ public final class ChainTrust {
 
   /** Compares all trees but the first, which holds the accounts. */
   private static Optional<Rejection> checkGovernance(SplitProof split, List<Hash> trees) {
-    return require(
+    return rejectUnless(
         trees.subList(1, trees.size()).equals(split.trees().subList(1, trees.size())),
         "governance-rewritten",
         "The proposals or votes differ from those that were certified in block"
@@ -401,7 +409,7 @@ public final class ChainTrust {
         split.header().height());
   }
 
-  private static Optional<Rejection> require(
+  private static Optional<Rejection> rejectUnless(
       boolean holds, String code, String message, Object... values) {
     return holds
         ? Optional.empty()

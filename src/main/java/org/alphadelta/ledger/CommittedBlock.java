@@ -31,11 +31,11 @@ public record CommittedBlock(
   }
 
   /** Returns a block without a certificate of its own. */
-  public static CommittedBlock linked(Block block) {
+  public static CommittedBlock withoutCertificate(Block block) {
     return new CommittedBlock(block, Optional.empty());
   }
 
-  public Optional<CertifiedBlock> certified() {
+  public Optional<CertifiedBlock> toCertified() {
     return certificate.map(own -> new CertifiedBlock(block, own));
   }
 }

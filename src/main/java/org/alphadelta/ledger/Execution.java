@@ -28,7 +28,7 @@ public final class Execution {
       List<SignedTransaction> transactions,
       SignatureVerifier verifier) {
     if (transactions.size() > BlockLimits.MAX_TRANSACTIONS) {
-      return refused("transactions", transactions.size(), BlockLimits.MAX_TRANSACTIONS);
+      return rejectTooLarge("transactions", transactions.size(), BlockLimits.MAX_TRANSACTIONS);
     }
     long bytes = 0;
     WorkingState working = new WorkingState(before, context, verifier);
@@ -37,7 +37,7 @@ public final class Execution {
       int size = next.size();
       bytes += size;
       if (bytes > context.parameters().maxBlockBytes()) {
-        return refused("transaction bytes", bytes, context.parameters().maxBlockBytes());
+        return rejectTooLarge("transaction bytes", bytes, context.parameters().maxBlockBytes());
       }
       Optional<Rejection> rejection = working.apply(next, size);
       if (rejection.isPresent()) {
@@ -52,7 +52,7 @@ public final class Execution {
    * Selects the transactions for a new block. It tries the candidates in order, and skips those
    * that are invalid at that point or do not fit.
    */
-  public static Selection select(
+  public static Selection selectTransactions(
       ChainState before,
       BlockContext context,
       List<SignedTransaction> candidates,
@@ -85,7 +85,7 @@ public final class Execution {
    * it is invalid now. Transfers depend neither on governance nor on the other chain. No signature
    * is verified, so the caller must compare the root.
    */
-  public static Optional<StateTree> repeat(
+  public static Optional<StateTree> replayTransfers(
       StateTree accounts, Block block, Committee committee, ChainParameters parameters) {
     Header header = block.header();
     ChainId chain = header.chain();
@@ -106,7 +106,7 @@ public final class Execution {
         : Optional.empty();
   }
 
-  private static ExecutionResult refused(String what, long size, long limit) {
+  private static ExecutionResult rejectTooLarge(String what, long size, long limit) {
     return new ExecutionResult.Refused(LedgerRejections.blockTooLarge(what, size, limit));
   }
 }

@@ -9,7 +9,7 @@ import org.alphadelta.core.chain.Header;
 
 /**
  * Two final blocks of which one chain cannot have both, and the keys whose signatures prove
- * misconduct. {@link ForkProof#judge} has the rules.
+ * misconduct. {@link ForkProof#findFork} has the rules.
  *
  * @param one the lower block of the lowest such pair that was shown
  * @param culprits one offence for each key, sorted by key; possibly none
@@ -42,7 +42,7 @@ public record Fork(Header one, Header other, List<Culprit> culprits, boolean nam
    * Lists the culprits before the {@link #conclusion}. It shows no names, because a forged
    * committee can give a guilty key the name of an honest validator.
    */
-  public String blame() {
+  public String describeCulprits() {
     return culprits.isEmpty()
         ? conclusion()
         : culprits.stream()

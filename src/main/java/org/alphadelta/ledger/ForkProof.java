@@ -32,7 +32,7 @@ import org.alphadelta.ledger.Fork.Misconduct;
 
 /**
  * Signed data that may prove a fork, from any sources and in any order. Anybody who has the genesis
- * can {@link #judge} it, so it is also the content of a saved file. Nothing in it is believed.
+ * can {@link #findFork} it, so it is also the content of a saved file. Nothing in it is believed.
  *
  * <p>Neither history is taken for the true one, because an honest validator follows the one that it
  * was shown. These signatures therefore prove nothing against a key:
@@ -73,25 +73,25 @@ public record ForkProof(
 
   /** Returns the proof that has only these changes and splits. */
   public static ForkProof of(List<CommitteeChange> changes, Optional<CommitteeChange> split) {
-    return new ForkProof(both(changes, split.stream().toList()), List.of(), List.of(), List.of());
+    return new ForkProof(union(changes, split.stream().toList()), List.of(), List.of(), List.of());
   }
 
   /** Returns the data of both proofs. */
-  public ForkProof and(ForkProof other) {
+  public ForkProof merge(ForkProof other) {
     return new ForkProof(
-        both(changes, other.changes),
-        both(headers, other.headers),
-        both(certificates, other.certificates),
-        both(evidence, other.evidence));
+        union(changes, other.changes),
+        union(headers, other.headers),
+        union(certificates, other.certificates),
+        union(evidence, other.evidence));
   }
 
-  private static <T> List<T> both(List<T> one, List<T> other) {
+  private static <T> List<T> union(List<T> one, List<T> other) {
     return Stream.concat(one.stream(), other.stream()).distinct().toList();
   }
 
   /** Returns the headers of one chain, with those of its changes. */
   public List<Header> headersOf(ChainId chain) {
-    return both(changes.stream().map(CommitteeChange::header).toList(), headers).stream()
+    return union(changes.stream().map(CommitteeChange::header).toList(), headers).stream()
         .filter(header -> header.chain().equals(chain))
         .toList();
   }
@@ -103,11 +103,11 @@ public record ForkProof(
    *
    * @param founders the committee in the chain's genesis
    */
-  public Optional<Fork> judge(ChainId chain, Committee founders, SignatureVerifier verifier) {
+  public Optional<Fork> findFork(ChainId chain, Committee founders, SignatureVerifier verifier) {
     Map<Hash, Header> shown = new HashMap<>();
     headersOf(chain).forEach(header -> shown.put(header.hash(), header));
     List<CommitCertificate> commits =
-        both(changes.stream().map(CommitteeChange::certificate).toList(), certificates).stream()
+        union(changes.stream().map(CommitteeChange::certificate).toList(), certificates).stream()
             .filter(commit -> shown.containsKey(commit.value()))
             .toList();
     var commitsByEpoch =
@@ -128,29 +128,30 @@ public record ForkProof(
           }
         }
       }
-      branches = follow(branches, changesByEpoch.get(epoch));
+      branches = extendBranches(branches, changesByEpoch.get(epoch));
     }
     List<Header> blocks =
         finalBlocks.values().stream().sorted(Comparator.comparingLong(Header::height)).toList();
     // Anybody can make a key and sign twice with it, so only committee members count.
     List<Culprit> culprits =
-        culprits(chain, shown, commits, verifier).stream()
+        findCulprits(chain, shown, commits, verifier).stream()
             .filter(culprit -> committees.stream().anyMatch(one -> one.contains(culprit.key())))
             .toList();
     return IntStream.range(1, blocks.size())
         .filter(i -> !canPrecede(blocks.get(i - 1), blocks.get(i)))
-        .mapToObj(i -> fork(blocks.get(i - 1), blocks.get(i), culprits, committees))
+        .mapToObj(i -> buildFork(blocks.get(i - 1), blocks.get(i), culprits, committees))
         .findFirst();
   }
 
   /** Returns the histories that these changes or splits prove, after those of one epoch. */
-  private static List<ChainTrust> follow(List<ChainTrust> branches, List<CommitteeChange> changes) {
+  private static List<ChainTrust> extendBranches(
+      List<ChainTrust> branches, List<CommitteeChange> changes) {
     SortedMap<Hash, ChainTrust> next = new TreeMap<>();
     for (CommitteeChange change : changes) {
       for (ChainTrust branch : branches) {
-        if (branch.follow(List.of(change)) instanceof ChainTrust.Followed.Proven
+        if (branch.verifyChanges(List.of(change)) instanceof ChainTrust.Followed.Proven
             || branch.checkSplit(change.header(), change.certificate(), change.next()).isEmpty()) {
-          next.putIfAbsent(change.header().hash(), branch.after(change));
+          next.putIfAbsent(change.header().hash(), branch.withUnverifiedChange(change));
         }
       }
     }
@@ -168,7 +169,7 @@ public record ForkProof(
   }
 
   /** Judges each signature by itself, so that junk in a certificate neither frames nor hides. */
-  private List<Culprit> culprits(
+  private List<Culprit> findCulprits(
       ChainId chain,
       Map<Hash, Header> shown,
       List<CommitCertificate> commits,
@@ -186,7 +187,7 @@ public record ForkProof(
               .isPresent();
       for (VoteSignature signed : commit.signatures()) {
         PublicKey key = signed.validator();
-        if (verifier.verify(key, commit.vote(key).signingBytes(chain), signed.signature())) {
+        if (verifier.verify(key, commit.precommitOf(key).signingBytes(chain), signed.signature())) {
           Step step = new Step(key, commit.height(), commit.round());
           boolean isSecond =
               !precommitted.computeIfAbsent(step, first -> commit.value()).equals(commit.value());
@@ -198,7 +199,7 @@ public record ForkProof(
       }
     }
     for (Evidence held : evidence) {
-      if (held.isDoubleSigning() && held.proves(chain, verifier)) {
+      if (held.isDoubleSigning() && held.verify(chain, verifier)) {
         found.putIfAbsent(
             held.offender(),
             new Culprit(held.offender(), Misconduct.SIGNED_TWICE, held.height(), held.round()));
@@ -207,14 +208,14 @@ public record ForkProof(
     return List.copyOf(found.values());
   }
 
-  private static Fork fork(
+  private static Fork buildFork(
       Header one, Header other, List<Culprit> culprits, List<Committee> committees) {
     boolean namesEnough =
         committees.stream()
             .filter(committee -> committee.hash().equals(one.committee()))
             .anyMatch(
                 committee ->
-                    Quorum.oneHonest(
+                    Quorum.exceedsOneThird(
                         culprits.stream().map(Culprit::key).filter(committee::contains).count(),
                         committee.size()));
     return new Fork(one, other, culprits, namesEnough);

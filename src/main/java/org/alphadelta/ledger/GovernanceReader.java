@@ -33,14 +33,15 @@ final class GovernanceReader {
    *
    * @throws IllegalArgumentException if the entry cannot be decoded
    */
-  void read(String mapping, String key, Bytes value) {
+  void addEntry(String mapping, String key, Bytes value) {
     switch (mapping) {
       case Mappings.PROPOSALS ->
           proposals.put(Hash.ofHex(key), Proposal.CODEC.decode(value).orThrow());
       case Mappings.VOTES ->
-          votes.put(Mappings.voteKey(network, key), CastBallot.CODEC.decode(value).orThrow());
+          votes.put(Mappings.parseVoteKey(network, key), CastBallot.CODEC.decode(value).orThrow());
       case Mappings.READINESS ->
-          readiness.put(Mappings.voteKey(network, key), Readiness.CODEC.decode(value).orThrow());
+          readiness.put(
+              Mappings.parseVoteKey(network, key), Readiness.CODEC.decode(value).orThrow());
       case Mappings.CLOSURES ->
           closures.put(Hash.ofHex(key), ClosedAt.CODEC.decode(value).orThrow());
       case Mappings.CHANGES -> changes = changes.with(ChangeProposal.CODEC.decode(value).orThrow());

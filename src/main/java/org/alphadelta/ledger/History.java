@@ -82,7 +82,7 @@ public record History(
   }
 
   /** Returns whether {@code other} equals this history or continues it. */
-  public boolean leadsTo(History other) {
+  public boolean isPrefixOf(History other) {
     return split.isPresent()
         ? equals(other)
         : chain.equals(other.chain)
@@ -94,11 +94,13 @@ public record History(
    * Returns whether both are of the same network, generation and kind, and only one can be true.
    */
   public boolean contradicts(History other) {
-    return chain.hasPlaceOf(other.chain) && !leadsTo(other) && !other.leadsTo(this);
+    return chain.equalsIgnoringGenesis(other.chain)
+        && !isPrefixOf(other)
+        && !other.isPrefixOf(this);
   }
 
   /** Describes the first block in which this history differs from one that it contradicts. */
-  public String differenceFrom(History other) {
+  public String describeDifferenceFrom(History other) {
     if (!chain.equals(other.chain)) {
       return "the genesis " + chain.genesis().brief();
     }

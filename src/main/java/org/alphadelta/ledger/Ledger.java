@@ -23,7 +23,8 @@ public final class Ledger {
     Optional<Rejection> refused = SyncRule.check(head, batch, verifier);
     if (refused.isPresent()) {
       return new LedgerStep.Refused(
-          refused.get(), SyncRule.evidence(head, batch.last().certificate(), verifier));
+          refused.get(),
+          SyncRule.findDepartedSignatures(head, batch.last().certificate(), verifier));
     }
     AlphaView anchors = alpha.snapshot();
     // Without this, the linked blocks would be executed again at each attempt.
@@ -47,7 +48,7 @@ public final class Ledger {
         case BlockVerdict.Invalid invalid -> {
           return new LedgerStep.Contradicted(block.height(), invalid.rejection());
         }
-        case BlockVerdict.Valid valid -> now = now.after(block.header(), valid.executed());
+        case BlockVerdict.Valid valid -> now = now.withBlock(block.header(), valid.executed());
       }
     }
     return new LedgerStep.Applied(now, batch);
@@ -60,6 +61,6 @@ public final class Ledger {
   public static LedgerStep.Applied applied(
       ChainHead head, CertifiedBlock certified, Executed executed) {
     return new LedgerStep.Applied(
-        head.after(certified.block().header(), executed), BlockBatch.of(certified));
+        head.withBlock(certified.block().header(), executed), BlockBatch.of(certified));
   }
 }

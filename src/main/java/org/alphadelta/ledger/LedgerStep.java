@@ -16,7 +16,7 @@ public sealed interface LedgerStep {
      * that store.
      */
     public ChainHead storeIn(BlockStore store) {
-      return head.in(store.append(batch, head.committee(), head.state()));
+      return head.withStoredState(store.append(batch, head.committee(), head.state()));
     }
   }
 

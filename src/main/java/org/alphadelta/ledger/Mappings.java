@@ -95,12 +95,12 @@ public final class Mappings {
    *
    * @param roots the tree roots, in the order of {@link #of(ChainKind)}
    */
-  static Hash root(String program, List<Hash> roots) {
+  static Hash stateRoot(String program, List<Hash> roots) {
     List<String> names = of(program);
     return MerkleTree.root(
         IntStream.range(0, names.size())
             .mapToObj(i -> Bytes.join(List.of(Bytes.utf8(names.get(i)), roots.get(i).bytes())))
-            .map(MerkleTree::leaf)
+            .map(MerkleTree::leafHash)
             .toList());
   }
 
@@ -115,7 +115,7 @@ public final class Mappings {
    * Returns the bytes under which a mapping's tree holds a key: the 32 bytes of the public key for
    * an account, those and the nonce for a receipt, and the key in UTF-8 otherwise. Returns empty
    * for an account that is not named by an address. The address's network is not checked here; see
-   * {@link #normalKey}.
+   * {@link #normalizeKey}.
    */
   static Optional<Bytes> treeKey(StateKey at) {
     if (isReceipt(at)) {
@@ -131,7 +131,8 @@ public final class Mappings {
   }
 
   /** Returns the key of the {@link Receipt} that an idempotent transfer with this nonce leaves. */
-  public static StateKey receipt(NetworkId network, ChainKind kind, PublicKey sender, Bytes nonce) {
+  public static StateKey receiptStateKey(
+      NetworkId network, ChainKind kind, PublicKey sender, Bytes nonce) {
     return new StateKey(program(kind), ACCOUNT, new Address(network, sender) + ":" + nonce.hex());
   }
 
@@ -140,24 +141,24 @@ public final class Mappings {
     return at.mapping().equals(ACCOUNT) && at.key().contains(":");
   }
 
-  public static StateKey proposal(ChainKind kind, Hash id) {
+  public static StateKey proposalKey(ChainKind kind, Hash id) {
     return new StateKey(program(kind), PROPOSALS, id.hex());
   }
 
-  public static StateKey change(Hash id) {
+  public static StateKey changeKey(Hash id) {
     return new StateKey(program(ChainKind.ALPHA), CHANGES, id.hex());
   }
 
-  static StateKey closure(ChainKind kind, Hash id) {
+  static StateKey closureKey(ChainKind kind, Hash id) {
     return new StateKey(program(kind), CLOSURES, id.hex());
   }
 
-  static StateKey ballot(NetworkId network, ChainKind kind, VoteKey key) {
-    return new StateKey(program(kind), VOTES, text(network, key));
+  static StateKey ballotKey(NetworkId network, ChainKind kind, VoteKey key) {
+    return new StateKey(program(kind), VOTES, formatVoteKey(network, key));
   }
 
-  static StateKey readiness(NetworkId network, ChainKind kind, VoteKey key) {
-    return new StateKey(program(kind), READINESS, text(network, key));
+  static StateKey readinessKey(NetworkId network, ChainKind kind, VoteKey key) {
+    return new StateKey(program(kind), READINESS, formatVoteKey(network, key));
   }
 
   /**
@@ -166,14 +167,14 @@ public final class Mappings {
    *
    * @throws IllegalArgumentException if the mapping cannot have this key on this network
    */
-  public static String normalKey(NetworkId network, StateKey at) {
+  public static String normalizeKey(NetworkId network, StateKey at) {
     return switch (at.mapping()) {
       case ACCOUNT ->
           isReceipt(at)
-              ? receiptKey(network, at.key())
+              ? normalizeReceiptKey(network, at.key())
               : Address.parse(network, at.key()).toString();
       case PROPOSALS, CLOSURES, CHANGES -> Hash.ofHex(at.key()).hex();
-      case VOTES, READINESS -> text(network, voteKey(network, at.key()));
+      case VOTES, READINESS -> formatVoteKey(network, parseVoteKey(network, at.key()));
       default -> throw new IllegalArgumentException("there is no mapping " + at.mapping());
     };
   }
@@ -183,7 +184,7 @@ public final class Mappings {
    *
    * @throws IllegalArgumentException if the text has another form
    */
-  public static VoteKey voteKey(NetworkId network, String text) {
+  public static VoteKey parseVoteKey(NetworkId network, String text) {
     int colon = text.indexOf(':');
     checkArgument(colon >= 0, "found '%s', expected <proposal>:<address>", text);
     return new VoteKey(
@@ -191,13 +192,13 @@ public final class Mappings {
         Address.parse(network, text.substring(colon + 1)).key());
   }
 
-  private static String receiptKey(NetworkId network, String text) {
+  private static String normalizeReceiptKey(NetworkId network, String text) {
     Matcher parts = RECEIPT_KEY.matcher(text);
     checkArgument(parts.matches(), "found '%s', expected <address>:<nonce>", text);
     return Address.parse(network, parts.group(1)) + ":" + parts.group(2);
   }
 
-  private static String text(NetworkId network, VoteKey key) {
+  private static String formatVoteKey(NetworkId network, VoteKey key) {
     return key.proposal().hex() + ":" + new Address(network, key.voter());
   }
 }

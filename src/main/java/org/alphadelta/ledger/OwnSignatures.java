@@ -16,10 +16,10 @@ public final class OwnSignatures {
   }
 
   /** Returns this validator's precommit in a certificate, as a list of zero or one vote. */
-  public List<SignedVote> in(CommitCertificate certificate) {
+  public List<SignedVote> findIn(CommitCertificate certificate) {
     return certificate.signatures().stream()
         .filter(s -> own.test(s.validator()))
-        .map(s -> new SignedVote(certificate.vote(s.validator()), s.signature()))
+        .map(s -> new SignedVote(certificate.precommitOf(s.validator()), s.signature()))
         .toList();
   }
 
@@ -27,9 +27,10 @@ public final class OwnSignatures {
    * Returns the precommit for the latest block that this validator signed, or nothing if it signed
    * none of the recent blocks.
    */
-  public List<SignedVote> newest(BlockStore store, long height) {
+  public List<SignedVote> readNewest(BlockStore store, long height) {
     for (long h = height; h > 0 && h > height - BlockStore.RECENT_BLOCKS; h--) {
-      List<SignedVote> votes = store.certified(h).map(b -> in(b.certificate())).orElse(List.of());
+      List<SignedVote> votes =
+          store.certifiedBlock(h).map(b -> findIn(b.certificate())).orElse(List.of());
       if (!votes.isEmpty()) {
         return votes;
       }

@@ -30,7 +30,7 @@ public sealed interface Payload extends Canonical {
           .with(9, ProposeChange.class)
           .with(10, VoteOnChange.class)
           .with(11, ConfirmSync.class)
-          .complete();
+          .build();
 
   /**
    * Transfers credits. The sender also pays a fee, which grows with the memo and if the recipient

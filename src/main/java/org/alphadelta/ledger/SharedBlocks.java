@@ -50,7 +50,7 @@ public interface SharedBlocks {
     while (BlockBatch.hasRoom(linked.size(), bytes)) {
       Optional<CommittedBlock> next = block(chain, from + linked.size());
       if (next.isEmpty() || next.get().certificate().isPresent()) {
-        return next.flatMap(CommittedBlock::certified).map(last -> new BlockBatch(linked, last));
+        return next.flatMap(CommittedBlock::toCertified).map(last -> new BlockBatch(linked, last));
       }
       linked.add(next.get().block());
       bytes += next.get().canonical().length();

@@ -105,7 +105,8 @@ public final class SignedTransaction implements Canonical {
 
   private boolean verifyApplication(SignatureVerifier verifier) {
     return !(transaction.payload() instanceof Payload.ProposeChange(ValidatorChange change))
-        || change.incoming().stream().allMatch(one -> one.verify(transaction.chain(), verifier));
+        || change.incomingApplication().stream()
+            .allMatch(one -> one.verify(transaction.chain(), verifier));
   }
 
   @Override

@@ -62,7 +62,7 @@ public record StateProof(StateKey at, End end, List<Hash> siblings, List<Hash> m
             .with(4, Entry.class)
             .with(5, Other.class)
             .with(6, Nothing.class)
-            .complete();
+            .build();
   }
 
   /**
@@ -110,16 +110,16 @@ public record StateProof(StateKey at, End end, List<Hash> siblings, List<Hash> m
     return mapping >= 0
         && names.size() == mappings.size()
         && siblings.size() <= MAX_SIBLINGS
-        && isPossible(path)
-        && root(path).equals(mappings.get(mapping))
-        && Mappings.root(at.program(), mappings).equals(stateRoot);
+        && isEndConsistent(path)
+        && computeTreeRoot(path).equals(mappings.get(mapping))
+        && Mappings.stateRoot(at.program(), mappings).equals(stateRoot);
   }
 
   /**
    * Returns false for a forged proof of absence, which presents the requested key's own leaf as
    * another key's leaf.
    */
-  private boolean isPossible(Hash path) {
+  private boolean isEndConsistent(Hash path) {
     return !(end instanceof Other other) || !other.key().equals(path);
   }
 
@@ -127,7 +127,7 @@ public record StateProof(StateKey at, End end, List<Hash> siblings, List<Hash> m
    * Recomputes the root of the Merkle tree that holds the key, hashing upwards from the proof's end
    * node with its sibling hashes.
    */
-  private Hash root(Hash path) {
+  private Hash computeTreeRoot(Hash path) {
     Hash hash =
         switch (end) {
           case Entry entry -> StateNode.Leaf.hash(path, Sha256.plain(entry.value()));
@@ -137,7 +137,7 @@ public record StateProof(StateKey at, End end, List<Hash> siblings, List<Hash> m
     for (int depth = siblings.size() - 1; depth >= 0; depth--) {
       Hash sibling = siblings.get(depth);
       hash =
-          StateTree.bit(path, depth)
+          StateTree.isBitSet(path, depth)
               ? StateNode.Branch.hash(sibling, hash)
               : StateNode.Branch.hash(hash, sibling);
     }

@@ -47,7 +47,7 @@ public record StateSnapshot(
   }
 
   /** Returns the claimed number of validator changes up to and including this block. */
-  public int changes() {
+  public int countChanges() {
     return split.map(at -> at.header().epoch()).orElse(header().nextEpoch());
   }
 
@@ -63,18 +63,20 @@ public record StateSnapshot(
     if (!header.nextCommittee().equals(next.hash())
         || !block.block().transactionRoot().equals(header.transactionRoot())) {
       return Optional.of(
-          wrong("Block " + header.height() + " has the wrong next committee or transactions."));
+          invalidSnapshot(
+              "Block " + header.height() + " has the wrong next committee or transactions."));
     }
     if (!ancestors.precedes(header)) {
       return Optional.of(
-          wrong("Its tree of earlier blocks does not match block " + header.height() + "."));
+          invalidSnapshot(
+              "Its tree of earlier blocks does not match block " + header.height() + "."));
     }
     return trust
         .checkState(header, block.certificate(), trees, split)
-        .map(why -> wrong(why.sentence()));
+        .map(why -> invalidSnapshot(why.sentence()));
   }
 
-  private static Rejection wrong(String reason) {
+  private static Rejection invalidSnapshot(String reason) {
     return Rejection.of("snapshot-wrong", "The snapshot is invalid. " + reason);
   }
 }

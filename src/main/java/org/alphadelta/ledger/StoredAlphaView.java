@@ -44,17 +44,18 @@ public final class StoredAlphaView implements AlphaView {
         ? Optional.empty()
         : store
             .header(height)
-            .map(this::block)
-            .or(() -> store.hash(height).map(hash -> pruned(height, hash)));
+            .map(this::toAlphaBlock)
+            .or(() -> store.hash(height).map(hash -> reconstructPrunedBlock(height, hash)));
   }
 
   /**
    * A pruned block has changed no committee, so the next change or the newest block names its own.
    */
-  private AlphaBlock pruned(long height, Hash hash) {
+  private AlphaBlock reconstructPrunedBlock(long height, Hash hash) {
     long newest = store.height();
     Header later = store.header(store.nextChangeAfter(height).orElse(newest)).orElseThrow();
-    return new AlphaBlock(height, hash, committee(store, later.committee()), Optional.empty());
+    return new AlphaBlock(
+        height, hash, requireCommittee(store, later.committee()), Optional.empty());
   }
 
   @Override
@@ -69,7 +70,7 @@ public final class StoredAlphaView implements AlphaView {
     return next.isPresent() && next.getAsLong() <= newest ? next : OptionalLong.empty();
   }
 
-  static Committee committee(BlockStore store, Hash hash) {
+  static Committee requireCommittee(BlockStore store, Hash hash) {
     return store
         .committee(hash)
         .orElseThrow(
@@ -77,8 +78,11 @@ public final class StoredAlphaView implements AlphaView {
                 new IllegalArgumentException("the block store has no committee with hash " + hash));
   }
 
-  private AlphaBlock block(Header header) {
+  private AlphaBlock toAlphaBlock(Header header) {
     return new AlphaBlock(
-        header.height(), header.hash(), committee(store, header.nextCommittee()), header.upgrade());
+        header.height(),
+        header.hash(),
+        requireCommittee(store, header.nextCommittee()),
+        header.upgrade());
   }
 }

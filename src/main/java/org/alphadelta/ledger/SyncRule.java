@@ -68,10 +68,10 @@ public final class SyncRule {
     }
     for (VoteSignature signature : certificate.signatures()) {
       PublicKey key = signature.validator();
-      if (head.departed(key)) {
+      if (head.hasDeparted(key)) {
         return Optional.of(
             LedgerRejections.departedSigner(
-                key, certificate.height(), head.committees().leftAfter(key).orElseThrow()));
+                key, certificate.height(), head.committees().lastHeightOf(key).orElseThrow()));
       }
     }
     return Certificates.verify(certificate, head.chain(), head.committee(), verifier);
@@ -91,20 +91,23 @@ public final class SyncRule {
    * Returns evidence of misbehaviour found in a commit certificate: valid signatures from
    * validators that had already left the chain.
    */
-  public static List<DepartedSignature> evidence(
+  public static List<DepartedSignature> findDepartedSignatures(
       ChainHead head, CommitCertificate certificate, SignatureVerifier verifier) {
-    return certificate.votes().flatMap(vote -> evidence(head, vote, verifier).stream()).toList();
+    return certificate
+        .votes()
+        .flatMap(vote -> findDepartedSignatures(head, vote, verifier).stream())
+        .toList();
   }
 
   /**
    * Returns evidence of misbehaviour if the vote is validly signed by a validator that left the
    * chain before the vote's height.
    */
-  public static Optional<DepartedSignature> evidence(
+  public static Optional<DepartedSignature> findDepartedSignatures(
       ChainHead head, SignedVote signed, SignatureVerifier verifier) {
     PublicKey key = signed.vote().validator();
-    long last = head.committees().leftAfter(key).orElse(Long.MAX_VALUE);
-    return signed.vote().height() > last && signed.isGenuine(head.chain(), verifier)
+    long last = head.committees().lastHeightOf(key).orElse(Long.MAX_VALUE);
+    return signed.vote().height() > last && signed.hasValidSignature(head.chain(), verifier)
         ? Optional.of(new DepartedSignature(head.chain(), signed, last))
         : Optional.empty();
   }

@@ -35,7 +35,8 @@ public final class Transaction implements Canonical {
       @Field(4) Payload payload) {}
 
   public static final Codec<Transaction> CODEC =
-      FIELDS.keeping((decoded, bytes) -> decoded.canonical = bytes, Transaction::canonical);
+      FIELDS.withCachedEncoding(
+          (decoded, bytes) -> decoded.canonical = bytes, Transaction::canonical);
 
   private final ChainId chain;
   private final PublicKey sender;

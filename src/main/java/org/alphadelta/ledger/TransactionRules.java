@@ -51,7 +51,7 @@ public final class TransactionRules {
   }
 
   /** Checks that the sender accepts the fee, and can pay it and the amount. */
-  public static Optional<Rejection> checkCovered(
+  public static Optional<Rejection> checkFeeAndBalance(
       Account sender, Payload.TransferPublic transfer, long fee) {
     if (fee > transfer.maxFee()) {
       return Optional.of(LedgerRejections.feeAboveLimit(fee, transfer.maxFee()));
@@ -72,14 +72,15 @@ public final class TransactionRules {
    * Returns the governance state that the next block's first transaction will see. In that state,
    * the upgrade proposals and validator changes that are due at its height are already decided.
    */
-  public static GovernanceState opening(BlockContext context, GovernanceState state) {
+  public static GovernanceState governanceAtBlockStart(
+      BlockContext context, GovernanceState state) {
     return context.chain().kind() == ChainKind.ALPHA
-        ? WorkingState.decide(context, state).governance()
+        ? WorkingState.beginAlphaBlock(context, state).governance()
         : state;
   }
 
   /** Applies a transaction to the governance state. A transfer leaves it unchanged. */
-  public static GovernanceOutcome govern(
+  public static GovernanceOutcome applyGovernance(
       GovernanceContext rules, GovernanceState state, Transaction transaction) {
     PublicKey sender = transaction.sender();
     return switch (transaction.payload()) {
@@ -91,7 +92,8 @@ public final class TransactionRules {
       case Payload.CastVote vote ->
           Governance.vote(rules, state, sender, vote.proposal(), vote.ballot(), transaction.id());
       case Payload.AttestReadiness ready ->
-          Governance.attest(rules, state, sender, ready.proposal(), ready.alpha(), ready.delta());
+          Governance.attestReadiness(
+              rules, state, sender, ready.proposal(), ready.alpha(), ready.delta());
       case Payload.ProposeChange propose ->
           ChangeRules.propose(rules, state, sender, transaction.sequence(), propose.change());
       case Payload.VoteOnChange vote ->

@@ -43,8 +43,8 @@ final class WorkingState {
     this.verifier = verifier;
     Start start =
         switch (context.chain().kind()) {
-          case ALPHA -> decide(context, before.governance());
-          case DELTA -> follow(context, before.governance());
+          case ALPHA -> beginAlphaBlock(context, before.governance());
+          case DELTA -> beginDeltaBlock(context, before.governance());
         };
     this.governance = start.governance();
     this.upgrade = start.upgrade();
@@ -60,9 +60,9 @@ final class WorkingState {
   /**
    * Decides the upgrade proposals and then the validator changes that are due in an Alpha block.
    */
-  static Start decide(BlockContext context, GovernanceState state) {
+  static Start beginAlphaBlock(BlockContext context, GovernanceState state) {
     GovernanceContext rules = context.governance();
-    Governance.Closed closed = Governance.closeAt(rules, state);
+    Governance.Closed closed = Governance.closeDueProposals(rules, state);
     ChangeSchedule.Advanced changed =
         ChangeSchedule.advance(rules, context.previous(), closed.state());
     return new Start(
@@ -75,7 +75,7 @@ final class WorkingState {
   }
 
   /** Delta takes the committee of its anchor. Only the closing block names the anchor's upgrade. */
-  private static Start follow(BlockContext context, GovernanceState state) {
+  private static Start beginDeltaBlock(BlockContext context, GovernanceState state) {
     AlphaBlock anchor = context.anchor().orElseThrow();
     Committee next = anchor.nextCommittee();
     return new Start(state, anchor.upgrade().filter(id -> !next.equals(context.committee())), next);
@@ -97,28 +97,30 @@ final class WorkingState {
       return Optional.of(LedgerRejections.badSignature(transaction.sender()));
     }
     return transaction.payload() instanceof Payload.TransferPublic transfer
-        ? transfer(transaction, sender, transfer)
-        : governed(transaction, sender);
+        ? applyTransfer(transaction, sender, transfer)
+        : applyGovernance(transaction, sender);
   }
 
   Executed finish() {
     return new Executed(before.with(changed, receipts, governance), nextCommittee, upgrade);
   }
 
-  private Optional<Rejection> transfer(
+  private Optional<Rejection> applyTransfer(
       Transaction transaction, Account sender, Payload.TransferPublic transfer) {
     if (transfer.isExpiredAt(context.height())) {
       return Optional.of(LedgerRejections.expired(transfer.lastValidHeight()));
     }
     Optional<Receipt> earlier =
-        transfer.idempotent() ? receipt(transaction.sender(), transfer.nonce()) : Optional.empty();
+        transfer.idempotent()
+            ? findReceipt(transaction.sender(), transfer.nonce())
+            : Optional.empty();
     if (earlier.isPresent()) {
       return earlier.map(LedgerRejections::nonceUsed);
     }
-    Optional<Account> existing = existing(transfer.recipient());
+    Optional<Account> existing = findAccount(transfer.recipient());
     long fee = transfer.fee(context.parameters(), existing.isEmpty());
     long amount = transfer.amount();
-    Optional<Rejection> uncovered = TransactionRules.checkCovered(sender, transfer, fee);
+    Optional<Rejection> uncovered = TransactionRules.checkFeeAndBalance(sender, transfer, fee);
     if (uncovered.isPresent()) {
       return uncovered;
     }
@@ -145,14 +147,14 @@ final class WorkingState {
     return Optional.empty();
   }
 
-  private Optional<Receipt> receipt(PublicKey sender, Bytes nonce) {
+  private Optional<Receipt> findReceipt(PublicKey sender, Bytes nonce) {
     return Optional.ofNullable(receipts.get(Receipt.treeKey(sender, nonce)))
         .or(() -> before.receipt(sender, nonce));
   }
 
   /** Applies a governance transaction. It pays no fee and only uses up a sequence number. */
-  private Optional<Rejection> governed(Transaction transaction, Account sender) {
-    return switch (TransactionRules.govern(rules, governance, transaction)) {
+  private Optional<Rejection> applyGovernance(Transaction transaction, Account sender) {
+    return switch (TransactionRules.applyGovernance(rules, governance, transaction)) {
       case GovernanceOutcome.Refused refused -> Optional.of(refused.rejection());
       case GovernanceOutcome.Accepted accepted -> {
         governance = accepted.state();
@@ -166,11 +168,11 @@ final class WorkingState {
   }
 
   private Account account(PublicKey owner) {
-    return existing(owner).orElse(Account.EMPTY);
+    return findAccount(owner).orElse(Account.EMPTY);
   }
 
-  private Optional<Account> existing(PublicKey owner) {
+  private Optional<Account> findAccount(PublicKey owner) {
     Account account = changed.get(owner);
-    return account != null ? Optional.of(account) : before.existing(owner);
+    return account != null ? Optional.of(account) : before.findAccount(owner);
   }
 }

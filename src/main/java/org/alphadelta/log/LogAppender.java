@@ -32,41 +32,45 @@ public final class LogAppender extends UnsynchronizedAppenderBase<ILoggingEvent>
   private final LogThrottle throttle = new LogThrottle(MonotonicClock.system());
   private final LogQueue queue =
       new LogQueue(
-          new FileOutputStream(FileDescriptor.err), lost -> lossReport(lost, "standard error"));
+          new FileOutputStream(FileDescriptor.err),
+          lost -> formatLossReport(lost, "standard error"));
   private volatile Optional<LogQueue> recent = Optional.empty();
   private volatile LogFormat format = LogFormat.TEXT;
   private volatile boolean isExiting;
   private volatile boolean isBlocked;
 
   /** Sets the form of all further lines of this process. */
-  public static void use(LogFormat format) {
-    installed().ifPresent(appender -> appender.format = format);
+  public static void setFormat(LogFormat format) {
+    findInstalled().ifPresent(appender -> appender.format = format);
   }
 
   /** Also writes all further lines to a {@link RecentLog}, whose directory must exist. */
   public static void copyTo(Path file) {
-    installed().filter(one -> one.recent.isEmpty()).ifPresent(one -> one.startCopy(file));
+    findInstalled().filter(one -> one.recent.isEmpty()).ifPresent(one -> one.startCopy(file));
   }
 
   /** The copy has its own thread, because standard error must report a disk that hangs. */
   private void startCopy(Path file) {
-    LogQueue copy = new LogQueue(new RecentLog(file), lost -> lossReport(lost, "the disk"));
+    LogQueue copy = new LogQueue(new RecentLog(file), lost -> formatLossReport(lost, "the disk"));
     recent = Optional.of(copy);
-    Thread.ofPlatform().daemon().name("recent-log").start(() -> write(copy, Duration.ofHours(1)));
+    Thread.ofPlatform()
+        .daemon()
+        .name("recent-log")
+        .start(() -> runWriteLoop(copy, Duration.ofHours(1)));
   }
 
   /** Writes the pending counts and lines, before the process ends without its shutdown hooks. */
   public static void flush() {
-    installed().ifPresent(LogAppender::drain);
+    findInstalled().ifPresent(LogAppender::drain);
   }
 
   /** Logs the counts of suppressed lines now, instead of at the end of their minute. */
-  public static void reportCounts() {
-    installed().ifPresent(LogAppender::addCounts);
+  public static void reportSuppressedCounts() {
+    findInstalled().ifPresent(LogAppender::enqueueSuppressedCounts);
   }
 
   /** Returns empty if the operator's logback.xml uses other appenders. */
-  private static Optional<LogAppender> installed() {
+  private static Optional<LogAppender> findInstalled() {
     return LoggerFactory.getILoggerFactory() instanceof LoggerContext loggers
             && loggers.getLogger(Logger.ROOT_LOGGER_NAME).getAppender(NAME)
                 instanceof LogAppender appender
@@ -77,9 +81,9 @@ public final class LogAppender extends UnsynchronizedAppenderBase<ILoggingEvent>
   @Override
   public void start() {
     super.start();
-    Thread.ofPlatform().daemon().name("log").start(() -> write(queue, TICK));
+    Thread.ofPlatform().daemon().name("log").start(() -> runWriteLoop(queue, TICK));
     try {
-      Runtime.getRuntime().addShutdownHook(new Thread(this::exit, "log-exit"));
+      Runtime.getRuntime().addShutdownHook(new Thread(this::onShutdown, "log-exit"));
     } catch (IllegalStateException alreadyExiting) {
       isExiting = true;
     }
@@ -92,8 +96,8 @@ public final class LogAppender extends UnsynchronizedAppenderBase<ILoggingEvent>
     }
     LogContent entry = LogContent.of(event);
     synchronized (throttle) {
-      if (throttle.admits(entry)) {
-        add(entry);
+      if (throttle.tryAdmit(entry)) {
+        enqueue(entry);
       }
     }
     if (isExiting) {
@@ -101,18 +105,18 @@ public final class LogAppender extends UnsynchronizedAppenderBase<ILoggingEvent>
     }
   }
 
-  private void add(LogContent entry) {
+  private void enqueue(LogContent entry) {
     String line = format.render(entry, zone);
     queue.add(line);
     recent.ifPresent(copy -> copy.add(line));
   }
 
-  private void write(LogQueue lines, Duration tick) {
+  private void runWriteLoop(LogQueue lines, Duration tick) {
     try {
       while (true) {
         lines.writeNext(tick);
         synchronized (throttle) {
-          throttle.endExpired(Instant.now()).forEach(this::add);
+          throttle.closeExpiredWindows(Instant.now()).forEach(this::enqueue);
         }
       }
     } catch (InterruptedException e) {
@@ -120,19 +124,19 @@ public final class LogAppender extends UnsynchronizedAppenderBase<ILoggingEvent>
     }
   }
 
-  private void exit() {
+  private void onShutdown() {
     isExiting = true;
     drain();
   }
 
   private void drain() {
-    addCounts();
+    enqueueSuppressedCounts();
     awaitWritten();
   }
 
-  private void addCounts() {
+  private void enqueueSuppressedCounts() {
     synchronized (throttle) {
-      throttle.endAll(Instant.now()).forEach(this::add);
+      throttle.closeAllWindows(Instant.now()).forEach(this::enqueue);
     }
   }
 
@@ -150,7 +154,7 @@ public final class LogAppender extends UnsynchronizedAppenderBase<ILoggingEvent>
     }
   }
 
-  private String lossReport(long count, String target) {
+  private String formatLossReport(long count, String target) {
     LogCode code = LogCode.LOG_LINES_LOST;
     String message = count + " lines were lost, because " + target + " was blocked or full";
     return format.render(

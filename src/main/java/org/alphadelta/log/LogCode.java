@@ -308,15 +308,15 @@ public enum LogCode {
 
   /** Begins a line with a field. See {@link LogLine#with}. */
   public LogLine with(String field, Object value) {
-    return line().with(field, value);
+    return beginLine().with(field, value);
   }
 
   /** Logs a line without fields. See {@link LogLine#log}. */
   public void log(String format, @Nullable Object... arguments) {
-    line().log(format, arguments);
+    beginLine().log(format, arguments);
   }
 
-  private LogLine line() {
+  private LogLine beginLine() {
     return new LogLine(LoggerFactory.getLogger(logger), level);
   }
 }

@@ -56,7 +56,8 @@ record LogContent(
     } else if (event.getKeyValuePairs() != null) {
       for (KeyValuePair pair : event.getKeyValuePairs()) {
         fields.put(
-            pair.key, isPlain(pair.value) ? pair.value : maskAndCut(String.valueOf(pair.value)));
+            pair.key,
+            isIntegerOrBoolean(pair.value) ? pair.value : maskAndCut(String.valueOf(pair.value)));
       }
     }
     List<IThrowableProxy> causes = causes(event);
@@ -66,7 +67,7 @@ record LogContent(
       String why = Objects.requireNonNullElse(expected.getMessage(), expected.getClassName());
       message = message.contains(why) ? message : message + " (" + why + ")";
     }
-    List<String> trace = expected == null ? trace(causes) : List.of();
+    List<String> trace = expected == null ? formatTrace(causes) : List.of();
     return new LogContent(
         event.getInstant(), event.getLevel().toString(), code, maskAndCut(message), fields, trace);
   }
@@ -102,14 +103,14 @@ record LogContent(
   }
 
   /** Returns the line that stands for {@code count} suppressed lines, of which this is the last. */
-  LogContent standingFor(long count, Instant now) {
+  LogContent toSuppressionSummary(long count, Instant now) {
     Map<String, Object> more = new LinkedHashMap<>(fields);
     more.put("suppressed", count);
     String note = count == 1 ? "1 line suppressed" : count + " lines suppressed, the last";
     return new LogContent(now, level, code, "[" + note + "] " + message, more, List.of());
   }
 
-  private static boolean isPlain(Object value) {
+  private static boolean isIntegerOrBoolean(Object value) {
     return value instanceof Integer || value instanceof Long || value instanceof Boolean;
   }
 
@@ -117,7 +118,7 @@ record LogContent(
     return EXPECTED_FAILURES.stream().anyMatch(failure.getClassName()::startsWith);
   }
 
-  private static List<String> trace(List<IThrowableProxy> causes) {
+  private static List<String> formatTrace(List<IThrowableProxy> causes) {
     List<String> lines = new ArrayList<>();
     for (IThrowableProxy cause : causes) {
       String detail = cause.getMessage() == null ? "" : ": " + cause.getMessage();

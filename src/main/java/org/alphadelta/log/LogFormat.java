@@ -23,10 +23,10 @@ public enum LogFormat implements Labeled {
   /** Returns the entry as one or more lines, each with its line break. */
   String render(LogContent entry, ZoneId zone) {
     String time = TIME.format(entry.time().atZone(zone));
-    return this == TEXT ? text(entry, time) : json(entry, time);
+    return this == TEXT ? renderText(entry, time) : renderJson(entry, time);
   }
 
-  private static String text(LogContent entry, String time) {
+  private static String renderText(LogContent entry, String time) {
     String level = entry.level() + " ".repeat(Math.max(1, 6 - entry.level().length()));
     String head = time + " " + level + entry.code().code() + " ";
     StringBuilder text = new StringBuilder(head + Printable.line(entry.message()) + "\n");
@@ -34,7 +34,7 @@ public enum LogFormat implements Labeled {
     return text.toString();
   }
 
-  private static String json(LogContent entry, String time) {
+  private static String renderJson(LogContent entry, String time) {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("time", time);
     fields.put("level", entry.level());
@@ -47,12 +47,12 @@ public enum LogFormat implements Labeled {
     StringJoiner object = new StringJoiner(",", "{", "}\n");
     fields.forEach(
         (name, value) ->
-            object.add(quoted(name) + ":" + (value instanceof String s ? quoted(s) : value)));
+            object.add(quote(name) + ":" + (value instanceof String s ? quote(s) : value)));
     return object.toString();
   }
 
   /** A JSON library would let through the invisible characters that a terminal obeys. */
-  private static String quoted(String text) {
+  private static String quote(String text) {
     return '"' + Printable.line(text.replace("\\", "\\\\").replace("\"", "\\\"")) + '"';
   }
 }

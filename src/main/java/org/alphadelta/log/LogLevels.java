@@ -37,10 +37,11 @@ public record LogLevels(LoggerContext loggers) {
     for (Logger logger : loggers.getLoggerList()) {
       if (logger.getLevel() != null && !logger.getName().equals(Logger.ROOT_LOGGER_NAME)) {
         String name = logger.getName();
-        levels.put(name.startsWith(PREFIX) ? name.substring(PREFIX.length()) : name, of(logger));
+        levels.put(
+            name.startsWith(PREFIX) ? name.substring(PREFIX.length()) : name, levelOf(logger));
       }
     }
-    levels.put(NODE, of(loggers.getLogger(NODE)));
+    levels.put(NODE, levelOf(loggers.getLogger(NODE)));
     return levels;
   }
 
@@ -90,7 +91,7 @@ public record LogLevels(LoggerContext loggers) {
         .filter(logger -> !name.equals(Logger.ROOT_LOGGER_NAME));
   }
 
-  private static String of(Logger logger) {
+  private static String levelOf(Logger logger) {
     return logger.getEffectiveLevel().toString().toLowerCase(Locale.ROOT);
   }
 }

@@ -31,7 +31,7 @@ public final class LogLine {
   }
 
   /** Replaces the code's usual level. */
-  public LogLine at(Level other) {
+  public LogLine atLevel(Level other) {
     level = other;
     return this;
   }

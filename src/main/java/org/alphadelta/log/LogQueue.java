@@ -56,13 +56,13 @@ final class LogQueue {
       }
       line = lines.getFirst();
     }
-    boolean written = write(line);
+    boolean written = tryWrite(line);
     long unreported;
     synchronized (this) {
       lost += written ? 0 : 1;
       unreported = written && lines.size() == 1 ? lost : 0;
     }
-    boolean reported = unreported > 0 && write(lossReport.apply(unreported));
+    boolean reported = unreported > 0 && tryWrite(lossReport.apply(unreported));
     synchronized (this) {
       lost -= reported ? unreported : 0;
       chars -= lines.removeFirst().length();
@@ -88,7 +88,7 @@ final class LogQueue {
     return true;
   }
 
-  private boolean write(String line) {
+  private boolean tryWrite(String line) {
     try {
       out.write((isTorn ? "\n" + line : line).getBytes(StandardCharsets.UTF_8));
       isTorn = false;

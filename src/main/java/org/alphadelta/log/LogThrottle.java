@@ -48,7 +48,7 @@ final class LogThrottle {
   }
 
   /** Returns whether to write the entry. Otherwise it is counted. */
-  boolean admits(LogContent entry) {
+  boolean tryAdmit(LogContent entry) {
     Window window =
         windows.computeIfAbsent(
             new Key(entry.code(), entry.level()), key -> new Window(clock.nanos(), entry));
@@ -70,21 +70,21 @@ final class LogThrottle {
   }
 
   /** Ends the minutes that are over, and returns a line for each that suppressed any. */
-  List<LogContent> endExpired(Instant now) {
-    return end(WINDOW_NANOS, now);
+  List<LogContent> closeExpiredWindows(Instant now) {
+    return closeWindowsOlderThan(WINDOW_NANOS, now);
   }
 
   /** Ends all minutes, because the process exits. */
-  List<LogContent> endAll(Instant now) {
-    return end(0, now);
+  List<LogContent> closeAllWindows(Instant now) {
+    return closeWindowsOlderThan(0, now);
   }
 
-  private List<LogContent> end(long ageNanos, Instant now) {
+  private List<LogContent> closeWindowsOlderThan(long ageNanos, Instant now) {
     long nanos = clock.nanos();
     List<LogContent> counts = new ArrayList<>();
     for (Window window : windows.values()) {
       if (nanos - window.beganNanos >= ageNanos && window.suppressed > 0) {
-        counts.add(window.last.standingFor(window.suppressed, now));
+        counts.add(window.last.toSuppressionSummary(window.suppressed, now));
       }
     }
     windows.values().removeIf(window -> nanos - window.beganNanos >= ageNanos);

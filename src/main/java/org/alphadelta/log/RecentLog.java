@@ -57,13 +57,13 @@ public final class RecentLog extends OutputStream {
   @Override
   public void write(byte[] bytes, int offset, int length) throws IOException {
     if (room <= 0) {
-      open();
+      rotateAndOpen();
     }
     out.write(bytes, offset, length);
     room -= length;
   }
 
-  private void open() throws IOException {
+  private void rotateAndOpen() throws IOException {
     close();
     if (file.toFile().length() >= MAX_FILE_BYTES) {
       Files.move(file, files(file).getFirst(), StandardCopyOption.ATOMIC_MOVE);

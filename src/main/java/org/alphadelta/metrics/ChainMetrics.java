@@ -108,31 +108,31 @@ public final class ChainMetrics {
   }
 
   /** Records an executed block that was decided in {@code round}, counted from 0. */
-  public void executed(ChainKind kind, int round, int transactionCount) {
+  public void recordBlock(ChainKind kind, int round, int transactionCount) {
     rounds.labelValues(kind.label()).observe(round + 1.0);
     transactions.labelValues(kind.label()).inc(transactionCount);
   }
 
-  public void rebuilt(ChainKind kind, Rebuild result) {
+  public void recordRebuild(ChainKind kind, Rebuild result) {
     rebuilds.labelValues(kind.label(), result.label()).inc();
   }
 
-  public void blockInterval(ChainKind kind, long millis) {
+  public void recordBlockInterval(ChainKind kind, long millis) {
     interval.labelValues(kind.label()).observe(Unit.millisToSeconds(millis));
   }
 
-  void round(ChainKind kind, long nanos) {
+  void recordRound(ChainKind kind, long nanos) {
     roundTime.labelValues(kind.label()).observe(Unit.nanosToSeconds(nanos));
   }
 
   /** Returns a validator's counters. Call it only for committee members, because it adds series. */
-  Signatures signatures(ChainId chain, ValidatorId validator) {
+  Signatures signatureCounters(ChainId chain, ValidatorId validator) {
     String[] labels = labels(chain, validator);
     return new Signatures(made.labelValues(labels), missed.labelValues(labels));
   }
 
   /** Removes the series of a validator that has left the committee. */
-  void forget(ChainId chain, ValidatorId validator) {
+  void removeSeries(ChainId chain, ValidatorId validator) {
     made.remove(labels(chain, validator));
     missed.remove(labels(chain, validator));
   }

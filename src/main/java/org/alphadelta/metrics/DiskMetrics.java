@@ -41,19 +41,20 @@ public final class DiskMetrics {
     for (Store store : Store.values()) {
       syncs.initLabelValues(store.label());
     }
-    perVolume(
+    registerVolumeGauge(
         create,
         "adn_volume_free_bytes",
         "Free space on each volume of the node's home",
         File::getUsableSpace);
-    perVolume(
+    registerVolumeGauge(
         create,
         "adn_volume_size_bytes",
         "Size of each volume of the node's home",
         File::getTotalSpace);
   }
 
-  private void perVolume(Instruments create, String name, String help, ToLongFunction<File> bytes) {
+  private void registerVolumeGauge(
+      Instruments create, String name, String help, ToLongFunction<File> bytes) {
     GaugeWithCallback.builder()
         .name(name)
         .help(help)
@@ -67,7 +68,7 @@ public final class DiskMetrics {
   }
 
   /** Sets the volumes to report. {@code folders} has one directory of {@code home} on each. */
-  public void watch(Path home, List<Path> folders) {
+  public void setVolumes(Path home, List<Path> folders) {
     volumes =
         folders.stream()
             .collect(
@@ -76,7 +77,7 @@ public final class DiskMetrics {
                     Function.identity()));
   }
 
-  public void synced(Store store, long nanos) {
+  public void recordSync(Store store, long nanos) {
     syncs.labelValues(store.label()).observe(Unit.nanosToSeconds(nanos));
   }
 }

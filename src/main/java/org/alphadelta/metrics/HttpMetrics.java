@@ -36,7 +36,7 @@ public final class HttpMetrics {
   }
 
   /** Records a response. {@code route} must be a route's template, never the requested path. */
-  public void answered(Optional<String> route, int status, long nanos) {
+  public void recordResponse(Optional<String> route, int status, long nanos) {
     duration.labelValues(route.orElse(NO_ROUTE)).observe(Unit.nanosToSeconds(nanos));
     responses.labelValues(Integer.toString(status)).inc();
   }

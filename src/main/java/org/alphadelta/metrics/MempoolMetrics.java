@@ -52,22 +52,22 @@ public final class MempoolMetrics {
   }
 
   /** Records that a mempool has opened, and returns the gauge for its number of transactions. */
-  public GaugeShare opened(ChainKind kind, int maxTransactions) {
+  public GaugeShare registerMempool(ChainKind kind, int maxTransactions) {
     capacity.labelValues(kind.label()).set(maxTransactions);
     return new GaugeShare(size.labelValues(kind.label()));
   }
 
   /** Counts a rejection. {@code code} must be a constant, such as that of a {@link Rejection}. */
-  public void rejected(ChainKind kind, Origin origin, String code) {
+  public void recordRejected(ChainKind kind, Origin origin, String code) {
     rejected.labelValues(kind.label(), origin.label(), code).inc();
   }
 
   /** Counts a client's transaction that cannot be decoded, and so names no chain. */
-  public void malformed() {
+  public void recordMalformed() {
     rejected.labelValues("none", Origin.CLIENT.label(), "malformed").inc();
   }
 
-  public void dropped(ChainKind kind, Rejection reason) {
+  public void recordDropped(ChainKind kind, Rejection reason) {
     dropped.labelValues(kind.label(), reason.code()).inc();
   }
 }

@@ -41,11 +41,11 @@ public final class PeerMetrics {
     }
   }
 
-  public void sent(FrameKind kind, int frameBytes) {
+  public void recordSent(FrameKind kind, int frameBytes) {
     Objects.requireNonNull(sent.get(kind)).add(frameBytes);
   }
 
-  public void received(FrameKind kind, int frameBytes) {
+  public void recordReceived(FrameKind kind, int frameBytes) {
     Objects.requireNonNull(received.get(kind)).add(frameBytes);
   }
 }

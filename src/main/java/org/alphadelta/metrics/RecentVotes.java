@@ -37,13 +37,13 @@ public final class RecentVotes {
   }
 
   /** Returns the newest height with a verdict, or 0. */
-  public long height(ChainId chain) {
+  public long newestHeight(ChainId chain) {
     var heights = chains.get(chain);
     return heights == null || heights.isEmpty() ? 0 : heights.lastKey();
   }
 
   /** Returns whether each member has voted at a height. Members without a verdict are left out. */
-  public Map<PublicKey, Boolean> at(ChainId chain, long height) {
+  public Map<PublicKey, Boolean> votesAt(ChainId chain, long height) {
     Map<Long, Map<PublicKey, Boolean>> heights = chains.get(chain);
     return heights == null ? Map.of() : Map.copyOf(heights.getOrDefault(height, Map.of()));
   }

@@ -31,7 +31,7 @@ public final class RoundTimer {
       return;
     }
     long now = clock.nanos();
-    before.ifPresent(ended -> metrics.round(kind, now - ended.sinceNanos()));
+    before.ifPresent(ended -> metrics.recordRound(kind, now - ended.sinceNanos()));
     running = round.map(number -> new Running(view.height(), number, now));
   }
 }

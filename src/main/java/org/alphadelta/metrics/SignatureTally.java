@@ -80,7 +80,7 @@ public final class SignatureTally {
   }
 
   /** Consensus has started a height. Heights must increase. */
-  public void started(long number, Committee members) {
+  public void onHeightStarted(long number, Committee members) {
     self = members.keys().stream().filter(own).findFirst();
     height = number;
     voters.headMap(number).clear();
@@ -90,7 +90,7 @@ public final class SignatureTally {
       before.members().stream().filter(one -> !members.contains(one.key())).forEach(this::forget);
       members
           .members()
-          .forEach(one -> counters.put(one.key(), metrics.signatures(chain, one.id())));
+          .forEach(one -> counters.put(one.key(), metrics.signatureCounters(chain, one.id())));
     }
   }
 
@@ -100,7 +100,7 @@ public final class SignatureTally {
     everVoted.remove(gone.key());
     awaited.values().forEach(late -> late.members().remove(gone.key()));
     if (committee.key(gone.id()).isEmpty()) {
-      metrics.forget(chain, gone.id());
+      metrics.removeSeries(chain, gone.id());
     }
   }
 
@@ -109,19 +109,19 @@ public final class SignatureTally {
    * members and keys that are about to join, whose first votes may come early. Only the sender's
    * own vote counts, so nobody can vouch for another member, and no signature needs to be verified.
    */
-  public void sent(PublicKey sender, ConsensusMessage message) {
+  public void onMessage(PublicKey sender, ConsensusMessage message) {
     if (message instanceof ConsensusMessage.VoteMessage(SignedVote signed)
         && signed.vote().validator().equals(sender)) {
       if (counters.containsKey(sender)) {
         everVoted.add(sender);
       }
-      voted(sender, message.height());
+      recordVote(sender, message.height());
     }
   }
 
   /** Takes a message that this node has broadcast. */
-  public void broadcast(ConsensusMessage message) {
-    self.ifPresent(key -> sent(key, message));
+  public void onOwnBroadcast(ConsensusMessage message) {
+    self.ifPresent(key -> onMessage(key, message));
     if (message instanceof ConsensusMessage.VoteMessage(SignedVote signed)
         && self.equals(Optional.of(signed.vote().validator()))) {
       ownHeight = Math.max(ownHeight, message.height());
@@ -129,7 +129,7 @@ public final class SignatureTally {
   }
 
   /** Returns the newest height for which this node has broadcast its own vote, or 0. */
-  public long ownHeight() {
+  public long lastOwnVoteHeight() {
     return ownHeight;
   }
 
@@ -140,27 +140,29 @@ public final class SignatureTally {
     return taken;
   }
 
-  private void voted(PublicKey validator, long at) {
+  private void recordVote(PublicKey validator, long at) {
     Awaited late = awaited.get(at);
     if (late != null && late.members().remove(validator)) {
-      count(validator, at, true);
+      recordVoteOrMiss(validator, at, true);
     } else if (at > finished && at >= height && at - height < MAX_HEIGHTS) {
       voters.computeIfAbsent(at, unknown -> new HashSet<>()).add(validator);
     }
   }
 
   /** Consensus has decided the current height. */
-  public void decided(CommitCertificate certificate) {
-    certificate.signatures().forEach(signed -> voted(signed.validator(), certificate.height()));
-    finish(certificate.height(), committee.keys());
+  public void onDecided(CommitCertificate certificate) {
+    certificate
+        .signatures()
+        .forEach(signed -> recordVote(signed.validator(), certificate.height()));
+    finishHeight(certificate.height(), committee.keys());
   }
 
   /** The block at a height has been executed. It may have come from block sync. */
-  public void settled(long number) {
-    finish(number, self.filter(everVoted::contains).stream().toList());
+  public void onBlockExecuted(long number) {
+    finishHeight(number, self.filter(everVoted::contains).stream().toList());
   }
 
-  private void finish(long number, List<PublicKey> judged) {
+  private void finishHeight(long number, List<PublicKey> judged) {
     if (number != height || number == finished) {
       return;
     }
@@ -169,7 +171,7 @@ public final class SignatureTally {
     Set<PublicKey> silent = new HashSet<>();
     for (PublicKey member : judged) {
       if (voted.contains(member)) {
-        count(member, number, true);
+        recordVoteOrMiss(member, number, true);
       } else {
         silent.add(member);
       }
@@ -180,7 +182,7 @@ public final class SignatureTally {
       awaited.put(number, new Awaited(silent, excused, ticks + GRACE_TICKS));
     }
     if (awaited.size() > MAX_HEIGHTS) {
-      giveUpOldest();
+      expireOldestHeight();
     }
   }
 
@@ -191,17 +193,17 @@ public final class SignatureTally {
   public void tick() {
     ticks += height > 0 ? 1 : 0;
     while (!awaited.isEmpty() && awaited.values().iterator().next().untilTick() < ticks) {
-      giveUpOldest();
+      expireOldestHeight();
     }
   }
 
-  private void giveUpOldest() {
+  private void expireOldestHeight() {
     Map.Entry<Long, Awaited> oldest = Objects.requireNonNull(awaited.pollFirstEntry());
     Sets.difference(oldest.getValue().members(), oldest.getValue().excused())
-        .forEach(member -> count(member, oldest.getKey(), false));
+        .forEach(member -> recordVoteOrMiss(member, oldest.getKey(), false));
   }
 
-  private void count(PublicKey member, long at, boolean voted) {
+  private void recordVoteOrMiss(PublicKey member, long at, boolean voted) {
     ChainMetrics.Signatures counts = Objects.requireNonNull(counters.get(member));
     (voted ? counts.made() : counts.missed()).inc();
     if (voted) {

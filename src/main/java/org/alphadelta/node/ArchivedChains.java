@@ -47,12 +47,12 @@ public final class ArchivedChains implements AutoCloseable {
   public ArchivedChains(Disk disk, HomeLayout home, boolean isOn) {
     this.disk = disk;
     this.archive = new HomeView(home.archive());
-    this.pairs = Suppliers.memoize(() -> isOn ? line(archive) : List.of());
+    this.pairs = Suppliers.memoize(() -> isOn ? readLineage(archive) : List.of());
   }
 
-  private static List<GenesisPair> line(HomeView archive) {
-    List<GenesisPair> all = archive.pairs();
-    Optional<GenesisPairId> last = archive.current();
+  private static List<GenesisPair> readLineage(HomeView archive) {
+    List<GenesisPair> all = archive.readPairs();
+    Optional<GenesisPairId> last = archive.readCurrentPair();
     return all.stream()
         .filter(pair -> last.equals(Optional.of(pair.id())))
         .flatMap(pair -> Stream.concat(Stream.of(pair), StartGate.predecessors(pair, all).stream()))
@@ -66,14 +66,14 @@ public final class ArchivedChains implements AutoCloseable {
   }
 
   /** Returns a chain as it was when this process first read it. */
-  Optional<LedgerView> view(PairSelector name, ChainKind kind) {
+  Optional<LedgerView> findView(PairSelector name, ChainKind kind) {
     return pairs.get().stream()
-        .filter(pair -> name.fits(pair.id(), pair.id()))
+        .filter(pair -> name.matches(pair.id(), pair.id()))
         .findFirst()
-        .flatMap(pair -> opened(pair, kind));
+        .flatMap(pair -> openView(pair, kind));
   }
 
-  private synchronized Optional<LedgerView> opened(GenesisPair pair, ChainKind kind) {
+  private synchronized Optional<LedgerView> openView(GenesisPair pair, ChainKind kind) {
     ChainId chain = pair.id().chain(kind);
     if (!isClosed && !views.containsKey(chain) && archive.hasStore(pair.id(), kind)) {
       LevelBlockStore store = openCopy(pair.id(), kind);
@@ -85,7 +85,7 @@ public final class ArchivedChains implements AutoCloseable {
         throw e;
       }
       stores.add(store);
-      store.indexBacklog();
+      store.startIndexing();
     }
     return Optional.ofNullable(views.get(chain));
   }

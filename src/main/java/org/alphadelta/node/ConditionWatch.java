@@ -86,12 +86,14 @@ final class ConditionWatch {
   }
 
   /** While this machine holds the seat, its conditions are the validator's too. */
-  void shareWith(Optional<ActorRef<NodeJournal.Command>> journal) {
-    validator = journal.map(to -> new Backlog(to, new ArrayList<>(ofValidator(lasting.values()))));
+  void setValidatorJournal(Optional<ActorRef<NodeJournal.Command>> journal) {
+    validator =
+        journal.map(to -> new Backlog(to, new ArrayList<>(withoutNoSeatEvents(lasting.values()))));
   }
 
   /** A new holder may not have evaluated the end of its {@code no-seat} yet. */
-  private static List<Observed<NodeEvent>> ofValidator(Collection<Observed<NodeEvent>> events) {
+  private static List<Observed<NodeEvent>> withoutNoSeatEvents(
+      Collection<Observed<NodeEvent>> events) {
     return events.stream()
         .filter(
             one ->
@@ -114,15 +116,15 @@ final class ConditionWatch {
    * stops.
    */
   void flushBeforeStop(ValidatorNames names) {
-    watchdog.cutSlowness();
-    machine.add(report(takePastChanges(), names), /* canWrite= */ true);
+    watchdog.flushSlowness();
+    machine.add(logAndCreateEvents(takePastChanges(), names), /* canWrite= */ true);
   }
 
   /** Evaluates the facts, and returns the active conditions. */
   List<Condition> update(HealthSnapshot facts, ValidatorNames names) {
     List<Change> changes = takePastChanges();
     changes.addAll(tracker.update(facts, clock.millis()));
-    List<Observed<NodeEvent>> events = report(changes, names);
+    List<Observed<NodeEvent>> events = logAndCreateEvents(changes, names);
     boolean hasRoom =
         facts.machine().volumes().stream()
             .allMatch(volume -> volume.freeMib() >= FreeSpaceCheck.FLOOR_MIB);
@@ -133,10 +135,10 @@ final class ConditionWatch {
     }
     boolean hasDatabase = hasRoom && facts.seat().flatMap(HealthSnapshot.Seat::trouble).isEmpty();
     machine.add(events, hasDisk);
-    validator.ifPresent(shared -> shared.add(ofValidator(events), hasDatabase));
+    validator.ifPresent(shared -> shared.add(withoutNoSeatEvents(events), hasDatabase));
     duties.setWritable(validator.isPresent() ? hasDatabase : hasDisk);
     List<Condition> active = tracker.active();
-    feed.evaluated(active, facts.nowMillis());
+    feed.updateConditions(active, facts.nowMillis());
     return active;
   }
 
@@ -149,11 +151,11 @@ final class ConditionWatch {
   }
 
   /** Logs the changes, and returns their events. */
-  private List<Observed<NodeEvent>> report(List<Change> changes, ValidatorNames names) {
+  private List<Observed<NodeEvent>> logAndCreateEvents(List<Change> changes, ValidatorNames names) {
     List<Observed<NodeEvent>> events = new ArrayList<>();
     for (Change change : changes) {
       log(change, names);
-      NodeEvent.OfCondition event = event(change);
+      NodeEvent.OfCondition event = toEvent(change);
       events.add(new Observed<>(event, Math.max(0, change.atMillis())));
       switch (change) {
         case Started started -> lasting.put(event.key(), events.getLast());
@@ -164,7 +166,7 @@ final class ConditionWatch {
     return events;
   }
 
-  private static NodeEvent.OfCondition event(Change change) {
+  private static NodeEvent.OfCondition toEvent(Change change) {
     Condition now = change.condition();
     String code = now.code().label();
     return switch (change) {
@@ -187,27 +189,27 @@ final class ConditionWatch {
   private static void log(Change change, ValidatorNames names) {
     Condition now = change.condition();
     if (change instanceof Ended ended) {
-      line(LogCode.CONDITION_ENDED, now)
+      logLine(LogCode.CONDITION_ENDED, now)
           .log(
               "{} ({}) ended after {}.",
               now.code(),
               now.subject(),
-              Durations.text(ended.lastedMillis()));
+              Durations.format(ended.lastedMillis()));
       return;
     }
-    line(change instanceof Started ? LogCode.CONDITION_STARTED : LogCode.CONDITION_CHANGED, now)
+    logLine(change instanceof Started ? LogCode.CONDITION_STARTED : LogCode.CONDITION_CHANGED, now)
         .log(
             "{}: {}. {} See {}",
             now.code(),
-            names.in(now.sentence()),
+            names.nameAddressesIn(now.sentence()),
             now.nextStep(),
-            now.code().page());
+            now.code().runbookPath());
   }
 
-  private static LogLine line(LogCode code, Condition condition) {
+  private static LogLine logLine(LogCode code, Condition condition) {
     return code.with("condition", condition.code())
         .with("subject", condition.subject())
         .with("severity", condition.severity())
-        .at(condition.severity() == Severity.INFO ? Level.INFO : code.level());
+        .atLevel(condition.severity() == Severity.INFO ? Level.INFO : code.level());
   }
 }

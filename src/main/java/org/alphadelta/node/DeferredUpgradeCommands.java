@@ -32,7 +32,7 @@ final class DeferredUpgradeCommands {
    * Records that this validator is leaving a chain pair, but has not yet persisted the last height
    * at which it may sign there.
    */
-  void leaves(GenesisPairId source) {
+  void markLeaving(GenesisPairId source) {
     leaving.add(source);
   }
 
@@ -40,7 +40,7 @@ final class DeferredUpgradeCommands {
    * Records that this validator has persisted the last height at which it may sign on a chain pair
    * that it is leaving.
    */
-  void marked(GenesisPairId source) {
+  void onTerminalMarkStored(GenesisPairId source) {
     leaving.remove(source);
   }
 
@@ -50,7 +50,7 @@ final class DeferredUpgradeCommands {
    *
    * @param running whether the node has started its first chain pair
    */
-  boolean waits(UpgradeProtocol.Notification order, boolean running) {
+  boolean mustDefer(UpgradeProtocol.Notification order, boolean running) {
     return switch (order) {
       case UpgradeProtocol.StartAlpha start -> !running || !leaving.isEmpty();
       case UpgradeProtocol.StartDelta start -> !running || !leaving.isEmpty();
@@ -71,7 +71,7 @@ final class DeferredUpgradeCommands {
    * @throws UnsafeState if the queue is full, because dropping an instruction would lose a
    *     journaled step
    */
-  void keep(UpgradeProtocol.Notification order) {
+  void defer(UpgradeProtocol.Notification order) {
     if (waiting.contains(order)) {
       return;
     }
@@ -85,7 +85,7 @@ final class DeferredUpgradeCommands {
   }
 
   /** Removes and returns all queued instructions. */
-  List<UpgradeProtocol.Notification> take() {
+  List<UpgradeProtocol.Notification> drain() {
     List<UpgradeProtocol.Notification> all = List.copyOf(waiting);
     waiting.clear();
     return all;

@@ -45,32 +45,33 @@ final class DutyWatch {
     this.setup = setup;
   }
 
-  void begin(Term term, ActorRef<NodeJournal.Command> to) {
+  void beginTerm(Term term, ActorRef<NodeJournal.Command> to) {
     journal = term.keys().map(any -> to);
     tracker = new DutyTracker(key -> term.keys().filter(own -> own.holds(key)).isPresent());
     chains.forEach((chain, last) -> judged.put(chain, last.view().height()));
   }
 
   /** Reports the open stretches. After a fenced term, the next holder finds its misses again. */
-  void end(boolean isFenced) {
-    tracker.close(chain -> true);
+  void endTerm(boolean isFenced) {
+    tracker.endStretches(chain -> true);
     if (isFenced) {
       journal = Optional.empty();
     }
-    send(false);
+    journalStretches(false);
     journal = Optional.empty();
   }
 
-  void advanced(ChainPair.Advanced next) {
+  void onChainAdvanced(ChainPair.Advanced next) {
     chains.put(next.pair().chain(next.kind()), next);
   }
 
-  void unvoted(ChainPair.Unvoted found) {
+  void onUnvoted(ChainPair.Unvoted found) {
     ChainId chain = found.pair().chain(found.kind());
     ChainPair.Advanced last = chains.get(chain);
     if (last != null) {
-      tracker.unvoted(chain, found.gap(), last.view().head().committees(), now());
-      send(false); // at once, because the next vote erases the gap from the signing state
+      tracker.onMissedHeights(chain, found.gap(), last.view().head().committees(), nowMillis());
+      journalStretches(
+          false); // at once, because the next vote erases the gap from the signing state
     }
   }
 
@@ -80,38 +81,39 @@ final class DutyWatch {
 
   /** Call this once a second. */
   void tick() {
-    long now = now();
+    long now = nowMillis();
     if (journal.isEmpty() || !canWrite) {
       return;
     }
     recentHeights.add(
         ImmutableMap.copyOf(Maps.transformValues(chains, chain -> chain.view().height())));
     if (recentHeights.size() > VERDICT_TICKS) {
-      recentHeights.remove().forEach((chain, height) -> judge(chain, height, now));
+      recentHeights.remove().forEach((chain, height) -> trackVotesUpTo(chain, height, now));
     }
     tracker.tick(now);
-    send(++ticks % RELEASE_TICKS == 0);
+    journalStretches(++ticks % RELEASE_TICKS == 0);
   }
 
-  private void judge(ChainId chain, long height, long now) {
+  private void trackVotesUpTo(ChainId chain, long height, long now) {
     ChainPair.Advanced last = Objects.requireNonNull(chains.get(chain));
     RecentVotes votes = setup.environment().metrics().chains().recentVotes();
     long from = Math.max(judged.getOrDefault(chain, 0L), height - RecentVotes.HEIGHTS);
     for (long at = from + 1; at <= height; at++) {
-      tracker.votes(chain, at, last.view().head().committees().at(at), votes.at(chain, at), now);
+      tracker.onVotes(
+          chain, at, last.view().head().committees().at(at), votes.votesAt(chain, at), now);
     }
     judged.merge(chain, height, Math::max);
     if (last.activity() == Activity.ARCHIVED && height == last.view().height()) {
-      tracker.close(chain::equals);
+      tracker.endStretches(chain::equals);
     }
   }
 
-  private long now() {
+  private long nowMillis() {
     return setup.peers().ticks().millis();
   }
 
-  private void send(boolean evenIfNone) {
-    List<DutyTracker.Stretch> due = tracker.take();
+  private void journalStretches(boolean evenIfNone) {
+    List<DutyTracker.Stretch> due = tracker.takeDue();
     if (evenIfNone || !due.isEmpty()) {
       journal.ifPresent(to -> to.tell(new NodeJournal.Stretches(due)));
     }

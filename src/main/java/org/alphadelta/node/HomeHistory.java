@@ -20,7 +20,7 @@ import org.alphadelta.store.signing.SigningOrigin;
 record HomeHistory(Optional<String> release, List<HomeEvent> events) {
   static final HomeHistory EMPTY = new HomeHistory(Optional.empty(), List.of());
 
-  HomeHistory after(NodeEvent event) {
+  HomeHistory withEvent(NodeEvent event) {
     if (event instanceof NodeEvent.NodeStarted started) {
       return new HomeHistory(Optional.of(started.release()), events);
     }
@@ -30,15 +30,17 @@ record HomeHistory(Optional<String> release, List<HomeEvent> events) {
   }
 
   /** Returns what commands have done to a term's files and the journal lacks, oldest first. */
-  List<HomeEvent> news(Term term) {
+  List<HomeEvent> readUnjournaledEvents(Term term) {
     HomeLayout home = term.environment().home();
     Disk disk = new ReadOnlyDisk();
     Stream<HomeEvent> recovery =
         term.keys().stream()
             .filter(keys -> !(keys.current() instanceof RemoteSigner))
             .flatMap(
-                keys -> recovery(new SigningOrigin(disk, home, keys.identity()).recoveredMillis()));
-    return Stream.concat(new PendingEvents(disk, home).all().stream(), recovery)
+                keys ->
+                    recoveryEvent(
+                        new SigningOrigin(disk, home, keys.identity()).recoveredMillis()));
+    return Stream.concat(new PendingEvents(disk, home).readAll().stream(), recovery)
         .filter(event -> !events.contains(event))
         .sorted(
             Comparator.comparingLong(
@@ -49,20 +51,20 @@ record HomeHistory(Optional<String> release, List<HomeEvent> events) {
   /**
    * Returns the last recovery that the term's remote signer has reported, if the journal lacks it.
    */
-  List<HomeEvent> newsOfSigner(Term term) {
+  List<HomeEvent> unjournaledSignerEvents(Term term) {
     return term.keys().map(ValidatorKeys::current).orElse(null) instanceof RemoteSigner signer
-        ? recovery(signer.recoveredMillis()).filter(event -> !events.contains(event)).toList()
+        ? recoveryEvent(signer.recoveredMillis()).filter(event -> !events.contains(event)).toList()
         : List.of();
   }
 
-  private static Stream<HomeEvent> recovery(long millis) {
+  private static Stream<HomeEvent> recoveryEvent(long millis) {
     return millis == 0
         ? Stream.empty()
         : Stream.of(new HomeEvent.Recovered(millis, HomeEvent.Recovered.SIGNING_STATE, 0, ""));
   }
 
   /** Returns the events of a start: the change of the release, if any, and the start itself. */
-  List<NodeEvent> announce(NodeEvent.NodeStarted start) {
+  List<NodeEvent> startEvents(NodeEvent.NodeStarted start) {
     return release.isEmpty() || release.get().equals(start.release())
         ? List.of(start)
         : List.of(new HomeEvent.ReleaseChanged(release.get(), start.release()), start);

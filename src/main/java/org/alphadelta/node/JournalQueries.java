@@ -47,7 +47,7 @@ final class JournalQueries implements JournalView {
   }
 
   @Override
-  public CompletionStage<List<String>> streams() {
+  public CompletionStage<List<String>> readStreams() {
     List<String> names = states.streams();
     return names.isEmpty()
         ? CompletableFuture.completedStage(names)
@@ -56,20 +56,20 @@ final class JournalQueries implements JournalView {
 
   /** Also fails if the stream's newest record is changed or missing. */
   @Override
-  public CompletionStage<List<JournalRecord>> records(String stream, long from, int limit) {
+  public CompletionStage<List<JournalRecord>> readRecords(String stream, long from, int limit) {
     // A read snapshot of the pure Java LevelDB can lose a stream's counter to a compaction,
     // although the database is intact. A second read takes a new snapshot.
-    return checked(stream, from, limit)
+    return readVerified(stream, from, limit)
         .exceptionallyCompose(
             failure ->
                 failure.getCause() instanceof JournalDamage
-                    ? checked(stream, from, limit)
+                    ? readVerified(stream, from, limit)
                     : CompletableFuture.failedStage(failure));
   }
 
-  private CompletionStage<List<JournalRecord>> checked(String stream, long from, int limit) {
-    HashChain end = states.end(stream);
-    return (from > end.sequence() ? CompletableFuture.completedStage(end) : confirmed(end))
+  private CompletionStage<List<JournalRecord>> readVerified(String stream, long from, int limit) {
+    HashChain end = states.endOf(stream);
+    return (from > end.sequence() ? CompletableFuture.completedStage(end) : confirmStored(end))
         .thenCompose(present -> read(stream, from, Long.MAX_VALUE, limit))
         .thenApply(
             records -> {
@@ -82,7 +82,7 @@ final class JournalQueries implements JournalView {
   }
 
   /** Confirms that the journal has this record. */
-  private CompletionStage<HashChain> confirmed(HashChain end) {
+  private CompletionStage<HashChain> confirmStored(HashChain end) {
     return read(end.stream(), end.sequence(), end.sequence(), 1)
         .thenApply(
             found -> {

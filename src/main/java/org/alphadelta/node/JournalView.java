@@ -13,13 +13,13 @@ import org.alphadelta.runtime.Journaled;
  */
 public interface JournalView {
   /** Asks the store for the names of all streams, sorted. This brings {@link #ends} up to date. */
-  CompletionStage<List<String>> streams();
+  CompletionStage<List<String>> readStreams();
 
   /**
-   * Returns up to {@code limit} consecutive records of one of the {@link #streams}, starting at
+   * Returns up to {@code limit} consecutive records of one of the {@link #readStreams}, starting at
    * {@code from}. Fails with {@link JournalDamage} if a record is changed or missing.
    */
-  CompletionStage<List<JournalRecord>> records(String stream, long from, int limit);
+  CompletionStage<List<JournalRecord>> readRecords(String stream, long from, int limit);
 
   /** Returns the newest durable record of each stream, from memory. */
   SortedMap<String, HashChain> ends();

@@ -17,14 +17,14 @@ public final class JournaledActors {
   private JournaledActors() {}
 
   /** Returns the initial state of each actor. */
-  public static List<Journaled<?, ?>> start() {
+  public static List<Journaled<?, ?>> initialStates() {
     return List.of(
-        ChangeVoter.start(),
-        EvidenceKeeper.start(ChainKind.ALPHA),
-        EvidenceKeeper.start(ChainKind.DELTA),
-        GenesisFetcher.start(),
-        Governor.start(),
-        NodeJournal.start(),
-        Ratifier.start());
+        ChangeVoter.initialState(),
+        EvidenceKeeper.initialState(ChainKind.ALPHA),
+        EvidenceKeeper.initialState(ChainKind.DELTA),
+        GenesisFetcher.initialState(),
+        Governor.initialState(),
+        NodeJournal.initialState(),
+        Ratifier.initialState());
   }
 }

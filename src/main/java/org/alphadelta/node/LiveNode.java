@@ -134,7 +134,7 @@ public final class LiveNode implements NodePort {
         services
             .current()
             .get()
-            .filter(now -> pair.fits(now, now))
+            .filter(now -> pair.matches(now, now))
             .flatMap(now -> services.relays().view(now.chain(kind)));
     if (published.isPresent() && !isTerminated()) {
       return CompletableFuture.completedFuture(published);
@@ -142,7 +142,8 @@ public final class LiveNode implements NodePort {
     CompletionStage<Optional<LedgerView>> view =
         askToAwait(system, replyTo -> new Node.Asked(new NodeQueries.AskView(pair, kind, replyTo)));
     return pair.network().filter(network()::isLaterThan).isPresent()
-        ? view.thenApplyAsync(found -> found.or(() -> archive.view(pair, kind)), blocking())
+        ? view.thenApplyAsync(
+            found -> found.or(() -> archive.findView(pair, kind)), blockingExecutor())
         : view;
   }
 
@@ -156,7 +157,7 @@ public final class LiveNode implements NodePort {
                 : Stream.concat(
                         own.stream(), archive.pairs().stream().filter(own.getLast()::isLaterThan))
                     .toList(),
-        blocking());
+        blockingExecutor());
   }
 
   @Override
@@ -170,7 +171,7 @@ public final class LiveNode implements NodePort {
                     .orElse(id.network() != network()));
   }
 
-  private Executor blocking() {
+  private Executor blockingExecutor() {
     return system.dispatchers().lookup(DispatcherSelector.blocking());
   }
 
@@ -187,7 +188,7 @@ public final class LiveNode implements NodePort {
   @Override
   public CompletionStage<CommandResult> broadcast(SignedTransaction transaction, boolean isLocal) {
     Optional<ActorRef<TransactionRelay.Command>> relay =
-        services.relays().of(transaction.transaction().chain());
+        services.relays().findRelay(transaction.transaction().chain());
     return relay.isPresent()
         ? askToAwait(
             relay.get(), replyTo -> new TransactionRelay.Submit(transaction, isLocal, replyTo))
@@ -200,7 +201,7 @@ public final class LiveNode implements NodePort {
     ChainId chain = transactions.getFirst().transaction().chain();
     List<SignedTransaction> ofChain =
         transactions.stream().takeWhile(one -> one.transaction().chain().equals(chain)).toList();
-    Optional<ActorRef<TransactionRelay.Command>> relay = services.relays().of(chain);
+    Optional<ActorRef<TransactionRelay.Command>> relay = services.relays().findRelay(chain);
     return relay.isPresent()
         ? askToAwait(
             relay.get(), replyTo -> new TransactionRelay.SubmitBatch(ofChain, isLocal, replyTo))
@@ -208,7 +209,8 @@ public final class LiveNode implements NodePort {
   }
 
   @Override
-  public CompletionStage<Optional<TransactionFate>> fate(ChainKind kind, Hash transaction) {
+  public CompletionStage<Optional<TransactionFate>> findTransactionFate(
+      ChainKind kind, Hash transaction) {
     CompletionStage<Optional<TransactionFate>> found =
         CompletableFuture.completedFuture(Optional.empty());
     for (ActorRef<Mempool.Command> mempool : services.relays().mempools(kind)) {
@@ -216,11 +218,12 @@ public final class LiveNode implements NodePort {
           ask(mempool, replyTo -> new Mempool.Lookup(transaction, replyTo));
       found = found.thenCombine(next, (one, other) -> one.or(() -> other));
     }
-    return found.thenApply(fate -> fate.or(() -> services.relays().dropped(kind, transaction)));
+    return found.thenApply(
+        fate -> fate.or(() -> services.relays().findRetiredDrop(kind, transaction)));
   }
 
   @Override
-  public CompletionStage<Optional<Account>> available(ChainId chain, PublicKey sender) {
+  public CompletionStage<Optional<Account>> accountAfterPending(ChainId chain, PublicKey sender) {
     Optional<ActorRef<Mempool.Command>> mempool = services.relays().mempool(chain);
     return mempool.isPresent()
         ? ask(mempool.get(), replyTo -> new Mempool.AskAvailable(sender, replyTo))
@@ -235,7 +238,7 @@ public final class LiveNode implements NodePort {
   }
 
   @Override
-  public CompletionStage<CommandResult> submit(
+  public CompletionStage<CommandResult> signAndSubmit(
       ChainKind kind, Draft draft, RequestDeadline deadline) {
     RequestDeadline due = deadline.atMost(ASK_TIMEOUT);
     return ask(replyTo -> new NodeQueries.Submit(kind, draft, due, replyTo));
@@ -248,7 +251,7 @@ public final class LiveNode implements NodePort {
   }
 
   @Override
-  public Optional<Bytes> parameterFile(Cid cid) {
+  public Optional<Bytes> readParameterFile(Cid cid) {
     return parameters.read(cid) instanceof ParameterStore.Found found
         ? Optional.of(found.content())
         : Optional.empty();
@@ -273,12 +276,12 @@ public final class LiveNode implements NodePort {
   }
 
   @Override
-  public CompletionStage<Boolean> journalAnswers() {
-    return journal.streams().handle((all, error) -> error == null);
+  public CompletionStage<Boolean> isJournalResponsive() {
+    return journal.readStreams().handle((all, error) -> error == null);
   }
 
   @Override
-  public CompletionStage<Boolean> audit(List<AdminEvent> events, boolean asHolder) {
+  public CompletionStage<Boolean> appendAudit(List<AdminEvent> events, boolean asHolder) {
     return ask(
         replyTo -> new NodeQueries.AskAudit(new AuditWriter.Append(events, replyTo), asHolder));
   }
@@ -288,7 +291,7 @@ public final class LiveNode implements NodePort {
     services
         .relays()
         .mempool(watch.chain())
-        .ifPresentOrElse(to -> to.tell(new Mempool.Watch(watch)), watch::end);
+        .ifPresentOrElse(to -> to.tell(new Mempool.Watch(watch)), watch::endWait);
   }
 
   @Override

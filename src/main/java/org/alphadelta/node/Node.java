@@ -171,7 +171,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
     terms.begin(setup.firstTerm());
     ActorRef<Command> self = context.getSelf();
     this.unsubscribe = setup.environment().onKeyChange(() -> self.tell(new KeysChanged()));
-    this.nextEvaluation = Underway.actor("node");
+    this.nextEvaluation = Underway.beginActorWork("node");
   }
 
   @Override
@@ -189,12 +189,12 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
                   ExitCode.FAILURE,
                   PublicText.of("an actor stopped unexpectedly")
                       .withDetails(name + " stopped unexpectedly"));
-      return terms.stopped(gone.getRef(), why) ? this : failed(why);
+      return terms.tryHandleActorStop(gone.getRef(), why) ? this : stopOnFailure(why);
     }
     return Behaviors.unhandled();
   }
 
-  private Behavior<Command> failed(Stop why) {
+  private Behavior<Command> stopOnFailure(Stop why) {
     LogCode.NODE_ACTOR_FAILED.log("stopping: {}", why.reason());
     failed = true;
     setup.stop().accept(why);
@@ -209,7 +209,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
   public Behavior<Command> onMessage(Command command) {
     if (command instanceof Asked(NodeQueries.Evaluate tick)) {
       nextEvaluation.close();
-      nextEvaluation = Underway.actor("node");
+      nextEvaluation = Underway.beginActorWork("node");
     }
     boolean question =
         command instanceof Asked
@@ -223,14 +223,14 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
     try {
       return handle(command);
     } catch (RuntimeException failure) {
-      return failed(Stop.of("node", failure));
+      return stopOnFailure(Stop.of("node", failure));
     }
   }
 
   private Behavior<Command> handle(Command command) {
     switch (command) {
       case Asked(NodeQueries.Evaluate due) -> {
-        setup.follow().cluster().ifPresent(this::followHolder);
+        setup.follow().cluster().ifPresent(this::followHolderUpgrades);
         duties.tick();
         queries.answer(due);
       }
@@ -250,61 +250,62 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
                       setup.environment().keys(),
                       setup.names()::get));
       case Ending(Stop why, ActorRef<Done> replyTo) -> {
-        duties.end(false);
+        duties.endTerm(false);
         conditions.flushBeforeStop(board.names());
         var stop = new NodeEvent.NodeStopped(why.exitCode(), why.why().toString());
         children.journal().tell(new NodeJournal.Ending(conditions.observedNow(stop), replyTo));
       }
-      case JournalStopped stopped -> failed(new Stop(ExitCode.SAFETY_STOP, JOURNAL_STOPPED));
+      case JournalStopped stopped -> stopOnFailure(new Stop(ExitCode.SAFETY_STOP, JOURNAL_STOPPED));
       case FromPeers(PeerChange change) -> {
         new PeerLog(board.network(), board.names()).log(change);
         feed.peers().add(change);
       }
       case BeginTerm(Term term) -> terms.begin(term);
       case EndTerm end -> terms.end(end);
-      case Detached pair -> terms.detached();
-      case FromTerm from -> terms.running().ifPresent(term -> term.on(from.notification()));
+      case Detached pair -> terms.onPairDetached();
+      case FromTerm from ->
+          terms.runningTerm().ifPresent(term -> term.onNotification(from.notification()));
       case KeysChanged changed -> {
         children.fetcher().tell(new GenesisFetcher.Reconsider());
-        terms.running().ifPresent(RunningTerm::genesisChanged);
+        terms.runningTerm().ifPresent(RunningTerm::onGenesisChanged);
       }
       case FromFetcher from -> onFetcher(from.notification());
 
       case FromGenesisStore from -> onGenesisStore(from.notification());
       case FromPair from -> onPair(from.notification());
       case FromStateMigrator(StateMigrator.Progress progress) -> {
-        board.awaited(progress.pair().id(), progress.awaited());
-        launcher.migrators().progressed(progress);
+        board.setAwaitedAccounts(progress.pair().id(), progress.awaited());
+        launcher.migrators().onProgress(progress);
       }
-      case ClosingFound(Hash source) -> launcher.migrators().closed(source);
+      case ClosingFound(Hash source) -> launcher.migrators().notifySourceClosed(source);
     }
     return this;
   }
 
   /** A standby's peers may lack the certificates, as sentries with a newer pin file do. */
-  private void followHolder(ClusterLine cluster) {
+  private void followHolderUpgrades(ClusterLine cluster) {
     if (!ofCluster.equals(cluster.certificates())) {
       ofCluster = cluster.certificates();
       children.genesisStore().tell(new GenesisStore.Certified(ofCluster));
     }
     children.fetcher().tell(new GenesisFetcher.Reconsider());
-    terms.running().ifPresent(RunningTerm::recallUpgrade);
+    terms.runningTerm().ifPresent(RunningTerm::repeatLostUpgrade);
   }
 
   private void onFetcher(GenesisFetcher.Notification notification) {
     switch (notification) {
       case GenesisFetcher.NeedsPeers needs -> {
-        board.seeks(needs.sought());
+        board.setSoughtPins(needs.sought());
         LogCode.GENESIS_FETCHING.log("fetching the genesis from peers: {}", needs.why());
       }
-      case GenesisFetcher.Progress progress -> fetching(progress);
-      case GenesisFetcher.Verified now -> verified(now);
+      case GenesisFetcher.Progress progress -> onFetchProgress(progress);
+      case GenesisFetcher.Verified now -> onGenesisVerified(now);
 
       case GenesisFetcher.Searched over -> {
-        board.searched();
-        launcher.snapshotSearched();
+        board.onSnapshotSearchEnded();
+        launcher.onSnapshotSearchEnded();
       }
-      case GenesisFetcher.AttestedTwice twice -> board.contradicted(twice.evidence());
+      case GenesisFetcher.AttestedTwice twice -> board.onDoubleAttestations(twice.evidence());
 
       case GenesisFetcher.Contradicted contradicted ->
           setup
@@ -312,11 +313,11 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
               .accept(
                   new Stop(ExitCode.SAFETY_STOP, CONTRADICTED.withDetails(contradicted.reason())));
     }
-    terms.running().ifPresent(RunningTerm::proceed);
+    terms.runningTerm().ifPresent(RunningTerm::runDeferredAndAttach);
   }
 
-  private void fetching(GenesisFetcher.Progress progress) {
-    board.genesis(progress);
+  private void onFetchProgress(GenesisFetcher.Progress progress) {
+    board.onGenesisProgress(progress);
     if (!progress.sentence().equals(loggedProgress)) {
       loggedProgress = progress.sentence();
       LogCode.GENESIS_PROGRESS
@@ -326,20 +327,20 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
     }
   }
 
-  private void verified(GenesisFetcher.Verified now) {
-    board.verified(now);
-    launcher.update(gate -> gate.genesisVerified(now));
-    terms.running().ifPresent(RunningTerm::genesisChanged);
+  private void onGenesisVerified(GenesisFetcher.Verified now) {
+    board.onGenesisVerified(now);
+    launcher.updateGateAndLaunch(gate -> gate.withVerifiedGenesis(now));
+    terms.runningTerm().ifPresent(RunningTerm::onGenesisChanged);
   }
 
   private void onGenesisStore(GenesisStore.Notification notification) {
     switch (notification) {
       case GenesisStore.Serving now -> {
-        board.serving(now);
-        terms.running().ifPresent(RunningTerm::genesisChanged);
+        board.setServedGenesis(now);
+        terms.runningTerm().ifPresent(RunningTerm::onGenesisChanged);
       }
-      case GenesisStore.Contested(Rejection difference) -> board.contested(difference);
-      case GenesisStore.Awaiting(Optional<String> what) -> board.awaiting(what);
+      case GenesisStore.Contested(Rejection difference) -> board.onGenesisContested(difference);
+      case GenesisStore.Awaiting(Optional<String> what) -> board.setJoinObstacle(what);
       case GenesisStore.CertificatesContradict contradict ->
           setup
               .stop()
@@ -351,26 +352,27 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
   private void onPair(ChainPair.Notification notification) {
     switch (notification) {
       case ChainPair.Advanced advanced -> {
-        board.advanced(advanced);
-        duties.advanced(advanced);
-        launcher.migrators().advanced(advanced);
+        board.onChainAdvanced(advanced);
+        duties.onChainAdvanced(advanced);
+        launcher.migrators().onChainAdvanced(advanced);
         boolean isCurrent = pairs.current().filter(advanced.pair()::equals).isPresent();
         terms
-            .running()
+            .runningTerm()
             .filter(any -> advanced.isAttached())
-            .ifPresent(term -> term.advanced(advanced, isCurrent));
-        feed.advanced(advanced.pair(), advanced.view(), isCurrent);
+            .ifPresent(term -> term.onChainAdvanced(advanced, isCurrent));
+        feed.onChainAdvanced(advanced.pair(), advanced.view(), isCurrent);
       }
-      case ChainPair.AlphaMarked marked -> terms.running().ifPresent(term -> term.on(marked));
+      case ChainPair.AlphaMarked marked ->
+          terms.runningTerm().ifPresent(term -> term.onNotification(marked));
       case ChainPair.Inherited(var pair, var proof, var replyTo) -> {
         setup.environment().stores().addProven(proof.header());
         var event = NodeEvent.AccountsInherited.of(pair, proof);
         children.journal().tell(new NodeJournal.Inherited(event, replyTo));
-        pairs.inherited(pair, event);
-        terms.running().ifPresent(term -> term.inherited(pair, event));
+        pairs.recordInheritance(pair, event);
+        terms.runningTerm().ifPresent(term -> term.journalInheritance(pair, event));
       }
-      case ChainPair.Unvoted unvoted -> duties.unvoted(unvoted);
-      case ChainPair.Closed closed -> pairs.close(closed.pair());
+      case ChainPair.Unvoted unvoted -> duties.onUnvoted(unvoted);
+      case ChainPair.Closed closed -> pairs.markClosed(closed.pair());
       case ChainPair.RulesUnknown unknown ->
           setup.stop().accept(new Stop(ExitCode.WRONG_BUILD, unknown.reason()));
       case ChainPair.Unsafe(GenesisPairId pair, String reason) ->

@@ -26,12 +26,12 @@ record NodeChildren(
     NodeEnvironment environment = setup.environment();
     ActorRef<Peers.Command> peers =
         node.spawn(
-            Watchdog.watched(
+            Watchdog.watchActor(
                 Peers.Command.class, "peers", Peers.create(setup.peers(), environment)),
             "peers");
     node.watch(peers);
     ActorRef<GenesisStore.Command> genesisStore =
-        onDisk(
+        spawnOnDiskDispatcher(
             node,
             GenesisStore.create(
                 environment,
@@ -51,10 +51,10 @@ record NodeChildren(
                 peers,
                 genesisStore));
     return new NodeChildren(
-        onDisk(node, NodeJournal.create(setup, setup.firstTerm()), "node-journal"),
+        spawnOnDiskDispatcher(node, NodeJournal.create(setup, setup.firstTerm()), "node-journal"),
         spawnAudit(node, setup.firstTerm(), "audit"),
         genesisStore,
-        onDisk(node, fetcher, "genesis"),
+        spawnOnDiskDispatcher(node, fetcher, "genesis"),
         peers,
         new OpenRelays());
   }
@@ -69,7 +69,8 @@ record NodeChildren(
   }
 
   /** Starts and watches an actor on the dispatcher for blocking disk access. */
-  static <T> ActorRef<T> onDisk(ActorContext<?> node, Behavior<T> behavior, String name) {
+  static <T> ActorRef<T> spawnOnDiskDispatcher(
+      ActorContext<?> node, Behavior<T> behavior, String name) {
     ActorRef<T> actor =
         node.spawn(behavior, name, DispatcherSelector.fromConfig("adn-disk-dispatcher"));
     node.watch(actor);

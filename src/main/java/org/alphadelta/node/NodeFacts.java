@@ -50,7 +50,7 @@ final class NodeFacts {
     this.setup = setup;
   }
 
-  void signWith(Optional<ValidatorKeys> ofTerm) {
+  void setKeys(Optional<ValidatorKeys> ofTerm) {
     keys = ofTerm;
   }
 
@@ -60,16 +60,16 @@ final class NodeFacts {
   }
 
   /** Takes the measurements that are too costly to repeat for each status request. */
-  void measure() {
-    heap = MachineGauges.heap();
-    descriptors = MachineGauges.descriptors();
+  void measureResourceUsage() {
+    heap = MachineGauges.measureHeap();
+    descriptors = MachineGauges.measureDescriptors();
   }
 
   long nowMillis() {
     return setup.firstTerm().journaling().clock().millis();
   }
 
-  HealthSnapshot.Machine machine() {
+  HealthSnapshot.Machine machineHealth() {
     Optional<HealthSnapshot.Signer> signer =
         signer().orElse(null) instanceof RemoteSigner remote
             ? Optional.of(
@@ -84,10 +84,10 @@ final class NodeFacts {
         descriptors,
         signer,
         setup.watchdog().hang(),
-        setup.watchdog().hasJustThawed());
+        setup.watchdog().checkRecentPause());
   }
 
-  Optional<HealthSnapshot.Seat> seat() {
+  Optional<HealthSnapshot.Seat> seatHealth() {
     return setup
         .seat()
         .get()
@@ -97,13 +97,13 @@ final class NodeFacts {
                     seat.holder().isPresent(),
                     seat.trouble().map(PublicText::toString),
                     seat.asynchronous() ? Optional.of(SeatStatus.ASYNCHRONOUS) : Optional.empty(),
-                    seat.held(),
+                    seat.isHeldHere(),
                     seat.obstacle(),
                     seat.forgery(),
-                    seat.unreadyStandbys()));
+                    seat.describeUnreadyStandbys()));
   }
 
-  HealthSnapshot.Peers peers(Peers.Connections connections, Optional<GenesisPairId> current) {
+  HealthSnapshot.Peers peerHealth(Peers.Connections connections, Optional<GenesisPairId> current) {
     List<PeerConnection> useful =
         connections.all().stream()
             .filter(peer -> current.isEmpty() || peer.pair().equals(current))
@@ -114,7 +114,7 @@ final class NodeFacts {
         setup.peers().peers().size(),
         connections.foreign(),
         useful.stream()
-            .filter(PeerConnection::isDetour)
+            .filter(PeerConnection::usesThirdPartyRelay)
             .flatMap(peer -> peer.keys().stream())
             .collect(Collectors.toSet()),
         useful.stream()
@@ -125,9 +125,9 @@ final class NodeFacts {
                         peer.nodeKey(),
                         peer.memberKeys(),
                         peer.relay().map(Neighbor::nodeKey),
-                        peer.isUnclaimed()))
+                        peer.usesUnclaimedAddress()))
             .toList(),
-        isArchive() ? HealthSnapshot.Sentries.FINE : sentries(connections.all()),
+        isArchive() ? HealthSnapshot.Sentries.FINE : sentryHealth(connections.all()),
         connections.exhausted(),
         connections.fullPeers(),
         connections
@@ -139,7 +139,7 @@ final class NodeFacts {
         keys.flatMap(setup.chains().heights()::findSilence));
   }
 
-  private HealthSnapshot.Sentries sentries(List<PeerConnection> connections) {
+  private HealthSnapshot.Sentries sentryHealth(List<PeerConnection> connections) {
     List<PublicKey> absent = new ArrayList<>();
     List<PublicKey> unaware = new ArrayList<>();
     for (PublicKey sentry : new TreeSet<>(setup.peers().sentries().sentries())) {
@@ -154,7 +154,7 @@ final class NodeFacts {
     return new HealthSnapshot.Sentries(absent, unaware);
   }
 
-  HealthSnapshot.Chain chain(ChainPair.Advanced chain) {
+  HealthSnapshot.Chain chainHealth(ChainPair.Advanced chain) {
     Committee next = chain.view().head().committee();
     return new HealthSnapshot.Chain(
         chain.kind() + " g" + chain.pair().generation(),
@@ -163,11 +163,11 @@ final class NodeFacts {
         next,
         chain.liveness(),
         freshness(chain),
-        keyIn(next)
+        signingKeyIn(next)
             .filter(self -> chain.liveness().committee() > 0 || chain.activity() == Activity.BARRED)
-            .map(self -> signing(chain, self)),
+            .map(self -> signingHealth(chain, self)),
         chain.clockAheadMillis(),
-        catchUp(chain.view().head(), chain.trouble().lag().blocks()),
+        measureCatchUp(chain.view().head(), chain.trouble().lag().blocks()),
         chain.trouble().lag().gap(),
         chain.trouble().passedOver(),
         chain.trouble().snapshotFailure());
@@ -182,8 +182,8 @@ final class NodeFacts {
         .orElse(0);
   }
 
-  private HealthSnapshot.Signing signing(ChainPair.Advanced chain, PublicKey self) {
-    long joined = chain.view().head().committees().joinedAfter(self);
+  private HealthSnapshot.Signing signingHealth(ChainPair.Advanced chain, PublicKey self) {
+    long joined = chain.view().head().committees().heightBeforeJoining(self);
     return new HealthSnapshot.Signing(
         chain.view().signedHeight(),
         Math.max(Math.max(chain.votedHeight(), joined), heightAtSigner(chain)),
@@ -195,12 +195,12 @@ final class NodeFacts {
   }
 
   /** Returns the key with which this process can sign in a committee, if any. */
-  Optional<PublicKey> keyIn(Committee committee) {
-    return keys.flatMap(own -> own.in(committee)).map(Signer::publicKey);
+  Optional<PublicKey> signingKeyIn(Committee committee) {
+    return keys.flatMap(own -> own.findSignerIn(committee)).map(Signer::publicKey);
   }
 
   /** Returns the current key of this node's validator. A standby machine takes it from Alpha. */
-  Optional<PublicKey> self(Optional<ChainHead> alpha) {
+  Optional<PublicKey> currentValidatorKey(Optional<ChainHead> alpha) {
     return signer()
         .map(Signer::publicKey)
         .or(() -> ownKey(alpha.map(ChainHead::committee).orElse(Committee.EMPTY)));
@@ -216,22 +216,22 @@ final class NodeFacts {
   /**
    * Notes whether a replacement has ended the home's newest key, or a key that it has rotated to.
    */
-  void follow(ChainHead alpha) {
+  void recordKeyReplacement(ChainHead alpha) {
     var changes = alpha.state().governance().changes();
     Optional<ChangeProposal> end =
-        setup.currentNames().ownKey(Committee.EMPTY).flatMap(changes::ended);
+        setup.currentNames().ownKey(Committee.EMPTY).flatMap(changes::findExitChange);
     while (end.isPresent() && end.get().change() instanceof ValidatorChange.Rotate rotation) {
-      end = changes.ended(rotation.application().key());
+      end = changes.findExitChange(rotation.application().key());
     }
     if (end.isPresent() && end.get().change() instanceof ValidatorChange.Replace) {
       setup.chains().heights().setReplaced();
     }
   }
 
-  private HealthSnapshot.CatchUp catchUp(ChainHead head, long lag) {
+  private HealthSnapshot.CatchUp measureCatchUp(ChainHead head, long lag) {
     return meters
         .computeIfAbsent(head.chain(), first -> new CatchUpMeter())
-        .take(setup.peers().ticks().millis(), head.height(), lag);
+        .recordSample(setup.peers().ticks().millis(), head.height(), lag);
   }
 
   /**
@@ -245,10 +245,10 @@ final class NodeFacts {
   }
 
   Freshness freshness(ChainPair.Advanced chain) {
-    return isArchive() ? chain.freshness().inArchive() : chain.freshness();
+    return isArchive() ? chain.freshness().forArchiveNode() : chain.freshness();
   }
 
-  HealthSnapshot.Changes changes(ChainPair.Advanced alpha) {
+  HealthSnapshot.Changes validatorChanges(ChainPair.Advanced alpha) {
     ChainHead head = alpha.view().head();
     return new HealthSnapshot.Changes(
         head.height(),
@@ -256,26 +256,32 @@ final class NodeFacts {
         head.committee(),
         keys.stream().flatMap(keys -> keys.all().stream()).map(Signer::publicKey).toList(),
         alpha.liveness().missing().stream().map(Liveness.Missing::validator).toList(),
-        setup.environment().trust().get().followedUpgrades());
+        setup.environment().trust().get().countFollowedUpgrades());
   }
 
-  List<HealthSnapshot.Proposal> open(ChainHead alpha) {
-    return alpha.state().governance().open().stream().map(one -> proposal(alpha, one)).toList();
+  List<HealthSnapshot.Proposal> openProposals(ChainHead alpha) {
+    return alpha.state().governance().openProposals().stream()
+        .map(one -> proposalHealth(alpha, one))
+        .toList();
   }
 
-  private HealthSnapshot.Proposal proposal(ChainHead alpha, Proposal proposal) {
+  private HealthSnapshot.Proposal proposalHealth(ChainHead alpha, Proposal proposal) {
     GovernanceState state = alpha.state().governance();
     return new HealthSnapshot.Proposal(
         proposal.id(),
         proposal.votingEndsHeight(),
         proposal.terms().activationHeight(),
         Tally.canStillPass(
-            proposal, state, alpha.lastBeforeSplit(), alpha.parameters().freeze(), alpha.height()),
-        self(Optional.of(alpha))
+            proposal,
+            state,
+            alpha.committeeBeforeSplit(),
+            alpha.parameters().freeze(),
+            alpha.height()),
+        currentValidatorKey(Optional.of(alpha))
             .filter(alpha.committee()::contains)
             .filter(self -> state.vote(proposal.id(), self).isEmpty())
             .isPresent(),
-        List.copyOf(Approval.divergent(proposal, state)),
+        List.copyOf(Approval.divergentVoters(proposal, state)),
         !proposal.terms().alphaHeader().inherits());
   }
 }

@@ -38,7 +38,7 @@ public final class NodeFeed {
     this.conditions = new RecentChanges<>(origin);
   }
 
-  public void advanced(GenesisPairId pair, LedgerView view, boolean isCurrent) {
+  public void onChainAdvanced(GenesisPairId pair, LedgerView view, boolean isCurrent) {
     chains.merge(
         pair.chain(view.chain().kind()),
         new Chain(pair, view, view.height(), isCurrent),
@@ -46,7 +46,7 @@ public final class NodeFeed {
   }
 
   /** Takes the active conditions. Unlike the log and the journal, the feed gets every change. */
-  public void evaluated(List<Condition> now, long nowMillis) {
+  public void updateConditions(List<Condition> now, long nowMillis) {
     ConditionChange.between(active, now, nowMillis).forEach(conditions::add);
     active = now;
   }

@@ -59,7 +59,7 @@ record NodeHistory(
    *
    * @param since what has been done to the home since then
    */
-  String lastEnd(boolean isClustered, List<HomeEvent> since) {
+  String describeLastStop(boolean isClustered, List<HomeEvent> since) {
     if (since.stream().anyMatch(HomeEvent.Restored.class::isInstance)) {
       return "unknown, because the home was restored from a backup";
     } else if (since.stream().anyMatch(HomeEvent::mayHaveLostEvents)) {
@@ -77,22 +77,22 @@ record NodeHistory(
     return NodeEvent.NodeStarted.NO_END;
   }
 
-  NodeHistory after(NodeEvent event) {
+  NodeHistory withEvent(NodeEvent event) {
     SortedMap<String, Known> next = new TreeMap<>(signStates);
     SortedMap<String, NodeEvent.ConditionStarted> open = new TreeMap<>(conditions);
     Map<ChainId, Hash> roots = new HashMap<>(inherited);
     Map<ChainId, Long> heights = new HashMap<>(missed);
     switch (event) {
       case DutyEvent.HeightsMissed e -> heights.merge(e.chain(), e.lastHeight(), Math::max);
-      case NodeEvent.SignStateCreated e -> next.put(name(e.chain(), e.key()), Known.NEW);
+      case NodeEvent.SignStateCreated e -> next.put(signStateKey(e.chain(), e.key()), Known.NEW);
       case NodeEvent.SignStateRaised e ->
           next.merge(
-              name(e.chain(), e.key()),
+              signStateKey(e.chain(), e.key()),
               new Known(e.height(), Optional.empty()),
               (known, raised) -> new Known(raised.raised(), known.lastHeight()));
       case NodeEvent.SignStateEnded e ->
           next.merge(
-              name(e.chain(), e.key()),
+              signStateKey(e.chain(), e.key()),
               new Known(0, Optional.of(e.lastHeight())),
               (known, ended) -> new Known(known.raised(), ended.lastHeight()));
       case NodeEvent.ConditionStarted e -> open.put(e.key(), e);
@@ -108,19 +108,19 @@ record NodeHistory(
     }
     return new NodeHistory(
         event instanceof NodeEvent.Informational ? last : Optional.of(event),
-        home.after(event),
+        home.withEvent(event),
         next,
         open,
         roots,
         heights);
   }
 
-  boolean records(NodeEvent.AccountsInherited event) {
+  boolean hasRecorded(NodeEvent.AccountsInherited event) {
     return event.root().equals(inherited.get(event.chain()));
   }
 
   /** Returns an end for each condition that still lasted when the previous run ended. */
-  List<NodeEvent.ConditionEnded> interruptions() {
+  List<NodeEvent.ConditionEnded> endEventsForOpenConditions() {
     return conditions.values().stream()
         .map(open -> new NodeEvent.ConditionEnded(open.code(), open.subject(), Optional.empty()))
         .toList();
@@ -131,22 +131,22 @@ record NodeHistory(
    * journaled yet: a new file, a raised minimum signing height, or a final height after which the
    * key may not sign. Individual signatures are never journaled.
    */
-  List<NodeEvent> changes(List<SigningFolder.Entry> entries) {
+  List<NodeEvent> unjournaledSignStateEvents(List<SigningFolder.Entry> entries) {
     List<NodeEvent> changes = new ArrayList<>();
     for (SigningFolder.Entry entry : entries) {
       if (entry instanceof SigningFolder.State(var path, SignRecord record)) {
         Optional<Known> known =
-            Optional.ofNullable(signStates.get(name(record.chain(), record.validator())));
+            Optional.ofNullable(signStates.get(signStateKey(record.chain(), record.validator())));
         if (known.isEmpty()) {
           changes.add(new NodeEvent.SignStateCreated(record.chain(), record.validator()));
         }
-        changes.addAll(changes(record, known.orElse(Known.NEW)));
+        changes.addAll(unjournaledSignStateEvents(record, known.orElse(Known.NEW)));
       }
     }
     return changes;
   }
 
-  private static List<NodeEvent> changes(SignRecord record, Known known) {
+  private static List<NodeEvent> unjournaledSignStateEvents(SignRecord record, Known known) {
     List<NodeEvent> changes = new ArrayList<>();
     long height = record.watermark().height();
     if (record.isRaised() && height > known.raised()) {
@@ -162,7 +162,7 @@ record NodeHistory(
     return changes;
   }
 
-  private static String name(ChainId chain, ValidatorId key) {
+  private static String signStateKey(ChainId chain, ValidatorId key) {
     return chain.genesis() + " " + key;
   }
 }

@@ -76,8 +76,8 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
   private Optional<DutyLog> duties = Optional.empty();
 
   /** Returns this actor's initial state, to which the events of its journal stream are applied. */
-  static Journaled<NodeEvent, NodeHistory> start() {
-    return Journaled.start(Streams.NODE, NodeHistory.EMPTY, NodeHistory::after);
+  static Journaled<NodeEvent, NodeHistory> initialState() {
+    return Journaled.initialState(Streams.NODE, NodeHistory.EMPTY, NodeHistory::withEvent);
   }
 
   /** Creates the actor for the journal and the signing files of a term. */
@@ -87,7 +87,7 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
 
   private NodeJournal(
       ActorContext<Command> context, TimerScheduler<Command> timers, NodeSetup setup, Term term) {
-    super(start(), term.journaling());
+    super(initialState(), term.journaling());
     this.term = term;
     this.context = context;
     this.setup = setup;
@@ -96,7 +96,7 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
   }
 
   @Override
-  protected void recovered(NodeHistory state) {
+  protected void onRecovered(NodeHistory state) {
     context.getSelf().tell(new Poll());
   }
 
@@ -106,7 +106,7 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
     // Other actors may still change files during shutdown. The next process journals those
     // changes.
     List<Observed<NodeEvent>> events =
-        new ArrayList<>(observedNow(ended ? List.of() : newEvents(journal.state())));
+        new ArrayList<>(observedNow(ended ? List.of() : collectNewEvents(journal.state())));
     return switch (command) {
       case Poll poll -> persistObserved(journal, events, after -> clearPending());
       case Happened happened -> {
@@ -119,7 +119,7 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
         if (ended) {
           yield Effect().none();
         }
-        if (!journal.state().records(event)) {
+        if (!journal.state().hasRecorded(event)) {
           events.addAll(observedNow(List.of(event)));
         }
         yield persistObserved(
@@ -132,7 +132,7 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
         yield persistObserved(journal, events, after -> {});
       }
       case Leaving leaving -> {
-        events.addAll(observedNow(duties.orElseThrow().close()));
+        events.addAll(observedNow(duties.orElseThrow().drain()));
         ended = true;
         events.add(leaving.loss());
         yield persistObserved(journal, events, after -> context.getSelf().tell(new Left()));
@@ -141,7 +141,7 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
       case Ending ending -> {
         if (!ended) {
           ended = true;
-          events.addAll(observedNow(duties.orElseThrow().close()));
+          events.addAll(observedNow(duties.orElseThrow().drain()));
           events.add(ending.stop());
         }
         yield persistObserved(journal, events, after -> ending.replyTo().tell(Done.getInstance()));
@@ -162,27 +162,29 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
    * to the signing state files. The start is therefore always journaled before the stop, even if
    * the stop was requested during the journal's replay.
    */
-  private List<NodeEvent> newEvents(NodeHistory history) {
+  private List<NodeEvent> collectNewEvents(NodeHistory history) {
     List<NodeEvent> events = new ArrayList<>();
     if (!started) {
       started = true;
       if (history.last().isEmpty()) {
-        events.add(new NodeEvent.JournalBegan(term.journaling().states().before()));
+        events.add(new NodeEvent.JournalBegan(term.journaling().states().previousJournalEnds()));
       }
-      List<HomeEvent> news = history.home().news(term);
+      List<HomeEvent> news = history.home().readUnjournaledEvents(term);
       events.addAll(news);
       if (term.tenure().isEmpty()) {
         events.addAll(
-            start(history, news, setup.start().recovered(), setup.start().changedSettings().get()));
+            startEvents(
+                history, news, setup.start().recovered(), setup.start().changedSettings().get()));
       } else if (history.last().map(NodeEvent.NodeStopped.class::isInstance).orElse(true)) {
-        events.addAll(start(history, news, List.of(), List.of())); // nothing else may follow a stop
+        events.addAll(
+            startEvents(history, news, List.of(), List.of())); // nothing else may follow a stop
       }
       term.tenure().ifPresent(tenure -> events.add(tenure.taken()));
-      events.addAll(history.interruptions());
+      events.addAll(history.endEventsForOpenConditions());
       duties = Optional.of(new DutyLog(history.missed(), this::blockMillis));
     }
-    events.addAll(history.home().newsOfSigner(term));
-    events.addAll(history.changes(signing.entries()));
+    events.addAll(history.home().unjournaledSignerEvents(term));
+    events.addAll(history.unjournaledSignStateEvents(signing.readEntries()));
     return events;
   }
 
@@ -198,16 +200,16 @@ final class NodeJournal extends JournaledBehavior<NodeJournal.Command, NodeEvent
     }
   }
 
-  private List<NodeEvent> start(
+  private List<NodeEvent> startEvents(
       NodeHistory history, List<HomeEvent> news, List<PublicText> recovered, List<String> changed) {
     var start =
         new NodeEvent.NodeStarted(
             setup.build(),
             setup.version(),
             setup.start().configuration(),
-            history.lastEnd(setup.follow().cluster().isPresent(), news),
+            history.describeLastStop(setup.follow().cluster().isPresent(), news),
             recovered.stream().map(PublicText::toString).toList(),
             changed);
-    return history.home().announce(start);
+    return history.home().startEvents(start);
   }
 }

@@ -101,13 +101,13 @@ public interface NodePort {
    * Returns whether a transaction is pending or dropped on this node, or empty if it is neither.
    * Chains from before an upgrade are searched too.
    */
-  CompletionStage<Optional<TransactionFate>> fate(ChainKind kind, Hash transaction);
+  CompletionStage<Optional<TransactionFate>> findTransactionFate(ChainKind kind, Hash transaction);
 
   /**
    * Returns an account as it will be after its transactions in this node's mempool, or empty if the
    * chain has no mempool yet.
    */
-  CompletionStage<Optional<Account>> available(ChainId chain, PublicKey sender);
+  CompletionStage<Optional<Account>> accountAfterPending(ChainId chain, PublicKey sender);
 
   CompletionStage<CommandResult> castVote(Hash proposal, Ballot ballot, RequestDeadline deadline);
 
@@ -116,7 +116,8 @@ public interface NodePort {
    * votes on upgrades, because they must be journaled first. A validator change, or a vote on one,
    * is journaled and resent by this method.
    */
-  CompletionStage<CommandResult> submit(ChainKind kind, Draft draft, RequestDeadline deadline);
+  CompletionStage<CommandResult> signAndSubmit(
+      ChainKind kind, Draft draft, RequestDeadline deadline);
 
   /** Retries a blocked upgrade now. An accepted result carries the proposal id. */
   CompletionStage<CommandResult> retryUpgrade(RequestDeadline deadline);
@@ -139,7 +140,7 @@ public interface NodePort {
       UpgradeCertificate certificate, boolean skipsClosing, RequestDeadline deadline);
 
   /** Returns a stored parameter file. Unlike the other methods, this one waits for the disk. */
-  Optional<Bytes> parameterFile(Cid cid);
+  Optional<Bytes> readParameterFile(Cid cid);
 
   JournalView journal();
 
@@ -149,10 +150,10 @@ public interface NodePort {
    *
    * @param asHolder whether they go to a clustered validator's journal, in place of the machine's
    */
-  CompletionStage<Boolean> audit(List<AdminEvent> events, boolean asHolder);
+  CompletionStage<Boolean> appendAudit(List<AdminEvent> events, boolean asHolder);
 
   /** Returns whether the store to which this node writes its events answers. */
-  CompletionStage<Boolean> journalAnswers();
+  CompletionStage<Boolean> isJournalResponsive();
 
   NodeFeed feed();
 

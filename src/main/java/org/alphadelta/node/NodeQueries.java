@@ -96,35 +96,35 @@ record NodeQueries(
 
   private static final Duration ASK_TIMEOUT = Duration.ofSeconds(3);
 
-  private void audit(AskAudit ask) {
+  private void onAskAudit(AskAudit ask) {
     Optional<ActorRef<AuditWriter.Command>> writer =
         ask.asHolder()
-            ? terms.running().flatMap(term -> term.actors().audit())
+            ? terms.runningTerm().flatMap(term -> term.actors().audit())
             : Optional.of(children.audit());
     writer.ifPresentOrElse(to -> to.tell(ask.append()), () -> ask.append().replyTo().tell(false));
   }
 
   void answer(Query query) {
     switch (query) {
-      case AskStatus ask -> askPeers(Optional.of(ask.replyTo()));
+      case AskStatus ask -> requestConnections(Optional.of(ask.replyTo()));
       case Evaluate due -> {
-        board.measure();
-        askPeers(Optional.empty());
+        board.measureResourceUsage();
+        requestConnections(Optional.empty());
       }
-      case PeersAre are -> evaluate(are);
+      case PeersAre are -> evaluateConditions(are);
       case AskEvidence ask -> ask.replyTo().tell(board.offences());
-      case AskPairs ask -> ask.replyTo().tell(pairs.line());
-      case AskAudit ask -> audit(ask);
-      case AskGenesis ask -> askGenesis(ask);
-      case AskView request -> request(request);
-      case Broadcast broadcast -> broadcast(broadcast);
+      case AskPairs ask -> ask.replyTo().tell(pairs.lineage());
+      case AskAudit ask -> onAskAudit(ask);
+      case AskGenesis ask -> onAskGenesis(ask);
+      case AskView request -> onAskView(request);
+      case Broadcast broadcast -> onBroadcast(broadcast);
       case OfTerm request when request.deadline().hasPassed() ->
           request.replyTo().tell(CommandResult.TOO_LATE);
       case OfTerm request ->
           terms
-              .running()
+              .runningTerm()
               .ifPresentOrElse(
-                  term -> answer(request, term.informedActors()),
+                  term -> answer(request, term.flushHeadToActors()),
                   () ->
                       request
                           .replyTo()
@@ -143,20 +143,21 @@ record NodeQueries(
           when draft.payload() instanceof Payload.VoteOnChange vote ->
           term.changeVoter()
               .tell(new ChangeVoter.Vote(vote.change(), vote.ballot(), deadline, replyTo));
-      case Submit submit -> submit(submit);
+      case Submit submit -> onSubmit(submit);
       case FollowUpgrade follow -> followUpgrade(follow, term);
       case RetryUpgrade retry -> retry.replyTo().tell(retryUpgrade(term));
     }
   }
 
-  private void evaluate(PeersAre are) {
-    are.connections().ifPresent(board::connected);
-    List<Condition> active = conditions.update(board.facts(pairs.current()), board.names());
-    are.replyTo().ifPresent(to -> to.tell(board.status(pairs.current(), active)));
+  private void evaluateConditions(PeersAre are) {
+    are.connections().ifPresent(board::setConnections);
+    List<Condition> active =
+        conditions.update(board.buildHealthSnapshot(pairs.current()), board.names());
+    are.replyTo().ifPresent(to -> to.tell(board.buildStatus(pairs.current(), active)));
   }
 
-  private void askPeers(Optional<ActorRef<NodeStatus>> replyTo) {
-    Replies.<Peers.Command, Peers.Connections, Node.Command>pipe(
+  private void requestConnections(Optional<ActorRef<NodeStatus>> replyTo) {
+    Replies.<Peers.Command, Peers.Connections, Node.Command>askAndPipeToSelf(
         node,
         children.peers(),
         Peers.Connected::new,
@@ -164,7 +165,7 @@ record NodeQueries(
         connections -> new Node.Asked(new PeersAre(connections, replyTo)));
   }
 
-  private void askGenesis(AskGenesis ask) {
+  private void onAskGenesis(AskGenesis ask) {
     pairs
         .current()
         .ifPresentOrElse(
@@ -172,15 +173,15 @@ record NodeQueries(
             () -> ask.replyTo().tell(Optional.empty()));
   }
 
-  private void request(AskView request) {
+  private void onAskView(AskView request) {
     pairs
-        .named(request.pair())
+        .findBySelector(request.pair())
         .ifPresentOrElse(
             pair -> pair.tell(new ChainPair.AskView(request.kind(), request.replyTo())),
             () -> request.replyTo().tell(Optional.empty()));
   }
 
-  private void broadcast(Broadcast broadcast) {
+  private void onBroadcast(Broadcast broadcast) {
     ChainId chain = broadcast.transaction().transaction().chain();
     if (pairs.current().isEmpty()) {
       broadcast
@@ -190,7 +191,7 @@ record NodeQueries(
     }
     String ours = pairs.current().orElseThrow().chain(chain.kind()).toString();
     pairs
-        .workingOn(chain)
+        .findActiveByChain(chain)
         .ifPresentOrElse(
             pair ->
                 pair.tell(
@@ -222,23 +223,23 @@ record NodeQueries(
               new CertificateAssembler.Follow(
                   follow.certificate(), follow.deadline(), follow.replyTo()));
       if (follow.skipsClosing()
-          && board.upgrade().equals(Optional.of(follow.certificate().proposal()))) {
-        pairs.running().ifPresent(pair -> pair.tell(new ChainPair.ClosedElsewhere()));
+          && board.shownUpgradeId().equals(Optional.of(follow.certificate().proposal()))) {
+        pairs.currentActor().ifPresent(pair -> pair.tell(new ChainPair.ClosedElsewhere()));
       }
     }
   }
 
   private CommandResult retryUpgrade(TermActors term) {
-    Optional<Hash> proposal = board.upgrade();
+    Optional<Hash> proposal = board.shownUpgradeId();
     return proposal.isPresent() && term.retryUpgrade(UpgradeProtocol.Occasion.OPERATOR)
         ? new CommandResult.Accepted(proposal.get())
         : new CommandResult.Refused(
             Rejection.of("no-upgrade", "This node has no upgrade to retry."));
   }
 
-  private void submit(Submit submit) {
+  private void onSubmit(Submit submit) {
     pairs
-        .running()
+        .currentActor()
         .ifPresentOrElse(
             pair ->
                 pair.tell(

@@ -117,7 +117,7 @@ public record NodeStatus(
       Liveness liveness,
       Freshness freshness) {
     /** Returns how many more validators may fail, counting only those that sign. */
-    public int margin() {
+    public int quorumMargin() {
       return liveness.stalled()
           ? 0
           : Quorum.margin(committeeSize - liveness.notSigning().size(), committeeSize);
@@ -160,7 +160,7 @@ public record NodeStatus(
       PeerConnection oldest = own.getFirst();
       return new ConnectedPeer(
           oldest.nodeKey(),
-          own.stream().flatMap(c -> c.validator().stream()).findFirst(),
+          own.stream().flatMap(c -> c.firstValidatorKey().stream()).findFirst(),
           oldest.address(),
           oldest.inbound(),
           Collections.min(own.stream().map(PeerConnection::scope).toList()),
@@ -202,7 +202,7 @@ public record NodeStatus(
       ValidatorChanges changes = alpha.state().governance().changes();
       return new ChangeCounts(
           alpha.committee().keys(Role.GOVERNOR).size(),
-          changes.open().size(),
+          changes.openChanges().size(),
           changes.scheduled().flatMap(ChangeProposal::effectiveHeight).orElse(0L),
           changes.effective().size());
     }

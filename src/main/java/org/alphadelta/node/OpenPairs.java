@@ -35,11 +35,11 @@ final class OpenPairs {
   /** The HTTP ports read this too. */
   private volatile Optional<GenesisPairId> current = Optional.empty();
 
-  boolean holds(GenesisPairId id) {
+  boolean contains(GenesisPairId id) {
     return pairs.containsKey(id);
   }
 
-  void hold(GenesisPairId id, ActorRef<ChainPair.Command> ref) {
+  void add(GenesisPairId id, ActorRef<ChainPair.Command> ref) {
     pairs.put(id, new OpenPair(id, ref, false));
     Optional.ofNullable(retired.get(id)).ifPresent(ref::tell);
     if (withDelta.contains(id)) {
@@ -50,10 +50,10 @@ final class OpenPairs {
   /** Opens a pair's Delta, now or whenever the pair is opened. */
   void startDelta(GenesisPairId id) {
     withDelta.add(id);
-    of(id).ifPresent(pair -> pair.tell(new ChainPair.StartDelta()));
+    findActor(id).ifPresent(pair -> pair.tell(new ChainPair.StartDelta()));
   }
 
-  void inherited(GenesisPairId id, NodeEvent.AccountsInherited event) {
+  void recordInheritance(GenesisPairId id, NodeEvent.AccountsInherited event) {
     inheritances.put(id, event);
   }
 
@@ -76,28 +76,28 @@ final class OpenPairs {
   void retire(GenesisPairId id, long activationHeight) {
     var leave = new ChainPair.LeaveAlpha(activationHeight);
     retired.put(id, leave);
-    of(id).ifPresent(pair -> pair.tell(leave));
+    findActor(id).ifPresent(pair -> pair.tell(leave));
   }
 
   /** Marks the chain pair {@code id} as the one that the node currently runs. */
-  void run(GenesisPairId id) {
+  void setCurrent(GenesisPairId id) {
     current = Optional.of(id);
   }
 
   /** Records that this validator has left both chains of the chain pair. */
-  void close(GenesisPairId id) {
+  void markClosed(GenesisPairId id) {
     pairs.computeIfPresent(id, (key, open) -> new OpenPair(id, open.ref(), true));
   }
 
   /** Returns the current pair and the earlier ones, the newest first. */
-  List<GenesisPairId> line() {
+  List<GenesisPairId> lineage() {
     return pairs.keySet().stream()
         .filter(id -> PairStatus.of(id, current) != PairStatus.AWAITED)
         .sorted(GenesisPairId.BY_SUCCESSION.reversed())
         .toList();
   }
 
-  List<ActorRef<ChainPair.Command>> all() {
+  List<ActorRef<ChainPair.Command>> actors() {
     return pairs.values().stream().map(OpenPair::ref).toList();
   }
 
@@ -105,33 +105,33 @@ final class OpenPairs {
     return current;
   }
 
-  Optional<ActorRef<ChainPair.Command>> running() {
-    return current.flatMap(this::of);
+  Optional<ActorRef<ChainPair.Command>> currentActor() {
+    return current.flatMap(this::findActor);
   }
 
-  Optional<ActorRef<ChainPair.Command>> of(GenesisPairId id) {
+  Optional<ActorRef<ChainPair.Command>> findActor(GenesisPairId id) {
     return Optional.ofNullable(pairs.get(id)).map(OpenPair::ref);
   }
 
   /** Returns the actor of the chain pair with this Alpha genesis hash. */
-  Optional<ActorRef<ChainPair.Command>> ofAlpha(Hash alpha) {
+  Optional<ActorRef<ChainPair.Command>> findByAlphaGenesis(Hash alpha) {
     return pairs.keySet().stream()
         .filter(id -> id.alpha().equals(alpha))
         .findFirst()
-        .flatMap(this::of);
+        .flatMap(this::findActor);
   }
 
   /**
    * Returns the actor of the chain pair that {@code name} selects. If several pairs match, the
    * current pair is preferred, and then the newest.
    */
-  Optional<ActorRef<ChainPair.Command>> named(PairSelector name) {
+  Optional<ActorRef<ChainPair.Command>> findBySelector(PairSelector name) {
     return current.flatMap(
         now ->
-            name.fits(now, now)
-                ? of(now)
+            name.matches(now, now)
+                ? findActor(now)
                 : pairs.values().stream()
-                    .filter(open -> name.fits(open.id(), now))
+                    .filter(open -> name.matches(open.id(), now))
                     .max(Comparator.comparingInt(open -> open.id().generation()))
                     .map(OpenPair::ref));
   }
@@ -140,7 +140,7 @@ final class OpenPairs {
    * Returns the actor of the chain pair that contains this chain, unless this validator has left
    * that pair.
    */
-  Optional<ActorRef<ChainPair.Command>> workingOn(ChainId chain) {
+  Optional<ActorRef<ChainPair.Command>> findActiveByChain(ChainId chain) {
     return pairs.values().stream()
         .filter(h -> !h.closed() && h.id().hash(chain.kind()).equals(chain.genesis()))
         .map(OpenPair::ref)

@@ -75,8 +75,8 @@ final class PairLauncher {
    * Records the last pair that this validator has started in an upgrade. A former validator may
    * have followed later upgrades as an observer, and dropped that pair.
    */
-  void upgradeRecovered(Optional<GenesisPairId> last) {
-    update(gate -> gate.upgradeRecovered(last.filter(id -> !isDropped(id))));
+  void onUpgradeRecovered(Optional<GenesisPairId> last) {
+    updateGateAndLaunch(gate -> gate.withUpgradeRecovered(last.filter(id -> !isDropped(id))));
   }
 
   private boolean isDropped(GenesisPairId id) {
@@ -84,10 +84,10 @@ final class PairLauncher {
   }
 
   /** Records that the search for a snapshot of the upgraded chain has ended. */
-  void snapshotSearched() {
+  void onSnapshotSearchEnded() {
     searched = true;
-    migrators.snapshotSearched();
-    update(UnaryOperator.identity());
+    migrators.onSnapshotSearchEnded();
+    updateGateAndLaunch(UnaryOperator.identity());
     afterSearch.ifPresent(Runnable::run);
     afterSearch = Optional.empty();
   }
@@ -104,10 +104,10 @@ final class PairLauncher {
       children.fetcher().tell(new GenesisFetcher.FindState(pair));
       return;
     }
-    if (followPolicy().of(pair.id()) != PairStatus.LEFT) {
-      run(pair.id());
+    if (followPolicy().statusOf(pair.id()) != PairStatus.LEFT) {
+      makeCurrent(pair.id());
     }
-    open(pair, attestations, false);
+    openPair(pair, attestations, false);
     children.fetcher().tell(new GenesisFetcher.Reconsider());
   }
 
@@ -121,33 +121,38 @@ final class PairLauncher {
 
     return retention.blocks() > 0
         && !pair.alpha().header().inherits()
-        && !pairs.holds(pair.id())
+        && !pairs.contains(pair.id())
         && !isDropped(pair.id())
         && migrators
             .activatedMillis(pair)
-            .map(at -> retention.isLate(setup.chains().clock().millis() - at, pair.alpha()))
-            .orElseGet(() -> environment.trust().get().line().until(pair.id()).isPresent());
+            .map(
+                at ->
+                    retention.mayPeersHavePruned(
+                        setup.chains().clock().millis() - at, pair.alpha()))
+            .orElseGet(
+                () -> environment.trust().get().succession().findPrefixTo(pair.id()).isPresent());
   }
 
   /**
    * Records that a condition for starting the chains has changed, and starts them once all
    * conditions in {@link StartGate} hold.
    */
-  void update(UnaryOperator<StartGate> change) {
+  void updateGateAndLaunch(UnaryOperator<StartGate> change) {
     gate = change.apply(gate);
     if (gate.isOpen() && pairs.current().isEmpty()) {
       StartGate.Start start =
-          withFollowedSwap().start(ChainDirectory.all(environment.disk(), environment.home()));
-      if (!lacksState(start)) {
-        start(start);
+          gateWithFollowedUpgrade()
+              .chooseStart(ChainDirectory.readAllPairs(environment.disk(), environment.home()));
+      if (!needsSnapshot(start)) {
+        startChains(start);
       } else if (gate.verified().isPresent()) {
         children.fetcher().tell(new GenesisFetcher.FindState(start.pair()));
       }
     }
     if (pairs.current().isPresent()) {
       gate.verified()
-          .filter(verified -> !pairs.holds(verified.pair().id()))
-          .ifPresent(this::follow);
+          .filter(verified -> !pairs.contains(verified.pair().id()))
+          .ifPresent(this::followUpgrade);
     }
   }
 
@@ -155,7 +160,7 @@ final class PairLauncher {
    * A cluster's machine starts without its database, so only its files show the upgrades that it
    * has followed.
    */
-  private StartGate withFollowedSwap() {
+  private StartGate gateWithFollowedUpgrade() {
     GenesisPairId known =
         gate.upgraded().orElseGet(() -> gate.verified().orElseThrow().pair().id());
     Optional<GenesisPairId> later =
@@ -164,7 +169,7 @@ final class PairLauncher {
             .cluster()
             .flatMap(any -> new ChainPointer(environment.disk(), environment.home()).read())
             .filter(pair -> pair.isLaterThan(known) && setup.follow().runs().test(pair.network()));
-    return later.isPresent() ? gate.upgradeRecovered(later) : gate;
+    return later.isPresent() ? gate.withUpgradeRecovered(later) : gate;
   }
 
   /**
@@ -173,7 +178,7 @@ final class PairLauncher {
    * in order to restart from a snapshot. A node that was merely killed during the upgrade still has
    * the directory.
    */
-  private boolean lacksState(StartGate.Start start) {
+  private boolean needsSnapshot(StartGate.Start start) {
     GenesisPairId id = start.pair().id();
     return start.upgraded()
         && !searched
@@ -182,7 +187,7 @@ final class PairLauncher {
         && gate.verified().filter(verified -> !id.isLaterThan(verified.pair().id())).isEmpty();
   }
 
-  private void start(StartGate.Start start) {
+  private void startChains(StartGate.Start start) {
     GenesisPairId id = start.pair().id();
     ChainDirectory directory = new ChainDirectory(environment.disk(), environment.home(), id);
     if (directory.isDropped()) {
@@ -196,20 +201,24 @@ final class PairLauncher {
                       + ". Remove 'adn.genesis.follow = chain', or use the pin file of later chains."));
       return;
     }
-    directory.ensure(start.pair());
+    directory.createIfAbsent(start.pair());
     ChainPointer pointer = new ChainPointer(environment.disk(), environment.home());
     // The members after a validator change are not known before the chain is open.
     boolean mayVote =
         environment.validatorIn(start.pair().committee()).isPresent()
             || (environment.keys().isPresent()
-                && environment.trust().get().checkpoint(id.chain(ChainKind.ALPHA), 1).isPresent());
+                && environment
+                    .trust()
+                    .get()
+                    .findTrustedBlockFrom(id.chain(ChainKind.ALPHA), 1)
+                    .isPresent());
     pointer.pointAtUnless(to -> start.keepsPointer(to, mayVote), id);
-    run(id);
+    makeCurrent(id);
     for (GenesisPair pair : start.predecessors().reversed()) {
-      open(pair, gate.attestations(pair.id()), true);
+      openPair(pair, gate.attestations(pair.id()), true);
     }
     InheritedStores stores = new InheritedStores(environment.disk(), environment.home());
-    open(
+    openPair(
         start.pair(),
         gate.attestations(id),
         !start.upgraded() || stores.deltaWasStarted(start.pair()));
@@ -220,28 +229,28 @@ final class PairLauncher {
    * They become the current chains, unless the node already runs these chains or the chains of a
    * still later upgrade. The earlier chains stay open.
    */
-  private void follow(GenesisFetcher.Verified later) {
+  private void followUpgrade(GenesisFetcher.Verified later) {
     GenesisPairId id = later.pair().id();
     ChainDirectory directory = new ChainDirectory(environment.disk(), environment.home(), id);
     if (pairs.current().filter(id::isLaterThan).isPresent()) {
       LogCode.GENESIS_FOLLOWED.log(
           "switching to {}, which upgrade certificates prove to be the successor", id);
-      directory.ensure(later.pair());
+      directory.createIfAbsent(later.pair());
       new ChainPointer(environment.disk(), environment.home()).pointAt(id);
-      run(id);
+      makeCurrent(id);
     } else if (!directory.exists()) {
       return;
     }
-    open(later.pair(), later.attestations(), true);
+    openPair(later.pair(), later.attestations(), true);
   }
 
-  private void open(GenesisPair pair, List<SignedAttestation> attestations, boolean withDelta) {
+  private void openPair(GenesisPair pair, List<SignedAttestation> attestations, boolean withDelta) {
     children.genesisStore().tell(new GenesisStore.Hold(pair, attestations));
     GenesisPairId id = pair.id();
-    if (pairs.holds(id) || isDropped(id)) {
+    if (pairs.contains(id) || isDropped(id)) {
       return;
     }
-    environment.trust().awaitPoll(id);
+    environment.trust().markPollPending(id);
     children.genesisStore().tell(new GenesisStore.CatchUp(pair, setup.peers().peers().size()));
     ActorRef<ChainPair.Command> ref =
         node.spawn(
@@ -259,17 +268,17 @@ final class PairLauncher {
     if (withDelta) {
       pairs.startDelta(id);
     }
-    pairs.hold(id, ref);
-    migrators.opened(pair);
+    pairs.add(id, ref);
+    migrators.onPairOpened(pair);
   }
 
   private FollowPolicy followPolicy() {
     return environment.followPolicy(setup.follow(), pairs.current());
   }
 
-  private void run(GenesisPairId id) {
-    pairs.run(id);
-    pairs.all().forEach(pair -> pair.tell(new ChainPair.Moved(followPolicy())));
+  private void makeCurrent(GenesisPairId id) {
+    pairs.setCurrent(id);
+    pairs.actors().forEach(pair -> pair.tell(new ChainPair.Moved(followPolicy())));
     setup.runs().accept(id.network());
     children.peers().tell(new Peers.Run(id));
   }

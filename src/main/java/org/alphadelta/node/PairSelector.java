@@ -19,7 +19,7 @@ public record PairSelector(Optional<NetworkId> network, Optional<Integer> genera
     return new PairSelector(Optional.of(pair.network()), Optional.of(pair.generation()));
   }
 
-  boolean fits(GenesisPairId pair, GenesisPairId running) {
+  boolean matches(GenesisPairId pair, GenesisPairId running) {
     return pair.network() == network.orElse(running.network())
         && generation.filter(wanted -> wanted != pair.generation()).isEmpty();
   }

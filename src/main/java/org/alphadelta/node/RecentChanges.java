@@ -36,12 +36,12 @@ public final class RecentChanges<T> {
   }
 
   /** Returns the number of the newest change. */
-  public synchronized long newest() {
+  public synchronized long newestNumber() {
     return newest;
   }
 
   /** Returns the changes after this number. For an unknown number, begins with the oldest. */
-  public synchronized Page<T> after(long seen, int limit) {
+  public synchronized Page<T> pageAfter(long seen, int limit) {
     long before = newest - kept.size();
     long after = seen < before || seen > newest ? before : seen;
     return new Page<>(after, kept.stream().skip(after - before).limit(limit).toList());

@@ -26,7 +26,7 @@ final class RecentOffenders {
   }
 
   /** Takes all offences of a journal stream. Its first report is the replay of earlier runs. */
-  void kept(String stream, List<? extends Offence> all) {
+  void recordOffences(String stream, List<? extends Offence> all) {
     Set<Offence> before = known.put(stream, Set.copyOf(all));
     if (before != null) {
       all.stream()
@@ -40,7 +40,7 @@ final class RecentOffenders {
     known.remove(stream);
   }
 
-  List<PublicKey> now() {
+  List<PublicKey> expireAndList() {
     foundMillis.values().removeIf(found -> clock.millis() - found > RECENT.toMillis());
     return List.copyOf(foundMillis.keySet());
   }

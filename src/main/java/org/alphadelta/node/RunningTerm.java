@@ -74,8 +74,8 @@ final class RunningTerm {
     this.launcher = machine.launcher();
     this.actors =
         TermActors.spawn(machine.node(), machine.setup(), term, machine.children().genesisStore());
-    launcher.update(gate -> gate.forNewTerm(actors.upgrade().isPresent()));
-    genesisChanged();
+    launcher.updateGateAndLaunch(gate -> gate.forNewTerm(actors.upgrade().isPresent()));
+    onGenesisChanged();
   }
 
   Term term() {
@@ -87,20 +87,23 @@ final class RunningTerm {
   }
 
   /** Call this when a genesis, its attestations, the certificates or the keys have changed. */
-  void genesisChanged() {
-    actors.governor().tell(new Governor.Served(machine.board().served()));
+  void onGenesisChanged() {
+    actors.governor().tell(new Governor.Served(machine.board().servedGenesis()));
     actors
         .genesis()
         .ifPresent(
             to -> launcher.gate().verified().map(HolderGenesis.Offer::new).ifPresent(to::tell));
   }
 
-  void on(LocalMessage notification) {
+  void onNotification(LocalMessage notification) {
     switch (notification) {
-      case Governor.Recovered recovered -> launcher.update(StartGate::governorRecovered);
-      case Governor.Warnings(List<String> sentences) -> machine.board().proposals(sentences);
-      case Ratifier.Recovered recovered -> launcher.update(StartGate::ratifierRecovered);
-      case EvidenceKeeper.Notification kept -> machine.board().kept(kept);
+      case Governor.Recovered recovered ->
+          launcher.updateGateAndLaunch(StartGate::withGovernorRecovered);
+      case Governor.Warnings(List<String> sentences) ->
+          machine.board().setProposalWarnings(sentences);
+      case Ratifier.Recovered recovered ->
+          launcher.updateGateAndLaunch(StartGate::withRatifierRecovered);
+      case EvidenceKeeper.Notification kept -> machine.board().onEvidence(kept);
       case UpgradeProtocol.Notification order -> onUpgrade(order);
       case HolderGenesis.Accepted(GenesisPairId pair, var attested) -> {
         attested.ifPresent(
@@ -109,19 +112,19 @@ final class RunningTerm {
                     .children()
                     .genesisStore()
                     .tell(new GenesisStore.Hold(genesis.pair(), genesis.attestations())));
-        reach(ChainKind.ALPHA, pair);
-        reach(ChainKind.DELTA, pair);
+        markReached(ChainKind.ALPHA, pair);
+        markReached(ChainKind.DELTA, pair);
       }
       case GenesisStore.Stored file -> actors.retryUpgrade(UpgradeProtocol.Occasion.PARAMETERS);
-      case ChainPair.AlphaMarked marked -> deferred.marked(marked.pair());
+      case ChainPair.AlphaMarked marked -> deferred.onTerminalMarkStored(marked.pair());
       default -> throw new IllegalArgumentException("no term handles " + notification);
     }
-    proceed();
+    runDeferredAndAttach();
   }
 
   /** Carries out the instructions that need wait no longer, and attaches the pairs that are due. */
-  void proceed() {
-    deferred.take().forEach(this::onUpgrade);
+  void runDeferredAndAttach() {
+    deferred.drain().forEach(this::onUpgrade);
     if (launcher.gate().isOpen()) {
       pairs.forEach(this::attach);
     }
@@ -131,7 +134,7 @@ final class RunningTerm {
     boolean withDelta = mayRun(ChainKind.DELTA, id);
     if (Objects.equals(attached.get(id), withDelta)
         || !mayRun(ChainKind.ALPHA, id)
-        || isOnlyFollowed(id)) {
+        || isSkippedByValidator(id)) {
       return;
     }
     attached.put(id, withDelta);
@@ -139,7 +142,7 @@ final class RunningTerm {
       pairs.startDelta(id); // as a standby, this machine may have missed that step
     }
     actors.assembler().tell(new CertificateAssembler.Opened(id, pair));
-    pairs.inheritances(id).forEach(event -> inherited(id, event));
+    pairs.inheritances(id).forEach(event -> journalInheritance(id, event));
     pair.tell(new ChainPair.Attach(term, actors.links(machine.children().peers()), withDelta));
   }
 
@@ -150,7 +153,7 @@ final class RunningTerm {
   }
 
   /** Returns whether this machine has an earlier pair that its validator has skipped. */
-  private boolean isOnlyFollowed(GenesisPairId id) {
+  private boolean isSkippedByValidator(GenesisPairId id) {
     return term.tenure().isPresent()
         && !id.equals(reached.get(ChainKind.ALPHA))
         && !hasSignStates(id);
@@ -162,12 +165,12 @@ final class RunningTerm {
         .hasStates(id);
   }
 
-  private void reach(ChainKind kind, GenesisPairId pair) {
+  private void markReached(ChainKind kind, GenesisPairId pair) {
     reached.merge(kind, pair, BinaryOperator.maxBy(GenesisPairId.BY_SUCCESSION));
   }
 
   /** Repeats in the validator's journal what the machine has recorded in its own. */
-  void inherited(GenesisPairId id, NodeEvent.AccountsInherited event) {
+  void journalInheritance(GenesisPairId id, NodeEvent.AccountsInherited event) {
     if (attached.containsKey(id) && mayRun(event.kind(), id)) {
       actors
           .journal()
@@ -178,14 +181,14 @@ final class RunningTerm {
     }
   }
 
-  void advanced(ChainPair.Advanced chain, boolean isCurrent) {
+  void onChainAdvanced(ChainPair.Advanced chain, boolean isCurrent) {
     var observed =
         new ChangeVoter.Observe(
             chain.pair().alpha(),
             chain.view().head(),
             chain.freshness().isBehind(chain.clockAheadMillis()),
-            pairs.of(chain.pair()).filter(pair -> isCurrent));
-    boolean isRoutine = routine.advanced(observed.head());
+            pairs.findActor(chain.pair()).filter(pair -> isCurrent));
+    boolean isRoutine = routine.recordAndCheckRoutine(observed.head());
     if (isCurrent && chain.kind() == ChainKind.ALPHA) {
       unreported = isRoutine ? Optional.of(observed) : Optional.empty();
     }
@@ -201,24 +204,24 @@ final class RunningTerm {
   }
 
   /** Returns the actors for an operator's request, which they must judge at the newest height. */
-  TermActors informedActors() {
+  TermActors flushHeadToActors() {
     unreported.ifPresent(actors.changeVoter()::tell);
     unreported = Optional.empty();
     return actors;
   }
 
   /** Repeats an upgrade that a restored database has lost, if the {@link FollowPolicy} says so. */
-  void recallUpgrade() {
+  void repeatLostUpgrade() {
     NodeEnvironment own = term.environment();
     FollowPolicy policy = own.followPolicy(machine.setup().follow(), pairs.current());
     var traces =
         new FollowPolicy.Traces(
             Optional.ofNullable(reached.get(ChainKind.ALPHA)),
             pairs::isRetired,
-            pairs::holds,
+            pairs::contains,
             pair -> own.disk().exists(own.home().genesis(pair)),
             this::hasSignStates);
-    for (UpgradeCertificate upgrade : own.trust().get().line().certificates()) {
+    for (UpgradeCertificate upgrade : own.trust().get().succession().certificates()) {
       FollowPolicy.Recall recall = policy.decideRecall(upgrade, traces);
       if (recall != FollowPolicy.Recall.NONE) {
         GenesisPairId source = UpgradeCertificates.source(upgrade);
@@ -231,30 +234,31 @@ final class RunningTerm {
   }
 
   private void onUpgrade(UpgradeProtocol.Notification notification) {
-    if (deferred.waits(notification, pairs.current().isPresent())) {
-      deferred.keep(notification);
+    if (deferred.mustDefer(notification, pairs.current().isPresent())) {
+      deferred.defer(notification);
       return;
     }
     switch (notification) {
       case UpgradeProtocol.Recovered(Optional<GenesisPairId> current) -> {
-        current.ifPresent(pair -> reach(ChainKind.ALPHA, pair));
-        launcher.upgradeRecovered(current);
+        current.ifPresent(pair -> markReached(ChainKind.ALPHA, pair));
+        launcher.onUpgradeRecovered(current);
       }
       case UpgradeProtocol.RetireSource(GenesisPairId source, long height) -> {
         actors.assembler().tell(new CertificateAssembler.Left(source));
         pairs.retire(source, height);
         // Otherwise nothing signs there, and an engine would get the mark before any height.
         if (attached.containsKey(source)) {
-          deferred.leaves(source);
+          deferred.markLeaving(source);
         }
       }
       case UpgradeProtocol.StartAlpha(GenesisPair pair, var attestation) -> {
-        reach(ChainKind.ALPHA, pair.id());
+        markReached(ChainKind.ALPHA, pair.id());
         launcher.startAlpha(pair, attestation.stream().toList());
-        genesisChanged(); // the validator may now follow to a genesis that the machine already has
+        onGenesisChanged(); // the validator may now follow to a genesis that the machine already
+                            // has
       }
       case UpgradeProtocol.StartDelta(GenesisPairId pair) -> {
-        reach(ChainKind.DELTA, pair);
+        markReached(ChainKind.DELTA, pair);
         pairs.startDelta(pair);
       }
       case UpgradeProtocol.FetchParameters(Cid cid) ->
@@ -267,10 +271,11 @@ final class RunningTerm {
                       machine
                           .node()
                           .messageAdapter(GenesisStore.Stored.class, Node.FromTerm::new)));
-      case UpgradeProtocol.FindClosing find -> launcher.migrators().findClosing(find.target());
-      case UpgradeProtocol.Progress progress -> machine.board().upgrade(progress);
-      case UpgradeProtocol.Foreseen foreseen -> machine.board().foreseen(foreseen);
-      case UpgradeProtocol.NoUpgrade none -> machine.board().noUpgrade();
+      case UpgradeProtocol.FindClosing find ->
+          launcher.migrators().requestClosingProof(find.target());
+      case UpgradeProtocol.Progress progress -> machine.board().onUpgradeProgress(progress);
+      case UpgradeProtocol.Foreseen foreseen -> machine.board().setUpgradeObstacles(foreseen);
+      case UpgradeProtocol.NoUpgrade none -> machine.board().clearUpgrades();
       case UpgradeProtocol.HandOver over ->
           MainnetHandoverExit.schedule(
               machine.node(), machine.setup(), machine.children().peers(), over.proposal());

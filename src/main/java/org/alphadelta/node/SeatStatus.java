@@ -38,7 +38,7 @@ public record SeatStatus(
       "synchronous-failover is true, but the database's synchronous_standby_names is empty, so a failover may lose signatures";
 
   /** Returns this status without this machine as the holder. */
-  public SeatStatus afterLoss() {
+  public SeatStatus withSeatLost() {
     Optional<String> other = holder.filter(name -> !name.equals(machine));
     return new SeatStatus(
         machine,
@@ -55,10 +55,10 @@ public record SeatStatus(
   }
 
   /** On the holder, returns a sentence about the other machines that could not take over. */
-  public Optional<String> unreadyStandbys() {
+  public Optional<String> describeUnreadyStandbys() {
     String all =
         roster.members().stream()
-            .filter(one -> held() && !one.name().equals(machine) && !one.ready())
+            .filter(one -> isHeldHere() && !one.name().equals(machine) && !one.ready())
             .map(
                 one ->
                     "machine "
@@ -111,7 +111,7 @@ public record SeatStatus(
       Optional<Long> missedHeights) {}
 
   /** Returns whether this machine holds the seat (the right to sign) and can sign. */
-  public boolean held() {
+  public boolean isHeldHere() {
     return trouble.isEmpty() && holder.filter(machine::equals).isPresent();
   }
 
@@ -119,7 +119,7 @@ public record SeatStatus(
    * Returns whether any of the validator's machines holds the seat (the right to sign) and can
    * sign.
    */
-  public boolean inOrder() {
+  public boolean hasWorkingHolder() {
     return trouble.isEmpty() && holder.isPresent();
   }
 
@@ -128,7 +128,7 @@ public record SeatStatus(
     PublicText who =
         holder
             .map(PublicText::vouchFor)
-            .map(name -> held() ? PublicText.of("this machine, %s", name) : name)
+            .map(name -> isHeldHere() ? PublicText.of("this machine, %s", name) : name)
             .orElse(PublicText.of("no machine"));
     return trouble.orElse(PublicText.of("held by %s, epoch %s", who, PublicText.number(epoch)));
   }

@@ -23,7 +23,7 @@ final class SourceProgress {
   }
 
   /** Blocks after the split bring the accounts no closer, so they do not count as progress. */
-  void advanced(ChainLedger.View view) {
+  void onChainAdvanced(ChainLedger.View view) {
     ChainLedger.View before = views.put(view.head().kind(), view);
     if (before == null || (before.head().split().isEmpty() && view.height() > before.height())) {
       idleTicks = 0;
@@ -43,7 +43,7 @@ final class SourceProgress {
   }
 
   /** Returns the accounts for a chain of {@code target}, if the node's own stores have them. */
-  Optional<SourceAccounts> accounts(
+  Optional<SourceAccounts> findAccounts(
       GenesisPair target, ChainKind kind, SignatureVerifier verifier) {
     return view(ChainKind.ALPHA)
         .map(

@@ -66,11 +66,11 @@ record StartGate(
     return new StartGate(false, false, !withUpgrade, Optional.empty(), verified);
   }
 
-  StartGate governorRecovered() {
+  StartGate withGovernorRecovered() {
     return new StartGate(true, ratifier, upgrade, upgraded, verified);
   }
 
-  StartGate ratifierRecovered() {
+  StartGate withRatifierRecovered() {
     return new StartGate(governor, true, upgrade, upgraded, verified);
   }
 
@@ -78,11 +78,11 @@ record StartGate(
    * Records that the upgrade actor has replayed its journal. {@code current} is the chain pair that
    * an upgrade has started, if any.
    */
-  StartGate upgradeRecovered(Optional<GenesisPairId> current) {
+  StartGate withUpgradeRecovered(Optional<GenesisPairId> current) {
     return new StartGate(governor, ratifier, true, current, verified);
   }
 
-  StartGate genesisVerified(GenesisFetcher.Verified now) {
+  StartGate withVerifiedGenesis(GenesisFetcher.Verified now) {
     return new StartGate(governor, ratifier, upgrade, upgraded, Optional.of(now));
   }
 
@@ -97,7 +97,7 @@ record StartGate(
    * @param home the genesis pairs in the node's home directory
    * @throws UnsafeState if the genesis of the chosen pair is missing
    */
-  Start start(List<GenesisPair> home) {
+  Start chooseStart(List<GenesisPair> home) {
     Optional<GenesisPair> first = verified.map(GenesisFetcher.Verified::pair);
     GenesisPairId now = upgraded.or(() -> first.map(GenesisPair::id)).orElseThrow();
     GenesisPair pair =

@@ -114,23 +114,23 @@ final class StateMigrator extends AbstractOnMessageBehavior<StateMigrator.Comman
     switch (command) {
       case SourceAdvanced(ChainLedger.View view) -> {
         if (trustsSource()) {
-          source.advanced(view);
+          source.onChainAdvanced(view);
         }
       }
       case Searched searched -> search = search == Search.RUNNING ? Search.ENDED : search;
       case Found(GenesisFetcher.InheritanceFound found) ->
           fetched.put(found.proof().kind(), found.proof());
-      case Tick tick -> tick();
+      case Tick tick -> onTick();
     }
-    try (Underway migrating = Underway.longWork("the migration of accounts")) {
+    try (Underway migrating = Underway.beginLongWork("the migration of accounts")) {
       for (ChainKind kind : ChainKind.values()) {
-        if (!stores.canOpen(pair.id(), kind) && !obtain(kind, command instanceof Tick)) {
+        if (!stores.canOpen(pair.id(), kind) && !tryObtainAccounts(kind, command instanceof Tick)) {
           return this;
         }
       }
     }
     timers.cancelAll();
-    report(Optional.empty());
+    reportIfChanged(Optional.empty());
     return this;
   }
 
@@ -140,12 +140,12 @@ final class StateMigrator extends AbstractOnMessageBehavior<StateMigrator.Comman
    */
   private boolean trustsSource() {
     Pins pins = node.pins();
-    boolean isRetired = pins.areOf(pair.id()) || pins.retires(pair.id());
+    boolean isRetired = pins.matchesGeneration(pair.id()) || pins.retires(pair.id());
     return !isRetired
         || (pins.blocks().isEmpty() && node.validatorIn(pair.committee()).isPresent());
   }
 
-  private void tick() {
+  private void onTick() {
     source.tick();
     pausedTicks = Math.max(0, pausedTicks - 1);
     if (activationHeight.isEmpty() && reported.isPresent()) {
@@ -158,31 +158,31 @@ final class StateMigrator extends AbstractOnMessageBehavior<StateMigrator.Comman
   }
 
   /** Takes the next step for a chain, and returns whether its store now exists. */
-  private boolean obtain(ChainKind kind, boolean resend) {
-    Optional<SourceAccounts> own = source.accounts(pair, kind, node.verifier());
+  private boolean tryObtainAccounts(ChainKind kind, boolean resend) {
+    Optional<SourceAccounts> own = source.findAccounts(pair, kind, node.verifier());
     if (search == Search.NOT_BEGUN && kind == ChainKind.ALPHA && needsSnapshot(own.isPresent())) {
       search = Search.RUNNING;
     }
     if (search == Search.RUNNING) {
       // No store may be built meanwhile, because both chains must begin from the same snapshot.
-      ask(kind, AwaitedAccounts.Stage.SNAPSHOT, new GenesisFetcher.FindState(pair), resend);
+      askFetcher(kind, AwaitedAccounts.Stage.SNAPSHOT, new GenesisFetcher.FindState(pair), resend);
       return false;
     }
     if (own.isPresent()) {
-      return copy(kind, () -> stores.fromSource(pair, own.get()));
+      return tryCopyAccounts(kind, () -> stores.createFromSource(pair, own.get()));
     }
     Inheritance proof = fetched.get(kind);
     if (proof != null) {
-      return copy(kind, () -> fromChunks(proof));
+      return tryCopyAccounts(kind, () -> buildStoreFromChunks(proof));
     }
     if (source.isStuck()) {
-      ask(
+      askFetcher(
           kind,
           AwaitedAccounts.Stage.PEERS,
           new GenesisFetcher.FindInheritance(pair, kind, replies),
           resend);
     } else {
-      report(kind, AwaitedAccounts.Stage.SOURCE);
+      reportIfChanged(kind, AwaitedAccounts.Stage.SOURCE);
     }
     return false;
   }
@@ -191,59 +191,59 @@ final class StateMigrator extends AbstractOnMessageBehavior<StateMigrator.Comman
 
     long ageMillis = source.activatedMillis().map(at -> settings.clock().millis() - at).orElse(0L);
     return hasOwn
-        ? settings.retention().isLate(ageMillis, pair.alpha())
+        ? settings.retention().mayPeersHavePruned(ageMillis, pair.alpha())
         : settings.retention().blocks() > 0 && source.isStuck();
   }
 
-  private void ask(
+  private void askFetcher(
       ChainKind kind, AwaitedAccounts.Stage stage, GenesisFetcher.Command request, boolean resend) {
-    if (report(kind, stage) || resend) {
+    if (reportIfChanged(kind, stage) || resend) {
       links.fetcher().tell(request);
     }
   }
 
   /** Chunks that have been lost since their download are asked for again. */
-  private void fromChunks(Inheritance proof) {
+  private void buildStoreFromChunks(Inheritance proof) {
     try {
-      stores.fromChunks(pair, proof);
+      stores.createFromChunks(pair, proof);
     } catch (StoreDamage lost) {
       fetched.remove(proof.kind());
-      failed(lost);
+      pauseAfterFailure(lost);
     }
   }
 
   /** A full disk must not stop the node, whose vote the source Delta may still need. */
-  private boolean copy(ChainKind kind, Runnable writing) {
-    report(kind, AwaitedAccounts.Stage.COPY);
+  private boolean tryCopyAccounts(ChainKind kind, Runnable writing) {
+    reportIfChanged(kind, AwaitedAccounts.Stage.COPY);
     try {
       if (pausedTicks == 0) {
         writing.run();
       }
     } catch (DiskFailure failure) {
-      if (failure.isOfSync()) {
+      if (failure.isSyncFailure()) {
         throw failure;
       }
-      failed(failure);
+      pauseAfterFailure(failure);
     }
     return stores.canOpen(pair.id(), kind);
   }
 
-  private void failed(RuntimeException failure) {
+  private void pauseAfterFailure(RuntimeException failure) {
     pausedTicks = RETRY_TICKS;
     LogCode.STORAGE_WRITE_FAILED.log(
         "the inherited accounts cannot be copied: {}; the copy will be retried",
         failure.getMessage());
   }
 
-  private boolean report(ChainKind kind, AwaitedAccounts.Stage stage) {
-    return report(
+  private boolean reportIfChanged(ChainKind kind, AwaitedAccounts.Stage stage) {
+    return reportIfChanged(
         Optional.of(
             new AwaitedAccounts(
                 pair.id().chain(kind), stage, activationHeight, source.height(kind))));
   }
 
   /** Returns whether this is news. */
-  private boolean report(Optional<AwaitedAccounts> awaited) {
+  private boolean reportIfChanged(Optional<AwaitedAccounts> awaited) {
     boolean news = reported.filter(last -> last.awaited().equals(awaited)).isEmpty();
     if (news) {
       reported = Optional.of(new Progress(pair, awaited));

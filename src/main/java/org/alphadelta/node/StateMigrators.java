@@ -44,15 +44,16 @@ final class StateMigrators {
   }
 
   /** Call this once for each pair that the node opens, after its predecessor. */
-  void opened(GenesisPair pair) {
+  void onPairOpened(GenesisPair pair) {
     if (!pair.alpha().header().inherits()) {
       return;
     }
-    Hash source = source(pair);
+    Hash source = sourceGenesisHash(pair);
     ActorRef<StateMigrator.Command> migrator =
         node.spawn(
             StateMigrator.create(
-                new StateMigrator.Task(pair, pairs.ofAlpha(source).isPresent(), environment),
+                new StateMigrator.Task(
+                    pair, pairs.findByAlphaGenesis(source).isPresent(), environment),
                 new StateMigrator.Links(
                     node.messageAdapter(StateMigrator.Progress.class, Node.FromStateMigrator::new),
                     fetcher)),
@@ -66,7 +67,7 @@ final class StateMigrators {
         .forEach(view -> migrator.tell(new StateMigrator.SourceAdvanced(view)));
   }
 
-  void advanced(ChainPair.Advanced chain) {
+  void onChainAdvanced(ChainPair.Advanced chain) {
     views.put(chain.pair().alpha(), chain.kind(), chain.view());
     Optional.ofNullable(waiting.get(chain.pair().alpha()))
         .ifPresent(to -> to.tell(new StateMigrator.SourceAdvanced(chain.view())));
@@ -79,39 +80,41 @@ final class StateMigrators {
         .header()
         .predecessor()
         .flatMap(source -> Optional.ofNullable(views.get(source, ChainKind.ALPHA)))
-        .flatMap(ChainLedger.View::split)
+        .flatMap(ChainLedger.View::splitProof)
         .map(split -> split.header().timeMillis());
   }
 
-  void snapshotSearched() {
+  void onSnapshotSearchEnded() {
     waiting.values().forEach(to -> to.tell(new StateMigrator.Searched()));
   }
 
   /** Delta's accounts prove that the source Delta has closed, even if this node has missed that. */
-  void progressed(StateMigrator.Progress progress) {
-    pairs.of(progress.pair().id()).ifPresent(to -> to.tell(new ChainPair.AccountsReady()));
+  void onProgress(StateMigrator.Progress progress) {
+    pairs.findActor(progress.pair().id()).ifPresent(to -> to.tell(new ChainPair.AccountsReady()));
     progress
         .awaited()
-        .ifPresent(awaited -> environment.settings().heights().awaits(awaited.chain()));
+        .ifPresent(
+            awaited -> environment.settings().heights().markWaitingForAccounts(awaited.chain()));
     if (progress.awaited().isEmpty()) {
-      waiting.remove(source(progress.pair()));
-      closed(source(progress.pair()));
+      waiting.remove(sourceGenesisHash(progress.pair()));
+      notifySourceClosed(sourceGenesisHash(progress.pair()));
     }
   }
 
   /** Looks for that proof for a pair that another build will run. There is only one such pair. */
-  void findClosing(GenesisPair target) {
+  void requestClosingProof(GenesisPair target) {
     ActorRef<GenesisFetcher.InheritanceFound> replyTo =
         node.messageAdapter(
-            GenesisFetcher.InheritanceFound.class, found -> new Node.ClosingFound(source(target)));
+            GenesisFetcher.InheritanceFound.class,
+            found -> new Node.ClosingFound(sourceGenesisHash(target)));
     fetcher.tell(new GenesisFetcher.FindInheritance(target, ChainKind.DELTA, replyTo));
   }
 
-  void closed(Hash source) {
-    pairs.ofAlpha(source).ifPresent(to -> to.tell(new ChainPair.ClosedElsewhere()));
+  void notifySourceClosed(Hash source) {
+    pairs.findByAlphaGenesis(source).ifPresent(to -> to.tell(new ChainPair.ClosedElsewhere()));
   }
 
-  private static Hash source(GenesisPair pair) {
+  private static Hash sourceGenesisHash(GenesisPair pair) {
     return pair.alpha().header().predecessor().orElseThrow();
   }
 }

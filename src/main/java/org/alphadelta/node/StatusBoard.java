@@ -85,7 +85,7 @@ final class StatusBoard {
 
     this.facts = new NodeFacts(setup);
     this.offenders = new RecentOffenders(setup.peers().ticks());
-    long needed = setup.environment().pins().needed();
+    long needed = setup.environment().pins().attestationsNeeded();
     this.genesis =
         new GenesisProgress(
             0,
@@ -95,11 +95,11 @@ final class StatusBoard {
             Optional.empty());
   }
 
-  void seeks(Pins generation) {
+  void setSoughtPins(Pins generation) {
     sought = generation;
   }
 
-  void genesis(GenesisFetcher.Progress progress) {
+  void onGenesisProgress(GenesisFetcher.Progress progress) {
     genesis =
         new GenesisProgress(
             progress.have(),
@@ -113,17 +113,19 @@ final class StatusBoard {
     phase = progress.agreed() ? NodePhase.FETCHING : NodePhase.UNKNOWN;
   }
 
-  void verified(GenesisFetcher.Verified verified) {
+  void onGenesisVerified(GenesisFetcher.Verified verified) {
     genesis =
         new GenesisProgress(
             verified.attestations().size(),
-            setup.environment().pins().needed(),
+            setup.environment().pins().attestationsNeeded(),
             setup.environment().pins().governors().size(),
             "verified (" + verified.source() + ")",
             Optional.of(verified.source()));
     if (chains.isEmpty()) {
       network = verified.pair().id().network();
-      setup.names().updateAndGet(names -> names.following(List.of(verified.pair().committee())));
+      setup
+          .names()
+          .updateAndGet(names -> names.withCommittees(List.of(verified.pair().committee())));
     }
     accepted = Optional.of(verified);
     searching = false;
@@ -131,15 +133,15 @@ final class StatusBoard {
   }
 
   /** A search for a snapshot has ended. The genesis that was verified before it is still valid. */
-  void searched() {
-    accepted.ifPresent(this::verified);
+  void onSnapshotSearchEnded() {
+    accepted.ifPresent(this::onGenesisVerified);
   }
 
-  void advanced(ChainPair.Advanced advanced) {
+  void onChainAdvanced(ChainPair.Advanced advanced) {
     ChainPair.Advanced before = chains.put(advanced.pair().chain(advanced.kind()), advanced);
     ChainHead head = advanced.view().head();
     if (advanced.kind() == ChainKind.ALPHA) {
-      facts.follow(head);
+      facts.recordKeyReplacement(head);
     }
     if (advanced.kind() == ChainKind.ALPHA
         && (before == null || !before.view().head().committee().equals(head.committee()))) {
@@ -151,8 +153,8 @@ final class StatusBoard {
           .updateAndGet(
               names ->
                   names
-                      .following(head.committees().from(known))
-                      .following(List.of(newest.committee())));
+                      .withCommittees(head.committees().committeesFrom(known))
+                      .withCommittees(List.of(newest.committee())));
     }
   }
 
@@ -177,7 +179,7 @@ final class StatusBoard {
     return setup.currentNames();
   }
 
-  void upgrade(UpgradeProtocol.Progress progress) {
+  void onUpgradeProgress(UpgradeProtocol.Progress progress) {
     upgrades =
         Stream.concat(Stream.of(progress), progress.others().stream())
             .map(
@@ -188,49 +190,49 @@ final class StatusBoard {
   }
 
   /** Forgets the reports of the last term's actors. Their successors report only changes. */
-  void newTerm(Optional<ValidatorKeys> keys) {
-    facts.signWith(keys);
+  void resetForNewTerm(Optional<ValidatorKeys> keys) {
+    facts.setKeys(keys);
     aboutProposals = List.of();
     foreseen.clear();
     evidence.keySet().forEach(kind -> offenders.expectReplay(Streams.evidence(kind)));
   }
 
-  void foreseen(UpgradeProtocol.Foreseen now) {
+  void setUpgradeObstacles(UpgradeProtocol.Foreseen now) {
     foreseen.put(now.source(), now.obstacles());
   }
 
-  void awaited(GenesisPairId pair, Optional<AwaitedAccounts> chain) {
+  void setAwaitedAccounts(GenesisPairId pair, Optional<AwaitedAccounts> chain) {
     chain.ifPresentOrElse(one -> awaited.put(pair, one), () -> awaited.remove(pair));
   }
 
-  void proposals(List<String> warnings) {
+  void setProposalWarnings(List<String> warnings) {
     aboutProposals = warnings;
   }
 
-  void serving(GenesisStore.Serving now) {
+  void setServedGenesis(GenesisStore.Serving now) {
     served = now.pairs();
   }
 
-  Map<GenesisPairId, ServedGenesis> served() {
+  Map<GenesisPairId, ServedGenesis> servedGenesis() {
     return served;
   }
 
-  void noUpgrade() {
+  void clearUpgrades() {
     upgrades = List.of();
   }
 
-  private Optional<UpgradeProgress> shown() {
+  private Optional<UpgradeProgress> shownUpgrade() {
     return upgrades.stream().findFirst();
   }
 
   /** Returns the proposal id of the upgrade that the status shows first. */
-  Optional<Hash> upgrade() {
-    return shown().map(UpgradeProgress::proposal);
+  Optional<Hash> shownUpgradeId() {
+    return shownUpgrade().map(UpgradeProgress::proposal);
   }
 
-  void kept(EvidenceKeeper.Notification notification) {
+  void onEvidence(EvidenceKeeper.Notification notification) {
     // The next term's journal may lack the evidence for an alarm that this machine still raises.
-    List<PublicKey> alarming = new ArrayList<>(offenders.now());
+    List<PublicKey> alarming = new ArrayList<>(offenders.expireAndList());
     notification.evidence().forEach(one -> alarming.remove(one.offender()));
     evidence.merge(
         notification.kind(),
@@ -239,16 +241,17 @@ final class StatusBoard {
             Stream.concat(
                     before.stream().filter(one -> alarming.contains(one.offender())), now.stream())
                 .toList());
-    offenders.kept(
+    offenders.recordOffences(
         Streams.evidence(notification.kind()),
         notification.evidence().stream()
             .map(one -> new Offence.OnChain(notification.kind(), one))
             .toList());
   }
 
-  void contradicted(DoubleAttestations found) {
+  void onDoubleAttestations(DoubleAttestations found) {
     contradictions = found;
-    offenders.kept(Streams.GENESIS, found.all().stream().map(Offence.OnGenesis::new).toList());
+    offenders.recordOffences(
+        Streams.GENESIS, found.all().stream().map(Offence.OnGenesis::new).toList());
   }
 
   List<Offence> offences() {
@@ -259,47 +262,47 @@ final class StatusBoard {
     return offences;
   }
 
-  void connected(Peers.Connections now) {
+  void setConnections(Peers.Connections now) {
     connections = now;
   }
 
-  void measure() {
-    facts.measure();
+  void measureResourceUsage() {
+    facts.measureResourceUsage();
   }
 
-  HealthSnapshot facts(Optional<GenesisPairId> current) {
+  HealthSnapshot buildHealthSnapshot(Optional<GenesisPairId> current) {
     Pins pins = setup.environment().pins();
     return new HealthSnapshot(
         facts.nowMillis(),
         current.map(GenesisPairId::network).orElse(pins.network()),
-        facts.self(alpha(current)),
+        facts.currentValidatorKey(alphaHead(current)),
         current.isEmpty() && searching
             ? Optional.of(
                 new HealthSnapshot.Search(sought, genesis.have(), genesis.sentence(), unpinned))
             : Optional.empty(),
-        joining(current),
+        joiningHealth(current),
         chains.values().stream()
             .filter(chain -> PairStatus.of(chain.pair(), current) == PairStatus.CURRENT)
-            .map(facts::chain)
+            .map(facts::chainHealth)
             .toList(),
-        facts.peers(connections, current),
-        upgrades(connections.upgrade(), current),
-        current.map(pair -> chains.get(pair.chain(ChainKind.ALPHA))).map(facts::changes),
+        facts.peerHealth(connections, current),
+        upgradeHealth(connections.upgrade(), current),
+        current.map(pair -> chains.get(pair.chain(ChainKind.ALPHA))).map(facts::validatorChanges),
         current.map(awaited::get),
-        offenders.now(),
-        facts.machine(),
-        facts.seat());
+        offenders.expireAndList(),
+        facts.machineHealth(),
+        facts.seatHealth());
   }
 
-  void awaiting(Optional<String> what) {
+  void setJoinObstacle(Optional<String> what) {
     missing = what;
   }
 
-  void contested(Rejection difference) {
+  void onGenesisContested(Rejection difference) {
     contested = Optional.of(difference);
   }
 
-  private HealthSnapshot.Joining joining(Optional<GenesisPairId> current) {
+  private HealthSnapshot.Joining joiningHealth(Optional<GenesisPairId> current) {
     Optional<String> ofGenesis =
         phase == NodePhase.FETCHING
             ? Optional.of("a peer that serves the attested genesis")
@@ -307,60 +310,62 @@ final class StatusBoard {
                 pair -> "attestations of the genesis after the upgrade: " + genesis.sentence());
     return new HealthSnapshot.Joining(
         missing.or(() -> searching ? ofGenesis : Optional.empty()),
-        setup.environment().trust().get().dispute(),
+        setup.environment().trust().get().findDispute(),
         contested,
         searching && missing.isEmpty() ? unattested : List.of());
   }
 
-  private HealthSnapshot.Upgrades upgrades(
+  private HealthSnapshot.Upgrades upgradeHealth(
       Optional<UpgradeAnnouncements> announced, Optional<GenesisPairId> current) {
     List<String> obstacles = new ArrayList<>(aboutProposals);
     current.map(foreseen::get).ifPresent(obstacles::addAll);
     return new HealthSnapshot.Upgrades(
-        alpha(current).map(ChainHead::height).orElse(0L),
-        alpha(current).map(facts::open).orElse(List.of()),
-        announced.flatMap(UpgradeAnnouncements::activation),
-        announced.filter(UpgradeAnnouncements::isStale).isPresent(),
+        alphaHead(current).map(ChainHead::height).orElse(0L),
+        alphaHead(current).map(facts::openProposals).orElse(List.of()),
+        announced.flatMap(UpgradeAnnouncements::activationHeight),
+        announced.filter(UpgradeAnnouncements::isThisNodeStale).isPresent(),
         obstacles,
-        shown().flatMap(UpgradeProgress::blocked),
-        current.map(served::get).flatMap(UpgradeFacts::unattested),
-        shown().flatMap(UpgradeFacts::begun).or(() -> approved(current)),
-        missed(current));
+        shownUpgrade().flatMap(UpgradeProgress::blocked),
+        current.map(served::get).flatMap(UpgradeFacts::findMissingAttestations),
+        shownUpgrade()
+            .flatMap(UpgradeFacts::pendingStepOfBegun)
+            .or(() -> pendingStepOfApproved(current)),
+        findMissedUpgrade(current));
   }
 
   /** An operator who follows no upgrade has chosen to stay. */
-  private Optional<ProposalTerms> missed(Optional<GenesisPairId> current) {
-    Optional<ChainHead> alpha = alpha(current);
+  private Optional<ProposalTerms> findMissedUpgrade(Optional<GenesisPairId> current) {
+    Optional<ChainHead> alpha = alphaHead(current);
     List<UpgradeCertificate> proven =
         current.map(served::get).map(ServedGenesis::certificates).orElse(List.of());
     boolean hasBegun =
-        shown()
+        shownUpgrade()
             .filter(one -> one.step().isActivated())
             .flatMap(UpgradeProgress::target)
             .filter(target -> current.filter(target::isLaterThan).isPresent())
             .isPresent();
     return facts
-        .self(alpha)
+        .currentValidatorKey(alpha)
         .filter(self -> setup.follow().follows() && !hasBegun)
-        .flatMap(self -> alpha.flatMap(head -> UpgradeFacts.missed(head, proven, self)));
+        .flatMap(self -> alpha.flatMap(head -> UpgradeFacts.findMissedUpgrade(head, proven, self)));
   }
 
-  private Optional<HealthSnapshot.Pending> approved(Optional<GenesisPairId> current) {
-    return alpha(current)
+  private Optional<HealthSnapshot.Pending> pendingStepOfApproved(Optional<GenesisPairId> current) {
+    return alphaHead(current)
         .filter(head -> head.split().isPresent())
         .flatMap(head -> current.map(served::get))
-        .flatMap(source -> UpgradeFacts.approved(source, searching));
+        .flatMap(source -> UpgradeFacts.pendingStepOfApproved(source, searching));
   }
 
-  private Optional<ChainHead> alpha(Optional<GenesisPairId> current) {
+  private Optional<ChainHead> alphaHead(Optional<GenesisPairId> current) {
     return current
         .map(pair -> chains.get(pair.chain(ChainKind.ALPHA)))
         .map(chain -> chain.view().head());
   }
 
-  NodeStatus status(Optional<GenesisPairId> current, List<Condition> conditions) {
+  NodeStatus buildStatus(Optional<GenesisPairId> current, List<Condition> conditions) {
     Optional<PublicKey> self = facts.signer().map(Signer::publicKey);
-    boolean hasSplit = alpha(current).filter(head -> head.split().isPresent()).isPresent();
+    boolean hasSplit = alphaHead(current).filter(head -> head.split().isPresent()).isPresent();
     return new NodeStatus(
         current.map(GenesisPairId::network).orElse(setup.environment().pins().network()),
         current.map(GenesisPairId::generation).orElse(setup.environment().pins().generation()),
@@ -368,7 +373,7 @@ final class StatusBoard {
         setup.version(),
         setup.peers().nodeKey(),
         self,
-        facts.self(alpha(current)).map(key -> identity(key, current)),
+        facts.currentValidatorKey(alphaHead(current)).map(key -> identity(key, current)),
         phase(current),
         current,
         genesis,
@@ -378,13 +383,14 @@ final class StatusBoard {
             .upgrade()
             .flatMap(
                 u ->
-                    u.activation()
-                        .map(height -> new ScheduledUpgrade(height, u.isStale(), hasSplit))),
+                    u.activationHeight()
+                        .map(
+                            height -> new ScheduledUpgrade(height, u.isThisNodeStale(), hasSplit))),
         upgrades,
-        alpha(current).map(NodeStatus.ChangeCounts::of).orElse(NodeStatus.ChangeCounts.NONE),
+        alphaHead(current).map(NodeStatus.ChangeCounts::of).orElse(NodeStatus.ChangeCounts.NONE),
         offences().size(),
         offences().stream().map(Offence::offender).distinct().sorted().toList(),
-        divergent(current),
+        divergentVoters(current),
         setup.volumes().get().stream().mapToLong(HealthSnapshot.Volume::freeMib).min().orElse(0)
             << 20,
         conditions,
@@ -392,7 +398,7 @@ final class StatusBoard {
   }
 
   private ValidatorId identity(PublicKey key, Optional<GenesisPairId> current) {
-    return alpha(current)
+    return alphaHead(current)
         .flatMap(head -> head.committee().member(key))
         .map(Member::id)
         .orElseGet(() -> names().id(key));
@@ -402,7 +408,7 @@ final class StatusBoard {
     if (current.isEmpty()) {
       return phase;
     }
-    return shown()
+    return shownUpgrade()
         .filter(u -> u.step().isActivated() && u.step() != UpgradeStep.COMPLETED)
         .map(u -> u.blocked().isPresent() ? NodePhase.BLOCKED : NodePhase.SWITCHING)
         .orElse(NodePhase.RUNNING);
@@ -420,27 +426,29 @@ final class StatusBoard {
         chain.view().headHash(),
         chain.view().head().chain().genesis(),
         facts
-            .keyIn(next)
-            .or(() -> facts.seat().flatMap(standby -> facts.ownKey(next)))
+            .signingKeyIn(next)
+            .or(() -> facts.seatHealth().flatMap(standby -> facts.ownKey(next)))
             .flatMap(next::role),
-        activity.given(
+        activity.adjustForProgress(
             chain.liveness().stalled(), chain.freshness().isBehind(chain.clockAheadMillis())),
         chain.bar(),
         chain.round(),
         chain.view().signedHeight(),
         next.size(),
-        next.tolerates(),
+        next.toleratedFaults(),
         next.governorBound(),
-        chain.view().head().concluded(),
+        chain.view().head().hasEnded(),
         chain.liveness(),
         facts.freshness(chain));
   }
 
   /** Returns the Yes voters that computed other genesis hashes than an open proposal expects. */
-  private List<ValidatorId> divergent(Optional<GenesisPairId> current) {
-    return alpha(current).map(head -> head.state().governance()).stream()
+  private List<ValidatorId> divergentVoters(Optional<GenesisPairId> current) {
+    return alphaHead(current).map(head -> head.state().governance()).stream()
         .flatMap(
-            state -> state.open().stream().flatMap(one -> Approval.divergent(one, state).stream()))
+            state ->
+                state.openProposals().stream()
+                    .flatMap(one -> Approval.divergentVoters(one, state).stream()))
         .map(key -> identity(key, current))
         .distinct()
         .toList();

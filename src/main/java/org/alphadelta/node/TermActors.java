@@ -1,6 +1,6 @@
 package org.alphadelta.node;
 
-import static org.alphadelta.node.NodeChildren.onDisk;
+import static org.alphadelta.node.NodeChildren.spawnOnDiskDispatcher;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
@@ -55,48 +55,57 @@ record TermActors(
         term.tenure()
             .map(
                 held ->
-                    onDisk(
+                    spawnOnDiskDispatcher(
                         node,
                         HolderGenesis.create(
-                            term, setup.follow(), listener(node, HolderGenesis.Accepted.class)),
+                            term,
+                            setup.follow(),
+                            notificationAdapter(node, HolderGenesis.Accepted.class)),
                         "holder-genesis"));
     Optional<ActorRef<UpgradeProtocol.Command>> upgrade =
         term.upgrades()
-            .behavior(listener(node, UpgradeProtocol.Notification.class), environment)
-            .map(behavior -> onDisk(node, behavior, "succession"));
+            .behavior(notificationAdapter(node, UpgradeProtocol.Notification.class), environment)
+            .map(behavior -> spawnOnDiskDispatcher(node, behavior, "succession"));
     ActorRef<CertificateAssembler.Command> assembler =
         node.spawn(
             CertificateAssembler.create(store, upgrade, term.keys()), "certificate-assembler");
     node.watch(assembler);
     var links =
         new Governor.Links(
-            listener(node, Governor.Notification.class),
+            notificationAdapter(node, Governor.Notification.class),
             store,
             upgrade,
             setup.environment().keys());
     return new TermActors(
-        onDisk(node, Governor.create(environment, term.journaling(), links), "governor"),
-        onDisk(
+        spawnOnDiskDispatcher(
+            node, Governor.create(environment, term.journaling(), links), "governor"),
+        spawnOnDiskDispatcher(
             node,
             Ratifier.create(
-                listener(node, Ratifier.Notification.class), term.journaling(), assembler),
+                notificationAdapter(node, Ratifier.Notification.class),
+                term.journaling(),
+                assembler),
             "ratifier"),
-        onDisk(node, ChangeVoter.create(environment, term.journaling()), "change-voter"),
+        spawnOnDiskDispatcher(
+            node, ChangeVoter.create(environment, term.journaling()), "change-voter"),
         assembler,
         upgrade,
-        Maps.toMap(List.of(ChainKind.values()), kind -> keeper(node, term, kind)),
+        Maps.toMap(List.of(ChainKind.values()), kind -> spawnEvidenceKeeper(node, term, kind)),
         genesis,
-        term.tenure().map(held -> onDisk(node, NodeJournal.create(setup, term), "holder-journal")),
+        term.tenure()
+            .map(
+                held ->
+                    spawnOnDiskDispatcher(node, NodeJournal.create(setup, term), "holder-journal")),
         term.tenure().map(held -> NodeChildren.spawnAudit(node, term, "holder-audit")));
   }
 
-  private static ActorRef<EvidenceKeeper.Command> keeper(
+  private static ActorRef<EvidenceKeeper.Command> spawnEvidenceKeeper(
       ActorContext<Node.Command> node, Term term, ChainKind kind) {
     ActorRef<EvidenceKeeper.Command> keeper =
         node.spawn(
             EvidenceKeeper.create(
                 kind,
-                listener(node, EvidenceKeeper.Notification.class),
+                notificationAdapter(node, EvidenceKeeper.Notification.class),
                 term.environment().verifier(),
                 term.journaling()),
             "evidence-" + kind.label());
@@ -104,7 +113,7 @@ record TermActors(
     return keeper;
   }
 
-  private static <T extends LocalMessage> ActorRef<T> listener(
+  private static <T extends LocalMessage> ActorRef<T> notificationAdapter(
       ActorContext<Node.Command> node, Class<T> type) {
     return node.messageAdapter(type, Node.FromTerm::new);
   }

@@ -46,19 +46,21 @@ final class TermSwitch {
     this.conditions = conditions;
   }
 
-  Optional<RunningTerm> running() {
+  Optional<RunningTerm> runningTerm() {
     return running;
   }
 
   void begin(Term term) {
-    checkState(isBetween(), "the last term has not ended");
+    checkState(isBetweenTerms(), "the last term has not ended");
     machine.children().peers().tell(new Peers.SignFor(Optional.of(term)));
-    machine.board().newTerm(term.keys());
+    machine.board().resetForNewTerm(term.keys());
     RunningTerm next = new RunningTerm(machine, term);
     running = Optional.of(next);
     actors.addAll(next.actors().all());
-    conditions.shareWith(next.actors().journal());
-    conditions.duties().begin(term, next.actors().journal().orElse(machine.children().journal()));
+    conditions.setValidatorJournal(next.actors().journal());
+    conditions
+        .duties()
+        .beginTerm(term, next.actors().journal().orElse(machine.children().journal()));
   }
 
   void end(Node.EndTerm end) {
@@ -66,17 +68,17 @@ final class TermSwitch {
     isFenced = end.isFenced();
     running.ifPresent(last -> stop(last, end));
     running = Optional.empty();
-    answer();
+    finishEndingIfDone();
   }
 
   private void stop(RunningTerm last, Node.EndTerm end) {
 
-    machine.board().newTerm(Optional.empty());
-    conditions.shareWith(Optional.empty());
-    conditions.duties().end(end.isFenced());
+    machine.board().resetForNewTerm(Optional.empty());
+    conditions.setValidatorJournal(Optional.empty());
+    conditions.duties().endTerm(end.isFenced());
     ActorRef<Done> detached =
         machine.node().messageAdapter(Done.class, done -> new Node.Detached());
-    for (ActorRef<ChainPair.Command> pair : machine.pairs().all()) {
+    for (ActorRef<ChainPair.Command> pair : machine.pairs().actors()) {
       if (!failed.contains(pair)) {
         pair.tell(new ChainPair.Detach(detached));
         attachedPairs++;
@@ -107,35 +109,35 @@ final class TermSwitch {
         .forEach(machine.node()::stop);
   }
 
-  void detached() {
+  void onPairDetached() {
     attachedPairs--;
-    answer();
+    finishEndingIfDone();
   }
 
   /** Notes the end of an actor. Returns false if that must stop the node. */
-  boolean stopped(ActorRef<?> actor, Stop why) {
+  boolean tryHandleActorStop(ActorRef<?> actor, Stop why) {
     if (!actors.remove(actor)) {
       failed.add(actor);
       return false;
     }
-    answer();
+    finishEndingIfDone();
     Optional<Term> held = running.map(RunningTerm::term).filter(term -> term.tenure().isPresent());
     held.ifPresent(term -> term.failed().accept(why));
     return running.isEmpty() || held.isPresent();
   }
 
-  private boolean isBetween() {
+  private boolean isBetweenTerms() {
     return running.isEmpty() && actors.isEmpty() && attachedPairs == 0;
   }
 
-  private void answer() {
+  private void finishEndingIfDone() {
     // After a planned move, the goodbye waits until the seat is gone. Sentries cannot wait, because
     // they route by the key.
     boolean isPrivate = machine.setup().peers().sentries().isPrivate();
     if (running.isEmpty() && (isFenced || (isPrivate && attachedPairs == 0))) {
       machine.children().peers().tell(new Peers.SignFor(Optional.empty()));
     }
-    if (isBetween()) {
+    if (isBetweenTerms()) {
       waiting.forEach(Runnable::run);
       waiting.clear();
     }

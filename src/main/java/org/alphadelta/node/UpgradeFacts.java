@@ -15,10 +15,10 @@ import org.alphadelta.ledger.ChainHead;
 final class UpgradeFacts {
   private UpgradeFacts() {}
 
-  static Optional<HealthSnapshot.Unattested> unattested(ServedGenesis source) {
-    long needed = source.attestationsNeeded();
+  static Optional<HealthSnapshot.Unattested> findMissingAttestations(ServedGenesis source) {
+    long needed = source.countMissingAttestations();
     return needed > 0
-        ? Optional.of(new HealthSnapshot.Unattested(needed, source.unattested()))
+        ? Optional.of(new HealthSnapshot.Unattested(needed, source.governorsWithoutAttestation()))
         : Optional.empty();
   }
 
@@ -28,7 +28,8 @@ final class UpgradeFacts {
    *
    * @param moves whether this node searches for the target genesis
    */
-  static Optional<HealthSnapshot.Pending> approved(ServedGenesis source, boolean moves) {
+  static Optional<HealthSnapshot.Pending> pendingStepOfApproved(
+      ServedGenesis source, boolean moves) {
     if (source.certificates().stream()
         .noneMatch(one -> one.source().equals(source.pair().alpha().header()))) {
       return Optional.of(HealthSnapshot.Pending.CERTIFICATE);
@@ -37,7 +38,7 @@ final class UpgradeFacts {
   }
 
   /** Returns what an upgrade waits for that this validator is carrying out. */
-  static Optional<HealthSnapshot.Pending> begun(NodeStatus.UpgradeProgress upgrade) {
+  static Optional<HealthSnapshot.Pending> pendingStepOfBegun(NodeStatus.UpgradeProgress upgrade) {
     boolean handover =
         upgrade.target().filter(pair -> Progression.isFinal(pair.network())).isPresent();
     return switch (upgrade.step()) {
@@ -56,12 +57,12 @@ final class UpgradeFacts {
    * Returns the activated upgrade that has a validator in both committees: the one that stays, and
    * the new one. A node that cannot get the activation block knows it only from a certificate.
    */
-  static Optional<ProposalTerms> missed(
+  static Optional<ProposalTerms> findMissedUpgrade(
       ChainHead alpha, List<UpgradeCertificate> proven, PublicKey self) {
     return alpha
         .state()
         .governance()
-        .approved()
+        .approvedProposal()
         .map(Proposal::terms)
         .filter(terms -> alpha.committee().contains(self))
         .or(

@@ -17,32 +17,32 @@ record ConnectionLog(RemotePeer other) {
    * Logs a failed handshake at debug level, because it repeats on every dial and anyone can trigger
    * it. {@code UnreachablePeers} reports the failures that concern the operator.
    */
-  void refused(HandshakeRejection rejection) {
+  void logHandshakeFailure(HandshakeRejection rejection) {
     LogCode.PEER_DETAIL.log("handshake with {} failed: {}", other.address(), rejection.sentence());
   }
 
-  void goodbye(PeerMessage.Goodbye heard) {
+  void logGoodbye(PeerMessage.Goodbye heard) {
     LogCode.PEER_DETAIL.log(
         "{} is closing the connection: {} {}", other.address(), heard.reason(), heard.text());
   }
 
-  void slow() {
+  void logSlowPeer() {
     (isUntrusted() ? LogCode.PEER_DETAIL : LogCode.PEER_SLOW)
         .log("closing the connection to {}: it reads too slowly", other.address());
   }
 
-  void closing(GoodbyeReason reason, String text) {
+  void logClosing(GoodbyeReason reason, String text) {
     (reason == GoodbyeReason.DUPLICATE || reason == GoodbyeReason.STOPPING || isUntrusted()
             ? LogCode.PEER_DETAIL
             : LogCode.PEER_CLOSING)
         .log("closing the connection to {}: {}, {}", other.address(), reason, text);
   }
 
-  void gone(String reason) {
+  void logDisconnect(String reason) {
     LogCode.PEER_DETAIL.log("{}: {}", other.address(), reason);
   }
 
-  void unhandled(Duration after) {
+  void logUnhandledMessages(Duration after) {
     LogCode.PEER_BACKLOG.log(
         "messages from {} are still unhandled {} s after its connection closed",
         other.address(),

@@ -20,7 +20,7 @@ public sealed interface ConnectionOrigin {
    * Returns the key under which this connection's CPU and memory use is counted if the peer is
    * untrusted. The key is derived from the peer's address.
    */
-  CostAccount account();
+  CostAccount costAccount();
 
   Side side();
 
@@ -35,7 +35,7 @@ public sealed interface ConnectionOrigin {
 
   record Listened(String address, AddressRange range) implements ConnectionOrigin {
     @Override
-    public CostAccount account() {
+    public CostAccount costAccount() {
       return CostAccount.of(range);
     }
 
@@ -74,7 +74,7 @@ public sealed interface ConnectionOrigin {
     }
 
     @Override
-    public CostAccount account() {
+    public CostAccount costAccount() {
       return CostAccount.single(attempt.address().host());
     }
 
@@ -101,8 +101,8 @@ public sealed interface ConnectionOrigin {
     }
 
     @Override
-    public CostAccount account() {
-      return new CostAccount(Tunneled.class, relay.account());
+    public CostAccount costAccount() {
+      return new CostAccount(Tunneled.class, relay.quotaKey());
     }
 
     @Override

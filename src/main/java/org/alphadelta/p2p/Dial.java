@@ -64,7 +64,7 @@ public final class Dial {
     Runnable dialing =
         () -> {
           try {
-            connected.complete(connect(order(resolve(address), tries, own)));
+            connected.complete(connect(orderAddresses(resolve(address), tries, own)));
           } catch (IOException e) {
             connected.completeExceptionally(e);
           }
@@ -87,7 +87,8 @@ public final class Dial {
    * Returns the addresses to try, in order. Each dial begins one address later than the previous
    * dial, because an address may accept connections without leading to the peer.
    */
-  static List<SocketAddress> order(List<SocketAddress> all, int tries, Set<SocketAddress> own) {
+  static List<SocketAddress> orderAddresses(
+      List<SocketAddress> all, int tries, Set<SocketAddress> own) {
     List<SocketAddress> others = new ArrayList<>(all);
     others.removeAll(own);
     Collections.rotate(others, -tries);
@@ -99,14 +100,14 @@ public final class Dial {
     try (Selector selector = Selector.open()) {
       Dial dial = new Dial(selector);
       try {
-        return dial.race(new ArrayDeque<>(addresses));
+        return dial.awaitFirstConnection(new ArrayDeque<>(addresses));
       } finally {
-        dial.pending.forEach(PeerPort::close);
+        dial.pending.forEach(PeerPort::closeQuietly);
       }
     }
   }
 
-  private SocketChannel race(Deque<SocketAddress> untried) throws IOException {
+  private SocketChannel awaitFirstConnection(Deque<SocketAddress> untried) throws IOException {
     MonotonicClock clock = MonotonicClock.system();
     long deadline = clock.millis() + TIMEOUT.toMillis();
     while (!untried.isEmpty() || !pending.isEmpty()) {
@@ -115,12 +116,12 @@ public final class Dial {
         throw new SocketTimeoutException("no response within " + TIMEOUT.toSeconds() + " s");
       }
       if (!untried.isEmpty()) {
-        begin(untried.remove());
+        startConnecting(untried.remove());
       }
       if (!pending.isEmpty() && pending.stream().noneMatch(SocketChannel::isConnected)) {
         selector.select(key -> {}, untried.isEmpty() ? left : NEXT_ADDRESS_MILLIS);
       }
-      Optional<SocketChannel> won = pending.stream().filter(this::hasConnected).findFirst();
+      Optional<SocketChannel> won = pending.stream().filter(this::tryFinishConnect).findFirst();
       if (won.isPresent()) {
         pending.remove(won.get());
         return won.get();
@@ -130,7 +131,7 @@ public final class Dial {
     throw failure;
   }
 
-  private void begin(SocketAddress address) throws IOException {
+  private void startConnecting(SocketAddress address) throws IOException {
     SocketChannel channel = SocketChannel.open();
     try {
       channel.configureBlocking(false).register(selector, SelectionKey.OP_CONNECT);
@@ -138,15 +139,15 @@ public final class Dial {
       pending.add(channel);
     } catch (IOException e) {
       failure = e;
-      PeerPort.close(channel);
+      PeerPort.closeQuietly(channel);
     } catch (UnsupportedAddressTypeException e) {
       failure = new ConnectException("this machine has no IPv6");
-      PeerPort.close(channel);
+      PeerPort.closeQuietly(channel);
     }
   }
 
   /** Returns whether the channel is connected. A channel that has failed closes itself. */
-  private boolean hasConnected(SocketChannel channel) {
+  private boolean tryFinishConnect(SocketChannel channel) {
     try {
       return channel.finishConnect();
     } catch (IOException e) {

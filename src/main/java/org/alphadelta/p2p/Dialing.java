@@ -66,12 +66,12 @@ public final class Dialing {
    * Returns how many times this node has dialed the attempt's address for the same chains or
    * genesis. Only a limited number of counts is remembered, and a forgotten count restarts at 0.
    */
-  public int tries(Attempt attempt) {
+  public int countTries(Attempt attempt) {
     return tries.get(attempt).orElse(0);
   }
 
-  public void started(Attempt attempt, ActorRef<Peer.Command> peer) {
-    tries.put(attempt, tries(attempt) + 1);
+  public void onDialStarted(Attempt attempt, ActorRef<Peer.Command> peer) {
+    tries.put(attempt, countTries(attempt) + 1);
     dialing.put(attempt, peer);
   }
 
@@ -79,7 +79,7 @@ public final class Dialing {
    * Records that a peer's handshake has succeeded. If this node dialed the peer, clears the backoff
    * of that dial attempt and returns the attempt. Returns empty for an inbound peer.
    */
-  public Optional<Attempt> established(ActorRef<Peer.Command> peer) {
+  public Optional<Attempt> onEstablished(ActorRef<Peer.Command> peer) {
     Optional<Attempt> attempt = attemptOf(peer);
     attempt.ifPresent(backoffs::remove);
     return attempt;
@@ -96,7 +96,7 @@ public final class Dialing {
    * Records that a peer has closed a connection for lack of a slot. Returns the dialed address if
    * the peer counts as full from now on.
    */
-  public Optional<ListenAddress> refused(ActorRef<Peer.Command> peer, long nowMillis) {
+  public Optional<ListenAddress> recordSlotRefusal(ActorRef<Peer.Command> peer, long nowMillis) {
     forgetOldRefusals(nowMillis);
     Optional<Attempt> attempt = attemptOf(peer);
     attempt.ifPresent(own -> refusals.put(own, new Refusals(countRefusals(own) + 1, nowMillis)));
@@ -104,7 +104,7 @@ public final class Dialing {
   }
 
   /** Returns the number of addresses that keep refusing this node a slot. */
-  public int countFull(long nowMillis) {
+  public int countFullPeers(long nowMillis) {
     forgetOldRefusals(nowMillis);
     return (int)
         refusals.keySet().stream()
@@ -127,17 +127,17 @@ public final class Dialing {
    * Allows the attempt that started this connection to be made again, because the connection has
    * failed, has closed or is probably dead.
    */
-  public void ended(ActorRef<Peer.Command> peer) {
+  public void onConnectionEnded(ActorRef<Peer.Command> peer) {
     dialing.values().remove(peer);
   }
 
   /** Records that this node has answered its own dial at a socket address. */
-  public void reachedItself(SocketAddress address, long nowMillis) {
+  public void recordOwnAddress(SocketAddress address, long nowMillis) {
     ownSinceMillis.put(address, nowMillis);
   }
 
   /** Returns the socket addresses that have recently led to this node. */
-  public Set<SocketAddress> own(long nowMillis) {
+  public Set<SocketAddress> ownAddresses(long nowMillis) {
     ownSinceMillis.values().removeIf(since -> nowMillis - since >= OWN_MILLIS);
     return Set.copyOf(ownSinceMillis.keySet());
   }
@@ -147,7 +147,7 @@ public final class Dialing {
     refusals.clear();
   }
 
-  public void failed(Attempt attempt, long nowMillis) {
+  public void recordFailure(Attempt attempt, long nowMillis) {
     int failures = backoffs.get(attempt).map(last -> last.failures() + 1).orElse(0);
     forgetOldRefusals(nowMillis);
     backoffs.put(attempt, backoff(Math.max(failures, countRefusals(attempt) - 1), nowMillis));

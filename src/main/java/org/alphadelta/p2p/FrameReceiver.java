@@ -48,8 +48,8 @@ final class FrameReceiver {
   }
 
   /** Drops the bytes of an unfinished frame of a closed connection, and returns their number. */
-  int discard() {
-    int unfinished = reader.buffered();
+  int discardPartialFrame() {
+    int unfinished = reader.bufferedBytes();
     reader = new FrameReader();
     return unfinished;
   }
@@ -62,15 +62,15 @@ final class FrameReceiver {
    * Records that this node has sent a frame of this kind. If the frame is a request, the peer is
    * now allowed to send a large response.
    */
-  void asked(FrameKind sent) {
-    expected.asked(sent);
+  void onFrameSent(FrameKind sent) {
+    expected.onSent(sent);
   }
 
-  FrameRead next(Phase phase) {
+  FrameRead readNextFrame(Phase phase) {
     FrameRead read = reader.next(new Gate(phase));
     if (read instanceof FrameRead.Whole whole) {
-      asked = expected.isAsked(whole.kind());
-      expected.arrived(whole.kind());
+      asked = expected.isAwaited(whole.kind());
+      expected.onReceived(whole.kind());
     }
     int unleased = reserved.isPresent() ? chargedBytes : reader.capacity();
     if (unleased != chargedBytes) {
@@ -83,7 +83,7 @@ final class FrameReceiver {
   /**
    * Returns whether the most recently received frame was a response to a request from this node.
    */
-  boolean wasAsked() {
+  boolean wasLastFrameRequested() {
     return asked;
   }
 
@@ -91,7 +91,7 @@ final class FrameReceiver {
    * Returns whether a large incoming frame is waiting for memory. While this is true, the caller
    * must not feed this receiver more bytes.
    */
-  boolean waits() {
+  boolean isWaitingForMemory() {
     return reserved.filter(lease -> !lease.isHeld()).isPresent();
   }
 
@@ -102,7 +102,7 @@ final class FrameReceiver {
   Optional<PeerMemory.Lease> takeLease() {
     Optional<PeerMemory.Lease> taken = reserved;
     reserved = Optional.empty();
-    taken.ifPresent(PeerMemory.Lease::arrived);
+    taken.ifPresent(PeerMemory.Lease::markArrived);
     return taken;
   }
 
@@ -114,20 +114,21 @@ final class FrameReceiver {
     }
 
     @Override
-    public Optional<Rejection> refuse(FrameKind kind, long length) {
+    public Optional<Rejection> checkAllowed(FrameKind kind, long length) {
       // A frame with reserved memory stays accepted, even if its sender's class has changed.
       return reserved.isPresent()
           ? Optional.empty()
-          : expected.refuse(phase, sender.get(), kind, length);
+          : expected.checkAllowed(phase, sender.get(), kind, length);
     }
 
     @Override
     public boolean hasRoom(FrameKind kind, int length) {
       if (reserved.isEmpty()) {
         // Below the default heap, the worst shape of a frame may exceed all the room there is.
-        long room = Math.max(2L * length, memory.roomForFrame(kind.isFor(Destination.CONSENSUS)));
+        long room = Math.max(2L * length, memory.maxFrameBytes(kind.isFor(Destination.CONSENSUS)));
         long bytes = Math.min(kind.memoryBytes(length), room);
-        reserved = Optional.of(memory.forFrame(length, bytes, awaited.get(), memoryGranted));
+        reserved =
+            Optional.of(memory.requestFrameLease(length, bytes, awaited.get(), memoryGranted));
       }
       return reserved.get().isHeld();
     }

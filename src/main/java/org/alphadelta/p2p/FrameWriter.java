@@ -36,8 +36,8 @@ final class FrameWriter {
    * Queues a frame, or returns false if there is no memory for it. {@code then} runs once the frame
    * is written to the socket.
    */
-  boolean send(SharedFrame frame, Runnable then) {
-    Optional<Runnable> release = charge(frame.message().frameKind(), frame.bytes());
+  boolean tryEnqueue(SharedFrame frame, Runnable then) {
+    Optional<Runnable> release = tryReserveMemory(frame.message().frameKind(), frame.bytes());
     if (release.isEmpty() || memory.isClosed()) {
       return false;
     }
@@ -48,7 +48,7 @@ final class FrameWriter {
           then.run();
         });
     if (socket.isWritable()) {
-      socket.wake(); // frames queued before the wake-up share a TLS record
+      socket.scheduleIo(); // frames queued before the wake-up share a TLS record
     }
     return true;
   }
@@ -57,29 +57,29 @@ final class FrameWriter {
    * Charges a frame to the budget, and returns what frees it. A large response for which {@link
    * MessageRouter} has reserved nothing may not fit. Its peer asks again.
    */
-  private Optional<Runnable> charge(FrameKind kind, ByteString frame) {
+  private Optional<Runnable> tryReserveMemory(FrameKind kind, ByteString frame) {
     int bytes = frame.length();
     if (bytes <= Frames.LENGTH_BYTES + Limits.UNASKED_BYTES) {
       memory.addBuffered(bytes + FRAME_OVERHEAD_BYTES);
       return Optional.of(() -> memory.addBuffered(-bytes - FRAME_OVERHEAD_BYTES));
     }
     if (!kind.isAnswer() || kind == FrameKind.VALUE_RESPONSE) {
-      return Optional.of(memory.queueBlock(frame, bytes)::release);
+      return Optional.of(memory.chargeQueuedBlock(frame, bytes)::release);
     }
-    boolean reserved = kind.question().isPresent() && kind != FrameKind.REFUSAL;
+    boolean reserved = kind.requestKind().isPresent() && kind != FrameKind.REFUSAL;
     return reserved || memory.hasRoomForAnswer(bytes)
-        ? Optional.of(memory.queueAnswer(bytes)::release)
+        ? Optional.of(memory.chargeQueuedAnswer(bytes)::release)
         : Optional.empty();
   }
 
   /** Handles a completed write and schedules the next write. */
-  void writable() {
-    progress.heard();
+  void onWritable() {
+    progress.recordActivity();
     List<Runnable> done = written;
     written = new ArrayList<>();
     done.forEach(Runnable::run);
     if (!queue.isEmpty()) {
-      socket.wake();
+      socket.scheduleIo();
     }
   }
 
@@ -87,15 +87,15 @@ final class FrameWriter {
    * Returns whether the peer has stopped reading. Call this periodically. It returns true if a
    * socket write has been pending, without any write completing, for two periods in a row.
    */
-  boolean isStuck() {
+  boolean detectStall() {
     if (socket.isWritable()) {
-      progress.heard();
+      progress.recordActivity();
     }
-    return progress.ended() == IdleDetector.Interval.SILENT;
+    return progress.endInterval() == IdleDetector.Interval.SILENT;
   }
 
   /** Drops the queued frames, because the connection has closed. */
-  void discard() {
+  void discardQueuedFrames() {
     queue.clear();
     written.clear();
   }
@@ -105,7 +105,7 @@ final class FrameWriter {
     if (!socket.isWritable()) {
       return;
     }
-    SendQueue.Piece piece = queue.take();
+    SendQueue.Piece piece = queue.takeNextPiece();
     if (!piece.bytes().isEmpty()) {
       written = new ArrayList<>(piece.then());
       socket.write(piece.bytes());

@@ -11,17 +11,17 @@ final class HandledDeliveries {
   private final List<Long> numbers = new ArrayList<>();
   private boolean collecting;
 
-  synchronized void start() {
+  synchronized void startCollecting() {
     collecting = true;
   }
 
   /** Notes a delivery, or returns false if the connection must be told at once. */
-  synchronized boolean add(long delivery) {
+  synchronized boolean addIfCollecting(long delivery) {
     return collecting && numbers.add(delivery);
   }
 
   /** Stops collecting, and removes the collected numbers. */
-  synchronized List<Long> stop() {
+  synchronized List<Long> stopAndDrain() {
     collecting = false;
     List<Long> collected = List.copyOf(numbers);
     numbers.clear();

@@ -21,7 +21,7 @@ public record HandshakeFactory(
   private static final SecureRandom RANDOM = new SecureRandom();
 
   /** Starts a handshake. {@code proven} is the node key that the peer authenticated with in TLS. */
-  Handshake begin(ConnectionOrigin origin, PublicKey proven) {
+  Handshake createHandshake(ConnectionOrigin origin, PublicKey proven) {
     Wanted wanted = origin.wanted(environment.pins());
     return new Handshake(
         origin.side(),
@@ -29,10 +29,10 @@ public record HandshakeFactory(
             Hello.OLDEST_PROTOCOL,
             Hello.NEWEST_PROTOCOL,
             wanted,
-            nonce(),
+            randomNonce(),
             settings.nodeKey(),
             settings.advertised(),
-            admission.activation(wanted),
+            admission.activationHeight(wanted),
             settings.software()),
         settings.nodeKeys(),
         proven,
@@ -40,7 +40,7 @@ public record HandshakeFactory(
         admission);
   }
 
-  private static Bytes nonce() {
+  private static Bytes randomNonce() {
     byte[] nonce = new byte[Hello.NONCE_BYTES];
     RANDOM.nextBytes(nonce);
     return Bytes.of(nonce);

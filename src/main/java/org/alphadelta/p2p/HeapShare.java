@@ -17,7 +17,7 @@ public record HeapShare(long heapBytes, int percent, int maxPeers) {
 
   /** The least room for frames: the bytes of the largest one, and a copy. */
   private static final long LARGEST_FRAME =
-      2 * Stream.of(FrameKind.values()).mapToLong(FrameKind::cap).max().orElseThrow();
+      2 * Stream.of(FrameKind.values()).mapToLong(FrameKind::maxBytes).max().orElseThrow();
 
   private static final int MIB = 1024 * 1024;
 
@@ -30,36 +30,36 @@ public record HeapShare(long heapBytes, int percent, int maxPeers) {
    * Creates the budget. What exceeds its least size goes to the trusted peers, and to untrusted
    * peers only on a large heap.
    */
-  public PeerMemory budget(MonotonicClock clock) {
-    long forUntrusted = Math.max(0, spareBytes() - leastBytes()) / 4;
+  public PeerMemory createBudget(MonotonicClock clock) {
+    long forUntrusted = Math.max(0, spareBytes() - minimumBytes()) / 4;
     long each = (spareBytes() - 2 * forUntrusted) / 2;
     return new PeerMemory(
         new PeerMemory.Size(MIN_SHARES_BYTES + each, LARGEST_FRAME + each),
-        new PeerMemory.Size(untrustedShares() + forUntrusted, LARGEST_FRAME + forUntrusted),
+        new PeerMemory.Size(untrustedSharesBytes() + forUntrusted, LARGEST_FRAME + forUntrusted),
         clock);
   }
 
-  private long untrustedShares() {
+  private long untrustedSharesBytes() {
     return Math.max(MIN_SHARES_BYTES, (long) maxPeers * UNTRUSTED_BYTES);
   }
 
-  private long leastBytes() {
+  private long minimumBytes() {
     return (long) Handshakes.MAX * HANDSHAKE_BYTES
-        + untrustedShares()
+        + untrustedSharesBytes()
         + MIN_SHARES_BYTES
         + 2 * LARGEST_FRAME;
   }
 
   private long spareBytes() {
-    return heapBytes * percent / 100 - leastBytes();
+    return heapBytes * percent / 100 - minimumBytes();
   }
 
   /** Returns an error message for the operator if the heap is too small for the largest frame. */
-  public Optional<String> problem() {
+  public Optional<String> checkHeapSize() {
     if (spareBytes() >= 0) {
       return Optional.empty();
     }
-    long least = leastBytes() * 100 / percent;
+    long least = minimumBytes() * 100 / percent;
     return Optional.of(
         "the Java heap is too small: found "
             + heapBytes / MIB

@@ -29,11 +29,11 @@ final class KeyProver {
   interface Connection {
     void send(WireMessage message);
 
-    /** Schedules a call of {@link #due}, in place of an earlier one. */
-    void wake(Duration after);
+    /** Schedules a call of {@link #onTimer}, in place of an earlier one. */
+    void scheduleTimer(Duration after);
 
-    /** Is called on another thread, and must cause a call of {@link KeyProver#signed}. */
-    void signed(KeySigning.Signed<KeyProof> signed);
+    /** Is called on another thread, and must cause a call of {@link KeyProver#onSigned}. */
+    void onKeysSigned(KeySigning.Signed<KeyProof> signed);
   }
 
   private final KeySigning signing;
@@ -54,47 +54,47 @@ final class KeyProver {
   }
 
   /** Sends the handshake's proof once the validator keys have signed, or have failed to. */
-  void begin(HandshakeMessage.Proof ofNode, Function<Signer, KeyProof> proveKey) {
+  void startProving(HandshakeMessage.Proof ofNode, Function<Signer, KeyProof> proveKey) {
     held = Optional.of(ofNode);
     prove = Optional.of(proveKey);
-    ask();
+    requestSignatures();
     if (asking) {
-      connection.wake(PATIENCE);
+      connection.scheduleTimer(PATIENCE);
     } else {
-      flush();
+      sendPendingProofs();
     }
   }
 
-  void established() {
+  void onEstablished() {
     established = true;
-    flush();
+    sendPendingProofs();
   }
 
   /** Replaces the keys to prove. The peer may forget the others, so they count as unproven. */
-  void show(List<Signer> keys) {
+  void setKeysToProve(List<Signer> keys) {
     wanted = keys;
     proven.retainAll(keys.stream().map(Signer::publicKey).toList());
-    ask();
+    requestSignatures();
   }
 
-  void signed(KeySigning.Signed<KeyProof> signed) {
+  void onSigned(KeySigning.Signed<KeyProof> signed) {
     asking = false;
     signed.results().forEach(proof -> proven.add(proof.key()));
     unsent.addAll(signed.results());
-    flush();
-    signed.retry().ifPresentOrElse(connection::wake, this::ask);
+    sendPendingProofs();
+    signed.retry().ifPresentOrElse(connection::scheduleTimer, this::requestSignatures);
   }
 
-  void due() {
-    flush();
-    ask();
+  void onTimer() {
+    sendPendingProofs();
+    requestSignatures();
   }
 
   void close() {
     open = false;
   }
 
-  private void ask() {
+  private void requestSignatures() {
     if (asking || prove.isEmpty() || !open) {
       return;
     }
@@ -106,11 +106,11 @@ final class KeyProver {
             .toList();
     asking = !tasks.isEmpty();
     if (asking) {
-      signing.sign(tasks, () -> open, connection::signed);
+      signing.signInBackground(tasks, () -> open, connection::onKeysSigned);
     }
   }
 
-  private void flush() {
+  private void sendPendingProofs() {
     if (held.isPresent()) {
       connection.send(new HandshakeMessage.Proof(held.get().node(), unsent, held.get().replaces()));
       held = Optional.empty();

@@ -42,7 +42,7 @@ public record KeySigning(Executor threads) {
    *
    * @param isNeeded is asked before each task, so that closed connections cost no signature
    */
-  public <T> void sign(
+  public <T> void signInBackground(
       List<Supplier<T>> tasks, BooleanSupplier isNeeded, Consumer<Signed<T>> then) {
     threads.execute(
         () -> {

@@ -34,7 +34,7 @@ public record KnownEndpoint(
   }
 
   /** {@code nowMillis} is monotonic, and {@code clockMillis} counts from 1970. */
-  public boolean isReplacedBy(SignedEndpoint other, long nowMillis, long clockMillis) {
+  public boolean canBeReplacedBy(SignedEndpoint other, long nowMillis, long clockMillis) {
     long serial = other.endpoint().serial();
     return !outdated.equals(Optional.of(serial))
         && (isCurrent(nowMillis)
@@ -42,7 +42,7 @@ public record KnownEndpoint(
             : serial != serial());
   }
 
-  public KnownEndpoint replacedBy(SignedEndpoint other, Object newSender, long nowMillis) {
+  public KnownEndpoint withReplacement(SignedEndpoint other, Object newSender, long nowMillis) {
     return new KnownEndpoint(
         other,
         newSender,

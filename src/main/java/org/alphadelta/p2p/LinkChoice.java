@@ -30,15 +30,16 @@ public enum LinkChoice {
    * @param prompt whether the new link has shown a short round trip
    */
   public static LinkChoice of(PeerConnection older, Path path, boolean prompt) {
-    boolean isBetter = path != Path.UNCLAIMED && older.yieldsToVouched();
-    if (prompt && (isBetter || older.yieldsToAny())) {
+    boolean isBetter = path != Path.UNCLAIMED && older.isReplaceableByVouchedPath();
+    if (prompt && (isBetter || older.isReplaceableByAnyPath())) {
       return REPLACE;
     }
     PeerClassification standing = older.standing();
     // A path that is quick only in handshakes can cut a tunnel at most once a minute.
-    boolean tunnelYields = older.isTunnel() && (older.isSettled() || standing.roundTrip().isSlow());
+    boolean tunnelYields =
+        older.isTunnel() && (older.isPastReplacementCooldown() || standing.roundTrip().isSlow());
     if (prompt && path == Path.CLAIMED && tunnelYields) {
-      return standing.advertised().isPresent() ? CONNECT : REPLACE; // see accepts
+      return standing.advertisedAddress().isPresent() ? CONNECT : REPLACE; // see accepts
     }
     return standing.silence().isSuspect() ? CONNECT : KEEP;
   }
@@ -52,7 +53,7 @@ public enum LinkChoice {
    * @param unvouched whether this node claims no address, and the dialer has not chosen {@link
    *     #REPLACE}. A dialer of 0.2.0 offers unclaimed addresses in that way.
    */
-  static boolean accepts(PeerConnection older, boolean overtaken, boolean unvouched) {
+  static boolean shouldListenerAccept(PeerConnection older, boolean overtaken, boolean unvouched) {
     return older.standing().silence().isSuspect()
         || older.standing().roundTrip().isSlow()
         || !(overtaken || (unvouched && older.isTunnel()));

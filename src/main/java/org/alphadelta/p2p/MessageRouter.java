@@ -54,7 +54,7 @@ final class MessageRouter {
     this.gate = gate;
   }
 
-  void open(List<Recipient<?>> to) {
+  void setRecipients(List<Recipient<?>> to) {
     recipients = Optional.of(List.copyOf(to));
   }
 
@@ -67,7 +67,7 @@ final class MessageRouter {
   }
 
   void route(PeerConnection from, Arrived arrived) {
-    if (arrived.message().frameKind().answerBytes() <= Limits.UNASKED_BYTES) {
+    if (arrived.message().frameKind().maxResponseBytes() <= Limits.UNASKED_BYTES) {
       deliver(from, arrived);
       return;
     }
@@ -76,7 +76,7 @@ final class MessageRouter {
   }
 
   void routeWaiting(PeerConnection from) {
-    while (!waiting.isEmpty() && hasRoom(from, waiting.getFirst().message())) {
+    while (!waiting.isEmpty() && tryReserveResponseMemory(from, waiting.getFirst().message())) {
       Arrived next = waiting.remove();
       Arrived ready = new Arrived(next.message(), next.bytes(), reserved);
       reserved = Optional.empty();
@@ -84,11 +84,12 @@ final class MessageRouter {
     }
   }
 
-  private boolean hasRoom(PeerConnection from, PeerMessage question) {
+  private boolean tryReserveResponseMemory(PeerConnection from, PeerMessage question) {
     if (reserved.isEmpty()
-        && to(from, question).stream().noneMatch(r -> gate.awaitsAnswer(r.actor()))) {
-      int answer = question.frameKind().answerBytes();
-      reserved = Optional.of(memory.forAnswer(answer, memoryGranted));
+        && recipientsOf(from, question).stream()
+            .noneMatch(r -> gate.hasPendingResponse(r.actor()))) {
+      int answer = question.frameKind().maxResponseBytes();
+      reserved = Optional.of(memory.requestAnswerLease(answer, memoryGranted));
     }
     return reserved.filter(PeerMemory.Lease::isHeld).isPresent();
   }
@@ -103,7 +104,7 @@ final class MessageRouter {
     reserved = Optional.empty();
   }
 
-  private List<Recipient<?>> to(PeerConnection from, PeerMessage message) {
+  private List<Recipient<?>> recipientsOf(PeerConnection from, PeerMessage message) {
     if (message.frameKind().isFor(Destination.CONSENSUS)
         && from.peerClass() != PeerClass.MEMBER
         && from.standing().departedKey().isEmpty()) {
@@ -111,7 +112,7 @@ final class MessageRouter {
     }
     List<Recipient<?>> to = new ArrayList<>(1);
     for (Recipient<?> recipient : recipients.orElse(List.of())) {
-      if (recipient.takes(message)) {
+      if (recipient.accepts(message)) {
         to.add(recipient);
       }
     }
@@ -119,7 +120,7 @@ final class MessageRouter {
   }
 
   private void deliver(PeerConnection from, Arrived arrived) {
-    List<Recipient<?>> to = to(from, arrived.message());
+    List<Recipient<?>> to = recipientsOf(from, arrived.message());
     if (to.isEmpty()) {
       arrived.lease().ifPresent(PeerMemory.Lease::release);
     }
@@ -127,11 +128,12 @@ final class MessageRouter {
     long[] numbers = new long[to.size()];
     for (int i = 0; i < to.size(); i++) {
       numbers[i] =
-          gate.delivered(to.get(i).actor(), arrived.message(), arrived.bytes(), arrived.lease());
+          gate.recordDelivery(
+              to.get(i).actor(), arrived.message(), arrived.bytes(), arrived.lease());
     }
     for (int i = 0; i < to.size(); i++) {
       to.get(i)
-          .tell(new PeerConnection.Received(from, arrived.message(), numbers[i], arrived.bytes()));
+          .send(new PeerConnection.Received(from, arrived.message(), numbers[i], arrived.bytes()));
     }
   }
 }

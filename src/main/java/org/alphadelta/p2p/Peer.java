@@ -190,7 +190,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
         connection.origin() instanceof ConnectionOrigin.Tunneled tunnel
             ? tunnel
                 .opened()
-                .map(own -> own.patience().dividedBy(Silence.tickOf(settings.silence())))
+                .map(own -> own.patience().dividedBy(Silence.tickDuration(settings.silence())))
             : Optional.empty();
     this.traffic = shared.handshakes().environment().metrics().peers();
     ActorRef<Command> self = context.getSelf();
@@ -200,8 +200,8 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
         shared
             .budgets()
             .memory()
-            .open(
-                other.holder(),
+            .registerHolder(
+                other.costOwner(),
                 connection.origin() instanceof ConnectionOrigin.Tunneled
                     ? PeerMemory.Kind.TUNNELED_CONNECTION
                     : PeerMemory.Kind.CONNECTION,
@@ -217,26 +217,26 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
         new PeerSocket(
             connection,
             settings.tls(),
-            new TlsRecords(reader::spend),
+            new TlsRecords(reader::chargeCpu),
             () -> self.tell(new SocketDue()));
     this.writer = new FrameWriter(socket, memory);
     this.prover =
         new KeyProver(
             shared.handshakes().keys(), KeySigning.of(context.getSystem()), new Prove(self));
-    this.handshake = new PeerHandshake(shared, other, prover, this::send, this::end);
+    this.handshake = new PeerHandshake(shared, other, prover, this::send, this::scheduleClose);
     timers.startSingleTimer(new HandshakeLate(), settings.handshakeTimeout());
     timers.startTimerWithFixedDelay(new Quiet(), settings.silence().dividedBy(2));
-    timers.startTimerWithFixedDelay(new SilenceTick(), Silence.tickOf(settings.silence()));
+    timers.startTimerWithFixedDelay(new SilenceTick(), Silence.tickDuration(settings.silence()));
   }
 
   @Override
   public Behavior<Command> onSignal(Signal signal) {
     if (signal instanceof PostStop) {
-      sayStopping();
+      sendShutdownGoodbye();
       prover.close();
       socket.close();
       memory.close();
-      reader.giveUp();
+      reader.releaseAllMemory();
     }
     return this;
   }
@@ -247,59 +247,59 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
       case SocketDue due -> {
         return advanceSocket();
       }
-      case RecordsPaid paid -> socket.pauseOver();
+      case RecordsPaid paid -> socket.onPauseOver();
       case GoodbyeOver over -> {
-        return gone("closed by this node");
+        return closeSocketAndDrain("closed by this node");
       }
-      case PauseOver over -> reader.pauseOver();
+      case PauseOver over -> reader.onPauseOver();
       case Handled handled -> {
-        reader.handled(handled.delivery());
-        return unlessOver();
+        reader.onDeliveryHandled(handled.delivery());
+        return stopIfDrained();
       }
       case RecipientStopped stopped -> {
-        reader.recipientStopped(stopped.recipient());
-        return unlessOver();
+        reader.onRecipientStopped(stopped.recipient());
+        return stopIfDrained();
       }
       case Offloaded(var result) -> {
         result.join().run();
-        return hungUp.map(this::gone).orElseGet(this::unlessOver);
+        return hungUp.map(this::closeSocketAndDrain).orElseGet(this::stopIfDrained);
       }
-      case MemoryGranted found -> reader.memoryGranted();
+      case MemoryGranted found -> reader.onMemoryGranted();
       case Evicted evicted -> {
-        log.slow();
-        departs(Departure.byThisNode(GoodbyeReason.TOO_SLOW));
-        return gone("other peers need its memory");
+        log.logSlowPeer();
+        recordDeparture(Departure.byThisNode(GoodbyeReason.TOO_SLOW));
+        return closeSocketAndDrain("other peers need its memory");
       }
-      case Send send -> offer(send.frame(), send.written().orElse(() -> {}));
+      case Send send -> sendUnlessIntercepted(send.frame(), send.written().orElse(() -> {}));
       case Transmit transmit -> send(transmit.frame(), transmit.written());
-      case Deliver deliver -> reader.deliver(deliver.message());
+      case Deliver deliver -> reader.injectMessage(deliver.message());
       case Route to -> {
         to.recipients().stream()
             .map(Recipient::actor)
             .filter(watched::add)
             .forEach(r -> getContext().watchWith(r, new RecipientStopped(r)));
-        admit();
-        reader.route(to.recipients());
+        startChargingMemory();
+        reader.startRouting(to.recipients());
       }
-      case Show(List<Signer> keys) -> prover.show(keys);
-      case KeysSigned(var signed) -> prover.signed(signed);
-      case KeysDue due -> prover.due();
+      case Show(List<Signer> keys) -> prover.setKeysToProve(keys);
+      case KeysSigned(var signed) -> prover.onSigned(signed);
+      case KeysDue due -> prover.onTimer();
       case Close close -> close(close.reason(), close.text());
       case HandshakeLate late -> {
         if (other.connection().isEmpty()) {
-          return gone(
+          return closeSocketAndDrain(
               "the handshake did not complete within "
                   + settings.handshakeTimeout().toMillis()
                   + " ms");
         }
       }
-      case Quiet quiet -> quiet();
+      case Quiet quiet -> runKeepAlive();
       case SilenceTick tick -> {
-        updateOwner();
-        other.connection().ifPresent(this::countSilence);
+        updateCostOwner();
+        other.connection().ifPresent(this::onSilenceTick);
       }
       case HandlingLate late -> {
-        log.unhandled(HANDLING_TIME);
+        log.logUnhandledMessages(HANDLING_TIME);
         return Behaviors.stopped();
       }
     }
@@ -308,19 +308,19 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
 
   private Behavior<Command> advanceSocket() {
     writer.flush();
-    for (PeerSocket.Event event : socket.advance()) {
+    for (PeerSocket.Event event : socket.performIo()) {
       switch (event) {
         case PeerSocket.Identified identified -> {
           if (!closing) {
-            handshake.start(identified.key(), socket.remote());
+            handshake.start(identified.key(), socket.remoteAddress());
           }
         }
         case PeerSocket.Received received -> {
-          other.connection().ifPresent(connection -> connection.standing().silence().heard());
-          carried(received.bytes().length());
-          reader.received(received.bytes(), socket::askForMore);
+          other.connection().ifPresent(connection -> connection.standing().silence().reset());
+          recordTraffic(received.bytes().length());
+          reader.onBytes(received.bytes(), socket::requestMoreBytes);
         }
-        case PeerSocket.Writable now -> writer.writable();
+        case PeerSocket.Writable now -> writer.onWritable();
         case PeerSocket.Paused paused -> timers.startSingleTimer(new RecordsPaid(), paused.pause());
         case PeerSocket.Flooded flooded -> reports.accept(new PeerReport.Ban(other.origin()));
         case PeerSocket.Closed closed when reader.isDecoding() -> {
@@ -328,7 +328,7 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
           socket.close();
         }
         case PeerSocket.Closed closed -> {
-          return gone(closed.reason());
+          return closeSocketAndDrain(closed.reason());
         }
       }
     }
@@ -339,33 +339,33 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
    * From now on the peer pays for the connection's buffers. Until now, the limit on handshakes
    * bounded them.
    */
-  private void admit() {
+  private void startChargingMemory() {
     if (!admitted) {
       admitted = true;
-      updateOwner();
+      updateCostOwner();
       memory.addBuffered(PeerMemory.CONNECTION_BYTES);
     }
   }
 
   /** The owner changes when the peer proves a key, or when the committee changes. */
-  private void updateOwner() {
+  private void updateCostOwner() {
     if (admitted) {
-      CostOwner owner = other.holder();
-      memory.belongTo(owner);
+      CostOwner owner = other.costOwner();
+      memory.setOwner(owner);
       socket.chargeTunnelTo(owner);
     }
   }
 
   /** Reports only once, because each report makes consensus send its messages again. */
-  private void recognizes(PeerConnection connection, PeerMessage.Recognition.Verdict verdict) {
-    connection.standing().recognizes(verdict);
+  private void onRecognition(PeerConnection connection, PeerMessage.Recognition.Verdict verdict) {
+    connection.standing().setRecognition(verdict);
     if (verdict == PeerMessage.Recognition.Verdict.MEMBER && !recognized) {
       recognized = true;
       reports.accept(new PeerReport.Recognized(connection));
     }
   }
 
-  private Behavior<Command> unlessOver() {
+  private Behavior<Command> stopIfDrained() {
     return ended && reader.isIdle() ? Behaviors.stopped() : this;
   }
 
@@ -373,12 +373,12 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
   private final class Read implements PeerReader.Connection {
     @Override
     public void onFrame(FrameKind kind, int bytes) {
-      traffic.received(kind, bytes);
+      traffic.recordReceived(kind, bytes);
     }
 
     @Override
     public void onHandshake(HandshakeMessage message) {
-      handshake.receive(message);
+      handshake.onMessage(message);
     }
 
     @Override
@@ -386,35 +386,38 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
       if (message instanceof PeerMessage.Ping ping) {
         send(new PeerMessage.Pong(ping.nonce()));
       } else if (message instanceof PeerMessage.Pong pong) {
-        other.connection().ifPresent(c -> c.standing().roundTrip().received(pong));
+        other.connection().ifPresent(c -> c.standing().roundTrip().onPong(pong));
       } else if (message instanceof TunnelMessage.Routes routes) {
         PeerClassification standing = other.connection().orElseThrow().standing();
         memory.addBuffered(routes.keptBytes() - standing.routes().keptBytes());
-        standing.offers(routes, settings.nodeKey());
+        standing.setRoutes(routes, settings.nodeKey());
       } else if (message instanceof TunnelMessage ofTunnel) {
-        tunnels.receive(other.connection().orElseThrow(), ofTunnel);
+        tunnels.onMessage(other.connection().orElseThrow(), ofTunnel);
       } else if (message instanceof PeerMessage.Goodbye goodbye) {
-        log.goodbye(goodbye);
-        departs(new Departure(Optional.of(goodbye.reason()), true));
-        end(Duration.ZERO);
+        log.logGoodbye(goodbye);
+        recordDeparture(new Departure(Optional.of(goodbye.reason()), true));
+        scheduleClose(Duration.ZERO);
       } else if (message instanceof PeerMessage.UpgradeScheduled scheduled) {
         other
             .connection()
-            .ifPresent(c -> c.standing().announces(Optional.of(scheduled.activation())));
+            .ifPresent(
+                c ->
+                    c.standing().setAnnouncedActivationHeight(Optional.of(scheduled.activation())));
       } else if (message instanceof PeerMessage.Recognition(var verdict)) {
-        other.connection().ifPresent(c -> recognizes(c, verdict));
-      } else if (message instanceof PeerMessage.KeyProof proof && !handshake.receive(proof)) {
+        other.connection().ifPresent(c -> onRecognition(c, verdict));
+      } else if (message instanceof PeerMessage.KeyProof proof
+          && !handshake.tryAcceptKeyProof(proof)) {
         close(GoodbyeReason.MISBEHAVED, "the proof of a validator key has an invalid signature");
       }
     }
 
     @Override
-    public boolean isTaken(PeerConnection.Received received) {
-      return settings.interceptor().takesIncoming(received);
+    public boolean tryIntercept(PeerConnection.Received received) {
+      return settings.interceptor().interceptIncoming(received);
     }
 
     @Override
-    public void pause(Duration pause) {
+    public void schedulePauseEnd(Duration pause) {
       timers.startSingleTimer(new PauseOver(), pause);
     }
 
@@ -447,21 +450,21 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
     }
 
     @Override
-    public void wake(Duration after) {
+    public void scheduleTimer(Duration after) {
       timers.startSingleTimer(new KeysDue(), after);
     }
 
     @Override
-    public void signed(KeySigning.Signed<PeerMessage.KeyProof> signed) {
+    public void onKeysSigned(KeySigning.Signed<PeerMessage.KeyProof> signed) {
       self.tell(new KeysSigned(signed));
     }
   }
 
-  private void offer(SharedFrame frame, Runnable written) {
+  private void sendUnlessIntercepted(SharedFrame frame, Runnable written) {
     if (!(frame.message() instanceof PeerMessage message
         && settings
             .interceptor()
-            .takesOutgoing(other.connection().orElseThrow(), message, written))) {
+            .interceptOutgoing(other.connection().orElseThrow(), message, written))) {
       send(frame, written);
     }
   }
@@ -474,20 +477,20 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
     if (closing || memory.isClosed()) {
       return;
     }
-    if (writer.send(frame, written)) {
-      carried(frame.bytes().length());
-      traffic.sent(frame.message().frameKind(), frame.bytes().length());
+    if (writer.tryEnqueue(frame, written)) {
+      recordTraffic(frame.bytes().length());
+      traffic.recordSent(frame.message().frameKind(), frame.bytes().length());
     } else if (frame.message() instanceof CompactMessage.MissingResponse large) {
       // The peer then asks for the whole block, of which all peers share one copy.
       send(new CompactMessage.MissingResponse(large.chain(), large.value(), List.of()));
     }
-    reader.sending(frame);
+    reader.onFrameSent(frame);
   }
 
-  private void slow() {
-    log.slow();
-    departs(Departure.byThisNode(GoodbyeReason.TOO_SLOW));
-    end(Duration.ZERO);
+  private void disconnectSlowPeer() {
+    log.logSlowPeer();
+    recordDeparture(Departure.byThisNode(GoodbyeReason.TOO_SLOW));
+    scheduleClose(Duration.ZERO);
   }
 
   /**
@@ -495,24 +498,24 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
    * nothing or reads nothing. It also pings a peer from which this node has paused reading. That
    * peer's own pings go unanswered, so it would otherwise consider this node dead.
    */
-  private void quiet() {
-    IdleDetector.Interval interval = reader.heard();
+  private void runKeepAlive() {
+    IdleDetector.Interval interval = reader.endIdleInterval();
     if (other.connection().isPresent()
-        && (interval != IdleDetector.Interval.HEARD || reader.isWaitedFor())) {
+        && (interval != IdleDetector.Interval.HEARD || reader.isPaused())) {
       send(new PeerMessage.Ping(0));
     }
     if (interval == IdleDetector.Interval.SILENT) {
       close(GoodbyeReason.SILENT, "nothing received for " + settings.silence().toMillis() + " ms");
-    } else if (writer.isStuck()) {
-      slow();
+    } else if (writer.detectStall()) {
+      disconnectSlowPeer();
     }
   }
 
-  private void carried(int bytes) {
-    other.connection().ifPresent(c -> c.standing().roundTrip().carried(bytes));
+  private void recordTraffic(int bytes) {
+    other.connection().ifPresent(c -> c.standing().roundTrip().recordTraffic(bytes));
   }
 
-  private void timeRoundTrip(PeerClassification standing) {
+  private void tickRoundTrip(PeerClassification standing) {
     RoundTrip trip = standing.roundTrip();
     trip.tick(standing.silence()).ifPresent(this::send);
     if (patienceTicks.filter(trip::isOverdue).isPresent()) {
@@ -520,13 +523,13 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
     }
   }
 
-  private void countSilence(PeerConnection connection) {
-    if (connection.isTimed() && !reader.isWaitedFor()) {
-      timeRoundTrip(connection.standing());
+  private void onSilenceTick(PeerConnection connection) {
+    if (connection.measuresRoundTrip() && !reader.isPaused()) {
+      tickRoundTrip(connection.standing());
     }
     Silence silence = connection.standing().silence();
-    if (reader.isWaitedFor() && !closing) {
-      silence.heard(); // this node is not reading, so the peer cannot be heard
+    if (reader.isPaused() && !closing) {
+      silence.reset(); // this node is not reading, so the peer cannot be heard
     } else if (silence.tick() && connection.pair().isPresent()) {
       send(new PeerMessage.Ping(0));
     }
@@ -536,13 +539,13 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
     if (closing) {
       return; // a second goodbye would only restart the timer
     }
-    log.closing(reason, text);
-    departs(Departure.byThisNode(reason));
+    log.logClosing(reason, text);
+    recordDeparture(Departure.byThisNode(reason));
     if (other.connection().isEmpty()) {
-      end(Duration.ZERO); // the protocol has no goodbye before the handshake is complete
+      scheduleClose(Duration.ZERO); // the protocol has no goodbye before the handshake is complete
     } else {
-      send(new PeerMessage.Goodbye(reason, Text.sentence(text)));
-      end(GOODBYE_TIME);
+      send(new PeerMessage.Goodbye(reason, Text.sanitize(text)));
+      scheduleClose(GOODBYE_TIME);
     }
   }
 
@@ -550,9 +553,9 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
    * An open connection's actor stops only with the node. The goodbye is written without waiting, so
    * that no peer can delay a stop or the handoff of a cluster's seat. A busy socket may lose it.
    */
-  private void sayStopping() {
+  private void sendShutdownGoodbye() {
     if (!closing && hungUp.isEmpty() && other.connection().isPresent()) {
-      writer.send(
+      writer.tryEnqueue(
           new SharedFrame(new PeerMessage.Goodbye(GoodbyeReason.STOPPING, "the node is stopping")),
           () -> {});
       writer.flush();
@@ -560,11 +563,11 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
     }
   }
 
-  private void departs(Departure why) {
-    other.connection().ifPresent(connection -> connection.standing().departs(why));
+  private void recordDeparture(Departure why) {
+    other.connection().ifPresent(connection -> connection.standing().recordDeparture(why));
   }
 
-  private void end(Duration after) {
+  private void scheduleClose(Duration after) {
     closing = true;
     prover.close();
     reader.stop();
@@ -575,17 +578,17 @@ public final class Peer extends AbstractOnMessageBehavior<Peer.Command> {
    * Closes the socket. The actor stays alive until other actors have handled the peer's messages,
    * so that those messages still count against the memory and connection limits.
    */
-  private Behavior<Command> gone(String reason) {
+  private Behavior<Command> closeSocketAndDrain(String reason) {
     hungUp = Optional.empty();
-    log.gone(reason);
-    handshake.closed(reason);
+    log.logDisconnect(reason);
+    handshake.onSocketClosed(reason);
     prover.close();
     socket.close();
-    writer.discard();
+    writer.discardQueuedFrames();
     memory.close();
     closing = true;
     reader.stop();
-    reader.release();
+    reader.releaseUndelivered();
     if (reader.isIdle()) {
       return Behaviors.stopped();
     }

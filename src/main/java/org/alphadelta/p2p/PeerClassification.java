@@ -83,7 +83,7 @@ public final class PeerClassification {
     return roundTrip;
   }
 
-  HandledDeliveries handled() {
+  HandledDeliveries handledDeliveries() {
     return handled;
   }
 
@@ -96,7 +96,7 @@ public final class PeerClassification {
     return replacement;
   }
 
-  void chosen(boolean isUnclaimed, boolean isReplacement) {
+  void setLinkChoice(boolean isUnclaimed, boolean isReplacement) {
     unclaimed = isUnclaimed;
     replacement = isReplacement;
   }
@@ -110,7 +110,7 @@ public final class PeerClassification {
     return configured;
   }
 
-  public void configured(boolean now) {
+  public void setConfigured(boolean now) {
     configured = now;
   }
 
@@ -119,7 +119,7 @@ public final class PeerClassification {
     return wholeBlocks;
   }
 
-  void needWholeBlocks() {
+  void disableCompactBlocks() {
     wholeBlocks = true;
   }
 
@@ -127,7 +127,7 @@ public final class PeerClassification {
    * Says whether a chain's consensus is waiting for this peer's block, which then has reserved
    * memory.
    */
-  public void awaited(ChainKind chain, boolean now) {
+  public void setBlockAwaited(ChainKind chain, boolean now) {
     if (now) {
       awaitedOn.add(chain);
     } else {
@@ -135,12 +135,12 @@ public final class PeerClassification {
     }
   }
 
-  public boolean isAwaited() {
+  public boolean isBlockAwaited() {
     return !awaitedOn.isEmpty();
   }
 
   /** Sets, for the other keys of validators that rotate, the key that owns their quotas. */
-  public void aliases(Map<PublicKey, PublicKey> now) {
+  public void setAliases(Map<PublicKey, PublicKey> now) {
     aliases = now;
   }
 
@@ -152,32 +152,32 @@ public final class PeerClassification {
     return departedKey;
   }
 
-  public void departedKey(Optional<PublicKey> now) {
+  public void setDepartedKey(Optional<PublicKey> now) {
     departedKey = now;
   }
 
-  PublicKey ownerOf(PublicKey key) {
+  PublicKey quotaOwnerOf(PublicKey key) {
     return aliases.getOrDefault(key, key);
   }
 
-  /** Sets the receiver of {@link PeerConnection#charge}, which any thread may call. */
-  public void chargeTo(LongConsumer now) {
+  /** Sets the receiver of {@link PeerConnection#chargeCpu}, which any thread may call. */
+  public void setCpuBudget(LongConsumer now) {
     budget = now;
   }
 
-  void charge(long workNanos) {
+  void chargeCpu(long workNanos) {
     budget.accept(workNanos);
   }
 
-  public void become(Rank next) {
+  public void set(Rank next) {
     rank = next;
   }
 
-  public void become(SentryRole next) {
+  public void set(SentryRole next) {
     role = next;
   }
 
-  public SentryRole role() {
+  public SentryRole sentryRole() {
     return role;
   }
 
@@ -186,7 +186,7 @@ public final class PeerClassification {
   }
 
   /** Notes the peer's routes. Only the dialer knows that an address is unclaimed, so it says so. */
-  void offers(TunnelMessage.Routes now, PublicKey ownNodeKey) {
+  void setRoutes(TunnelMessage.Routes now, PublicKey ownNodeKey) {
     routes = now;
     unclaimed |= range.isPresent() && now.far().contains(ownNodeKey);
   }
@@ -197,11 +197,11 @@ public final class PeerClassification {
   }
 
   /** Returns the address in the peer's hello, which is unproven. */
-  public Optional<ListenAddress> advertised() {
+  public Optional<ListenAddress> advertisedAddress() {
     return advertised;
   }
 
-  void arrived(Optional<Neighbor> through, Optional<ListenAddress> address) {
+  void setRelayAndAddress(Optional<Neighbor> through, Optional<ListenAddress> address) {
     relay = through;
     advertised = address;
   }
@@ -211,12 +211,12 @@ public final class PeerClassification {
     return recognition;
   }
 
-  void recognizes(PeerMessage.Recognition.Verdict verdict) {
+  void setRecognition(PeerMessage.Recognition.Verdict verdict) {
     recognition = Optional.of(verdict);
   }
 
   /** Returns the activation height of the upgrade that the peer has announced, if any. */
-  public Optional<Long> activation() {
+  public Optional<Long> announcedActivationHeight() {
     return activation;
   }
 
@@ -225,13 +225,13 @@ public final class PeerClassification {
   }
 
   /** Notes why the connection ends. The first reason counts. */
-  synchronized void departs(Departure why) {
+  synchronized void recordDeparture(Departure why) {
     if (departure.equals(Departure.LOST)) {
       departure = why;
     }
   }
 
-  public void announces(Optional<Long> height) {
+  public void setAnnouncedActivationHeight(Optional<Long> height) {
     activation = height;
   }
 }

@@ -64,32 +64,32 @@ public record PeerConnection(
 
   /** A member could otherwise name any node, and throttle it by using up their common budget. */
   @Override
-  public List<PublicKey> sentryOf() {
-    List<PublicKey> namedBy = standing.role().namedBy();
+  public List<PublicKey> guardedMembers() {
+    List<PublicKey> namedBy = standing.sentryRole().namedBy();
     return namedBy.isEmpty()
         ? namedBy
         : namedBy.stream().filter(routes().guarded()::contains).toList();
   }
 
-  /** Returns the accounts of the validators in {@link #sentryOf}. */
+  /** Returns the accounts of the validators in {@link #guardedMembers}. */
   public List<PublicKey> guardedAccounts() {
-    return sentryOf().stream().map(standing::ownerOf).toList();
+    return guardedMembers().stream().map(standing::quotaOwnerOf).toList();
   }
 
   /** A validator has one account also while it has several keys. */
   @Override
-  public Optional<PublicKey> account() {
-    return Neighbor.super.account().map(standing::ownerOf);
+  public Optional<PublicKey> quotaKey() {
+    return Neighbor.super.quotaKey().map(standing::quotaOwnerOf);
   }
 
   @Override
   public boolean isOwnSentry() {
-    return standing.role().isOwnSentry();
+    return standing.sentryRole().isOwnSentry();
   }
 
   @Override
   public boolean isPrivatePeer() {
-    return standing.role().isPrivatePeer();
+    return standing.sentryRole().isPrivatePeer();
   }
 
   @Override
@@ -103,10 +103,10 @@ public record PeerConnection(
   }
 
   /** Returns whether the connection depends on a relay that is no sentry of either end. */
-  public boolean isDetour() {
+  public boolean usesThirdPartyRelay() {
     return standing
         .relay()
-        .map(relay -> relay.isOwnSentry() ? relay.routes().near() : relay.sentryOf())
+        .map(relay -> relay.isOwnSentry() ? relay.routes().near() : relay.guardedMembers())
         .filter(served -> Collections.disjoint(served, keys()))
         .isPresent();
   }
@@ -122,12 +122,12 @@ public record PeerConnection(
   }
 
   /** Returns the first of the {@link #memberKeys}. */
-  public Optional<PublicKey> member() {
+  public Optional<PublicKey> firstMemberKey() {
     return memberKeys().stream().findFirst();
   }
 
   /** Returns the validator key by which to show the peer, even if it is no member. */
-  public Optional<PublicKey> validator() {
+  public Optional<PublicKey> firstValidatorKey() {
     return keys().stream().findFirst();
   }
 
@@ -159,17 +159,17 @@ public record PeerConnection(
 
   public static void broadcast(Collection<PeerConnection> to, SharedFrame frame) {
     Peer.Send send = new Peer.Send(frame, Optional.empty());
-    SocketLoop.wakeAfter(() -> to.forEach(connection -> connection.peer().tell(send)));
+    SocketLoop.runWithDeferredWakeups(() -> to.forEach(connection -> connection.peer().tell(send)));
   }
 
   @Override
-  public void charge(long workNanos) {
-    standing.charge(workNanos);
+  public void chargeCpu(long workNanos) {
+    standing.chargeCpu(workNanos);
   }
 
   /** Sends a goodbye and closes the connection. */
   public void close(GoodbyeReason reason, String text) {
-    standing.departs(Departure.byThisNode(reason));
+    standing.recordDeparture(Departure.byThisNode(reason));
     peer.tell(new Peer.Close(reason, text));
   }
 
@@ -183,42 +183,42 @@ public record PeerConnection(
   }
 
   /** A replacement stays for a minute, because no path is quick if a machine is overloaded. */
-  boolean isSettled() {
+  boolean isPastReplacementCooldown() {
     return !standing.isReplacement() || standing.roundTrip().ageTicks() >= RoundTrip.MINUTE_TICKS;
   }
 
   /** Returns whether this connection is slow, and any prompt path may replace it now. */
-  boolean yieldsToAny() {
+  boolean isReplaceableByAnyPath() {
     RoundTrip trip = standing.roundTrip();
     return trip.isSlow()
         && trip.ageTicks() >= RoundTrip.SLOW_TICKS
-        && (isSettled() || isUnclaimed());
+        && (isPastReplacementCooldown() || usesUnclaimedAddress());
   }
 
   /**
    * Returns whether pings time this link. A peer may cease to be a member or a sentry while its
    * link is slow, and only further pings can show that the link has recovered.
    */
-  boolean isTimed() {
+  boolean measuresRoundTrip() {
     return isTunnel()
-        || (pair().isPresent() && account().isPresent())
+        || (pair().isPresent() && quotaKey().isPresent())
         || standing.roundTrip().isSlow();
   }
 
   @Override
-  public boolean seeksOtherPath() {
-    return yieldsToAny() && standing.roundTrip().isSearchDue();
+  public boolean needsFasterPath() {
+    return isReplaceableByAnyPath() && standing.roundTrip().isPathSearchDue();
   }
 
   @Override
-  public boolean isUnclaimed() {
-    return standing.isUnclaimed() && pair().isPresent() && account().isPresent();
+  public boolean usesUnclaimedAddress() {
+    return standing.isUnclaimed() && pair().isPresent() && quotaKey().isPresent();
   }
 
   /** A link that has replaced a slow path does not give way to the same path at once. */
   @Override
-  public boolean yieldsToVouched() {
-    return isUnclaimed() && isSettled();
+  public boolean isReplaceableByVouchedPath() {
+    return usesUnclaimedAddress() && isPastReplacementCooldown();
   }
 
   @Override
@@ -231,7 +231,7 @@ public record PeerConnection(
    * chains serves both ends. One for the search of a genesis serves only its dialer, so two nodes
    * that search need two.
    */
-  public boolean standsIn(PublicKey node, Wanted asked, boolean isInbound) {
+  public boolean servesSamePurpose(PublicKey node, Wanted asked, boolean isInbound) {
     return nodeKey.equals(node)
         && wanted.equals(asked)
         && (pair().isPresent() || inbound == isInbound);
@@ -246,8 +246,8 @@ public record PeerConnection(
    * Returns the name under which the peer takes turns. A validator's connections and sentries have
    * the same.
    */
-  public String owner() {
-    return account().orElse(nodeKey).hex();
+  public String quotaOwnerName() {
+    return quotaKey().orElse(nodeKey).hex();
   }
 
   /** An event of a connection, sent to each {@link Recipient}. */
@@ -260,9 +260,9 @@ public record PeerConnection(
   public record Closed(PeerConnection connection) implements Event {}
 
   /**
-   * A message from the peer. The recipient must call {@link #done} when it has finished with the
-   * message, which for a request means after the response is sent. The node stops reading from a
-   * peer with too many unhandled messages, so no peer can flood a mailbox.
+   * A message from the peer. The recipient must call {@link #acknowledge} when it has finished with
+   * the message, which for a request means after the response is sent. The node stops reading from
+   * a peer with too many unhandled messages, so no peer can flood a mailbox.
    *
    * @param delivery the message's sequence number on this connection
    * @param bytes the length of the message's frame
@@ -270,17 +270,17 @@ public record PeerConnection(
   public record Received(PeerConnection connection, PeerMessage message, long delivery, int bytes)
       implements Event {
     /** Charges the peer for a response that this node had no use for, and has not verified. */
-    public void useless() {
-      connection.charge(Cost.decodingNanos(bytes));
+    public void chargeAsUseless() {
+      connection.chargeCpu(Cost.decodingNanos(bytes));
     }
 
     /** Charges the peer for a response that has failed its checks. */
-    public void refused() {
-      connection.charge(Cost.verifyingNanos(bytes));
+    public void chargeAsInvalid() {
+      connection.chargeCpu(Cost.verifyingNanos(bytes));
     }
 
-    public void done() {
-      if (!connection.standing().handled().add(delivery)) {
+    public void acknowledge() {
+      if (!connection.standing().handledDeliveries().addIfCollecting(delivery)) {
         connection.peer().tell(new Peer.Handled(delivery));
       }
     }

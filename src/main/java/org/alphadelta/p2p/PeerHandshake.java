@@ -62,20 +62,20 @@ final class PeerHandshake {
     this.closeAfter = closeAfter;
   }
 
-  void receive(HandshakeMessage message) {
+  void onMessage(HandshakeMessage message) {
     if (message instanceof Hello) {
       // Three quarters of the limit for a pong, so that two similar paths do not take turns.
-      long tickMillis = Silence.tickOf(settings().silence()).toMillis();
+      long tickMillis = Silence.tickDuration(settings().silence()).toMillis();
       prompt = settings().ticks().millis() - startMillis < tickMillis * 3 / 2;
     } else if (message instanceof HandshakeMessage.Proof proof && origin.side() == Side.LISTENER) {
       replaces = proof.replaces();
       if (origin instanceof ConnectionOrigin.Listened
-          && !state.peer().map(this::accepts).orElse(true)) {
+          && !state.peerHello().map(this::shouldAcceptDialer).orElse(true)) {
         closeAfter.accept(Duration.ZERO);
         return;
       }
     }
-    handshake.ifPresent(h -> step(h.on(state, message)));
+    handshake.ifPresent(h -> applyStep(h.onMessage(state, message)));
   }
 
   /** Starts the handshake with the peer at {@code remote}, which has proven this key in TLS. */
@@ -99,18 +99,18 @@ final class PeerHandshake {
       closeAfter.accept(Duration.ZERO);
       return;
     }
-    Handshake begun = shared.handshakes().begin(origin, key);
+    Handshake begun = shared.handshakes().createHandshake(origin, key);
     handshake = Optional.of(begun);
     establishedAtStart = shared.established().get();
     startMillis = settings().ticks().millis();
-    step(begun.begin());
+    applyStep(begun.begin());
   }
 
   /**
    * Reports a key that the peer proves after the handshake. Returns false if the proof is invalid.
    */
-  boolean receive(PeerMessage.KeyProof proof) {
-    boolean valid = handshake.orElseThrow().verifies(state.peer().orElseThrow(), proof);
+  boolean tryAcceptKeyProof(PeerMessage.KeyProof proof) {
+    boolean valid = handshake.orElseThrow().isValidProof(state.peerHello().orElseThrow(), proof);
     if (valid) {
       shared
           .reports()
@@ -120,7 +120,7 @@ final class PeerHandshake {
   }
 
   /** Reports a failed dial if the socket has closed before the handshake was complete. */
-  void closed(String reason) {
+  void onSocketClosed(String reason) {
     if (other.connection().isEmpty() && origin instanceof ConnectionOrigin.Dialed dialed) {
       shared
           .reports()
@@ -130,7 +130,7 @@ final class PeerHandshake {
     }
   }
 
-  private void step(HandshakeStep step) {
+  private void applyStep(HandshakeStep step) {
     if (step instanceof HandshakeStep.Continue next) {
       state = next.state();
     }
@@ -141,13 +141,13 @@ final class PeerHandshake {
           when isDiverted(done.result().nodeKey(), done.result().validatorKeys()) ->
           closeAfter.accept(Duration.ZERO);
       case HandshakeStep.Established established -> {
-        PeerConnection connection = other.proven(established.result());
+        PeerConnection connection = other.establishConnection(established.result());
         establishedAtStart = List.of();
-        connection.standing().chosen(unclaimed, replaces);
+        connection.standing().setLinkChoice(unclaimed, replaces);
         shared.reports().accept(new PeerReport.Established(connection));
-        prover.established();
+        prover.onEstablished();
       }
-      case HandshakeStep.Failed failed -> refused(failed.rejection());
+      case HandshakeStep.Failed failed -> onHandshakeFailed(failed.rejection());
     }
   }
 
@@ -159,11 +159,11 @@ final class PeerHandshake {
   private void send(HandshakeMessage message) {
     if (message instanceof HandshakeMessage.Proof ofNode) {
       Handshake own = handshake.orElseThrow();
-      Hello peer = state.peer().orElseThrow();
-      if (origin.side() == Side.LISTENER || chooses(peer, own.hello().wanted())) {
-        prover.begin(
+      Hello peer = state.peerHello().orElseThrow();
+      if (origin.side() == Side.LISTENER || decideWhetherToConnect(peer, own.hello().wanted())) {
+        prover.startProving(
             new HandshakeMessage.Proof(ofNode.node(), List.of(), replaces),
-            key -> own.prove(peer, key));
+            key -> own.proveValidatorKey(peer, key));
       } else {
         closeAfter.accept(Duration.ZERO);
       }
@@ -173,9 +173,9 @@ final class PeerHandshake {
   }
 
   /** Decides whether this dialer completes the handshake, now that it knows who has answered. */
-  private boolean chooses(Hello peer, Wanted wanted) {
+  private boolean decideWhetherToConnect(Hello peer, Wanted wanted) {
     if (!(origin instanceof ConnectionOrigin.Dialed dialed)) {
-      return prefers(LinkChoice.Path.TUNNEL, peer.nodeKey(), wanted);
+      return tryChoosePath(LinkChoice.Path.TUNNEL, peer.nodeKey(), wanted);
     }
     ListenAddress address = dialed.attempt().address();
     unclaimed =
@@ -185,7 +185,7 @@ final class PeerHandshake {
       shared.reports().accept(new PeerReport.Misled(dialed.source(), peer.nodeKey()));
       return false;
     }
-    if (prefers(
+    if (tryChoosePath(
         unclaimed ? LinkChoice.Path.UNCLAIMED : LinkChoice.Path.CLAIMED, peer.nodeKey(), wanted)) {
       return true;
     }
@@ -198,23 +198,26 @@ final class PeerHandshake {
     return false;
   }
 
-  private boolean prefers(LinkChoice.Path path, PublicKey node, Wanted wanted) {
+  private boolean tryChoosePath(LinkChoice.Path path, PublicKey node, Wanted wanted) {
     LinkChoice choice =
-        older(node, wanted)
+        findExistingConnection(node, wanted)
             .map(older -> LinkChoice.of(older, path, prompt))
             .orElse(LinkChoice.CONNECT);
     replaces = choice == LinkChoice.REPLACE;
     return choice != LinkChoice.KEEP;
   }
 
-  private boolean accepts(Hello dialer) {
+  private boolean shouldAcceptDialer(Hello dialer) {
     boolean unvouched = !replaces && settings().advertised().isEmpty();
-    return older(dialer.nodeKey(), dialer.wanted())
-        .map(older -> LinkChoice.accepts(older, !establishedAtStart.contains(older), unvouched))
+    return findExistingConnection(dialer.nodeKey(), dialer.wanted())
+        .map(
+            older ->
+                LinkChoice.shouldListenerAccept(
+                    older, !establishedAtStart.contains(older), unvouched))
         .orElse(true);
   }
 
-  private Optional<PeerConnection> older(PublicKey node, Wanted wanted) {
+  private Optional<PeerConnection> findExistingConnection(PublicKey node, Wanted wanted) {
     return shared.established().get().stream()
         .filter(c -> c.nodeKey().equals(node) && c.pair().isPresent() && c.wanted().equals(wanted))
         .findFirst();
@@ -224,10 +227,10 @@ final class PeerHandshake {
     return shared.handshakes().settings();
   }
 
-  private void refused(HandshakeRejection rejection) {
+  private void onHandshakeFailed(HandshakeRejection rejection) {
     failure = Optional.of("the handshake failed: " + rejection.sentence());
-    foreign = foreign(rejection);
-    log.refused(rejection);
+    foreign = describeForeignChain(rejection);
+    log.logHandshakeFailure(rejection);
     if (rejection instanceof HandshakeRejection.RefusedByPeer byPeer
         && byPeer.refusal().code() == RefusalCode.WRONG_GENESIS) {
       if (origin.side() == Side.DIALER) { // only a listener has a reason to send certificates
@@ -250,7 +253,7 @@ final class PeerHandshake {
   }
 
   /** Describes the other network or genesis that a refusal names, without the peer's own words. */
-  private static Optional<String> foreign(HandshakeRejection rejection) {
+  private static Optional<String> describeForeignChain(HandshakeRejection rejection) {
     if (!(rejection instanceof HandshakeRejection.RefusedByPeer(var refusal))) {
       return Optional.empty();
     }

@@ -16,10 +16,10 @@ public interface PeerInterceptor {
   PeerInterceptor NONE = new PeerInterceptor() {};
 
   /** A connection is established. This precedes all of its messages. */
-  default void opened(PeerConnection connection) {}
+  default void onPeerConnected(PeerConnection connection) {}
 
   /** A connection has closed. Messages that were already on their way may still be offered. */
-  default void closed(PeerConnection connection, Departure why) {}
+  default void onPeerDisconnected(PeerConnection connection, Departure why) {}
 
   /**
    * Offers a message that an actor sends, and returns whether the interceptor takes it.
@@ -27,16 +27,16 @@ public interface PeerInterceptor {
    * @param written must be run or passed to {@link #transmit} if the message is taken. The actor
    *     may wait for it before it builds its next response.
    */
-  default boolean takesOutgoing(PeerConnection to, PeerMessage message, Runnable written) {
+  default boolean interceptOutgoing(PeerConnection to, PeerMessage message, Runnable written) {
     return false;
   }
 
   /**
    * Offers a message from a peer, and returns whether the interceptor takes it. A taken message
    * holds its memory and counts against the connection's read window until the interceptor calls
-   * {@link PeerConnection.Received#done}.
+   * {@link PeerConnection.Received#acknowledge}.
    */
-  default boolean takesIncoming(PeerConnection.Received received) {
+  default boolean interceptIncoming(PeerConnection.Received received) {
     return false;
   }
 
@@ -59,7 +59,7 @@ public interface PeerInterceptor {
   }
 
   /** Makes this node send no compact proposals, so that the interceptor can rewrite its blocks. */
-  static void needWholeBlocks(PeerConnection to) {
-    to.standing().needWholeBlocks();
+  static void disableCompactBlocks(PeerConnection to) {
+    to.standing().disableCompactBlocks();
   }
 }

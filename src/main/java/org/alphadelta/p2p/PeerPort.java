@@ -36,7 +36,8 @@ public final class PeerPort {
     this.port = port;
     this.taker = taker;
     this.pause = pause;
-    this.acceptor = Thread.ofPlatform().daemon().name("adn-peer-port").unstarted(this::accept);
+    this.acceptor =
+        Thread.ofPlatform().daemon().name("adn-peer-port").unstarted(this::runAcceptLoop);
   }
 
   /**
@@ -49,22 +50,22 @@ public final class PeerPort {
     AcceptPause pause = new AcceptPause(AcceptPause.Descriptors::ofProcess);
     PeerPort port = open(settings.listen(), taker, pause);
     try {
-      system.classicSystem().registerOnTermination(port::end);
+      system.classicSystem().registerOnTermination(port::stopListening);
     } catch (RejectedExecutionException ended) {
-      port.end();
+      port.stopListening();
     }
   }
 
-  /** Listens until {@link #end} is called. {@code taker} runs on the accepting thread. */
+  /** Listens until {@link #stopListening} is called. {@code taker} runs on the accepting thread. */
   static PeerPort open(ListenAddress address, Consumer<Accepted> taker, AcceptPause pause)
       throws IOException {
     ServerSocketChannel channel = ServerSocketChannel.open();
     try {
       // Connections of the previous process may still be in TIME_WAIT.
       channel.setOption(StandardSocketOptions.SO_REUSEADDR, true);
-      channel.socket().bind(resolved(address), BACKLOG);
+      channel.socket().bind(resolve(address), BACKLOG);
     } catch (IOException e) {
-      close(channel);
+      closeQuietly(channel);
       throw e;
     }
     PeerPort port = new PeerPort(channel, taker, pause);
@@ -72,21 +73,21 @@ public final class PeerPort {
     return port;
   }
 
-  private static InetSocketAddress resolved(ListenAddress address) {
+  private static InetSocketAddress resolve(ListenAddress address) {
     return new InetSocketAddress(address.host(), address.port());
   }
 
-  private void accept() {
+  private void runAcceptLoop() {
     try {
       while (port.isOpen()) {
-        if (pause.allowsNext()) {
+        if (pause.permitOrBackOff()) {
           acceptNext();
         }
       }
     } catch (InterruptedException ended) {
       Thread.currentThread().interrupt();
     } finally {
-      accepted.forEach(PeerPort::close);
+      accepted.forEach(PeerPort::closeQuietly);
     }
   }
 
@@ -98,7 +99,7 @@ public final class PeerPort {
       taker.accept(new Accepted(channel, (InetSocketAddress) channel.getRemoteAddress()));
     } catch (IOException e) {
       if (port.isOpen()) {
-        pause.refused(e);
+        pause.backOffAfterFailure(e);
       }
     }
   }
@@ -107,9 +108,9 @@ public final class PeerPort {
    * Closes the listening port and waits until it is free, so that this process can bind the port
    * again when it restarts the node.
    */
-  void end() {
+  void stopListening() {
     // Do not interrupt the thread: the JDK would leak a connection that it accepts at that moment.
-    close(port);
+    closeQuietly(port);
     try {
       acceptor.join();
     } catch (InterruptedException e) {
@@ -117,7 +118,7 @@ public final class PeerPort {
     }
   }
 
-  public static void close(Channel channel) {
+  public static void closeQuietly(Channel channel) {
     try {
       channel.close();
     } catch (IOException e) {

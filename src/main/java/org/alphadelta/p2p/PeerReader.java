@@ -45,10 +45,10 @@ final class PeerReader {
     void onControl(PeerMessage message);
 
     /** Offers a message to the {@link PeerInterceptor}, and returns whether it takes it. */
-    boolean isTaken(PeerConnection.Received received);
+    boolean tryIntercept(PeerConnection.Received received);
 
-    /** Schedules a call of {@link #pauseOver} after the given time. */
-    void pause(Duration pause);
+    /** Schedules a call of {@link #onPauseOver} after the given time. */
+    void schedulePauseEnd(Duration pause);
 
     void close(GoodbyeReason reason, String text);
 
@@ -71,13 +71,13 @@ final class PeerReader {
 
   /** Charges a peer's CPU budget from any thread. It keeps none of the connection's buffers. */
   private record Meter(RemotePeer other, Budgets budgets, MonotonicClock clock) {
-    Duration spend(long workNanos) {
-      CostOwner holder = other.holder();
+    Duration chargeCpuBudget(long workNanos) {
+      CostOwner holder = other.costOwner();
       long price =
           budgets.memory().hasExhaustedShare() && !other.isOwnMachine() ? EXHAUSTED_PRICE : 1;
       return budgets
           .work()
-          .spend(holder.peerClass(), holder.account(), price * workNanos, clock.nanos());
+          .chargeCpu(holder.peerClass(), holder.account(), price * workNanos, clock.nanos());
     }
   }
 
@@ -104,7 +104,7 @@ final class PeerReader {
   /**
    * Creates a reader. When memory that this connection was waiting for becomes available, the
    * callback {@code memoryGranted} runs on any thread. It must cause the connection's actor to call
-   * the method {@link #memoryGranted}.
+   * the method {@link #onMemoryGranted}.
    */
   PeerReader(
       RemotePeer other,
@@ -117,16 +117,17 @@ final class PeerReader {
     this.meter = new Meter(other, budgets, clock);
     PeerMemory.Holder memory = budgets.memory();
     this.gate = new ReadGate(memory);
-    this.receiver = new FrameReceiver(memory, other::peerClass, other::awaited, memoryGranted);
+    this.receiver =
+        new FrameReceiver(memory, other::peerClass, other::blockAwaitedCheck, memoryGranted);
     this.router = new MessageRouter(memory, memoryGranted, gate);
   }
 
   /** Processes received bytes. {@code more} runs when the reader is ready for further bytes. */
-  void received(ByteString bytes, Runnable more) {
+  void onBytes(ByteString bytes, Runnable more) {
     receiver.feed(bytes);
     unpaidBytes += other.isUntrustedInbound() ? bytes.length() : 0;
     unread = Optional.of(more);
-    read();
+    readFrames();
   }
 
   /**
@@ -134,16 +135,16 @@ final class PeerReader {
    * peer exceeded its CPU budget on an earlier connection, reading first pauses until the budget
    * has recovered. Otherwise a peer could escape its budget by reconnecting.
    */
-  void route(List<Recipient<?>> recipients) {
-    router.open(recipients);
-    other.connection().ifPresent(open -> open.standing().chargeTo(meter::spend));
-    charge(0);
-    read();
+  void startRouting(List<Recipient<?>> recipients) {
+    router.setRecipients(recipients);
+    other.connection().ifPresent(open -> open.standing().setCpuBudget(meter::chargeCpuBudget));
+    chargeAndThrottle(0);
+    readFrames();
   }
 
   /** Routes a message that did not come from the socket. */
-  void deliver(PeerMessage message) {
-    takeHandled();
+  void injectMessage(PeerMessage message) {
+    drainHandledDeliveries();
     if (!stopped) {
       router.route(
           other.connection().orElseThrow(),
@@ -151,23 +152,23 @@ final class PeerReader {
     }
   }
 
-  void handled(long delivery) {
-    gate.handled(delivery);
-    read();
+  void onDeliveryHandled(long delivery) {
+    gate.markHandled(delivery);
+    readFrames();
   }
 
-  void recipientStopped(ActorRef<?> recipient) {
-    gate.stopped(recipient);
-    read();
+  void onRecipientStopped(ActorRef<?> recipient) {
+    gate.onRecipientStopped(recipient);
+    readFrames();
   }
 
-  void pauseOver() {
-    gate.pauseOver();
-    read();
+  void onPauseOver() {
+    gate.resume();
+    readFrames();
   }
 
-  void memoryGranted() {
-    read();
+  void onMemoryGranted() {
+    readFrames();
   }
 
   /**
@@ -175,37 +176,37 @@ final class PeerReader {
    * large response. If it is a response, the CPU time for producing it is charged to the peer's
    * budget.
    */
-  void sending(SharedFrame frame) {
+  void onFrameSent(SharedFrame frame) {
     FrameKind kind = frame.message().frameKind();
-    receiver.asked(kind);
-    kind.question().ifPresent(gate::answered);
+    receiver.onFrameSent(kind);
+    kind.requestKind().ifPresent(gate::releaseResponseMemory);
     if (kind.isAnswer()) {
-      charge(frame.bytes().length() * Cost.BYTE_OF_ANSWER.toNanos());
+      chargeAndThrottle(frame.bytes().length() * Cost.BYTE_OF_ANSWER.toNanos());
     }
   }
 
   /**
    * Returns whether this node has paused reading, in which case silence is not the peer's fault.
    */
-  boolean isWaitedFor() {
-    return !isReading() || receiver.waits();
+  boolean isPaused() {
+    return !isReading() || receiver.isWaitingForMemory();
   }
 
   /**
    * Ends the current interval of idle detection and returns whether the peer was active in it. Only
    * complete frames count as activity, so a peer cannot keep a connection open by trickling bytes.
    */
-  IdleDetector.Interval heard() {
-    if (isWaitedFor()) {
-      idle.heard();
+  IdleDetector.Interval endIdleInterval() {
+    if (isPaused()) {
+      idle.recordActivity();
     }
-    return idle.ended();
+    return idle.endInterval();
   }
 
   /** Stops reading permanently. */
   void stop() {
     stopped = true;
-    takeHandled();
+    drainHandledDeliveries();
   }
 
   /** Returns whether the receiving actors have handled all messages from this connection. */
@@ -218,11 +219,11 @@ final class PeerReader {
   }
 
   /** Releases the memory of undelivered messages after the socket has closed. */
-  void release() {
+  void releaseUndelivered() {
     receiver.takeLease().ifPresent(PeerMemory.Lease::release);
-    int unfinished = receiver.discard();
+    int unfinished = receiver.discardPartialFrame();
     if (other.isValidator()) {
-      spend(unfinished * Cost.BYTE_OF_ANSWER.toNanos()); // decrypted, but never decoded
+      chargeCpu(unfinished * Cost.BYTE_OF_ANSWER.toNanos()); // decrypted, but never decoded
     }
     router.dropWaiting();
   }
@@ -231,9 +232,9 @@ final class PeerReader {
    * Releases all memory reserved for this connection's incoming messages, even for messages that an
    * actor is still handling.
    */
-  void giveUp() {
-    release();
-    gate.giveUp();
+  void releaseAllMemory() {
+    releaseUndelivered();
+    gate.markAllHandled();
     decoding.ifPresent(PeerMemory.Lease::release);
   }
 
@@ -244,26 +245,29 @@ final class PeerReader {
         && (other.connection().isEmpty() || router.isReady());
   }
 
-  private void takeHandled() {
-    other.connection().ifPresent(open -> open.standing().handled().stop().forEach(gate::handled));
+  private void drainHandledDeliveries() {
+    other
+        .connection()
+        .ifPresent(
+            open -> open.standing().handledDeliveries().stopAndDrain().forEach(gate::markHandled));
   }
 
-  private void read() {
-    takeHandled();
+  private void readFrames() {
+    drainHandledDeliveries();
     if (!stopped) {
       other.connection().ifPresent(router::routeWaiting);
     }
     while (isReading()) {
-      switch (receiver.next(other.phase())) {
+      switch (receiver.readNextFrame(other.phase())) {
         case FrameRead.NeedsMore more -> {
           if (unpaidBytes >= INSTALMENT_BYTES) {
-            charge(0);
+            chargeAndThrottle(0);
           }
-          if (!receiver.waits()) {
+          if (!receiver.isWaitingForMemory()) {
             unread.ifPresent(Runnable::run);
             unread = Optional.empty();
-            if (other.peerClass() == PeerClass.MEMBER && gate.holdsNothingUp()) {
-              other.connection().orElseThrow().standing().handled().start();
+            if (other.peerClass() == PeerClass.MEMBER && gate.canDeferAcknowledgements()) {
+              other.connection().orElseThrow().standing().handledDeliveries().startCollecting();
             }
           }
           return;
@@ -271,19 +275,19 @@ final class PeerReader {
         case FrameRead.Broken broken ->
             connection.close(GoodbyeReason.MALFORMED, broken.rejection().sentence());
         case FrameRead.Whole whole -> {
-          idle.heard();
+          idle.recordActivity();
           connection.onFrame(whole.kind(), Frames.LENGTH_BYTES + whole.content().length());
-          take(whole, receiver.takeLease());
+          decodeAndDispatch(whole, receiver.takeLease());
         }
       }
     }
   }
 
-  private void take(FrameRead.Whole whole, Optional<PeerMemory.Lease> memory) {
+  private void decodeAndDispatch(FrameRead.Whole whole, Optional<PeerMemory.Lease> memory) {
     FrameKind kind = whole.kind();
     int bytes = whole.content().length();
-    if (!kind.isHeavy(bytes)) {
-      take(Envelope.decode(kind, whole.content()), bytes, memory);
+    if (!kind.isCostlyToDecode(bytes)) {
+      dispatchDecoded(Envelope.decode(kind, whole.content()), bytes, memory);
       return;
     }
     decoding = memory;
@@ -292,21 +296,22 @@ final class PeerReader {
           Decoded<WireMessage> decoded = Envelope.decode(kind, whole.content());
           return () -> {
             decoding = Optional.empty();
-            take(decoded, bytes, memory);
-            read();
+            dispatchDecoded(decoded, bytes, memory);
+            readFrames();
           };
         });
   }
 
-  private void take(Decoded<WireMessage> decoded, int bytes, Optional<PeerMemory.Lease> memory) {
+  private void dispatchDecoded(
+      Decoded<WireMessage> decoded, int bytes, Optional<PeerMemory.Lease> memory) {
     if (stopped) { // the connection has closed while its frame was decoded
       memory.ifPresent(PeerMemory.Lease::release);
-      chargeLost(bytes);
+      chargeWastedDecoding(bytes);
       return;
     }
     switch (decoded) {
       case Decoded.Malformed<WireMessage> malformed -> {
-        chargeLost(bytes);
+        chargeWastedDecoding(bytes);
         memory.ifPresent(PeerMemory.Lease::release);
         connection.close(GoodbyeReason.MALFORMED, malformed.rejection().sentence());
       }
@@ -315,30 +320,30 @@ final class PeerReader {
         memory.ifPresent(PeerMemory.Lease::release);
       }
       case Decoded.Ok<WireMessage>(PeerMessage message) -> {
-        charge(price(message, bytes));
+        chargeAndThrottle(costNanos(message, bytes));
         if (message.frameKind().isFor(Destination.CONNECTION)) {
           connection.onControl(message);
         } else {
-          offer(new MessageRouter.Arrived(message, bytes, memory));
+          routeUnlessIntercepted(new MessageRouter.Arrived(message, bytes, memory));
         }
       }
     }
   }
 
   /** Charges for a frame that was decoded in vain. An untrusted inbound peer has paid already. */
-  private void chargeLost(int bytes) {
+  private void chargeWastedDecoding(int bytes) {
     if (other.connection().isPresent() && !other.isUntrustedInbound()) {
-      spend(Cost.decodingNanos(bytes));
+      chargeCpu(Cost.decodingNanos(bytes));
     }
   }
 
   /** A message that the interceptor takes counts as delivered to the connection's own actor. */
-  private void offer(MessageRouter.Arrived arrived) {
+  private void routeUnlessIntercepted(MessageRouter.Arrived arrived) {
     PeerConnection from = other.connection().orElseThrow();
     PeerMessage message = arrived.message();
-    if (connection.isTaken(
-        new PeerConnection.Received(from, message, gate.nextDelivery(), arrived.bytes()))) {
-      gate.delivered(from.peer(), message, arrived.bytes(), arrived.lease());
+    if (connection.tryIntercept(
+        new PeerConnection.Received(from, message, gate.nextDeliveryNumber(), arrived.bytes()))) {
+      gate.recordDelivery(from.peer(), message, arrived.bytes(), arrived.lease());
     } else {
       router.route(from, arrived);
     }
@@ -350,17 +355,18 @@ final class PeerReader {
    * <p>A peer that can connect at will can make this node send it any number of requests, so it
    * pays for its responses too. Catching up must not wait for a budget, however. A validator's
    * blocks and chunks, and all responses of a peer that this node has chosen, are therefore charged
-   * by their recipient, if they prove {@link PeerConnection.Received#useless useless} or {@link
-   * PeerConnection.Received#refused false}.
+   * by their recipient, if they prove {@link PeerConnection.Received#chargeAsUseless useless} or
+   * {@link PeerConnection.Received#chargeAsInvalid false}.
    */
-  private long price(PeerMessage message, int bytes) {
+  private long costNanos(PeerMessage message, int bytes) {
     if (message instanceof TunnelMessage.TunnelData) {
       return 0; // the peer may only be its relay, so the tunnel is throttled and not this link
     }
     if (other.isUntrustedInbound()) {
       return message.costNanos();
     }
-    return receiver.wasAsked() && (message.frameKind().isBulk() || !other.isValidator())
+    return receiver.wasLastFrameRequested()
+            && (message.frameKind().isBulk() || !other.isValidator())
         ? Cost.FRAME.toNanos()
         : message.costNanos() + Cost.decodingNanos(bytes);
   }
@@ -369,16 +375,16 @@ final class PeerReader {
    * Charges CPU time to the peer's budget. Returns how long this node must pause reading from the
    * peer, which is zero while the peer is within its budget.
    */
-  Duration spend(long workNanos) {
-    return meter.spend(workNanos);
+  Duration chargeCpu(long workNanos) {
+    return meter.chargeCpuBudget(workNanos);
   }
 
-  private void charge(long workNanos) {
-    Duration pause = spend(workNanos + Cost.decodingNanos(unpaidBytes));
+  private void chargeAndThrottle(long workNanos) {
+    Duration pause = chargeCpu(workNanos + Cost.decodingNanos(unpaidBytes));
     unpaidBytes = 0;
     if (!pause.isZero()) {
       gate.pause();
-      connection.pause(pause);
+      connection.schedulePauseEnd(pause);
     }
   }
 }

@@ -40,18 +40,18 @@ public final class PeerSocket {
       ConnectionOrigin origin,
       CompletableFuture<? extends ByteChannel> channel,
       Executor tlsTasks) {
-    SSLEngine engine(NodeTls tls) {
+    SSLEngine createTlsEngine(NodeTls tls) {
       return origin.side() == Side.DIALER ? tls.clientEngine() : tls.serverEngine();
     }
   }
 
-  /** An event that {@link #advance} reports. */
+  /** An event that {@link #performIo} reports. */
   sealed interface Event {}
 
   /** The peer has authenticated with this key in TLS. This precedes all data events. */
   record Identified(PublicKey key) implements Event {}
 
-  /** Decrypted bytes. No more are delivered until {@link #askForMore} is called. */
+  /** Decrypted bytes. No more are delivered until {@link #requestMoreBytes} is called. */
   record Received(ByteString bytes) implements Event {}
 
   /** The bytes of the previous write have been sent, and the socket can take more. */
@@ -59,7 +59,7 @@ public final class PeerSocket {
 
   /**
    * Decrypting the peer's TLS records has used up the peer's CPU budget, so reading is paused. The
-   * actor must call {@link #pauseOver} after {@code pause}.
+   * actor must call {@link #onPauseOver} after {@code pause}.
    */
   record Paused(Duration pause) implements Event {}
 
@@ -97,22 +97,22 @@ public final class PeerSocket {
 
   /**
    * Creates the socket. Whenever the socket has work to do, it calls {@code due}, on any thread.
-   * That callback must cause the owning actor to call {@link #advance}.
+   * That callback must cause the owning actor to call {@link #performIo}.
    */
   PeerSocket(Connection connection, NodeTls tls, TlsRecords records, Runnable due) {
     this.channel = connection.channel();
-    this.engine = connection.engine(tls);
+    this.engine = connection.createTlsEngine(tls);
     this.tlsTasks = connection.tlsTasks();
     this.records = records;
     this.due = due;
-    channel.whenComplete((connected, failure) -> wake());
+    channel.whenComplete((connected, failure) -> scheduleIo());
   }
 
   /**
-   * Schedules a call of {@link #advance} after the messages that are already in the actor's
+   * Schedules a call of {@link #performIo} after the messages that are already in the actor's
    * mailbox.
    */
-  void wake() {
+  void scheduleIo() {
     if (wakePending.compareAndSet(false, true)) {
       due.run();
     }
@@ -122,7 +122,7 @@ public final class PeerSocket {
    * Returns the peer's IP address and port, unless this is a tunnel. Call it only after {@link
    * Identified}.
    */
-  Optional<SocketAddress> remote() {
+  Optional<SocketAddress> remoteAddress() {
     return channel.join() instanceof SocketChannel tcp
         ? Optional.ofNullable(tcp.socket().getRemoteSocketAddress())
         : Optional.empty();
@@ -131,7 +131,7 @@ public final class PeerSocket {
   /** If this is a tunnel, charges its buffered data to the peer instead of the relay. */
   void chargeTunnelTo(CostOwner peer) {
     if (channel.join() instanceof TunnelChannel tunnel) {
-      tunnel.belongTo(peer);
+      tunnel.setCostOwner(peer);
     }
   }
 
@@ -140,26 +140,26 @@ public final class PeerSocket {
     return identified && !writing && !closed;
   }
 
-  /** Queues bytes, which the next call of {@link #advance} writes to the socket. */
+  /** Queues bytes, which the next call of {@link #performIo} writes to the socket. */
   void write(ByteString piece) {
-    open.orElseThrow().tls().write(piece);
+    open.orElseThrow().tls().queueOutput(piece);
     writing = true;
   }
 
-  void askForMore() {
+  void requestMoreBytes() {
     asked = true;
     if (ahead.nonEmpty()) {
-      wake();
+      scheduleIo();
     }
   }
 
-  void pauseOver() {
-    records.pauseOver();
-    wake();
+  void onPauseOver() {
+    records.onPauseOver();
+    scheduleIo();
   }
 
   /** Writes the queued bytes and reads one buffer, as far as that is possible without blocking. */
-  List<Event> advance() {
+  List<Event> performIo() {
     wakePending.set(false);
     List<Event> events = new ArrayList<>();
     if (closed || !channel.isDone()) {
@@ -167,9 +167,9 @@ public final class PeerSocket {
     }
     try {
       if (open.isEmpty()) {
-        open = Optional.of(opened(channel.join()));
+        open = Optional.of(startTls(channel.join()));
       }
-      advance(open.get(), events);
+      performIo(open.get(), events);
     } catch (TlsChannel.Flooded e) {
       events.add(new Flooded());
       events.add(new Closed(e.toString()));
@@ -181,20 +181,20 @@ public final class PeerSocket {
     return events;
   }
 
-  private Open opened(ByteChannel connected) throws IOException {
+  private Open startTls(ByteChannel connected) throws IOException {
     Runnable ready =
         () -> {
           readable = true;
-          wake();
+          scheduleIo();
         };
-    TlsChannel tls = new TlsChannel(connected, engine, tlsTasks, this::wake);
+    TlsChannel tls = new TlsChannel(connected, engine, tlsTasks, this::scheduleIo);
     if (connected instanceof TunnelChannel tunnel) {
-      return new Open(tls, (reads, writes) -> tunnel.await(reads, writes, ready));
+      return new Open(tls, (reads, writes) -> tunnel.notifyWhenReady(reads, writes, ready));
     }
     SocketChannel tcp = (SocketChannel) connected;
     tcp.configureBlocking(false);
     tcp.setOption(StandardSocketOptions.TCP_NODELAY, true);
-    SelectionKey key = SocketLoop.watch(tcp, ready);
+    SelectionKey key = SocketLoop.registerChannel(tcp, ready);
     return new Open(
         tls,
         (reads, writes) ->
@@ -202,11 +202,11 @@ public final class PeerSocket {
                 (reads ? SelectionKey.OP_READ : 0) | (writes ? SelectionKey.OP_WRITE : 0)));
   }
 
-  private void advance(Open socket, List<Event> events) throws IOException {
+  private void performIo(Open socket, List<Event> events) throws IOException {
     TlsChannel tls = socket.tls();
     tls.flush();
     if (readable && tls.canFill()) {
-      tls.fill();
+      tls.fillInputBuffer();
     }
     readable = false;
     boolean drained = decrypt(tls, events);
@@ -223,13 +223,13 @@ public final class PeerSocket {
       ahead = ByteString.emptyByteString();
       asked = false;
       if (!drained) {
-        wake();
+        scheduleIo();
       }
     }
-    if (drained && ahead.isEmpty() && tls.hasHungUp()) {
+    if (drained && ahead.isEmpty() && tls.isClosedByPeer()) {
       events.add(new Closed("closed by the peer"));
     }
-    socket.interest().set(tls.canFill(), tls.awaitsSocket());
+    socket.interest().set(tls.canFill(), tls.hasUnwrittenCiphertext());
   }
 
   /**
@@ -240,16 +240,16 @@ public final class PeerSocket {
     if (ahead.nonEmpty() || records.isPaused()) {
       return false;
     }
-    for (var next = tls.next(); next.isPresent(); next = tls.next()) {
+    for (var next = tls.decryptNextRecord(); next.isPresent(); next = tls.decryptNextRecord()) {
       ahead = ahead.concat(next.get().content());
       tls.flush();
-      Duration pause = records.add(next.get().wireBytes());
+      Duration pause = records.chargeRecord(next.get().wireBytes());
       if (!pause.isZero()) {
         events.add(new Paused(pause));
         return false;
       }
     }
-    return !tls.isBusy();
+    return !tls.isRunningHandshakeTasks();
   }
 
   /**
@@ -270,7 +270,7 @@ public final class PeerSocket {
       open.ifPresent(socket -> socket.tls().sendCloseAlert());
       open = Optional.empty();
       ahead = ByteString.emptyByteString();
-      channel.thenAccept(PeerPort::close);
+      channel.thenAccept(PeerPort::closeQuietly);
     }
   }
 }

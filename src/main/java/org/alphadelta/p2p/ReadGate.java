@@ -61,20 +61,20 @@ final class ReadGate {
     paused = true;
   }
 
-  void pauseOver() {
+  void resume() {
     paused = false;
   }
 
-  /** Returns the number that the next call of {@link #delivered} will return. */
-  long nextDelivery() {
+  /** Returns the number that the next call of {@link #recordDelivery} will return. */
+  long nextDeliveryNumber() {
     return last + 1;
   }
 
   /**
    * Records that a peer's message was delivered to an actor. Returns the number to pass to {@link
-   * #handled} when the actor has finished with the message.
+   * #markHandled} when the actor has finished with the message.
    */
-  long delivered(
+  long recordDelivery(
       ActorRef<?> recipient, WireMessage message, int size, Optional<PeerMemory.Lease> lease) {
     last++;
     long unleased =
@@ -92,7 +92,7 @@ final class ReadGate {
    * Records that an actor has finished with a delivered message. Repeated calls for the same
    * delivery have no effect.
    */
-  void handled(long delivery) {
+  void markHandled(long delivery) {
     Delivery done = unhandled.remove(delivery);
     if (done != null) {
       bytes -= done.bytes();
@@ -109,7 +109,7 @@ final class ReadGate {
    * Records that this node has built the response to one of the peer's requests, and releases the
    * memory that was reserved for building it. {@code question} is the frame kind of that request.
    */
-  void answered(FrameKind question) {
+  void releaseResponseMemory(FrameKind question) {
     unhandled.values().stream()
         .filter(delivery -> delivery.kind() == question)
         .flatMap(delivery -> delivery.lease().stream())
@@ -122,16 +122,16 @@ final class ReadGate {
    * Returns whether this actor has received a request from the peer and its response has not been
    * written to the socket yet.
    */
-  boolean awaitsAnswer(ActorRef<?> recipient) {
+  boolean hasPendingResponse(ActorRef<?> recipient) {
     return unhandled.values().stream()
-        .anyMatch(d -> d.recipient().equals(recipient) && d.kind().answerBytes() > 0);
+        .anyMatch(d -> d.recipient().equals(recipient) && d.kind().maxResponseBytes() > 0);
   }
 
   /** Records that an actor has stopped. All messages that were delivered to it count as handled. */
-  void stopped(ActorRef<?> recipient) {
+  void onRecipientStopped(ActorRef<?> recipient) {
     List.copyOf(unhandled.entrySet()).stream()
         .filter(entry -> entry.getValue().recipient().equals(recipient))
-        .forEach(entry -> handled(entry.getKey()));
+        .forEach(entry -> markHandled(entry.getKey()));
   }
 
   boolean isOpen() {
@@ -139,18 +139,18 @@ final class ReadGate {
         && bytes <= WINDOW_BYTES
         && unhandled.size() <= WINDOW_MESSAGES
         && !memory.isClosed()
-        && (bytes <= TIGHT_WINDOW_BYTES || !memory.isTight());
+        && (bytes <= TIGHT_WINDOW_BYTES || !memory.isMemoryLow());
   }
 
   /**
    * Returns whether the unhandled messages fit any window, and no request or lease waits for them.
    */
-  boolean holdsNothingUp() {
+  boolean canDeferAcknowledgements() {
     if (bytes > TIGHT_WINDOW_BYTES || weight > LIGHT_WEIGHT_BYTES) {
       return false;
     }
     for (Delivery one : unhandled.values()) {
-      if (one.lease().isPresent() || one.kind().answerBytes() > 0) {
+      if (one.lease().isPresent() || one.kind().maxResponseBytes() > 0) {
         return false;
       }
     }
@@ -167,7 +167,7 @@ final class ReadGate {
    * connection's actor stops, because it can then no longer learn that other actors have finished
    * with them.
    */
-  void giveUp() {
-    List.copyOf(unhandled.keySet()).forEach(this::handled);
+  void markAllHandled() {
+    List.copyOf(unhandled.keySet()).forEach(this::markHandled);
   }
 }

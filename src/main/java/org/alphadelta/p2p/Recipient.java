@@ -40,7 +40,7 @@ public record Recipient<T>(
     return new Recipient<>(destination, Optional.of(chain), actor, as);
   }
 
-  boolean takes(PeerMessage message) {
+  boolean accepts(PeerMessage message) {
     return message.frameKind().isFor(destination)
         && (chain.isEmpty() || message.concerns(chain.get()));
   }
@@ -50,12 +50,12 @@ public record Recipient<T>(
    * message for this actor. If it cannot, the actor is not told about the connection, because the
    * peer would reject whatever the actor sent.
    */
-  public boolean hears(Scope scope) {
+  public boolean canReceiveIn(Scope scope) {
     return Arrays.stream(FrameKind.values())
-        .anyMatch(kind -> kind.isFor(destination) && scope.phase().takes(kind));
+        .anyMatch(kind -> kind.isFor(destination) && scope.phase().accepts(kind));
   }
 
-  public void tell(PeerConnection.Event event) {
+  public void send(PeerConnection.Event event) {
     actor.tell(as.apply(event));
   }
 }

@@ -49,8 +49,10 @@ final class RemotePeer {
   }
 
   /** Returns a test for whether consensus waits for this peer's block. Any thread may run it. */
-  BooleanSupplier awaited() {
-    return connection.<BooleanSupplier>map(open -> open.standing()::isAwaited).orElse(() -> false);
+  BooleanSupplier blockAwaitedCheck() {
+    return connection
+        .<BooleanSupplier>map(open -> open.standing()::isBlockAwaited)
+        .orElse(() -> false);
   }
 
   /** Returns whether the peer is this node's sentry, or the validator that this node guards. */
@@ -60,7 +62,7 @@ final class RemotePeer {
 
   /** Returns whether the peer is another validator, or a sentry that shares its budget. */
   boolean isValidator() {
-    return connection.flatMap(PeerConnection::account).isPresent() && !isOwnMachine();
+    return connection.flatMap(PeerConnection::quotaKey).isPresent() && !isOwnMachine();
   }
 
   /** Returns whether this is an untrusted inbound peer. */
@@ -73,18 +75,18 @@ final class RemotePeer {
    * peer is charged by address, a configured peer by node key, and a committee member and its
    * sentries by validator key.
    */
-  CostOwner holder() {
-    Optional<PublicKey> account = connection.flatMap(PeerConnection::account);
+  CostOwner costOwner() {
+    Optional<PublicKey> account = connection.flatMap(PeerConnection::quotaKey);
     if (account.isPresent()) {
       return CostOwner.validator(account.get());
     }
     return peerClass() == PeerClass.UNTRUSTED
-        ? new CostOwner(PeerClass.UNTRUSTED, origin.account())
+        ? new CostOwner(PeerClass.UNTRUSTED, origin.costAccount())
         : new CostOwner(PeerClass.PINNED, CostAccount.single(connection.orElseThrow().nodeKey()));
   }
 
   /** Records the completed handshake and returns the established connection. */
-  PeerConnection proven(HandshakeResult shaken) {
+  PeerConnection establishConnection(HandshakeResult shaken) {
     phase = shaken.scope().phase();
     PeerConnection proven =
         new PeerConnection(
@@ -102,12 +104,12 @@ final class RemotePeer {
                     : Optional.empty()));
     proven
         .standing()
-        .arrived(
+        .setRelayAndAddress(
             origin instanceof ConnectionOrigin.Tunneled tunnel
                 ? Optional.of(tunnel.relay())
                 : Optional.empty(),
             shaken.peer().listen());
-    proven.standing().announces(shaken.peer().activation());
+    proven.standing().setAnnouncedActivationHeight(shaken.peer().activation());
     connection = Optional.of(proven);
     return proven;
   }

@@ -29,7 +29,7 @@ public record SentrySettings(Set<PublicKey> sentries, Set<PublicKey> privatePeer
    * Returns whether this host may connect. TLS would tell a port scanner which validator it has
    * found.
    */
-  public boolean accepts(InetAddress host) {
+  public boolean allowsInboundFrom(InetAddress host) {
     boolean isUniqueLocal =
         host instanceof Inet6Address && (host.getAddress()[0] & 0xfe) == 0xfc; // RFC 4193
     return !isPrivate() || host.isLoopbackAddress() || host.isSiteLocalAddress() || isUniqueLocal;

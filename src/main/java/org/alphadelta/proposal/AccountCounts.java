@@ -38,7 +38,7 @@ public record AccountCounts(Optional<NodeHttpClient> node, List<Path> states, Du
   public static final Duration BRIEF = Duration.ofSeconds(1);
 
   /** Asks the node. Each request makes it continue its count. */
-  public Optional<SupplyJson> of(ChainId chain) {
+  public Optional<SupplyJson> fetchSupply(ChainId chain) {
     String path =
         "/" + chain.network() + "/" + chain.kind() + "/supply?generation=" + chain.generation();
     long began = MonotonicClock.system().nanos();
@@ -51,7 +51,7 @@ public record AccountCounts(Optional<NodeHttpClient> node, List<Path> states, Du
           break;
         }
       }
-    } while (hasTime(began));
+    } while (hasTimeLeft(began));
     return Optional.empty();
   }
 
@@ -59,17 +59,17 @@ public record AccountCounts(Optional<NodeHttpClient> node, List<Path> states, Du
    * Adds up the accounts that each genesis lists or stores. Inherited accounts are unknown. A tree
    * that Alpha and Delta share is read once.
    */
-  public List<Optional<AccountTotals>> of(List<GenesisParameters> chains) {
+  public List<Optional<AccountTotals>> sumGenesisAccounts(List<GenesisParameters> chains) {
     Map<AccountsRoot, Optional<AccountTotals>> trees = new HashMap<>();
-    return Json.list(
+    return Json.mapList(
         chains,
         chain ->
             chain.stored().isPresent()
-                ? trees.computeIfAbsent(chain.stored().get(), this::stored)
-                : listed(chain));
+                ? trees.computeIfAbsent(chain.stored().get(), this::sumStored)
+                : sumListed(chain));
   }
 
-  private static Optional<AccountTotals> listed(GenesisParameters parameters) {
+  private static Optional<AccountTotals> sumListed(GenesisParameters parameters) {
     if (parameters.inherits()) {
       return Optional.empty();
     }
@@ -79,27 +79,27 @@ public record AccountCounts(Optional<NodeHttpClient> node, List<Path> states, Du
             .reduce(AccountTotals.NONE, AccountTotals::plus));
   }
 
-  private Optional<AccountTotals> stored(AccountsRoot accounts) {
+  private Optional<AccountTotals> sumStored(AccountsRoot accounts) {
     return states.stream()
         .map(directory -> new StateFiles(new FileDisk(), directory))
-        .flatMap(files -> stored(files, accounts).stream())
+        .flatMap(files -> sumStored(files, accounts).stream())
         .findFirst();
   }
 
-  private Optional<AccountTotals> stored(StateFiles files, AccountsRoot accounts) {
+  private Optional<AccountTotals> sumStored(StateFiles files, AccountsRoot accounts) {
     long began = MonotonicClock.system().nanos();
-    Optional<StateOutline> outline = files.outline(accounts.root());
+    Optional<StateOutline> outline = files.readOutline(accounts.root());
     if (outline.isEmpty()) {
       return Optional.empty();
     }
     AccountTotals sum = AccountTotals.NONE;
     for (StatePart part : outline.get().parts()) {
-      if (sum.accounts() > 0 && part.entries() > 0 && !hasTime(began)) {
+      if (sum.accounts() > 0 && part.entries() > 0 && !hasTimeLeft(began)) {
         return Optional.empty();
       }
       Optional<AccountTotals> more =
           files
-              .chunk(part)
+              .readChunk(part)
               .filter(chunk -> part.check(chunk) instanceof StatePart.Content.Right)
               .flatMap(AccountCounts::sum);
       if (more.isEmpty()) {
@@ -121,7 +121,7 @@ public record AccountCounts(Optional<NodeHttpClient> node, List<Path> states, Du
         .filter(totals -> totals.accounts() == accounts.size());
   }
 
-  private boolean hasTime(long beganNanos) {
+  private boolean hasTimeLeft(long beganNanos) {
     return MonotonicClock.system().nanos() - beganNanos < patience.toNanos();
   }
 }

@@ -17,7 +17,7 @@ public record ChangeLookup(NodeHttpClient node) {
   /** Bounds the requests that a hostile node can cause. */
   private static final int MAX_PAGES = 1_000;
 
-  public ValidatorsJson validators() {
+  public ValidatorsJson fetchValidators() {
     return node.get(PATH, ValidatorsJson.class);
   }
 
@@ -25,7 +25,7 @@ public record ChangeLookup(NodeHttpClient node) {
    * Returns the pending changes, and then the others, newest first. It reads pages until it has
    * more than {@code closed} of the others.
    */
-  public List<ChangeJson> newest(int closed) {
+  public List<ChangeJson> fetchNewest(int closed) {
     List<ChangeJson> changes = new ArrayList<>();
     Optional<Long> skip = Optional.of(0L);
     for (int i = 0; i < MAX_PAGES && skip.isPresent(); i++) {

@@ -41,17 +41,17 @@ public record PairSummary(
   }
 
   /** Describes running chains, with their present accounts. */
-  public static PairSummary running(SourcePair source, AccountCounts counts) {
+  public static PairSummary ofRunning(SourcePair source, AccountCounts counts) {
     GenesisPair pair = source.pair();
     return of(
         pair.alpha().parameters(),
         source.members(),
-        running(source, ChainKind.ALPHA, counts),
-        running(source, ChainKind.DELTA, counts));
+        ofRunning(source, ChainKind.ALPHA, counts),
+        ofRunning(source, ChainKind.DELTA, counts));
   }
 
-  private static Chain running(SourcePair source, ChainKind kind, AccountCounts counts) {
-    Optional<SupplyJson> now = counts.of(source.pair().id().chain(kind));
+  private static Chain ofRunning(SourcePair source, ChainKind kind, AccountCounts counts) {
+    Optional<SupplyJson> now = counts.fetchSupply(source.pair().id().chain(kind));
     return new Chain(
         Optional.of(ParametersJson.of(source.parameters(kind))),
         now.map(SupplyJson::accounts),
@@ -60,17 +60,17 @@ public record PairSummary(
   }
 
   /** Describes the chains that these parameter files would start. */
-  public static PairSummary proposed(
+  public static PairSummary ofProposed(
       GenesisParameters alpha, GenesisParameters delta, AccountCounts counts) {
-    List<Optional<AccountTotals>> totals = counts.of(List.of(alpha, delta));
+    List<Optional<AccountTotals>> totals = counts.sumGenesisAccounts(List.of(alpha, delta));
     return of(
         alpha,
         alpha.committee(),
-        proposed(alpha, totals.getFirst()),
-        proposed(delta, totals.getLast()));
+        ofProposed(alpha, totals.getFirst()),
+        ofProposed(delta, totals.getLast()));
   }
 
-  private static Chain proposed(GenesisParameters parameters, Optional<AccountTotals> totals) {
+  private static Chain ofProposed(GenesisParameters parameters, Optional<AccountTotals> totals) {
     return new Chain(
         Optional.of(ParametersJson.of(parameters.chain())),
         totals.map(AccountTotals::accounts).or(() -> parameters.stored().map(AccountsRoot::count)),
@@ -79,7 +79,7 @@ public record PairSummary(
   }
 
   /** Describes proposed chains as far as the terms do, without the parameter files. */
-  public static PairSummary proposed(TermsJson terms) {
+  public static PairSummary ofProposed(TermsJson terms) {
     return new PairSummary(
         terms.targetNetwork(),
         terms.targetGeneration(),
@@ -101,17 +101,17 @@ public record PairSummary(
   }
 
   /** Returns this summary with the accounts and the supply of {@code source}. */
-  public PairSummary inheriting(PairSummary source) {
+  public PairSummary withAccountsOf(PairSummary source) {
     return new PairSummary(
         network,
         generation,
         members,
         deltaMinAlphaBlocks,
-        inheriting(alpha, source.alpha),
-        inheriting(delta, source.delta));
+        withAccountsOf(alpha, source.alpha),
+        withAccountsOf(delta, source.delta));
   }
 
-  private static Chain inheriting(Chain target, Chain source) {
+  private static Chain withAccountsOf(Chain target, Chain source) {
     return new Chain(target.parameters, source.accounts, source.supply, source.height);
   }
 }

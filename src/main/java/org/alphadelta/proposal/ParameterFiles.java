@@ -20,7 +20,7 @@ public final class ParameterFiles {
    * Returns the content of the file with this CID. Fails with exit code 4 if the directory has no
    * such file.
    */
-  public static Bytes content(Path directory, Cid cid) throws IOException {
+  public static Bytes readContent(Path directory, Cid cid) throws IOException {
     return find(directory, cid)
         .orElseThrow(
             () ->
@@ -32,12 +32,12 @@ public final class ParameterFiles {
   }
 
   /** Decodes the parameter file with this CID. Fails with exit code 3 if it is malformed. */
-  public static GenesisParameters parameters(Path directory, Cid cid) throws IOException {
-    return decoded(content(directory, cid), cid);
+  public static GenesisParameters readByCid(Path directory, Cid cid) throws IOException {
+    return decode(readContent(directory, cid), cid);
   }
 
   /** Decodes the content of the file with this CID. Fails with exit code 3 if it is malformed. */
-  public static GenesisParameters decoded(Bytes content, Cid cid) {
+  public static GenesisParameters decode(Bytes content, Cid cid) {
     return GenesisParameters.CODEC
         .decode(content)
         .orThrow(
@@ -51,27 +51,27 @@ public final class ParameterFiles {
    * code 3 if it is malformed.
    */
   public static GenesisParameters read(Path file) throws IOException {
-    requireFits(file.toString(), file.toFile().length());
+    requireWithinSizeLimit(file.toString(), file.toFile().length());
     return InputFile.read(file, GenesisParameters.CODEC);
   }
 
   /** Fails with exit code 2 if a parameter file of this many bytes is too large. */
-  private static void requireFits(String name, long bytes) {
+  private static void requireWithinSizeLimit(String name, long bytes) {
     if (bytes > GenesisParameters.MAX_FILE_BYTES) {
       throw OperatorError.usage(name + ": " + GenesisParameters.tooLarge(bytes).message());
     }
   }
 
-  private static Bytes bytes(Path file) throws IOException {
-    requireFits(file.toString(), file.toFile().length());
-    return InputFile.bytes(file, GenesisParameters.MAX_FILE_BYTES);
+  private static Bytes readBytes(Path file) throws IOException {
+    requireWithinSizeLimit(file.toString(), file.toFile().length());
+    return InputFile.readBytes(file, GenesisParameters.MAX_FILE_BYTES);
   }
 
   private static Optional<Bytes> find(Path directory, Cid cid) throws IOException {
     Path named = directory.resolve(cid.toString());
     if (Files.isRegularFile(named)) {
-      Bytes content = bytes(named);
-      if (cid.names(content)) {
+      Bytes content = readBytes(named);
+      if (cid.matches(content)) {
         return Optional.of(content);
       }
     }
@@ -84,8 +84,8 @@ public final class ParameterFiles {
             .thenComparing(Comparator.naturalOrder());
     try (Stream<Path> files = Files.list(directory)) {
       for (Path file : files.filter(f -> f.toString().endsWith(".params")).sorted(order).toList()) {
-        Bytes content = bytes(file);
-        if (cid.names(content)) {
+        Bytes content = readBytes(file);
+        if (cid.matches(content)) {
           return Optional.of(content);
         }
       }

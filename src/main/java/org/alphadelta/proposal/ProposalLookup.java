@@ -36,50 +36,59 @@ public record ProposalLookup(NodeHttpClient node) {
    * Returns the whole id of an upgrade or a validator change. Fails with exit code 3 if no proposal
    * matches, or 2 if several do.
    */
-  public Hash id(HashPrefix typed) {
-    return typed.whole().orElseGet(() -> typed.among(ids()).orElseThrow(() -> unknown(typed)));
+  public Hash resolveId(HashPrefix typed) {
+    return typed
+        .asFullHash()
+        .orElseGet(
+            () ->
+                typed
+                    .findUniqueMatch(fetchAllIds())
+                    .orElseThrow(() -> unknownProposalError(typed)));
   }
 
   /** Returns a view of a proposal, such as {@code /tally}, from the chain that has the proposal. */
-  public <T> Optional<T> find(Hash id, String view, Class<T> type) {
+  public <T> Optional<T> findView(Hash id, String view, Class<T> type) {
     String path = PROPOSALS + "/" + id + view;
     Optional<T> found = node.find(path, type);
     if (found.isEmpty()) {
-      for (UpgradeCertificateJson upgrade : upgrades()) {
-        found = found.or(() -> node.find(path + "?" + sourceOf(upgrade), type));
+      for (UpgradeCertificateJson upgrade : fetchUpgrades()) {
+        found = found.or(() -> node.find(path + "?" + sourceChainQuery(upgrade), type));
       }
     }
     return found;
   }
 
-  /** Like {@link #find}, but fails with exit code 3 if no chain of the node has the proposal. */
-  public <T> T get(Hash id, String view, Class<T> type) {
-    return find(id, view, type).orElseThrow(() -> missing(id));
+  /**
+   * Like {@link #findView}, but fails with exit code 3 if no chain of the node has the proposal.
+   */
+  public <T> T fetchView(Hash id, String view, Class<T> type) {
+    return findView(id, view, type).orElseThrow(() -> missingProposalError(id));
   }
 
   /** Returns the upgrade that a proposal has led to, once the node runs the new chains. */
-  public Optional<UpgradeCertificateJson> upgrade(Hash id) {
-    return upgrades().stream().filter(one -> one.proposalId().equals(id)).findFirst();
+  public Optional<UpgradeCertificateJson> findUpgrade(Hash id) {
+    return fetchUpgrades().stream().filter(one -> one.proposalId().equals(id)).findFirst();
   }
 
-  public ChangeLookup changes() {
+  public ChangeLookup changeLookup() {
     return new ChangeLookup(node);
   }
 
   /** Returns the node's running or earlier chains whose Alpha has this genesis hash. */
-  public Optional<GenesisPair> pair(Hash alpha) {
-    return Optional.of(RemoteGenesis.pair(node))
+  public Optional<GenesisPair> findPair(Hash alpha) {
+    return Optional.of(RemoteGenesis.fetchPair(node))
         .filter(running -> running.alpha().hash().equals(alpha))
-        .or(() -> earlier(alpha));
+        .or(() -> findEarlierPair(alpha));
   }
 
   /** Returns the chains from before an upgrade whose Alpha has this genesis hash. */
-  public Optional<GenesisPair> earlier(Hash alpha) {
-    return upgrades().stream()
+  public Optional<GenesisPair> findEarlierPair(Hash alpha) {
+    return fetchUpgrades().stream()
         .map(UpgradeCertificateJson::source)
         .filter(source -> source.genesisHash().equals(alpha))
         .findFirst()
-        .flatMap(source -> RemoteGenesis.earlier(node, source.network(), source.generation()))
+        .flatMap(
+            source -> RemoteGenesis.fetchEarlierPair(node, source.network(), source.generation()))
         .filter(pair -> pair.alpha().hash().equals(alpha));
   }
 
@@ -89,12 +98,12 @@ public record ProposalLookup(NodeHttpClient node) {
         directory,
         home,
         kind ->
-            find(id, "/parameters/" + kind, ParameterFileJson.class)
+            findView(id, "/parameters/" + kind, ParameterFileJson.class)
                 .map(ParameterFileJson::canonical));
   }
 
   /** Returns the interval of Alpha's empty blocks in milliseconds, if the node states it. */
-  public OptionalLong blockInterval() {
+  public OptionalLong fetchBlockIntervalMillis() {
     return node.find("/v1/validators").stream()
         .mapToLong(all -> all.at("/alpha/parameters/block_interval_millis").asLong())
         .filter(millis -> millis > 0)
@@ -102,46 +111,46 @@ public record ProposalLookup(NodeHttpClient node) {
   }
 
   /** Returns an error that says why the node has no upgrade proposal with this id. */
-  public OperatorError missing(Hash id) {
-    if (changes().find(id).isPresent()) {
+  public OperatorError missingProposalError(Hash id) {
+    if (changeLookup().find(id).isPresent()) {
       return OperatorError.no(
           lenientFormat(
               "Proposal %s is a validator change, and this command is for upgrades. Use 'adn proposal show'.",
               id.brief()));
     }
-    return upgrade(id)
+    return findUpgrade(id)
         .map(
             done ->
                 OperatorError.cannotTell(
                     lenientFormat(
                         "Proposal %s was %s. This node does not store the old chain with its votes. Ask an archive node.",
                         id.brief(), describeActivation(done))))
-        .orElseGet(() -> unknown(id));
+        .orElseGet(() -> unknownProposalError(id));
   }
 
-  private OperatorError unknown(Object id) {
+  private OperatorError unknownProposalError(Object id) {
     return OperatorError.no(
         lenientFormat(
             "unknown-proposal: %s has no proposal %s. 'adn proposal list' shows the ids; a new proposal appears with the next block.",
             node, id));
   }
 
-  private List<Hash> ids() {
-    List<Hash> ids = new ArrayList<>(listed(""));
-    ids.addAll(Json.list(changes().newest(Integer.MAX_VALUE), ChangeJson::changeId));
-    for (UpgradeCertificateJson upgrade : upgrades()) {
+  private List<Hash> fetchAllIds() {
+    List<Hash> ids = new ArrayList<>(fetchProposalIds(""));
+    ids.addAll(Json.mapList(changeLookup().fetchNewest(Integer.MAX_VALUE), ChangeJson::changeId));
+    for (UpgradeCertificateJson upgrade : fetchUpgrades()) {
       ids.add(upgrade.proposalId());
-      ids.addAll(listed("&" + sourceOf(upgrade)));
+      ids.addAll(fetchProposalIds("&" + sourceChainQuery(upgrade)));
     }
     return ids;
   }
 
-  private List<Hash> listed(String chain) {
-    return Json.list(listed(chain, 0, Integer.MAX_VALUE), ProposalJson::proposalId);
+  private List<Hash> fetchProposalIds(String chain) {
+    return Json.mapList(fetchProposals(chain, 0, Integer.MAX_VALUE), ProposalJson::proposalId);
   }
 
   /** Reads a chain's upgrade proposals from an offset, until it has more than {@code wanted}. */
-  public List<ProposalJson> listed(String chain, long from, int wanted) {
+  public List<ProposalJson> fetchProposals(String chain, long from, int wanted) {
     List<ProposalJson> all = new ArrayList<>();
     Optional<Long> skip = Optional.of(from);
     for (int i = 0; i < MAX_PAGES && skip.isPresent() && all.size() <= wanted; i++) {
@@ -153,14 +162,14 @@ public record ProposalLookup(NodeHttpClient node) {
     return all;
   }
 
-  private List<UpgradeCertificateJson> upgrades() {
+  private List<UpgradeCertificateJson> fetchUpgrades() {
     return node.find("/network/genesis/certificate", GenesisCertificateJson.class).stream()
         .flatMap(json -> json.upgrades().stream())
         .limit(Succession.MAX_UPGRADES)
         .toList();
   }
 
-  private static String sourceOf(UpgradeCertificateJson upgrade) {
+  private static String sourceChainQuery(UpgradeCertificateJson upgrade) {
     return "network=" + upgrade.source().network() + "&generation=" + upgrade.source().generation();
   }
 

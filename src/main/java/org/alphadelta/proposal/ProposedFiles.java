@@ -33,41 +33,42 @@ import org.alphadelta.store.disk.HomeLayout;
 public record ProposedFiles(
     Optional<Path> directory, Optional<Path> home, Function<ChainKind, Optional<Bytes>> remote) {
 
-  public static ProposedFiles in(Path directory) {
+  public static ProposedFiles ofDirectory(Path directory) {
     return new ProposedFiles(Optional.of(directory), Optional.empty(), kind -> Optional.empty());
   }
 
-  public AccountCounts counts(Optional<NodeHttpClient> node, Duration patience) {
+  public AccountCounts accountCounts(Optional<NodeHttpClient> node, Duration patience) {
     Stream<Path> given = directory.map(path -> path.resolve(AccountsFile.STATE)).stream();
     Stream<Path> own = layout().map(HomeLayout::state).stream();
     return new AccountCounts(node, Stream.concat(given, own).toList(), patience);
   }
 
   /** Fails with exit code 4 if the file is missing, and 3 if it is malformed. */
-  public GenesisParameters parameters(ChainKind kind, Cid cid) throws IOException {
+  public GenesisParameters readParameters(ChainKind kind, Cid cid) throws IOException {
     Optional<Path> local = directory.or(() -> layout().map(HomeLayout::parameters));
     if (local.isPresent()) {
-      return ParameterFiles.parameters(local.get(), cid);
+      return ParameterFiles.readByCid(local.get(), cid);
     }
     Bytes content =
         remote
             .apply(kind)
-            .filter(cid::names)
+            .filter(cid::matches)
             .orElseThrow(
                 () ->
                     OperatorError.cannotTell(
                         "The node has not sent the parameter file "
                             + cid
                             + ". Try again later, or use --params."));
-    return ParameterFiles.decoded(content, cid);
+    return ParameterFiles.decode(content, cid);
   }
 
-  /** Fails like {@link #parameters}, and with exit code 3 unless the files yield the terms. */
-  public GenesisPair rebuild(TermsJson terms) {
-    GenesisParameters alpha = parameters(ChainKind.ALPHA, terms.alphaHeader());
-    GenesisParameters delta = parameters(ChainKind.DELTA, terms.deltaHeader());
+  /** Fails like {@link #readParameters}, and with exit code 3 unless the files yield the terms. */
+  public GenesisPair rebuildGenesis(TermsJson terms) {
+    GenesisParameters alpha = readParameters(ChainKind.ALPHA, terms.alphaHeader());
+    GenesisParameters delta = readParameters(ChainKind.DELTA, terms.deltaHeader());
     if (alpha.kind() == ChainKind.ALPHA && delta.kind() == ChainKind.DELTA) {
-      GenesisPair pair = GenesisGenerator.pair(alpha, delta, terms.alphaHeader().predecessor());
+      GenesisPair pair =
+          GenesisGenerator.generatePair(alpha, delta, terms.alphaHeader().predecessor());
       if (pair.alpha().hash().equals(terms.alphaExpectedHash())
           && pair.delta().hash().equals(terms.deltaExpectedHash())) {
         return pair;
@@ -77,15 +78,15 @@ public record ProposedFiles(
         "The parameter files do not yield the proposed genesis. Do not vote Yes.");
   }
 
-  private GenesisParameters parameters(ChainKind kind, GenesisHeaderJson header) {
+  private GenesisParameters readParameters(ChainKind kind, GenesisHeaderJson header) {
     try {
-      return parameters(kind, new Cid(header.parametersHash()));
+      return readParameters(kind, new Cid(header.parametersHash()));
     } catch (IOException | UncheckedIOException e) {
       throw OperatorErrors.of(e);
     }
   }
 
   private Optional<HomeLayout> layout() {
-    return home.map(HomeFiles::existing);
+    return home.map(HomeFiles::requireHome);
   }
 }

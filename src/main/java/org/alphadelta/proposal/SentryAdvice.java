@@ -16,7 +16,7 @@ public final class SentryAdvice {
    */
   public static Optional<String> forLeaving(
       NodeConfig config, NetworkId target, Predicate<NetworkId> runs) {
-    return isPrivate(config) && !runs.test(target)
+    return hasSentries(config) && !runs.test(target)
         ? Optional.of(
             "warning: sentries do not follow a handover. Before a Yes, adn.p2p.sentries must also list a sentry that runs "
                 + target
@@ -27,7 +27,7 @@ public final class SentryAdvice {
   /** Returns the warning for a validator that follows an upgrade late, if it needs one. */
   public static Optional<String> forFollowing(
       NodeConfig config, NetworkId target, Predicate<NetworkId> runs) {
-    return isPrivate(config)
+    return hasSentries(config)
         ? Optional.of(
             "warning: this validator's sentries must "
                 + (runs.test(target) ? "follow too" : "be replaced by sentries that run " + target)
@@ -37,13 +37,13 @@ public final class SentryAdvice {
 
   /** Returns the warning for a validator that would stay on its chains, if it needs one. */
   public static Optional<String> forStaying(NodeConfig config) {
-    return isPrivate(config)
+    return hasSentries(config)
         ? Optional.of(
             "warning: if the proposal is approved, this validator's sentries leave its chains, unless they set adn.genesis.follow = chain; see docs/tasks/sentries.md#upgrades.")
         : Optional.empty();
   }
 
-  private static boolean isPrivate(NodeConfig config) {
+  private static boolean hasSentries(NodeConfig config) {
     return !config.settings().get(ConfigKeys.P2P_SENTRIES).isEmpty();
   }
 }

@@ -26,12 +26,12 @@ public record SignerComparison(PairSummary before, PairSummary after, boolean ha
 
   /** Returns empty if the node has not sent the genesis of the source chains. */
   public static Optional<SignerComparison> read(SignerHome home, ShownUpgrade upgrade) {
-    List<ChainId> served = home.chains().chains();
+    List<ChainId> served = home.readChains().chains();
     GenesisCopies copies = new GenesisCopies(home);
     Optional<GenesisPair> source =
-        copies.pair(upgrade.source().genesis(), served.stream().map(ChainId::genesis).toList());
+        copies.findPair(upgrade.source().genesis(), served.stream().map(ChainId::genesis).toList());
     Optional<GenesisPair> target =
-        copies.pair(upgrade.target()).filter(pair -> GenesisGenerator.check(pair).isEmpty());
+        copies.findPair(upgrade.target()).filter(pair -> GenesisGenerator.check(pair).isEmpty());
     if (source.isEmpty()) {
       return Optional.empty();
     }
@@ -40,12 +40,12 @@ public record SignerComparison(PairSummary before, PairSummary after, boolean ha
         target
             .map(
                 pair ->
-                    PairSummary.proposed(
+                    PairSummary.ofProposed(
                         pair.alpha().parameters(), pair.delta().parameters(), LISTED))
-            .orElseGet(() -> PairSummary.proposed(TermsJson.of(upgrade.terms())));
+            .orElseGet(() -> PairSummary.ofProposed(TermsJson.of(upgrade.terms())));
     return Optional.of(
         new SignerComparison(
-            PairSummary.running(new SourcePair(source.get(), voters), LISTED),
+            PairSummary.ofRunning(new SourcePair(source.get(), voters), LISTED),
             after,
             target.isPresent()));
   }

@@ -37,7 +37,8 @@ public record SourcePair(GenesisPair pair, Committee members) {
   }
 
   /** Asks a node for the members at an Alpha height, or for the present ones. Verifies nothing. */
-  public static SourcePair at(NodeHttpClient node, GenesisPair pair, OptionalLong height) {
+  public static SourcePair fetchUnverified(
+      NodeHttpClient node, GenesisPair pair, OptionalLong height) {
     GenesisPairId id = pair.id();
     String path =
         "/"
@@ -48,7 +49,7 @@ public record SourcePair(GenesisPair pair, Committee members) {
             + id.generation();
     return new SourcePair(
         pair,
-        RemoteGenesis.decoded(node.get(path, CommitteeAtJson.class).canonical(), Committee.CODEC));
+        RemoteGenesis.decode(node.get(path, CommitteeAtJson.class).canonical(), Committee.CODEC));
   }
 
   /**
@@ -56,12 +57,12 @@ public record SourcePair(GenesisPair pair, Committee members) {
    *
    * @throws OperatorError with exit code 3 if the node does not prove them
    */
-  public static SourcePair proven(NodeHttpClient node, LightClient client) {
+  public static SourcePair fetchVerified(NodeHttpClient node, LightClient client) {
     GenesisPair pair = client.pair();
     // Any entry comes with a certified header, which names the next committee.
-    StateKey any = Mappings.proposal(ChainKind.ALPHA, pair.id().alpha());
+    StateKey any = Mappings.proposalKey(ChainKind.ALPHA, pair.id().alpha());
     ProvenEntry entry = new RemoteProofs(node, client).prove(any);
-    SourcePair claimed = at(node, pair, OptionalLong.of(entry.height() + 1));
+    SourcePair claimed = fetchUnverified(node, pair, OptionalLong.of(entry.height() + 1));
     Hash named = entry.header().map(Header::nextCommittee).orElse(pair.committee().hash());
     if (!claimed.members().hash().equals(named)) {
       throw OperatorError.no(
@@ -74,19 +75,19 @@ public record SourcePair(GenesisPair pair, Committee members) {
   }
 
   /** Reads the present members from the files of a running or stopped node. */
-  public static SourcePair in(HomeLayout home, GenesisPair pair) {
+  public static SourcePair readFromHome(HomeLayout home, GenesisPair pair) {
     GenesisPairId id = pair.id();
     return new SourcePair(
         pair,
-        StoredBlocks.governance(home.blocks(id, ChainKind.ALPHA), id.network())
+        StoredBlocks.readGovernance(home.blocks(id, ChainKind.ALPHA), id.network())
             .changes()
             .committees(pair.committee())
             .current());
   }
 
   /** Returns a warning about an upgrade's periods. A mainnet must not even keep short ones. */
-  public Optional<String> shortPeriods(GenesisParameters target) {
-    return ShortPeriods.warning(
+  public Optional<String> findPeriodWarning(GenesisParameters target) {
+    return ShortPeriods.findWarning(
         Progression.isFinal(target.network())
             ? Optional.empty()
             : Optional.of(members.parametersOr(pair.alpha().parameters().chain())),

@@ -110,26 +110,27 @@ final class CertifiedHeights {
     nodes.addAll(named);
     for (NodeHttpClient node : named) {
       try {
-        upgrades.addAll(RemoteGenesis.upgrades(node));
-        clients.put(node, RemoteGenesis.certified(node, pins, stored));
+        upgrades.addAll(RemoteGenesis.fetchUpgradeCertificates(node));
+        clients.put(node, RemoteGenesis.verifyByHashOrAttestations(node, pins, stored));
       } catch (OperatorError failure) {
-        skip(node, failure);
+        dropNode(node, failure);
       }
     }
     clients.forEach(
         (node, one) -> {
-          one.show(upgrades);
-          if (one.upgradedBy()
-              .filter(upgrade -> !isIn(upgrade.stayers()) && !isPassedBy(upgrade))
+          one.addCertificates(upgrades);
+          if (one.findOutgoingUpgrade()
+              .filter(
+                  upgrade -> !isMemberOf(upgrade.stayers()) && !isOutsideMainnetHandover(upgrade))
               .isPresent()) {
-            skip(node, upgraded(node, one.pair().id()));
+            dropNode(node, upgradedChainError(node, one.pair().id()));
           }
         });
-    client = choose(nodes.stream().map(node -> requireNonNull(clients.get(node))).toList());
+    client = chooseNewest(nodes.stream().map(node -> requireNonNull(clients.get(node))).toList());
     clients.forEach(
         (node, one) -> {
           if (nodes.contains(node) && !one.pair().id().equals(pair().id())) {
-            skip(node, OperatorError.no("It runs the earlier chains " + one.pair().id() + "."));
+            dropNode(node, OperatorError.no("It runs the earlier chains " + one.pair().id() + "."));
           }
         });
   }
@@ -137,11 +138,11 @@ final class CertifiedHeights {
   /**
    * A validator that is a member of old and new chains has a choice, and the newest nodes make it.
    */
-  private LightClient choose(List<LightClient> clients) {
+  private LightClient chooseNewest(List<LightClient> clients) {
     LightClient newest =
         Collections.max(
             clients, Comparator.comparing(one -> one.pair().id(), GenesisPairId.BY_SUCCESSION));
-    if (!isIn(newest.pair().committee())
+    if (!isMemberOf(newest.pair().committee())
         && clients.stream().anyMatch(one -> !one.pair().id().equals(newest.pair().id()))) {
       throw OperatorError.no(
           "The nodes run different generations. Name only nodes of this validator's chains.");
@@ -149,19 +150,19 @@ final class CertifiedHeights {
     return newest;
   }
 
-  private boolean isIn(Committee committee) {
+  private boolean isMemberOf(Committee committee) {
     return keys.stream().anyMatch(committee::contains)
         || committee.key(new ValidatorId(keys.getFirst())).isPresent();
   }
 
   /** The node of a former validator stays on the old chains at a handover, like any observer. */
-  private boolean isPassedBy(UpgradeCertificate upgrade) {
+  private boolean isOutsideMainnetHandover(UpgradeCertificate upgrade) {
     return Progression.isFinal(upgrade.terms().targetNetwork())
-        && !isIn(upgrade.committee())
-        && !isIn(upgrade.terms().successor());
+        && !isMemberOf(upgrade.committee())
+        && !isMemberOf(upgrade.terms().successor());
   }
 
-  private static OperatorError upgraded(NodeHttpClient node, GenesisPairId pair) {
+  private static OperatorError upgradedChainError(NodeHttpClient node, GenesisPairId pair) {
     return OperatorError.no(
         lenientFormat(
             "%s runs %s, which has been upgraded and continues without this validator. Name a node of the new chains.",
@@ -177,21 +178,21 @@ final class CertifiedHeights {
   }
 
   /**
-   * Returns what {@link #watch} has proven, with the chosen watermarks. New blocks above a split
-   * say nothing about the new chains, and neither do Delta's, which closes later than Alpha.
+   * Returns what {@link #watchChains} has proven, with the chosen watermarks. New blocks above a
+   * split say nothing about the new chains, and neither do Delta's, which closes later than Alpha.
    */
-  Recovery recovery(Map<ChainId, Position> watermarks) {
+  Recovery toRecovery(Map<ChainId, Position> watermarks) {
     boolean precedesUpgrade =
         requireNonNull(tips.get(ChainKind.ALPHA)).advancesWithoutKey()
             && !hasSplit
-            && client.upgradedBy().isEmpty();
+            && client.findOutgoingUpgrade().isEmpty();
     return precedesUpgrade
         ? Recovery.beforeAnyUpgrade(watermarks)
         : new Recovery(watermarks, isUndated ? Recovery.UNDATED : newFromMillis);
   }
 
   /** Returns a node that runs {@link #pair}. */
-  NodeHttpClient source() {
+  NodeHttpClient sourceNode() {
     return nodes.getFirst();
   }
 
@@ -203,20 +204,22 @@ final class CertifiedHeights {
     return client.upgrades();
   }
 
-  /** Returns the split of the source Alpha, if {@link #watch} has found its Delta still open. */
+  /**
+   * Returns the split of the source Alpha, if {@link #watchChains} has found its Delta still open.
+   */
   Optional<CommitteeChange> unclosedSplit() {
     return unclosed.map(UnclosedSource::alphaSplit);
   }
 
   /** Returns whether a chain is one of {@link #pair}, or of an earlier generation. */
-  boolean continues(ChainId own) {
+  boolean isSameOrSuccessorOf(ChainId own) {
     ChainId asked = pair().id().chain(own.kind());
     return asked.equals(own)
         || (asked.isLaterThan(own)
             && pair().alpha().header().predecessor().isPresent()
             && upgrades().stream()
                 .map(upgrade -> UpgradeCertificates.source(upgrade).chain(own.kind()))
-                .filter(own::hasPlaceOf)
+                .filter(own::equalsIgnoringGenesis)
                 .allMatch(own::equals));
   }
 
@@ -227,7 +230,7 @@ final class CertifiedHeights {
    *
    * @throws OperatorError with exit code 10 if a new block carries the key's signature
    */
-  List<ChainTip> watch(Duration patience) throws InterruptedException {
+  List<ChainTip> watchChains(Duration patience) throws InterruptedException {
     MonotonicClock clock = MonotonicClock.system();
     long end = clock.millis() + patience.toMillis();
     long began = clock.millis();
@@ -240,7 +243,7 @@ final class CertifiedHeights {
       long earliest =
           began + Math.max(BlockExecutor.MAX_DRIFT_MILLIS, WATCHED_INTERVALS * intervalMillis());
       if (clock.millis() >= (isSettled ? Math.min(earliest, end) : end)) {
-        unclosed = askSource();
+        unclosed = fetchUnclosedSource();
         return Stream.concat(tips.values().stream(), unclosed.stream().map(UnclosedSource::delta))
             .toList();
       }
@@ -257,7 +260,7 @@ final class CertifiedHeights {
         .blockIntervalMillis();
   }
 
-  /** Returns the pair that an empty home should start from, after {@link #watch}. */
+  /** Returns the pair that an empty home should start from, after {@link #watchChains}. */
   Optional<GenesisPair> startingPair() {
     return unclosed
         .map(UnclosedSource::pair)
@@ -267,25 +270,26 @@ final class CertifiedHeights {
                     .filter(pair -> pair.alpha().header().predecessor().isPresent()));
   }
 
-  private Optional<UnclosedSource> askSource() {
+  private Optional<UnclosedSource> fetchUnclosedSource() {
     if (upgrades().isEmpty() || tips.values().stream().allMatch(tip -> tip.height() > 0)) {
       return Optional.empty();
     }
     List<UnclosedSource> answers = new ArrayList<>();
     for (NodeHttpClient node : nodes) {
       try {
-        UnclosedSource.ask(new RemoteProofs(node, client), upgrades().getLast(), keys)
+        UnclosedSource.fetch(new RemoteProofs(node, client), upgrades().getLast(), keys)
             .ifPresent(answers::add);
       } catch (OperatorError failure) {
-        shell.say("note: cannot tell whether the old Delta has closed: " + failure.getMessage());
+        shell.printNote(
+            "note: cannot tell whether the old Delta has closed: " + failure.getMessage());
       }
     }
     return answers.stream().max(Comparator.comparingLong(source -> source.delta().height()));
   }
 
-  /** Returns whether a key is a founder, or was a member during {@link #watch}. */
+  /** Returns whether a key is a founder, or was a member during {@link #watchChains}. */
   boolean knowsValidator() {
-    return isMember || isIn(pair().committee());
+    return isMember || isMemberOf(pair().committee());
   }
 
   /**
@@ -293,10 +297,10 @@ final class CertifiedHeights {
    */
   private void pollAll() {
     tips.putAll(
-        client.settled(
+        client.repeatUntilStable(
             () -> {
               isUndated = false;
-              ChainTip alpha = poll(ChainKind.ALPHA);
+              ChainTip alpha = pollHighestTip(ChainKind.ALPHA);
               ChainTip delta = pollDelta(alpha);
               tips.clear();
               return Map.of(ChainKind.ALPHA, alpha, ChainKind.DELTA, delta);
@@ -312,29 +316,30 @@ final class CertifiedHeights {
             alpha.needsKey(),
             alpha.advancesWithoutKey(),
             Optional.empty())
-        : poll(ChainKind.DELTA);
+        : pollHighestTip(ChainKind.DELTA);
   }
 
-  private ChainTip poll(ChainKind kind) {
+  private ChainTip pollHighestTip(ChainKind kind) {
     Optional<ChainTip> before = Optional.ofNullable(tips.get(kind));
     List<ChainTip> answers = new ArrayList<>(before.stream().toList());
     for (NodeHttpClient node : List.copyOf(nodes)) {
       try {
-        answers.add(ask(node, kind, before));
+        answers.add(fetchTip(node, kind, before));
       } catch (OperatorError failure) {
         if (failure.exitCode() == ExitCode.SAFETY_STOP) {
           throw failure;
         }
-        skip(node, failure);
+        dropNode(node, failure);
       }
     }
     return answers.stream().reduce((a, b) -> b.height() > a.height() ? b : a).orElseThrow();
   }
 
-  private ChainTip ask(NodeHttpClient node, ChainKind kind, Optional<ChainTip> before) {
+  private ChainTip fetchTip(NodeHttpClient node, ChainKind kind, Optional<ChainTip> before) {
     RemoteProofs asked = proofs.computeIfAbsent(node, one -> new RemoteProofs(one, client));
     if (awaitsFirstBlock(asked, kind)) {
-      boolean needed = keys.stream().anyMatch(key -> ChainTip.isNeeded(key, pair().committee()));
+      boolean needed =
+          keys.stream().anyMatch(key -> ChainTip.isNeededForQuorum(key, pair().committee()));
       return new ChainTip(pair().id().chain(kind), 0, needed, false, Optional.empty());
     }
     // Delta may need this very validator to make the change that Alpha has made.
@@ -344,7 +349,7 @@ final class CertifiedHeights {
             .header()
             .filter(header -> before.filter(tip -> header.height() > tip.height()).isPresent())
             .filter(header -> header.timeMillis() >= beganMillis);
-    made.ifPresent(header -> requireUnsigned(node, latest, header));
+    made.ifPresent(header -> requireNoOwnSignature(node, latest, header));
     isUndated |=
         latest
             .header()
@@ -367,13 +372,13 @@ final class CertifiedHeights {
     hasSplit |= splits;
     if (latest.split().isPresent()
         && !next.contains(key)
-        && client.upgradedBy().filter(this::isPassedBy).isEmpty()) {
-      throw upgraded(node, pair().id());
+        && client.findOutgoingUpgrade().filter(this::isOutsideMainnetHandover).isEmpty()) {
+      throw upgradedChainError(node, pair().id());
     }
     return new ChainTip(
         latest.trust().chain(),
         latest.height(),
-        ChainTip.isNeeded(key, next),
+        ChainTip.isNeededForQuorum(key, next),
         made.filter(header -> header.timeMillis() >= newFromMillis && !isUndated).isPresent(),
         asked.lastChange(latest));
   }
@@ -386,22 +391,23 @@ final class CertifiedHeights {
       if (kind == ChainKind.DELTA
           && NodeHttpClient.isChainNotOpen(failure)
           && !upgrades().isEmpty()
-          && UnclosedSource.ask(asked, upgrades().getLast(), keys).isPresent()) {
+          && UnclosedSource.fetch(asked, upgrades().getLast(), keys).isPresent()) {
         return true;
       }
       throw failure;
     }
   }
 
-  private void requireUnsigned(NodeHttpClient node, ProvenEntry latest, Header header) {
+  private void requireNoOwnSignature(NodeHttpClient node, ProvenEntry latest, Header header) {
     JsonNode block =
         node.get("/network/" + header.chain().kind().label() + "/block/" + header.height());
     CommitCertificate certificate =
-        ProvenEntry.canonical(block.path("certificate"), CommitCertificate.CODEC, node);
-    LightClient.require(latest.trust().checkHeader(header, certificate, latest.split()), node);
+        ProvenEntry.decodeCanonicalField(block.path("certificate"), CommitCertificate.CODEC, node);
+    LightClient.throwIfRejected(
+        latest.trust().checkHeader(header, certificate, latest.split()), node);
     newBlocks.add(header.hash());
     if (keys.contains(header.proposer())
-        || !new OwnSignatures(keys::contains).in(certificate).isEmpty()) {
+        || !new OwnSignatures(keys::contains).findIn(certificate).isEmpty()) {
       throw OperatorError.safetyStop(
           lenientFormat(
               "This validator's key has just signed block %s of %s. Stop the other process that"
@@ -410,11 +416,11 @@ final class CertifiedHeights {
     }
   }
 
-  private void skip(NodeHttpClient node, OperatorError failure) {
+  private void dropNode(NodeHttpClient node, OperatorError failure) {
     nodes.remove(node);
     if (nodes.isEmpty()) {
       throw failure;
     }
-    shell.say("note: skipping " + node + ": " + failure.getMessage());
+    shell.printNote("note: skipping " + node + ": " + failure.getMessage());
   }
 }

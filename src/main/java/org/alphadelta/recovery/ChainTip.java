@@ -30,8 +30,9 @@ public record ChainTip(
     Optional<CommitteeChange> lastChange) {
   public static final String ACCEPT = "--accept-double-signing";
 
-  static boolean isNeeded(PublicKey key, Committee committee) {
-    return committee.contains(key) && !Quorum.agreement(committee.size() - 1, committee.size());
+  static boolean isNeededForQuorum(PublicKey key, Committee committee) {
+    return committee.contains(key)
+        && !Quorum.isConsensusQuorum(committee.size() - 1, committee.size());
   }
 
   /** Returns whether a watermark can rule out double signing and still let the chain continue. */
@@ -46,12 +47,12 @@ public record ChainTip(
    *
    * @throws OperatorError with exit code 3 if no position is safe and the risk is not accepted
    */
-  Position watermark(boolean acceptsRisk) {
+  Position chooseWatermark(boolean acceptsRisk) {
     if (hasSafePosition()) {
       return new Position(height + 2, Integer.MAX_VALUE, SigningStep.PRECOMMIT);
     }
     if (!acceptsRisk) {
-      throw noSafePosition();
+      throw noSafePositionError();
     }
     return new Position(height + 1, 0, SigningStep.NONE);
   }
@@ -64,7 +65,7 @@ public record ChainTip(
         || watermark.compareTo(new Position(height + 1, Integer.MAX_VALUE, SigningStep.NONE)) < 0;
   }
 
-  private OperatorError noSafePosition() {
+  private OperatorError noSafePositionError() {
     String cause =
         needsKey
             ? "the chain cannot pass that height without this key"

@@ -100,7 +100,7 @@ public final class SignerRecovery {
   public Result recoverSigningState() throws IOException, ConfigException, InterruptedException {
     SignerHome signer = SignerHome.of(request.home());
     HomeLayout layout = signer.exists() ? signer.layout() : new HomeLayout(request.home());
-    if (SigningHold.of(layout).stopped().isSet()) {
+    if (SigningHold.of(layout).stoppedMarker().isSet()) {
       throw OperatorError.no(
           request.home()
               + " has stopped signing for good, and no recovery changes that. Go on with docs/runbooks/lost-quorum.md.");
@@ -108,17 +108,17 @@ public final class SignerRecovery {
     if (signer.exists()) {
       return recoverOwner(StateOwner.of(signer), Optional.empty());
     }
-    SigningHold.of(layout).requireWhole();
-    NodeConfig config = HomeFiles.config(HomeFiles.existing(request.home()), context);
+    SigningHold.of(layout).requireRestoreFinished();
+    NodeConfig config = HomeFiles.loadConfig(HomeFiles.requireHome(request.home()), context);
     if (config.hasRemoteSigner()) {
       return new Result(
           List.of(),
           "Nothing is needed here, because the remote signer owns the signing state. If the signer has lost it, run this command on the signer's directory.");
     }
-    if (!config.clustered()) {
+    if (!config.isClustered()) {
       return recoverOwner(StateOwner.of(config.home()), Optional.of(config));
     }
-    Optional<PausedDatabase> paused = PausedDatabase.of(config);
+    Optional<PausedDatabase> paused = PausedDatabase.detect(config);
     return paused.isPresent()
         ? recoverOwner(StateOwner.of(config, paused.get()), Optional.empty())
         : new Result(
@@ -130,28 +130,30 @@ public final class SignerRecovery {
   private Result recoverOwner(StateOwner owner, Optional<NodeConfig> node)
       throws IOException, ConfigException, InterruptedException {
     try (owner) {
-      if (owner.states().stream().anyMatch(SignRecord::isAtSigner)) {
+      if (owner.readSignStates().stream().anyMatch(SignRecord::isAtSigner)) {
         context
             .shell()
-            .say(
+            .printNote(
                 "note: a remote signer has had this validator's keys. Make sure that it never runs again.");
       }
       if (request.isNewKey()) {
-        declareNew(owner);
+        declareNewKey(owner);
       } else if (!request.nodes().isEmpty()) {
-        askChains(owner, node);
+        recoverFromNodes(owner, node);
       } else {
-        continueAlone(owner);
+        recoverFromOwnRecords(owner);
       }
-      return new Result(owner.states(), "The validator may sign again.");
+      return new Result(owner.readSignStates(), "The validator may sign again.");
     }
   }
 
-  private void declareNew(StateOwner owner) {
+  private void declareNewKey(StateOwner owner) {
     if (!request.nodes().isEmpty() || request.acceptsRisk()) {
       throw OperatorError.usage("--new-key asks no node. Give it alone, or leave it out.");
     }
-    if (!owner.states().isEmpty() || owner.keys().size() > 1 || owner.origin().hasStarted()) {
+    if (!owner.readSignStates().isEmpty()
+        || owner.keys().size() > 1
+        || owner.origin().hasStarted()) {
       throw OperatorError.no("This validator has been in use. Give --node in place of --new-key.");
     }
     confirmation.accept(
@@ -159,8 +161,8 @@ public final class SignerRecovery {
     owner.origin().declareNew();
   }
 
-  private void continueAlone(StateOwner owner) {
-    Map<ChainId, Position> ends = owner.recordedEnds();
+  private void recoverFromOwnRecords(StateOwner owner) {
+    Map<ChainId, Position> ends = owner.readLastPositions();
     if (!request.acceptsRisk() || ends.isEmpty()) {
       throw OperatorError.usage(
           "Add --node with the URL of a current node, which supplies the certified heights.");
@@ -169,15 +171,15 @@ public final class SignerRecovery {
         (chain, end) ->
             context
                 .shell()
-                .say(
+                .printNote(
                     lenientFormat(
                         "The validator will continue on %s after %s.", chain, end.describe())));
-    for (UpgradeCertificate upgrade : owner.certificates()) {
+    for (UpgradeCertificate upgrade : owner.readCertificates()) {
       GenesisPairId target = UpgradeCertificates.successor(upgrade.terms());
       if (ends.keySet().stream().allMatch(target.chain(ChainKind.ALPHA)::isLaterThan)) {
         context
             .shell()
-            .say(
+            .printNote(
                 "The network has moved to "
                     + target
                     + ". If this validator has followed since its records end, do not go on: add --node with a node of its newest chains.");
@@ -188,47 +190,49 @@ public final class SignerRecovery {
         owner,
         recovery,
         "That is where its records end. If it has signed since, it will sign those heights twice, which can fork the chain.");
-    owner.store(recovery);
+    owner.applyRecovery(recovery);
   }
 
-  private void askChains(StateOwner owner, Optional<NodeConfig> node)
+  private void recoverFromNodes(StateOwner owner, Optional<NodeConfig> node)
       throws ConfigException, InterruptedException {
     Path pinFile = pinFile();
-    progress.busy("Watching the chains");
+    progress.showActivity("Watching the chains");
     var heights =
         new CertifiedHeights(
             request.nodes().stream().map(NodeHttpClient::at).toList(),
             pinFile,
             owner.keys(),
             new RemoteGenesis.Own(
-                owner.certificates(), new HomeView(new HomeLayout(request.home())).changes()),
+                owner.readCertificates(),
+                new HomeView(new HomeLayout(request.home())).readCommitteeHistories()),
             context.shell());
     requireOwnChains(owner, heights);
-    List<ChainTip> tips = heights.watch(request.patience());
+    List<ChainTip> tips = heights.watchChains(request.patience());
     progress.erase();
-    if (!heights.knowsValidator() && owner.states().isEmpty()) {
+    if (!heights.knowsValidator() && owner.readSignStates().isEmpty()) {
       requireOwnKeys(owner, heights.pair().id());
     }
     Map<ChainId, Position> watermarks = new LinkedHashMap<>();
     heights
         .unclosedSplit()
         .ifPresent(split -> watermarks.put(split.header().chain(), Position.BARRED));
-    List<ChainTip> open = tips.stream().filter(tip -> isOpen(owner, tip.chain(), heights)).toList();
+    List<ChainTip> open =
+        tips.stream().filter(tip -> checkNotBarred(owner, tip.chain(), heights)).toList();
     for (ChainTip tip : open) {
-      watermarks.put(tip.chain(), tip.watermark(request.acceptsRisk()));
-      requireReachable(owner, tip);
+      watermarks.put(tip.chain(), tip.chooseWatermark(request.acceptsRisk()));
+      requireReachableWatermark(owner, tip);
     }
-    Recovery recovery = heights.recovery(watermarks);
-    open.forEach(this::announceWatermark);
+    Recovery recovery = heights.toRecovery(watermarks);
+    open.forEach(this::printWatermark);
     confirmRecovery(owner, recovery, "This cannot be undone.");
-    owner.follow(heights, tips);
+    owner.storeChainData(heights, tips);
     WayForward way = new WayForward(heights, request.nodes());
     List<String> notes =
         node.isPresent()
-            ? way.prepare(node.get().home(), followPolicy(node.get(), owner), recovery)
-            : way.byHand();
-    owner.store(recovery);
-    notes.forEach(note -> context.shell().say("note: " + note));
+            ? way.storeMissedUpgrades(node.get().home(), followPolicy(node.get(), owner), recovery)
+            : way.describeManualSteps();
+    owner.applyRecovery(recovery);
+    notes.forEach(note -> context.shell().printNote("note: " + note));
   }
 
   /** Returns the follow policy with which the node of a home will start. */
@@ -237,7 +241,7 @@ public final class SignerRecovery {
         new FollowRule(
             node.settings().get(ConfigKeys.GENESIS_FOLLOW) == NodeConfig.Follow.SUCCESSION,
             Optional.of(owner.origin().validator()),
-            context::runs,
+            context::canRun,
             Optional.empty(),
             false),
         Optional.of(new ValidatorKeys(owner.keys().stream().map(MissingKey::new).toList())),
@@ -255,9 +259,9 @@ public final class SignerRecovery {
   /**
    * An earlier recovery may have barred the old Delta, which then closes without this validator.
    */
-  private static boolean isOpen(StateOwner owner, ChainId chain, CertifiedHeights heights) {
+  private static boolean checkNotBarred(StateOwner owner, ChainId chain, CertifiedHeights heights) {
     Optional<Bar> bar =
-        owner.states().stream()
+        owner.readSignStates().stream()
             .filter(state -> state.chain().equals(chain))
             .findFirst()
             .flatMap(SignRecord::bar);
@@ -272,7 +276,8 @@ public final class SignerRecovery {
 
   /** Recovery bars every other chain, so the nodes' chains must continue the owner's. */
   private static void requireOwnChains(StateOwner owner, CertifiedHeights heights) {
-    Optional<ChainId> other = owner.usedChains().filter(own -> !heights.continues(own)).findFirst();
+    Optional<ChainId> other =
+        owner.usedChains().filter(own -> !heights.isSameOrSuccessorOf(own)).findFirst();
     if (other.isPresent()) {
       throw OperatorError.no(
           lenientFormat(
@@ -286,14 +291,14 @@ public final class SignerRecovery {
    */
   private void requireOwnKeys(StateOwner owner, GenesisPairId pair) {
     String found = owner.origin().validator().brief() + " is not a validator of " + pair + ".";
-    if (owner.origin().isKnown() || !SignStates.of(owner.origin().home()).isEmpty()) {
+    if (owner.origin().isKnown() || !SignStates.readAll(owner.origin().home()).isEmpty()) {
       throw OperatorError.no(found + " Restore the keys from your backup first.");
     }
-    context.shell().say("note: " + found);
+    context.shell().printNote("note: " + found);
   }
 
-  private static void requireReachable(StateOwner owner, ChainTip tip) {
-    for (SignRecord state : owner.states()) {
+  private static void requireReachableWatermark(StateOwner owner, ChainTip tip) {
+    for (SignRecord state : owner.readSignStates()) {
       if (state.chain().equals(tip.chain())
           && state.isRaised()
           && !tip.canPass(state.watermark())) {
@@ -305,11 +310,11 @@ public final class SignerRecovery {
     }
   }
 
-  private void announceWatermark(ChainTip tip) {
-    Position watermark = tip.watermark(request.acceptsRisk());
+  private void printWatermark(ChainTip tip) {
+    Position watermark = tip.chooseWatermark(request.acceptsRisk());
     context
         .shell()
-        .say(
+        .printNote(
             lenientFormat(
                 "The validator will refuse to sign on %s up to %s.%s",
                 tip.chain(),
@@ -322,15 +327,17 @@ public final class SignerRecovery {
   /** Says what becomes of the chains that the recovery does not cover, and asks the operator. */
   private void confirmRecovery(StateOwner owner, Recovery recovery, String warning) {
     Stream.concat(
-            owner.states().stream().map(SignRecord::chain), recovery.watermarks().keySet().stream())
+            owner.readSignStates().stream().map(SignRecord::chain),
+            recovery.watermarks().keySet().stream())
         .distinct()
-        .filter(recovery::bars)
+        .filter(recovery::isBarred)
         .forEach(
-            chain -> context.shell().say("The validator will never sign on " + chain + " again."));
+            chain ->
+                context.shell().printNote("The validator will never sign on " + chain + " again."));
     if (!recovery.precedesAnyUpgrade()) {
       context
           .shell()
-          .say(
+          .printNote(
               "If an upgrade has already activated, its chains are barred until you repeat this command with one of their nodes. So are those of the next upgrade, if this validator is the whole committee.");
     }
     confirmation.accept(warning);

@@ -54,22 +54,25 @@ sealed interface StateOwner extends Closeable {
   List<PublicKey> keys();
 
   /** Stores what else the owner needs in order to continue on the verified chains. */
-  default void follow(CertifiedHeights heights, List<ChainTip> tips) {}
+  default void storeChainData(CertifiedHeights heights, List<ChainTip> tips) {}
 
-  /** Raises the watermarks as {@link SigningOrigin#recover} does, and lets the owner sign again. */
-  default void store(Recovery recovery) {
-    origin().recover(recovery);
+  /**
+   * Raises the watermarks as {@link SigningOrigin#applyRecovery} does, and lets the owner sign
+   * again.
+   */
+  default void applyRecovery(Recovery recovery) {
+    origin().applyRecovery(recovery);
   }
 
-  default List<SignRecord> states() {
-    return SignStates.of(origin().home()).values().stream()
+  default List<SignRecord> readSignStates() {
+    return SignStates.readAll(origin().home()).values().stream()
         .filter(state -> state.validator().equals(origin().validator()))
         .toList();
   }
 
   /** Returns the upgrade certificates that the owner has stored. */
-  default List<UpgradeCertificate> certificates() {
-    return new CertificateStore(origin().disk(), origin().home()).all();
+  default List<UpgradeCertificate> readCertificates() {
+    return new CertificateStore(origin().disk(), origin().home()).readAll();
   }
 
   /** Returns the chains that the validator has run or signed on. */
@@ -77,7 +80,7 @@ sealed interface StateOwner extends Closeable {
     return Stream.concat(
         new ChainPointer(origin().disk(), origin().home())
             .read().map(pair -> pair.chain(ChainKind.ALPHA)).stream(),
-        states().stream()
+        readSignStates().stream()
             .filter(state -> !state.watermark().equals(Position.NONE))
             .map(SignRecord::chain));
   }
@@ -86,9 +89,9 @@ sealed interface StateOwner extends Closeable {
    * Returns where each chain's signing state ends or, if that is lost, its stored blocks. The new
    * chains of an upgrade that the validator has voted for may have neither yet.
    */
-  default Map<ChainId, Position> recordedEnds() {
+  default Map<ChainId, Position> readLastPositions() {
     Map<ChainId, Position> ends = new LinkedHashMap<>();
-    for (UpgradeCertificate upgrade : certificates()) {
+    for (UpgradeCertificate upgrade : readCertificates()) {
       if (keys().stream().noneMatch(upgrade.stayers()::contains)) {
         for (ChainKind kind : ChainKind.values()) {
           ends.put(
@@ -99,11 +102,11 @@ sealed interface StateOwner extends Closeable {
     }
     for (GenesisSummary known : GenesisFiles.read(origin().disk(), origin().home()).pairs()) {
       for (ChainKind kind : ChainKind.values()) {
-        long stored = StoredBlocks.height(origin().home().blocks(known.pair(), kind));
+        long stored = StoredBlocks.readHeight(origin().home().blocks(known.pair(), kind));
         ends.put(known.pair().chain(kind), new Position(stored + 1, 0, SigningStep.NONE));
       }
     }
-    states().stream()
+    readSignStates().stream()
         .filter(state -> !state.isAtSigner())
         .forEach(state -> ends.put(state.chain(), state.watermark()));
     ends.values().removeIf(Position.BARRED::equals);
@@ -112,23 +115,23 @@ sealed interface StateOwner extends Closeable {
 
   static StateOwner of(SignerHome signer) {
     return new AtSigner(
-        signer.origin(), signer.settings().publicKeys(), HomeLock.require(signer.layout()));
+        signer.origin(), signer.readSettings().publicKeys(), HomeLock.acquire(signer.layout()));
   }
 
   static StateOwner of(HomeLayout home) {
-    SharedRecords.requireNone(home);
+    SharedRecords.requireNotClustered(home);
     SigningHold.of(home).requireNotRetired();
     return new InHome(
-        new SigningOrigin(new FileDisk(), home, validator(home)),
+        new SigningOrigin(new FileDisk(), home, requireValidatorId(home)),
         keysIn(home),
         HomeFiles.lock(home));
   }
 
   static StateOwner of(NodeConfig machine, PausedDatabase database) throws IOException {
-    ValidatorId validator = validator(machine.home());
+    ValidatorId validator = requireValidatorId(machine.home());
     ScratchFolder scratch = new ScratchFolder(Files.createTempDirectory("adn"));
     HomeLayout copy = new HomeLayout(scratch.path());
-    DatabaseRecords.copySigning(machine, copy);
+    DatabaseRecords.copySigningFiles(machine, copy);
     return new InDatabase(
         database,
         new SigningOrigin(new FileDisk(), copy, validator),
@@ -136,7 +139,7 @@ sealed interface StateOwner extends Closeable {
         scratch);
   }
 
-  private static ValidatorId validator(HomeLayout home) {
+  private static ValidatorId requireValidatorId(HomeLayout home) {
     return home.validatorId()
         .orElseThrow(
             () ->
@@ -146,13 +149,13 @@ sealed interface StateOwner extends Closeable {
   }
 
   private static List<PublicKey> keysIn(HomeLayout home) {
-    return home.validatorKeyFiles().publicKeys();
+    return home.validatorKeyFiles().readPublicKeys();
   }
 
   /** A remote signer. */
   record AtSigner(SigningOrigin origin, List<PublicKey> keys, HomeLock lock) implements StateOwner {
     @Override
-    public void follow(CertifiedHeights heights, List<ChainTip> tips) {
+    public void storeChainData(CertifiedHeights heights, List<ChainTip> tips) {
       heights
           .unclosedSplit()
           .ifPresent(
@@ -183,7 +186,7 @@ sealed interface StateOwner extends Closeable {
       PausedDatabase database, SigningOrigin origin, List<PublicKey> keys, ScratchFolder scratch)
       implements StateOwner {
     @Override
-    public void store(Recovery recovery) {
+    public void applyRecovery(Recovery recovery) {
       database.resume(origin, recovery);
     }
 
@@ -197,11 +200,11 @@ sealed interface StateOwner extends Closeable {
   record InHome(SigningOrigin origin, List<PublicKey> keys, HomeLock lock) implements StateOwner {
     /** An empty home could not join new chains that still lack this governor's attestation. */
     @Override
-    public void follow(CertifiedHeights heights, List<ChainTip> tips) {
+    public void storeChainData(CertifiedHeights heights, List<ChainTip> tips) {
       Disk disk = origin.disk();
       HomeLayout home = origin.home();
       if (heights.startingPair().isPresent() && !disk.exists(home.genesisCache())) {
-        heights.upgrades().forEach(new CertificateStore(disk, home)::keep);
+        heights.upgrades().forEach(new CertificateStore(disk, home)::save);
         new GenesisCache(disk, home, cached -> Optional.empty())
             .write(new CachedGenesis(heights.startingPair().orElseThrow(), List.of()));
       }
@@ -209,9 +212,9 @@ sealed interface StateOwner extends Closeable {
 
     /** A home that signs on its own account no longer awaits a move. */
     @Override
-    public void store(Recovery recovery) {
-      origin.recover(recovery);
-      SigningHold.of(origin.home()).ticket().clear();
+    public void applyRecovery(Recovery recovery) {
+      origin.applyRecovery(recovery);
+      SigningHold.of(origin.home()).ticketMarker().clear();
     }
 
     @Override

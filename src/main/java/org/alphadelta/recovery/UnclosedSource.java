@@ -28,22 +28,22 @@ record UnclosedSource(GenesisPair pair, CommitteeChange alphaSplit, ChainTip del
    * @return empty if the node lacks those chains, or if their Delta has closed or has none of the
    *     keys
    */
-  static Optional<UnclosedSource> ask(
+  static Optional<UnclosedSource> fetch(
       RemoteProofs node, UpgradeCertificate upgrade, List<PublicKey> keys) {
     GenesisPairId id = UpgradeCertificates.source(upgrade);
-    return RemoteGenesis.earlier(node.node(), id.network(), id.generation())
+    return RemoteGenesis.fetchEarlierPair(node.node(), id.network(), id.generation())
         .filter(pair -> pair.id().equals(id))
         .flatMap(
             pair ->
-                delta(node.earlier(pair), keys)
-                    .map(delta -> new UnclosedSource(pair, split(upgrade), delta)));
+                fetchOpenDeltaTip(node.forPredecessor(pair), keys)
+                    .map(delta -> new UnclosedSource(pair, splitOf(upgrade), delta)));
   }
 
-  private static CommitteeChange split(UpgradeCertificate upgrade) {
+  private static CommitteeChange splitOf(UpgradeCertificate upgrade) {
     return new CommitteeChange(upgrade.activation(), upgrade.commit(), upgrade.stayers());
   }
 
-  private static Optional<ChainTip> delta(RemoteProofs source, List<PublicKey> keys) {
+  private static Optional<ChainTip> fetchOpenDeltaTip(RemoteProofs source, List<PublicKey> keys) {
     ProvenEntry latest = source.proveEvenIfBehind(ChainKind.DELTA, keys.getFirst());
     if (latest.split().isPresent() || latest.header().flatMap(Header::upgrade).isPresent()) {
       return Optional.empty();
@@ -57,7 +57,7 @@ record UnclosedSource(GenesisPair pair, CommitteeChange alphaSplit, ChainTip del
                 new ChainTip(
                     latest.trust().chain(),
                     latest.height(),
-                    ChainTip.isNeeded(key, next),
+                    ChainTip.isNeededForQuorum(key, next),
                     false,
                     source.lastChange(latest)));
   }

@@ -34,18 +34,19 @@ record WayForward(CertifiedHeights heights, List<URI> nodes) {
    * Gives a home the certificates and parameter files of the upgrades that it has missed, and
    * returns what its operator should know.
    */
-  List<String> prepare(HomeLayout home, FollowPolicy followPolicy, Recovery recovery) {
+  List<String> storeMissedUpgrades(HomeLayout home, FollowPolicy followPolicy, Recovery recovery) {
     if (followPolicy.current().isEmpty()) {
-      return byHand();
+      return describeManualSteps();
     }
     List<String> notes = new ArrayList<>();
     List<UpgradeCertificate> missed =
         heights.upgrades().stream()
-            .filter(one -> followPolicy.of(UpgradeCertificates.source(one)) != PairStatus.LEFT)
+            .filter(
+                one -> followPolicy.statusOf(UpgradeCertificates.source(one)) != PairStatus.LEFT)
             .toList();
     for (UpgradeCertificate upgrade : missed) {
       GenesisPairId target = UpgradeCertificates.successor(upgrade.terms());
-      Optional<GenesisPair> genesis = genesis(target);
+      Optional<GenesisPair> genesis = findGenesis(target);
       if (genesis.isEmpty()) {
         notes.add(
             "no named node has the genesis of "
@@ -56,50 +57,52 @@ record WayForward(CertifiedHeights heights, List<URI> nodes) {
       for (ChainKind kind : ChainKind.values()) {
         genesis.ifPresent(pair -> files.write(pair.of(kind).parameters().canonical()));
       }
-      new CertificateStore(new FileDisk(), home).keep(upgrade);
+      new CertificateStore(new FileDisk(), home).save(upgrade);
     }
     if (!missed.stream()
         .allMatch(
             one ->
                 followPolicy.leavesWhenBarred(one)
-                    && recovery.bars(UpgradeCertificates.source(one).chain(ChainKind.DELTA)))) {
-      notes.addAll(byHand());
+                    && recovery.isBarred(UpgradeCertificates.source(one).chain(ChainKind.DELTA)))) {
+      notes.addAll(describeManualSteps());
     } else if (!missed.isEmpty()) {
       notes.add(
           lenientFormat(
               "this home is still on %s. Once started, the node moves to %s by itself, even if no peer has the old blocks.%s",
               followPolicy.current().get(),
               heights.pair().id(),
-              isHandover() ? " It then exits with code 20, and the mainnet build continues." : ""));
+              isMainnetHandover()
+                  ? " It then exits with code 20, and the mainnet build continues."
+                  : ""));
     }
     return notes;
   }
 
   /** Returns the advice for a node that may not get to the recovered chains by itself. */
-  List<String> byHand() {
+  List<String> describeManualSteps() {
     if (heights.upgrades().isEmpty()) {
       return List.of();
     }
     return List.of(
         lenientFormat(
             "if this validator's node starts on earlier chains and stays there, run 'adn upgrade follow --node %s%s' on it. In a cluster, that is the machine that holds the seat.",
-            heights.source(),
-            isHandover() && heights.unclosedSplit().isEmpty() ? " --skip-closing" : ""));
+            heights.sourceNode(),
+            isMainnetHandover() && heights.unclosedSplit().isEmpty() ? " --skip-closing" : ""));
   }
 
-  private boolean isHandover() {
+  private boolean isMainnetHandover() {
     return Progression.isFinal(heights.pair().id().network());
   }
 
-  private Optional<GenesisPair> genesis(GenesisPairId id) {
+  private Optional<GenesisPair> findGenesis(GenesisPairId id) {
     return Optional.of(heights.pair())
         .filter(pair -> pair.id().equals(id))
-        .or(() -> nodes.stream().flatMap(node -> ask(node, id).stream()).findFirst());
+        .or(() -> nodes.stream().flatMap(node -> fetchGenesis(node, id).stream()).findFirst());
   }
 
-  private static Optional<GenesisPair> ask(URI node, GenesisPairId id) {
+  private static Optional<GenesisPair> fetchGenesis(URI node, GenesisPairId id) {
     try {
-      return RemoteGenesis.earlier(NodeHttpClient.at(node), id.network(), id.generation())
+      return RemoteGenesis.fetchEarlierPair(NodeHttpClient.at(node), id.network(), id.generation())
           .filter(pair -> pair.id().equals(id));
     } catch (OperatorError failure) {
       return Optional.empty(); // the next node may have it

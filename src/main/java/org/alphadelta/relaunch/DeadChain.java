@@ -88,7 +88,7 @@ public final class DeadChain {
   /** Votes for block 1 of the chain that an upgrade has put in this one's place. */
   private final List<SignedVote> successorVotes = new ArrayList<>();
 
-  /** The newest block of the copy, which may be after {@link #last}. */
+  /** The newest block of the copy, which may be after {@link #lastBlock}. */
   private ChainHead head;
 
   /** The copy's validator changes, verified. */
@@ -147,9 +147,9 @@ public final class DeadChain {
     this.ofStayers = ofStayers;
     this.changes =
         client
-            .founded(origin.chain().kind())
-            .follow(store.changes())
-            .orThrow(why -> ForeignHome.unproven(why.sentence()));
+            .trustAtGenesis(origin.chain().kind())
+            .verifyChanges(store.changes())
+            .orThrow(why -> ForeignHome.forgedHomeError(why.sentence()));
     requireCertified();
     this.head = ChainHead.restore(origin, store);
   }
@@ -157,25 +157,27 @@ public final class DeadChain {
   private void requireCertified() {
     long height = store.height();
     if (changes.history(store.split()).blocks().anyMatch(block -> block.height() > height)) {
-      throw ForeignHome.unproven("Its chain ends before one of its own validator changes.");
+      throw ForeignHome.forgedHomeError("Its chain ends before one of its own validator changes.");
     }
     if (height == 0) {
       if (store.split().isPresent()) {
-        throw ForeignHome.unproven("Its chain has a split, but no block.");
+        throw ForeignHome.forgedHomeError("Its chain has a split, but no block.");
       }
       return;
     }
     String block = changes.chain().kind() + " block " + height;
     CertifiedBlock newest =
         store
-            .certified(height)
+            .certifiedBlock(height)
             .filter(one -> one.block().height() == height)
-            .orElseThrow(() -> ForeignHome.unproven("Its " + block + " has no certificate."));
+            .orElseThrow(
+                () -> ForeignHome.forgedHomeError("Its " + block + " has no certificate."));
     List<Hash> trees = store.state().trees().stream().map(tree -> tree.root().hash()).toList();
     Optional<Rejection> wrong =
         changes.checkState(newest.block().header(), newest.certificate(), trees, store.split());
     if (wrong.isPresent()) {
-      throw ForeignHome.unproven("Its " + block + " is not final. " + wrong.get().sentence());
+      throw ForeignHome.forgedHomeError(
+          "Its " + block + " is not final. " + wrong.get().sentence());
     }
   }
 
@@ -188,20 +190,20 @@ public final class DeadChain {
   }
 
   /** Returns the split, if the chain ends there. */
-  Optional<Header> cut() {
+  Optional<Header> endingSplit() {
     return store.split().filter(any -> !ofStayers).map(SplitProof::header);
   }
 
-  private boolean counts(long height) {
+  private boolean isHeightCounted(long height) {
     return ofStayers || height <= head.split().orElse(Long.MAX_VALUE);
   }
 
   private Optional<Header> lastHeader() {
-    return cut().or(() -> store.header(store.height()));
+    return endingSplit().or(() -> store.header(store.height()));
   }
 
   /** Returns the last block that counts, or the genesis. */
-  BlockId last() {
+  BlockId lastBlock() {
     return lastHeader().map(BlockId::of).orElse(new BlockId(0, head.hash()));
   }
 
@@ -210,18 +212,18 @@ public final class DeadChain {
   }
 
   /** Adds what a report says about this chain. */
-  void show(Path file, StopReport report) {
+  void addReport(Path file, StopReport report) {
     report.chains().stream()
         .filter(end -> end.chain().equals(head.chain()))
-        .forEach(end -> show(file, end));
+        .forEach(end -> addReport(file, end));
   }
 
   /** Adds verified votes that do not certify block 1 of the upgrade's chain. */
-  void showSuccessor(List<SignedVote> cast) {
+  void addSuccessorVotes(List<SignedVote> cast) {
     successorVotes.addAll(cast);
   }
 
-  private void show(Path file, StopReport.ChainEnd end) {
+  private void addReport(Path file, StopReport.ChainEnd end) {
     List<SignedVote> valid = validVotes(end);
     votes.addAll(valid);
     valid.forEach(one -> shownBy.putIfAbsent(one.vote().value().orElseThrow(), file));
@@ -236,14 +238,15 @@ public final class DeadChain {
   }
 
   /** Returns the reports with a part that does not verify. Their other parts count. */
-  List<Path> damaged() {
+  List<Path> damagedReports() {
     return List.copyOf(damaged);
   }
 
   /** Returns the votes for blocks that have a valid signature, of a member or not. */
   static List<SignedVote> validVotes(StopReport.ChainEnd end) {
     return end.votes().stream()
-        .filter(one -> one.vote().value().isPresent() && one.isGenuine(end.chain(), VERIFIER))
+        .filter(
+            one -> one.vote().value().isPresent() && one.hasValidSignature(end.chain(), VERIFIER))
         .toList();
   }
 
@@ -251,14 +254,14 @@ public final class DeadChain {
     return head.committees().at(height);
   }
 
-  private Stream<SignedVote> ofMembers(List<SignedVote> all) {
+  private Stream<SignedVote> filterMemberVotes(List<SignedVote> all) {
     return all.stream()
         .filter(one -> committee(one.vote().height()).contains(one.vote().validator()));
   }
 
   /** Groups the members' precommits by block and round. Most groups are no quorum. */
-  private Stream<CommitCertificate> precommits(List<SignedVote> all) {
-    return StopReport.precommits(ofMembers(all));
+  private Stream<CommitCertificate> groupPrecommits(List<SignedVote> all) {
+    return StopReport.groupPrecommits(filterMemberVotes(all));
   }
 
   private boolean isQuorum(CommitCertificate group) {
@@ -268,50 +271,55 @@ public final class DeadChain {
   static boolean isQuorum(CommitCertificate group, Committee committee) {
     long members =
         group.signatures().stream().filter(one -> committee.contains(one.validator())).count();
-    return members > 0 && Quorum.agreement(Math.toIntExact(members), committee.size());
+    return members > 0 && Quorum.isConsensusQuorum(Math.toIntExact(members), committee.size());
   }
 
   /**
    * Executes the next blocks, as far as the precommits of all reports together certify them. Fails
    * with exit code 3 at an invalid block, and with 11 if this build lacks its rules.
    */
-  void catchUp() {
-    for (Optional<CertifiedBlock> next = next(); next.isPresent(); next = next()) {
-      RulesVersion.check(head.parameters().rulesVersion())
+  void executeCertifiedBlocks() {
+    for (Optional<CertifiedBlock> next = findNextCertified();
+        next.isPresent();
+        next = findNextCertified()) {
+      RulesVersion.checkSupported(head.parameters().rulesVersion())
           .ifPresent(
               why -> {
                 throw OperatorError.of(ExitCode.WRONG_BUILD, why);
               });
-      next.get().block().header().anchor().ifPresent(alpha::requireAnchor);
+      next.get().block().header().anchor().ifPresent(alpha::requireAlphaAnchor);
       head =
           switch (Ledger.apply(head, next.get(), alphaView(), VERIFIER)) {
             case LedgerStep.Applied applied -> applied.storeIn(store);
-            case LedgerStep.Refused refused -> throw invalid(refused.rejection());
-            case LedgerStep.Contradicted wrong -> throw invalid(wrong.rejection());
-            case LedgerStep.Waits waits -> throw lacks(head.nextHeight(), "A report certifies");
+            case LedgerStep.Refused refused -> throw invalidBlockError(refused.rejection());
+            case LedgerStep.Contradicted wrong -> throw invalidBlockError(wrong.rejection());
+            case LedgerStep.Waits waits ->
+                throw missingBlockError(head.nextHeight(), "A report certifies");
           };
       changes =
-          CommitteeChange.of(next.get(), head.committee()).map(changes::after).orElse(changes);
+          CommitteeChange.of(next.get(), head.committee())
+              .map(changes::withUnverifiedChange)
+              .orElse(changes);
     }
-    lastHeader().flatMap(Header::anchor).ifPresent(alpha::requireAnchor);
+    lastHeader().flatMap(Header::anchor).ifPresent(alpha::requireAlphaAnchor);
   }
 
-  private Optional<CertifiedBlock> next() {
-    return precommits(votes)
+  private Optional<CertifiedBlock> findNextCertified() {
+    return groupPrecommits(votes)
         .filter(one -> one.height() == head.nextHeight() && bodies.containsKey(one.value()))
-        .filter(one -> counts(one.height()) && isQuorum(one))
+        .filter(one -> isHeightCounted(one.height()) && isQuorum(one))
         .map(one -> new CertifiedBlock(Objects.requireNonNull(bodies.get(one.value())), one))
         .findFirst();
   }
 
-  private OperatorError invalid(Rejection why) {
+  private OperatorError invalidBlockError(Rejection why) {
     return OperatorError.no(
         lenientFormat(
             "A stop report certifies %s block %s, which is invalid (%s). See docs/runbooks/faulty-release.md.",
             head.kind(), head.nextHeight(), why.sentence()));
   }
 
-  private void requireAnchor(BlockId anchor) {
+  private void requireAlphaAnchor(BlockId anchor) {
     if (anchor.height() > head.height()) {
       throw OperatorError.cannotTell(
           lenientFormat(
@@ -329,12 +337,12 @@ public final class DeadChain {
    */
   List<String> requireComplete() {
     List<String> unchecked = new ArrayList<>();
-    for (CommitCertificate group : StopReport.precommits(votes.stream()).toList()) {
+    for (CommitCertificate group : StopReport.groupPrecommits(votes.stream()).toList()) {
       long height = group.height();
-      if (signers(height).anyMatch(committee -> isQuorum(group, committee))) {
+      if (committeesFrom(height).anyMatch(committee -> isQuorum(group, committee))) {
         String source = String.valueOf(shownBy.get(group.value()));
         if (height > head.height()) {
-          throw lacks(height, source + " certifies");
+          throw missingBlockError(height, source + " certifies");
         }
         if (!requireAncestor(new BlockId(height, group.value()), source)) {
           unchecked.add(
@@ -356,9 +364,9 @@ public final class DeadChain {
    */
   private void requireKnownSigners(Header shown) {
     long height = shown.height();
-    if (height <= last().height()
+    if (height <= lastBlock().height()
         && !shown.committee().equals(committee(height).hash())
-        && client.checkpoint(head.chain(), height).isEmpty()
+        && client.findTrustedBlockFrom(head.chain(), height).isEmpty()
         && votes.stream()
             .map(SignedVote::vote)
             .filter(vote -> vote.value().equals(Optional.of(shown.hash())))
@@ -374,30 +382,30 @@ public final class DeadChain {
    * Returns the committee of a height and all later ones, which include those that only Alpha has
    * reached. A later one exposes a copy that keys have continued after they left.
    */
-  private Stream<Committee> signers(long height) {
+  private Stream<Committee> committeesFrom(long height) {
     if (height > head.split().orElse(Long.MAX_VALUE)) {
       return Stream.of(head.committee()).filter(any -> ofStayers);
     }
-    List<Committee> own = changes.committees().from(0);
+    List<Committee> own = changes.committees().committeesFrom(0);
     return Stream.concat(
-        changes.committees().from(height).stream(),
-        alpha.changes.committees().from(0).stream().skip(own.size()));
+        changes.committees().committeesFrom(height).stream(),
+        alpha.changes.committees().committeesFrom(0).stream().skip(own.size()));
   }
 
   /**
    * Fails with exit code 3 if the copy has another block at that height. Returns whether hashes
-   * link this one to {@link #last}.
+   * link this one to {@link #lastBlock}.
    */
   private boolean requireAncestor(BlockId block, String source) {
     long height = block.height();
-    Optional<AncestorProof> proof = store.prove(height, last().height());
-    Optional<Rejection> wrong = proof.flatMap(one -> one.check(last()));
+    Optional<AncestorProof> proof = store.proveAncestor(height, lastBlock().height());
+    Optional<Rejection> wrong = proof.flatMap(one -> one.check(lastBlock()));
     if (wrong.isPresent()) {
-      throw ForeignHome.unproven(wrong.get().sentence());
+      throw ForeignHome.forgedHomeError(wrong.get().sentence());
     }
     Optional<Hash> proven =
         Streams.concat(
-                Stream.of(last()),
+                Stream.of(lastBlock()),
                 changes.history(store.split()).blocks(),
                 lastHeader().map(one -> new BlockId(one.height() - 1, one.previous())).stream(),
                 proof.map(AncestorProof::ancestor).stream())
@@ -409,12 +417,12 @@ public final class DeadChain {
         .or(() -> store.header(height + 1).map(Header::previous))
         .filter(not(block.hash()::equals))
         .isPresent()) {
-      throw forked(source, head.kind(), height);
+      throw forkError(source, head.kind(), height);
     }
     return proven.isPresent();
   }
 
-  static OperatorError forked(String source, ChainKind kind, long height) {
+  static OperatorError forkError(String source, ChainKind kind, long height) {
     return OperatorError.no(
         lenientFormat(
             "%s certifies another %s block %s than yours. See docs/runbooks/double-signing.md#two-certified-histories.",
@@ -423,16 +431,17 @@ public final class DeadChain {
 
   /** Asks {@code Trust}, which also learns each validator change or split that a report proves. */
   private void requireTrusted() {
-    client.show(changes, store.split().map(SplitProof::header));
-    LightClient.require(client.checkUndisputed(), "The old home");
+    client.addHistory(changes, store.split().map(SplitProof::header));
+    LightClient.throwIfRejected(client.checkUndisputed(), "The old home");
     for (Block block : bodies.values().stream().filter(one -> one.header().endsEpoch()).toList()) {
-      ChainTrust before = changes.first(block.header().epoch());
+      ChainTrust before = changes.withFirstChanges(block.header().epoch());
       Committee signers = before.committees().current();
-      if (StopReport.precommits(
+      if (StopReport.groupPrecommits(
               votes.stream().filter(one -> signers.contains(one.vote().validator())))
           .anyMatch(one -> before.checkHeader(block.header(), one, Optional.empty()).isEmpty())) {
-        client.show(before, Optional.of(block.header()));
-        LightClient.require(client.checkUndisputed(), String.valueOf(shownBy.get(block.hash())));
+        client.addHistory(before, Optional.of(block.header()));
+        LightClient.throwIfRejected(
+            client.checkUndisputed(), String.valueOf(shownBy.get(block.hash())));
       }
     }
     Optional<Rejection> wrong =
@@ -446,25 +455,25 @@ public final class DeadChain {
                   + wrong.get().sentence()
                   + " "
                   + DeadNetwork.FETCH)
-          : ForeignHome.unproven(wrong.get().sentence());
+          : ForeignHome.forgedHomeError(wrong.get().sentence());
     }
   }
 
   /** Fails with exit code 4 if the founders have chosen a block that may come after this copy. */
   void requireReached(BlockId chosen) {
-    if (chosen.height() > head.height() && counts(chosen.height())) {
-      throw lacks(chosen.height(), "The founding file names");
+    if (chosen.height() > head.height() && isHeightCounted(chosen.height())) {
+      throw missingBlockError(chosen.height(), "The founding file names");
     }
   }
 
   /**
    * Says so if this chain has not yet followed a change of the committee that the other has made.
    */
-  Optional<String> behind() {
+  Optional<String> findLagWarning() {
     return client.checkCaughtUp(head.kind()).map(Rejection::message);
   }
 
-  private OperatorError lacks(long height, String source) {
+  private OperatorError missingBlockError(long height, String source) {
     return OperatorError.cannotTell(
         lenientFormat(
             "%s %s block %s, but the old home ends at block %s. %s",
@@ -472,23 +481,23 @@ public final class DeadChain {
   }
 
   /** Returns a sentence for each precommit above a height that its signer's own report omits. */
-  List<String> omissions(long above) {
+  List<String> describeOmittedPrecommits(long above) {
     List<String> found = new ArrayList<>();
     for (Map.Entry<PublicKey, List<SignedVote>> report : declared) {
       long told =
-          precommits(report.getValue())
+          groupPrecommits(report.getValue())
               .filter(this::isQuorum)
               .map(CommitCertificate::height)
               .reduce(above, Math::max);
       List<Vote> listed = report.getValue().stream().map(SignedVote::vote).toList();
-      ofMembers(votes)
+      filterMemberVotes(votes)
           .map(SignedVote::vote)
           .filter(vote -> vote.type() == VoteType.PRECOMMIT && vote.height() > told)
-          .filter(vote -> counts(vote.height()))
+          .filter(vote -> isHeightCounted(vote.height()))
           .filter(
               vote ->
                   vote.validator().equals(report.getKey())
-                      && listed.stream().noneMatch(own -> covers(own, vote)))
+                      && listed.stream().noneMatch(own -> equalsOrSupersedes(own, vote)))
           .map(
               vote ->
                   lenientFormat(
@@ -500,7 +509,7 @@ public final class DeadChain {
   }
 
   /** An honest validator may forget a precommit once it has made a later one at that height. */
-  private static boolean covers(Vote listed, Vote shown) {
+  private static boolean equalsOrSupersedes(Vote listed, Vote shown) {
     return listed.equals(shown)
         || (listed.type() == VoteType.PRECOMMIT
             && listed.validator().equals(shown.validator())
@@ -509,26 +518,29 @@ public final class DeadChain {
   }
 
   /** Returns the height of a shown block that may be of another committee, and so is unproven. */
-  Optional<Long> unproven() {
+  Optional<Long> findUnprovenHeight() {
     return bodies.values().stream()
         .filter(
             block ->
                 block.height() > head.nextHeight()
                     || !block.header().committee().equals(committee(block.height()).hash()))
         .map(Block::height)
-        .filter(this::counts)
+        .filter(this::isHeightCounted)
         .max(Long::compare);
   }
 
-  End end() {
+  End summarizeEnd() {
     Predicate<PublicKey> hasStopped =
         key -> declared.stream().anyMatch(report -> report.getKey().equals(key));
     List<PublicKey> members =
-        (head.concluded() || !ofStayers ? head.lastBeforeSplit() : head.committee()).keys();
+        (head.hasEnded() || !ofStayers ? head.committeeBeforeSplit() : head.committee()).keys();
     SortedMap<Candidate, List<Vote>> later = new TreeMap<>(Candidate.ORDER);
     Stream.concat(
-            ofMembers(votes)
-                .filter(one -> one.vote().height() > head.height() && counts(one.vote().height())),
+            filterMemberVotes(votes)
+                .filter(
+                    one ->
+                        one.vote().height() > head.height()
+                            && isHeightCounted(one.vote().height())),
             successorVotes.stream())
         .map(SignedVote::vote)
         .forEach(
@@ -540,14 +552,14 @@ public final class DeadChain {
                     .add(vote));
     return new End(
         head.kind(),
-        last().height(),
-        last().hash(),
+        lastBlock().height(),
+        lastBlock().hash(),
         members.stream().filter(hasStopped).map(this::address).toList(),
         members.stream().filter(hasStopped.negate()).map(this::address).toList(),
-        later.entrySet().stream().map(one -> later(one.getKey(), one.getValue())).toList());
+        later.entrySet().stream().map(one -> toLaterBlock(one.getKey(), one.getValue())).toList());
   }
 
-  private LaterBlock later(Candidate at, List<Vote> cast) {
+  private LaterBlock toLaterBlock(Candidate at, List<Vote> cast) {
     return new LaterBlock(
         at.height,
         at.block,
@@ -563,10 +575,10 @@ public final class DeadChain {
                 block ->
                     BlockRules.check(head, block, alphaView(), VERIFIER)
                         instanceof BlockVerdict.Valid)
-            .map(block -> block.transactions().stream().flatMap(this::transfer).toList()));
+            .map(block -> block.transactions().stream().flatMap(this::toTransfer).toList()));
   }
 
-  private Stream<Transfer> transfer(SignedTransaction signed) {
+  private Stream<Transfer> toTransfer(SignedTransaction signed) {
     Transaction sent = signed.transaction();
     return sent.payload() instanceof Payload.TransferPublic paid
         ? Stream.of(
@@ -590,15 +602,15 @@ public final class DeadChain {
                             "The old home began from a snapshot after the split, and lacks the accounts of %s block %s. Use the home of a validator that has signed that block.",
                             head.kind(), split.height())));
     if (!state.root().equals(split.stateRoot())) {
-      throw ForeignHome.unproven(
+      throw ForeignHome.forgedHomeError(
           "Its state is not that of " + head.kind() + " block " + split.height() + ".");
     }
     return state;
   }
 
   /** Writes the accounts and receipts as chunks, of which only a few are in memory at a time. */
-  AccountsRoot write(StateFiles files) {
-    ChainState state = cut().map(this::stateAt).orElse(head.state());
+  AccountsRoot writeAccounts(StateFiles files) {
+    ChainState state = endingSplit().map(this::stateAt).orElse(head.state());
     AtomicLong receipts = new AtomicLong();
     StateOutline outline =
         StatePartitioner.divide(
@@ -608,16 +620,16 @@ public final class DeadChain {
                   chunk.entries().stream().filter(one -> Receipt.isTreeKey(one.key())).count());
               files.write(part, chunk);
             });
-    if (outline.entries() == 0 || !outline.isOf(state.accountsRoot())) {
+    if (outline.countEntries() == 0 || !outline.matches(state.accountsRoot())) {
       throw OperatorError.no(
           lenientFormat(
               "The old home has no accounts on %s, or not those that block %s certifies. Use another node's copy.",
-              head.kind(), last().height()));
+              head.kind(), lastBlock().height()));
     }
     files.write(outline);
     return new AccountsRoot(
         outline.root(),
-        outline.entries() - receipts.get(),
-        Optional.of(new AccountsRoot.Restart(head.chain(), last(), receipts.get())));
+        outline.countEntries() - receipts.get(),
+        Optional.of(new AccountsRoot.Restart(head.chain(), lastBlock(), receipts.get())));
   }
 }

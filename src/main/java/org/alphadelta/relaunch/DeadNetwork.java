@@ -43,14 +43,14 @@ record DeadNetwork(
   static DeadNetwork open(ForeignHome home, Map<Path, StopReport> reports, FoundingFile founding)
       throws IOException {
     boolean stayers = founding.relaunch().orElseThrow().stayers();
-    GenesisPair pair = home.newest(stayers);
+    GenesisPair pair = home.newestPair(stayers);
     if (pair.id().network() != founding.network()) {
       throw OperatorError.usage(
           lenientFormat(
               "The old home has %s, but the founding file is for %s. A relaunch keeps the network's name.",
               pair.id(), founding.network()));
     }
-    List<DeadChain> chains = home.open(pair, stayers);
+    List<DeadChain> chains = home.openPair(pair, stayers);
     return new DeadNetwork(home, reports, chains.getFirst(), chains.getLast());
   }
 
@@ -59,40 +59,40 @@ record DeadNetwork(
   }
 
   /** Returns the upgrade that has split Alpha. */
-  private Optional<ProposalTerms> upgrade() {
-    return alpha.head().state().governance().approved().stream()
+  private Optional<ProposalTerms> findActivatedUpgrade() {
+    return alpha.head().state().governance().approvedProposal().stream()
         .filter(any -> alpha.head().split().isPresent())
         .map(Proposal::terms)
         .findFirst();
   }
 
   /** Fails with exit code 3 if a report is of another network, or later chains may have a block. */
-  private void requireFits(Path file, StopReport report, boolean stayers) {
+  private void checkReportAndAddVotes(Path file, StopReport report, boolean stayers) {
     boolean fits = false;
     for (StopReport.ChainEnd end : report.chains()) {
       ChainId chain = end.chain();
       Optional<Committee> successor =
-          upgrade()
+          findActivatedUpgrade()
               .filter(
                   terms -> UpgradeCertificates.successor(terms).chain(chain.kind()).equals(chain))
               .map(ProposalTerms::successor);
       fits |=
           successor.isPresent()
               || alpha.head().origin().genesis().predecessor().equals(Optional.of(chain.genesis()))
-              || home.opened().stream().anyMatch(one -> one.head().chain().equals(chain));
+              || home.openedChains().stream().anyMatch(one -> one.head().chain().equals(chain));
       DeadChain own = chain.kind() == ChainKind.ALPHA ? alpha : delta;
       if (stayers || !chain.isLaterThan(own.head().chain()) || end.votes().isEmpty()) {
         continue;
       }
       if (successor.isEmpty()
           || end.votes().stream().anyMatch(signed -> signed.vote().height() > 1)
-          || !home.certificates(chain, successor.get()).isEmpty()) {
+          || !home.reportedCertificates(chain, successor.get()).isEmpty()) {
         throw OperatorError.no(
             lenientFormat(
                 "%s has votes on %s, of which the old home has no block. Use a home that has followed that upgrade; see %s.",
                 file, chain, RUNBOOK));
       }
-      own.showSuccessor(home.votes(chain, successor.get()));
+      own.addSuccessorVotes(home.reportedVotes(chain, successor.get()));
     }
     if (!fits) {
       throw OperatorError.no(
@@ -107,32 +107,38 @@ record DeadNetwork(
    * not, and with 4 if this copy is behind.
    */
   void requireEndAt(FoundingFile.RelaunchTerms chosen, OperatorShell shell) {
-    reports.forEach((file, report) -> requireFits(file, report, chosen.stayers()));
-    for (Path file : chains().stream().flatMap(one -> one.damaged().stream()).distinct().toList()) {
-      shell.say("warning: " + file + " has an invalid signature or block. Ask for the original.");
+    reports.forEach((file, report) -> checkReportAndAddVotes(file, report, chosen.stayers()));
+    for (Path file :
+        chains().stream().flatMap(one -> one.damagedReports().stream()).distinct().toList()) {
+      shell.printNote(
+          "warning: " + file + " has an invalid signature or block. Ask for the original.");
     }
     for (DeadChain chain : chains()) {
-      BlockId block = chosen.block(chain.head().kind());
-      chain.omissions(block.height()).forEach(line -> shell.say("warning: " + names().in(line)));
+      BlockId block = chosen.lastBlock(chain.head().kind());
+      chain
+          .describeOmittedPrecommits(block.height())
+          .forEach(line -> shell.printNote("warning: " + names().nameAddressesIn(line)));
     }
-    for (DeadChain chain : home.opened()) {
-      chain.requireComplete().forEach(line -> shell.say("warning: " + line));
+    for (DeadChain chain : home.openedChains()) {
+      chain.requireComplete().forEach(line -> shell.printNote("warning: " + line));
     }
     for (DeadChain chain : chains()) {
-      BlockId block = chosen.block(chain.head().kind());
+      BlockId block = chosen.lastBlock(chain.head().kind());
       if (!isOfEarlierChain(block, chain.head().chain())) {
         chain.requireReached(block);
       }
     }
-    if (!chosen.alpha().equals(alpha.last()) || !chosen.delta().equals(delta.last())) {
+    if (!chosen.alpha().equals(alpha.lastBlock()) || !chosen.delta().equals(delta.lastBlock())) {
       throw new OperatorError(
           ExitCode.NO,
           List.of(
               "The founding file does not name the last certified blocks."
-                  + (alpha.cut().isPresent() ? " No block after an upgrade's split counts." : "")
+                  + (alpha.endingSplit().isPresent()
+                      ? " No block after an upgrade's split counts."
+                      : "")
                   + " Put these lines into it, send your stop reports to every founder, and have all apply again:",
-              FoundingFile.RelaunchTerms.line(ChainKind.ALPHA, alpha.last()),
-              FoundingFile.RelaunchTerms.line(ChainKind.DELTA, delta.last())));
+              FoundingFile.RelaunchTerms.formatLine(ChainKind.ALPHA, alpha.lastBlock()),
+              FoundingFile.RelaunchTerms.formatLine(ChainKind.DELTA, delta.lastBlock())));
     }
   }
 
@@ -148,13 +154,14 @@ record DeadNetwork(
   /** Returns the committees of the opened chains, and that of their upgrade. */
   private List<Committee> committees() {
     return Stream.concat(
-            upgrade().map(ProposalTerms::successor).stream(),
-            home.opened().stream().flatMap(chain -> chain.head().committees().from(0).stream()))
+            findActivatedUpgrade().map(ProposalTerms::successor).stream(),
+            home.openedChains().stream()
+                .flatMap(chain -> chain.head().committees().committeesFrom(0).stream()))
         .toList();
   }
 
   private ValidatorNames names() {
-    return ValidatorNames.NONE.following(committees());
+    return ValidatorNames.NONE.withCommittees(committees());
   }
 
   /**
@@ -175,7 +182,7 @@ record DeadNetwork(
   }
 
   /** Returns the parameters that were in force at Alpha's end, without any accounts. */
-  GenesisParameters inForce() {
+  GenesisParameters parametersInForce() {
     ChainHead head = alpha.head();
     return GenesisParameters.of(
         head.chain().network(),
@@ -195,10 +202,13 @@ record DeadNetwork(
             .map(
                 one ->
                     new Relaunch.OldChain(
-                        one.head().chain(), one.end(), one.behind(), one.unproven()))
+                        one.head().chain(),
+                        one.summarizeEnd(),
+                        one.findLagWarning(),
+                        one.findUnprovenHeight()))
             .toList(),
         names(),
         alpha.head().split().isPresent(),
-        alpha.cut().isPresent());
+        alpha.endingSplit().isPresent());
   }
 }

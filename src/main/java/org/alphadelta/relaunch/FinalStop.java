@@ -75,29 +75,34 @@ public final class FinalStop {
     SignerHome signer = SignerHome.of(directory);
     return signer.exists()
         ? stopSigner(signer)
-        : stopNode(HomeFiles.config(HomeFiles.existing(directory), context));
+        : stopNode(HomeFiles.loadConfig(HomeFiles.requireHome(directory), context));
   }
 
   private Result stopSigner(SignerHome signer) throws IOException, KeyFileException {
-    HomeLock lock = HomeLock.require(signer.layout());
+    HomeLock lock = HomeLock.acquire(signer.layout());
     try (lock) {
       KeyLoader loader = new KeyLoader(signer, context.shell());
-      List<HeldKey> held = signer.settings().keys();
+      List<HeldKey> held = signer.readSettings().keys();
       List<Signer> keys = new ArrayList<>();
       for (HeldKey key : held) {
         try {
-          keys.add(loader.checked(key));
+          keys.add(loader.loadAndVerify(key));
         } catch (KeyFileException destroyed) {
-          context.shell().say("note: the report lacks a signature: " + destroyed.getMessage());
+          context
+              .shell()
+              .printNote("note: the report lacks a signature: " + destroyed.getMessage());
         }
       }
       List<ChainEnd> ends = new ArrayList<>();
       for (SignRecord state :
-          selectNewest(markStopped(signer.layout()), SignRecord::chain, 2 * REPORTED_PAIRS)) {
+          selectNewest(
+              confirmAndStopSigning(signer.layout()), SignRecord::chain, 2 * REPORTED_PAIRS)) {
         LastVotes votes =
-            new LastVotes(state.memory().finalHeight(), signer.settings().publicKeys());
+            new LastVotes(state.memory().finalHeight(), signer.readSettings().publicKeys());
         votes.add(state);
-        ends.add(votes.end(state.chain(), selectWitnesses(signer.origin(), state, votes, keys)));
+        ends.add(
+            votes.signChainEnd(
+                state.chain(), selectReportSigners(signer.origin(), state, votes, keys)));
       }
       return new Result(new StopReport(ends, false), List.of());
     }
@@ -105,7 +110,7 @@ public final class FinalStop {
 
   private Result stopNode(NodeConfig config) throws IOException, KeyFileException {
     HomeLayout layout = config.home();
-    if (SharedRecords.isMachine(layout)) {
+    if (SharedRecords.isClustered(layout)) {
       throw OperatorError.usage(
           "Other machines of this cluster could still sign. Stop them all, run 'adn cluster leave' here, and repeat this command.");
     }
@@ -122,15 +127,15 @@ public final class FinalStop {
         throw OperatorError.no(
             layout.root() + " has no chains. Give the home of the old network's node.");
       }
-      Optional<SigningOrigin> origin = HomeFiles.origin(config);
+      Optional<SigningOrigin> origin = HomeFiles.findSigningOrigin(config);
       List<Signer> keys =
-          origin.isEmpty() || config.home().validatorKeyFiles().present().isEmpty()
+          origin.isEmpty() || config.home().validatorKeyFiles().listExistingFiles().isEmpty()
               ? List.of()
               : HomeFiles.readKeys(config).all().stream()
                   .filter(key -> !(key instanceof MissingKey))
                   .toList();
-      List<PublicKey> own = HomeFiles.publicKeys(config);
-      List<SignRecord> states = markStopped(layout);
+      List<PublicKey> own = HomeFiles.readPublicKeys(config);
+      List<SignRecord> states = confirmAndStopSigning(layout);
       List<ChainEnd> ends = new ArrayList<>();
       List<BlockId> heads = List.of();
       for (GenesisPairId pair : pairs) {
@@ -145,13 +150,14 @@ public final class FinalStop {
                   .findFirst();
           state.ifPresent(votes::add);
           ends.add(
-              votes.end(
+              votes.signChainEnd(
                   chain,
                   origin
-                      .flatMap(known -> state.map(one -> selectWitnesses(known, one, votes, keys)))
+                      .flatMap(
+                          known -> state.map(one -> selectReportSigners(known, one, votes, keys)))
                       .orElse(List.of())));
           stored.add(votes.split().or(votes::head).orElse(new BlockId(0, chain.genesis())));
-          noteStayers(chain, votes);
+          printStayersNote(chain, votes);
         }
         heads =
             heads.isEmpty() || stored.stream().anyMatch(one -> one.height() > 0) ? stored : heads;
@@ -160,12 +166,12 @@ public final class FinalStop {
     }
   }
 
-  private void noteStayers(ChainId chain, LastVotes votes) {
+  private void printStayersNote(ChainId chain, LastVotes votes) {
     if (votes.split().isPresent() && !votes.split().equals(votes.head())) {
       BlockId head = votes.head().orElseThrow();
       context
           .shell()
-          .say(
+          .printNote(
               lenientFormat(
                   "note: the blocks of %s after its split do not count. Only a founding file with restart.stayers names the last of them: %s %s",
                   chain, head.height(), head.hash()));
@@ -182,27 +188,28 @@ public final class FinalStop {
   }
 
   /** Asks, stops all signing durably, and returns the signing states. */
-  private List<SignRecord> markStopped(HomeLayout layout) {
-    List<SignRecord> states = List.copyOf(SignStates.of(layout).values());
+  private List<SignRecord> confirmAndStopSigning(HomeLayout layout) {
+    List<SignRecord> states = List.copyOf(SignStates.readAll(layout).values());
     confirmation.accept(
         layout.root() + " will never sign a block of this network again. This cannot be undone.");
-    SigningHold.of(layout).stopped().set(List.of());
-    states.forEach(state -> FileSignState.overwrite(new FileDisk(), layout, state.stoppedAfter(0)));
+    SigningHold.of(layout).stoppedMarker().set(List.of());
+    states.forEach(
+        state -> FileSignState.overwrite(new FileDisk(), layout, state.withTerminalMark(0)));
     return states;
   }
 
   /** Keys may declare that the report has all their precommits only if none can be forgotten. */
-  private List<Signer> selectWitnesses(
+  private List<Signer> selectReportSigners(
       SigningOrigin origin, SignRecord state, LastVotes votes, List<Signer> keys) {
     long height = state.watermark().height();
     boolean isWhole =
         origin.isKnown()
             && !state.isAtSigner()
-            && (height <= votes.finalHeight() || votes.knows(state));
+            && (height <= votes.finalHeight() || votes.hasAllOwnVotes(state));
     if (!isWhole) {
       context
           .shell()
-          .say(
+          .printNote(
               lenientFormat(
                   "note: after a restore or a recovery, this validator's last precommits on %s are unknown. That part of the report is unsigned, so collect the reports of more nodes.",
                   state.chain()));

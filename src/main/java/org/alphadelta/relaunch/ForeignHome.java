@@ -100,36 +100,36 @@ final class ForeignHome {
   }
 
   /** Returns the refusal of a home whose content is false or damaged. */
-  static OperatorError unproven(String why) {
+  static OperatorError forgedHomeError(String why) {
     return OperatorError.no(
         "The old home is forged or damaged: "
             + why.replaceFirst("\\.$", "")
             + ". Use another node's copy.");
   }
 
-  private static void require(Optional<Rejection> rejection) {
+  private static void throwIfRejected(Optional<Rejection> rejection) {
     if (rejection.isPresent()) {
-      throw unproven(rejection.get().sentence());
+      throw forgedHomeError(rejection.get().sentence());
     }
   }
 
-  private static OperatorError incomplete() {
+  private static OperatorError missingChainError() {
     return OperatorError.cannotTell(
         "The home that --old-home names lacks a chain. " + DeadNetwork.FETCH);
   }
 
   /** Returns the genesis of every generation in the home. None is verified. */
   List<GenesisPair> pairs() {
-    return view.pairs();
+    return view.readPairs();
   }
 
   /** Returns every chain that was opened, including the sources of inherited accounts. */
-  Collection<DeadChain> opened() {
+  Collection<DeadChain> openedChains() {
     return opened.values();
   }
 
   /** Returns the newest pair that has a block, or for {@code stayers} the newest with a split. */
-  GenesisPair newest(boolean stayers) {
+  GenesisPair newestPair(boolean stayers) {
     return pairs().stream()
         .filter(pair -> stayers ? hasSplit(pair) : hasBlock(pair))
         .max(Comparator.comparing(GenesisPair::id, GenesisPairId.BY_SUCCESSION))
@@ -138,12 +138,12 @@ final class ForeignHome {
                 stayers
                     ? OperatorError.cannotTell(
                         "The founding file has restart.stayers, but no upgrade has split the chains of the old home. Remove that line, or use a stayer's home.")
-                    : incomplete());
+                    : missingChainError());
   }
 
   private boolean hasSplit(GenesisPair pair) {
     return view.hasStore(pair.id(), ChainKind.ALPHA)
-        && StoredBlocks.split(view.home().blocks(pair.id(), ChainKind.ALPHA)).isPresent();
+        && StoredBlocks.readSplit(view.home().blocks(pair.id(), ChainKind.ALPHA)).isPresent();
   }
 
   private boolean hasBlock(GenesisPair pair) {
@@ -151,27 +151,27 @@ final class ForeignHome {
         .anyMatch(
             kind ->
                 (view.hasStore(pair.id(), kind)
-                        && StoredBlocks.height(view.home().blocks(pair.id(), kind)) > 0)
-                    || !certificates(pair.id().chain(kind), pair.committee()).isEmpty());
+                        && StoredBlocks.readHeight(view.home().blocks(pair.id(), kind)) > 0)
+                    || !reportedCertificates(pair.id().chain(kind), pair.committee()).isEmpty());
   }
 
-  private Stream<StopReport.ChainEnd> ends(ChainId chain) {
+  private Stream<StopReport.ChainEnd> reportedEnds(ChainId chain) {
     return reports.values().stream()
         .flatMap(report -> report.chains().stream())
         .filter(end -> end.chain().equals(chain));
   }
 
   /** Returns the valid votes of a committee that the reports have on a chain. */
-  List<SignedVote> votes(ChainId chain, Committee committee) {
-    return ends(chain)
+  List<SignedVote> reportedVotes(ChainId chain, Committee committee) {
+    return reportedEnds(chain)
         .flatMap(end -> DeadChain.validVotes(end).stream())
         .filter(signed -> committee.contains(signed.vote().validator()))
         .toList();
   }
 
   /** Returns what a committee certifies on a chain, by the precommits of all reports together. */
-  List<CommitCertificate> certificates(ChainId chain, Committee committee) {
-    return StopReport.precommits(votes(chain, committee).stream())
+  List<CommitCertificate> reportedCertificates(ChainId chain, Committee committee) {
+    return StopReport.groupPrecommits(reportedVotes(chain, committee).stream())
         .filter(group -> DeadChain.isQuorum(group, committee))
         .toList();
   }
@@ -182,17 +182,17 @@ final class ForeignHome {
    *
    * @param stayers whether the chains go on after a split
    */
-  List<DeadChain> open(GenesisPair pair, boolean stayers) throws IOException {
-    LightClient client = client(pair);
+  List<DeadChain> openPair(GenesisPair pair, boolean stayers) throws IOException {
+    LightClient client = createVerifiedClient(pair);
     for (UpgradeCertificate upgrade : client.upgrades()) {
-      Stream.of(ChainKind.values()).forEach(kind -> requireNoRival(upgrade, kind));
+      Stream.of(ChainKind.values()).forEach(kind -> requireNoFork(upgrade, kind));
     }
-    DeadChain alpha = open(client, ChainKind.ALPHA, Optional.empty(), stayers);
-    return List.of(alpha, open(client, ChainKind.DELTA, Optional.of(alpha), stayers));
+    DeadChain alpha = openChain(client, ChainKind.ALPHA, Optional.empty(), stayers);
+    return List.of(alpha, openChain(client, ChainKind.DELTA, Optional.of(alpha), stayers));
   }
 
   /** Compares the reports with what the home still has of a chain that an upgrade has ended. */
-  private void requireNoRival(UpgradeCertificate upgrade, ChainKind kind) {
+  private void requireNoFork(UpgradeCertificate upgrade, ChainKind kind) {
     GenesisPairId source = UpgradeCertificates.source(upgrade);
     Optional<Path> store =
         view.hasStore(source, kind)
@@ -204,30 +204,30 @@ final class ForeignHome {
     }
     CommitteeHistory committees =
         store
-            .map(blocks -> StoredBlocks.committees(blocks, upgrade.founders()))
+            .map(blocks -> StoredBlocks.readCommittees(blocks, upgrade.founders()))
             .orElse(CommitteeHistory.of(upgrade.committee()));
-    Optional<SplitProof> split = store.flatMap(StoredBlocks::split);
-    for (Committee signers : committees.from(0)) {
-      for (CommitCertificate other : certificates(source.chain(kind), signers)) {
+    Optional<SplitProof> split = store.flatMap(StoredBlocks::readSplit);
+    for (Committee signers : committees.committeesFrom(0)) {
+      for (CommitCertificate other : reportedCertificates(source.chain(kind), signers)) {
         long height = other.height();
         Optional<Hash> own =
             Optional.ofNullable(proven.get(height))
-                .or(() -> store.map(at -> StoredBlocks.hashes(at, Set.of(height)).get(height)));
+                .or(() -> store.map(at -> StoredBlocks.readHashes(at, Set.of(height)).get(height)));
         if (own.filter(hash -> !hash.equals(other.value())).isPresent()
-            && committees.from(height).contains(signers)
+            && committees.committeesFrom(height).contains(signers)
             && split.filter(at -> at.isBefore(height)).isEmpty()) {
-          throw DeadChain.forked("A stop report on " + source, kind, height);
+          throw DeadChain.forkError("A stop report on " + source, kind, height);
         }
       }
     }
   }
 
-  private LightClient client(GenesisPair pair) {
+  private LightClient createVerifiedClient(GenesisPair pair) {
     if (pins.retires(pair.id())) {
-      throw tooNew(pair.id().toString());
+      throw pinsTooNewError(pair.id().toString());
     }
-    List<UpgradeCertificate> upgrades = new CertificateStore(READ_ONLY, view.home()).all();
-    return RemoteGenesis.verified(
+    List<UpgradeCertificate> upgrades = new CertificateStore(READ_ONLY, view.home()).readAll();
+    return RemoteGenesis.verifyFromPins(
         view.home().root(),
         pair,
         Trust.of(pins).withCertificates(upgrades, VERIFIER),
@@ -237,18 +237,18 @@ final class ForeignHome {
             Stream.concat(
                     new AttestationFile(READ_ONLY, view.home(), pair.id()).read().stream(),
                     upgrades.stream().flatMap(upgrade -> upgrade.attestations().stream()))
-                .filter(signed -> pins.areOf(signed.attestation().pair()))
+                .filter(signed -> pins.matchesGeneration(signed.attestation().pair()))
                 .toList());
   }
 
-  private OperatorError tooNew(String needed) {
+  private OperatorError pinsTooNewError(String needed) {
     return OperatorError.cannotTell(
         lenientFormat(
             "The last accounts are those of %s, but %s is newer and proves nothing about them. Give --old-pins the pin file from before that upgrade.",
             needed, pinFile));
   }
 
-  private DeadChain open(
+  private DeadChain openChain(
       LightClient client, ChainKind kind, Optional<DeadChain> alpha, boolean stayers)
       throws IOException {
     GenesisPair pair = client.pair();
@@ -263,9 +263,9 @@ final class ForeignHome {
       HomeConversion.requireRoomForCopy(copy);
     } else if (genesis.header().inherits()) {
       GenesisPair source =
-          view.genesis(UpgradeCertificates.source(creation(client)))
-              .orElseThrow(ForeignHome::incomplete);
-      List<DeadChain> chains = open(source, false);
+          view.readGenesis(UpgradeCertificates.source(requireCreatingUpgrade(client)))
+              .orElseThrow(ForeignHome::missingChainError);
+      List<DeadChain> chains = openPair(source, false);
       if (kind == ChainKind.DELTA && chains.getLast().head().split().isEmpty()) {
         return chains.getLast();
       }
@@ -273,37 +273,40 @@ final class ForeignHome {
           new SourceAccounts.Stores(
               source.alpha(), chains.getFirst().store(), Optional.of(chains.getLast().store()));
       new InheritedStores(new FileDisk(), scratch)
-          .fromSource(pair, SourceAccounts.read(kind, stores).orElseThrow(ForeignHome::incomplete));
+          .createFromSource(
+              pair, SourceAccounts.read(kind, stores).orElseThrow(ForeignHome::missingChainError));
     }
     LevelBlockStore store = LevelBlockStore.open(copy);
     closer.register(store::close);
     ChainOrigin origin =
-        new ChainStart(store, new SnapshotFiles(READ_ONLY, view.home())).open(pair.id(), genesis);
+        new ChainStart(store, new SnapshotFiles(READ_ONLY, view.home()))
+            .openOrInitialize(pair.id(), genesis);
     DeadChain chain = new DeadChain(client, origin, store, alpha, stayers);
     opened.put(id, chain);
-    reports.forEach(chain::show);
+    reports.forEach(chain::addReport);
     Optional<Inheritance> inherited =
         store.height() == 0 && genesis.header().inherits()
-            ? Optional.of(proof(pair, origin, store))
+            ? Optional.of(verifyInheritance(pair, origin, store))
             : Optional.empty();
-    chain.catchUp();
+    chain.executeCertifiedBlocks();
     if (inherited.isPresent() && store.height() == 0) {
-      requireLast(inherited.get(), client);
+      requireConsistentSplit(inherited.get(), client);
     }
-    require(pins.block(id).flatMap(pin -> pin.checkStore(id, store)));
+    throwIfRejected(pins.pinnedBlock(id).flatMap(pin -> pin.checkStore(id, store)));
     return chain;
   }
 
   /** Returns the certificate of the upgrade that has created a client's chains. */
-  private UpgradeCertificate creation(LightClient client) {
+  private UpgradeCertificate requireCreatingUpgrade(LightClient client) {
     if (client.upgrades().isEmpty()) {
-      throw tooNew("the chains before " + client.pair().id());
+      throw pinsTooNewError("the chains before " + client.pair().id());
     }
     return client.upgrades().getLast();
   }
 
   /** Before block 1, no header of a chain names the accounts that it has inherited. */
-  private static Inheritance proof(GenesisPair pair, ChainOrigin origin, LevelBlockStore store) {
+  private static Inheritance verifyInheritance(
+      GenesisPair pair, ChainOrigin origin, LevelBlockStore store) {
     Inheritance proof =
         store
             .inheritance()
@@ -311,36 +314,37 @@ final class ForeignHome {
             .filter(one -> one.root().equals(origin.state().accountsRoot()))
             .orElseThrow(
                 () ->
-                    unproven("Nothing proves the accounts that " + origin.chain() + " inherits."));
-    require(proof.check(pair, VERIFIER));
+                    forgedHomeError(
+                        "Nothing proves the accounts that " + origin.chain() + " inherits."));
+    throwIfRejected(proof.check(pair, VERIFIER));
     return proof;
   }
 
   /** Keys that have left sign the split, so it must fit all else that is known of its chain. */
-  private void requireLast(Inheritance proof, LightClient client) {
+  private void requireConsistentSplit(Inheritance proof, LightClient client) {
     if (!(proof instanceof Inheritance.FromSource from)) {
       throw OperatorError.cannotTell(
           lenientFormat(
               "The old home has the certificate of %s block 1, but not the block. %s",
               proof.kind(), DeadNetwork.FETCH));
     }
-    UpgradeCertificate upgrade = creation(client);
+    UpgradeCertificate upgrade = requireCreatingUpgrade(client);
     Header split = from.closing().orElse(from.activation()).header();
     ChainId source = UpgradeCertificates.source(upgrade).chain(proof.kind());
     if (!from.history().equals(upgrade.history()) || !split.chain().equals(source)) {
-      throw unproven("Its inherited accounts are not from the certified upgrade.");
+      throw forgedHomeError("Its inherited accounts are not from the certified upgrade.");
     }
-    require(pins.block(source).flatMap(pin -> pin.checkBlock(split)));
+    throwIfRejected(pins.pinnedBlock(source).flatMap(pin -> pin.checkBlock(split)));
     List<Hash> splits =
-        ends(source)
+        reportedEnds(source)
             .flatMap(end -> end.blocks().stream())
             .filter(block -> block.header().upgrade().isPresent())
             .map(Block::hash)
             .toList();
-    for (CommitCertificate other : certificates(source, upgrade.committee())) {
+    for (CommitCertificate other : reportedCertificates(source, upgrade.committee())) {
       if (!other.value().equals(split.hash())
           && (other.height() == split.height() || splits.contains(other.value()))) {
-        throw DeadChain.forked("A stop report", source.kind(), other.height());
+        throw DeadChain.forkError("A stop report", source.kind(), other.height());
       }
     }
   }

@@ -68,9 +68,9 @@ final class LastVotes {
   static LastVotes read(HomeLayout home, GenesisPairId pair, ChainKind kind, List<PublicKey> own)
       throws IOException {
     Path store = home.blocks(pair, kind);
-    LastVotes last = new LastVotes(StoredBlocks.height(store), own);
+    LastVotes last = new LastVotes(StoredBlocks.readHeight(store), own);
     // Without the split, nobody could tell the stayers' blocks from a forgery.
-    Optional<SplitProof> split = StoredBlocks.split(store);
+    Optional<SplitProof> split = StoredBlocks.readSplit(store);
     split.map(SplitProof::certificate).ifPresent(last::add);
     last.split = split.map(proof -> BlockId.of(proof.header()));
     Set<Long> heights =
@@ -161,7 +161,7 @@ final class LastVotes {
   }
 
   /** Returns whether nothing that the validator signed at its watermark's height is forgotten. */
-  boolean knows(SignRecord state) {
+  boolean hasAllOwnVotes(SignRecord state) {
     return !state.isRaised()
         && (state.ordinal() <= 1 || rememberedHeight == state.watermark().height());
   }
@@ -169,7 +169,7 @@ final class LastVotes {
   /**
    * Returns the precommits and the polka of each own one, with their blocks, signed by these keys.
    */
-  ChainEnd end(ChainId chain, List<Signer> keys) {
+  ChainEnd signChainEnd(ChainId chain, List<Signer> keys) {
     List<Vote> locks =
         votes.stream()
             .map(SignedVote::vote)

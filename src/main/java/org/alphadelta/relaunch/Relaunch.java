@@ -82,30 +82,31 @@ public record Relaunch(Path oldHome, Path oldPins, Map<Path, StopReport> reports
     Function<DisplayName, PublicKey> keys = founders::keyOf;
     try (Closer closer = Closer.create()) {
 
-      HomeLayout layout = HomeFiles.existing(oldHome);
-      ScratchFolder scratch = ScratchFolder.onTheDiskOf(out);
+      HomeLayout layout = HomeFiles.requireHome(oldHome);
+      ScratchFolder scratch = ScratchFolder.createOnDiskOf(out);
       closer.register(scratch::close);
       ForeignHome copy = new ForeignHome(layout, oldPins, reports, scratch.path(), closer);
       DeadNetwork old = DeadNetwork.open(copy, reports, founding);
       old.requireEndAt(founding.relaunch().orElseThrow(), shell);
-      old.requireNewKeys(founding.genesis(keys, Map.of()).committee());
-      FoundingFile filled = founding.after(old.inForce());
-      var unused = filled.genesis(keys, Map.of()); // finds a mistake before anything is written
+      old.requireNewKeys(founding.buildGenesis(keys, Map.of()).committee());
+      FoundingFile filled = founding.withDefaultsFrom(old.parametersInForce());
+      var unused =
+          filled.buildGenesis(keys, Map.of()); // finds a mistake before anything is written
       confirm.accept(filled);
       // A forged page shows only when it is read, and must leave nothing in the directory.
       Path state = scratch.path().resolve(AccountsFile.STATE);
       StateFiles files = new StateFiles(new FileDisk(), state);
       Map<ChainKind, AccountsRoot> accounts = new EnumMap<>(ChainKind.class);
-      old.chains().forEach(chain -> accounts.put(chain.head().kind(), chain.write(files)));
-      HomeFiles.directory(out);
-      SyncedFiles.syncName(Files.move(state, out.resolve(AccountsFile.STATE)));
-      GenesisPair genesis = filled.genesis(keys, accounts);
+      old.chains().forEach(chain -> accounts.put(chain.head().kind(), chain.writeAccounts(files)));
+      HomeFiles.createDirectories(out);
+      SyncedFiles.syncParentDirectory(Files.move(state, out.resolve(AccountsFile.STATE)));
+      GenesisPair genesis = filled.buildGenesis(keys, accounts);
       GenesisFolder.create(out, genesis);
       return old.summarize(genesis);
     } catch (StoreDamage damage) {
-      throw ForeignHome.unproven(damage.what());
+      throw ForeignHome.forgedHomeError(damage.what());
     } catch (IllegalArgumentException malformed) {
-      throw ForeignHome.unproven(String.valueOf(malformed.getMessage()));
+      throw ForeignHome.forgedHomeError(String.valueOf(malformed.getMessage()));
     }
   }
 }

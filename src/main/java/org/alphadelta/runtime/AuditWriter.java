@@ -96,7 +96,7 @@ public final class AuditWriter extends AbstractOnMessageBehavior<AuditWriter.Com
             .journalFor(journaling.place().plugin(), ConfigFactory.empty());
     this.responses =
         Adapter.toClassic(context.messageAdapter(JournalProtocol.Response.class, FromPlugin::new));
-    this.anchored = journaling.states().open(Streams.AUDIT);
+    this.anchored = journaling.states().registerStream(Streams.AUDIT);
     long from = Math.max(1, anchored.sequence());
     plugin.tell(
         new JournalProtocol.ReplayMessages(
@@ -136,17 +136,20 @@ public final class AuditWriter extends AbstractOnMessageBehavior<AuditWriter.Com
 
   private void onResponse(JournalProtocol.Response response) {
     switch (response) {
-      case JournalProtocol.ReplayedMessage one -> replay(linked(one.persistent()));
+      case JournalProtocol.ReplayedMessage one -> replay(toLinked(one.persistent()));
       case JournalProtocol.RecoverySuccess all -> finishRecovery(all.highestSequenceNr());
-      case JournalProtocol.WriteMessageSuccess one -> confirm(linked(one.persistent()));
-      case JournalProtocol.ReplayMessagesFailure failure -> throw failed("read", failure.cause());
-      case JournalProtocol.WriteMessagesFailed failure -> throw failed("write", failure.cause());
-      case JournalProtocol.WriteMessageRejected failure -> throw failed("write", failure.cause());
+      case JournalProtocol.WriteMessageSuccess one -> onWriteConfirmed(toLinked(one.persistent()));
+      case JournalProtocol.ReplayMessagesFailure failure ->
+          throw journalError("read", failure.cause());
+      case JournalProtocol.WriteMessagesFailed failure ->
+          throw journalError("write", failure.cause());
+      case JournalProtocol.WriteMessageRejected failure ->
+          throw journalError("write", failure.cause());
       default -> {} // Akka reports each write as a whole, and also record by record.
     }
   }
 
-  private static HashLinked<?> linked(PersistentRepr stored) {
+  private static HashLinked<?> toLinked(PersistentRepr stored) {
     if (stored.payload() instanceof HashLinked<?> linked) {
       return linked;
     }
@@ -156,20 +159,20 @@ public final class AuditWriter extends AbstractOnMessageBehavior<AuditWriter.Com
   private void replay(HashLinked<?> linked) {
     JournalRecord record = linked.record();
     if (end.sequence() == 0 && record.sequence() == anchored.sequence()) {
-      JournalAnchor.judge(anchored, record.sequence(), Optional.of(record.link()))
+      JournalAnchor.findMismatch(anchored, record.sequence(), Optional.of(record.link()))
           .ifPresent(
               mismatch -> {
                 throw JournalDamage.of(mismatch);
               });
-      end = HashChain.before(record);
+      end = HashChain.positionBefore(record);
     }
-    end = end.after(linked);
+    end = end.withRecord(linked);
   }
 
   private void finishRecovery(long highest) {
     if (end.sequence() < anchored.sequence()) {
       throw JournalDamage.of(
-          JournalAnchor.judge(anchored, highest, Optional.empty()).orElseThrow());
+          JournalAnchor.findMismatch(anchored, highest, Optional.empty()).orElseThrow());
     } else if (end.sequence() != highest) {
       throw JournalDamage.missing(Streams.AUDIT, end.sequence() + 1);
     }
@@ -184,8 +187,9 @@ public final class AuditWriter extends AbstractOnMessageBehavior<AuditWriter.Com
     List<PersistentRepr> records = new ArrayList<>();
     HashChain at = end;
     for (Arrival arrival : waiting.events()) {
-      HashLinked<AdminEvent> next = at.next(arrival.event(), journaling.codecs(), arrival.millis());
-      at = at.after(next);
+      HashLinked<AdminEvent> next =
+          at.linkEvent(arrival.event(), journaling.codecs(), arrival.millis());
+      at = at.withRecord(next);
       records.add(
           PersistentRepr.apply(next, at.sequence(), persistenceId, "", false, responses, ""));
     }
@@ -199,9 +203,9 @@ public final class AuditWriter extends AbstractOnMessageBehavior<AuditWriter.Com
     waiting = new Batch();
   }
 
-  private void confirm(HashLinked<?> linked) {
+  private void onWriteConfirmed(HashLinked<?> linked) {
     Batch batch = writing.orElseThrow();
-    end = end.after(linked);
+    end = end.withRecord(linked);
     confirmed.add(linked.record());
     if (confirmed.size() == batch.events().size()) {
       publishEnd();
@@ -217,7 +221,7 @@ public final class AuditWriter extends AbstractOnMessageBehavior<AuditWriter.Com
     journaling.states().putEnd(end);
   }
 
-  private static RuntimeException failed(String verb, Throwable cause) {
+  private static RuntimeException journalError(String verb, Throwable cause) {
     return new JournalFailureException(
         "cannot " + verb + " the journal's stream " + Streams.AUDIT, cause);
   }

@@ -21,7 +21,7 @@ public final class Causes {
    */
   private record Latest(long timeMillis, EventId event) {}
 
-  synchronized Optional<EventId> of(Hash subject) {
+  synchronized Optional<EventId> findNewest(Hash subject) {
     return newest.get(subject).map(Latest::event);
   }
 

@@ -41,7 +41,7 @@ final class CheckThreads {
     queue.add(from, peer, step);
     notify(); // Any thread can do the work, so waking one is enough.
     if (running < most) {
-      start();
+      startThread();
     }
   }
 
@@ -49,10 +49,11 @@ final class CheckThreads {
    * Runs brief work on the calling thread, unless it would overtake others or exceed the budget.
    */
   void runOrAdd(PeerClass from, String peer, BooleanSupplier step) {
-    if (isFree(from)) {
+    if (canRunNow(from)) {
       long before = cpuNanos.getAsLong();
       boolean more = step.getAsBoolean();
-      done(new FairQueue.Turn<>(from, peer, step), false, cpuNanos.getAsLong() - before);
+      chargeAndRequeue(
+          new FairQueue.Turn<>(from, peer, step), false, cpuNanos.getAsLong() - before);
       if (!more) {
         return;
       }
@@ -60,53 +61,53 @@ final class CheckThreads {
     add(from, peer, step);
   }
 
-  private synchronized boolean isFree(PeerClass from) {
-    return queue.isFree(from, clock.nanos());
+  private synchronized boolean canRunNow(PeerClass from) {
+    return queue.canRunNow(from, clock.nanos());
   }
 
-  private void start() {
+  private void startThread() {
     running++;
     Thread.ofPlatform().name(name).daemon().start(this::run);
   }
 
   private void run() {
     try {
-      Optional<FairQueue.Turn<BooleanSupplier>> turn = next();
+      Optional<FairQueue.Turn<BooleanSupplier>> turn = awaitWork();
       long chargedNanos = cpuNanos.getAsLong();
       while (turn.isPresent()) {
         boolean more = turn.get().work().getAsBoolean();
         long usedNanos = cpuNanos.getAsLong() - chargedNanos;
         chargedNanos += usedNanos;
-        done(turn.get(), more, usedNanos);
-        turn = next();
+        chargeAndRequeue(turn.get(), more, usedNanos);
+        turn = awaitWork();
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
-      ended();
+      onThreadExit();
     }
   }
 
   /** Waits for the next piece of work. Returns empty after the idle timeout. */
-  private synchronized Optional<FairQueue.Turn<BooleanSupplier>> next()
+  private synchronized Optional<FairQueue.Turn<BooleanSupplier>> awaitWork()
       throws InterruptedException {
     long idleFrom = clock.nanos();
     long now = idleFrom;
-    Optional<FairQueue.Turn<BooleanSupplier>> next = queue.next(now);
+    Optional<FairQueue.Turn<BooleanSupplier>> next = queue.poll(now);
     while (next.isEmpty() && now - idleFrom < IDLE_NANOS) {
-      long pause = queue.pauseNanos(now).orElse(IDLE_NANOS);
+      long pause = queue.delayUntilNextNanos(now).orElse(IDLE_NANOS);
       wait(pause / 1_000_000, (int) (pause % 1_000_000));
       now = clock.nanos();
-      next = queue.next(now);
+      next = queue.poll(now);
     }
     return next;
   }
 
-  private synchronized void done(
+  private synchronized void chargeAndRequeue(
       FairQueue.Turn<BooleanSupplier> turn, boolean more, long usedNanos) {
-    queue.spent(turn.from(), usedNanos, clock.nanos());
+    queue.charge(turn.from(), usedNanos, clock.nanos());
     if (more) {
-      queue.again(turn);
+      queue.requeue(turn);
     }
   }
 
@@ -114,10 +115,10 @@ final class CheckThreads {
    * Called when a thread exits, normally or with an exception. Starts a new thread if work is still
    * queued.
    */
-  private synchronized void ended() {
+  private synchronized void onThreadExit() {
     running--;
-    if (queue.pauseNanos(clock.nanos()).isPresent()) {
-      start();
+    if (queue.delayUntilNextNanos(clock.nanos()).isPresent()) {
+      startThread();
     }
   }
 }

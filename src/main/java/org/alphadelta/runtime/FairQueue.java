@@ -40,7 +40,7 @@ public final class FairQueue<T> {
 
   /**
    * A piece of work that was removed from the queue, with the peer that asked for it. After doing
-   * the work, report the CPU time that it took with {@link #spent}.
+   * the work, report the CPU time that it took with {@link #charge}.
    */
   public record Turn<T>(PeerClass from, String peer, T work) {}
 
@@ -80,7 +80,7 @@ public final class FairQueue<T> {
    * Puts unfinished work back at the front of its peer's queue. The work continues on that peer's
    * next turn, after the other peers have had theirs.
    */
-  public void again(Turn<T> turn) {
+  public void requeue(Turn<T> turn) {
     queue(turn.from())
         .peers
         .computeIfAbsent(turn.peer(), key -> new ArrayDeque<>())
@@ -88,12 +88,12 @@ public final class FairQueue<T> {
   }
 
   /** Returns whether a class has no queued work, and some of its budget left. */
-  boolean isFree(PeerClass from, long nowNanos) {
+  boolean canRunNow(PeerClass from, long nowNanos) {
     return queue(from).peers.isEmpty() && queue(from).bucket.owedNanos(nowNanos) <= 0;
   }
 
   /** Drops queued work. */
-  public void forget(Predicate<T> unwanted) {
+  public void removeIf(Predicate<T> unwanted) {
     for (ClassQueue<T> queue : queues.values()) {
       queue.peers.values().forEach(waiting -> waiting.removeIf(unwanted));
       queue.peers.values().removeIf(Deque::isEmpty);
@@ -104,17 +104,17 @@ public final class FairQueue<T> {
    * Removes the next piece of work. Committee members are served first, then configured peers, then
    * untrusted peers. A class of peers that has used up its CPU budget is skipped.
    */
-  public Optional<Turn<T>> next(long nowNanos) {
+  public Optional<Turn<T>> poll(long nowNanos) {
     for (PeerClass from : ORDER) {
       ClassQueue<T> queue = queue(from);
       if (!queue.peers.isEmpty() && queue.bucket.owedNanos(nowNanos) <= 0) {
-        return Optional.of(take(from, queue));
+        return Optional.of(takeRoundRobin(from, queue));
       }
     }
     return Optional.empty();
   }
 
-  private static <T> Turn<T> take(PeerClass from, ClassQueue<T> queue) {
+  private static <T> Turn<T> takeRoundRobin(PeerClass from, ClassQueue<T> queue) {
     String peer = queue.peers.keySet().iterator().next();
     Deque<T> waiting = queue.peers.remove(peer);
     T work = waiting.removeFirst();
@@ -125,20 +125,20 @@ public final class FairQueue<T> {
   }
 
   /** Charges {@code nanos} of CPU time to the budget of a peer class. */
-  public void spent(PeerClass from, long nanos, long nowNanos) {
-    long price = demand.priceNanos(nanos, percent(from) / 100.0);
+  public void charge(PeerClass from, long nanos, long nowNanos) {
+    long price = demand.priceNanos(nanos, budgetPercent(from) / 100.0);
     queue(from).bucket.charge(Math.min(price, LONGEST_WAIT_NANOS), nowNanos);
   }
 
-  /** Returns the time until {@link #next} will return work, or empty if nothing is queued. */
-  public Optional<Long> pauseNanos(long nowNanos) {
+  /** Returns the time until {@link #poll} will return work, or empty if nothing is queued. */
+  public Optional<Long> delayUntilNextNanos(long nowNanos) {
     return queues.values().stream()
         .filter(queue -> !queue.peers.isEmpty())
         .map(queue -> Math.max(0, queue.bucket.owedNanos(nowNanos)))
         .min(Long::compare);
   }
 
-  private int percent(PeerClass from) {
+  private int budgetPercent(PeerClass from) {
     return from == PeerClass.MEMBER ? percent : percent / 2;
   }
 

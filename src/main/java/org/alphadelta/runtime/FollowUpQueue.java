@@ -48,7 +48,7 @@ public final class FollowUpQueue extends ForwardingBlockingQueue<Runnable> {
           threads instanceof MonitorableThreadFactory own
               ? own.withName(own.name() + "-" + id)
               : threads;
-      return () -> pool(size, named);
+      return () -> createPool(size, named);
     }
   }
 
@@ -62,7 +62,7 @@ public final class FollowUpQueue extends ForwardingBlockingQueue<Runnable> {
 
   private FollowUpQueue() {}
 
-  static ExecutorService pool(int size, ThreadFactory threads) {
+  static ExecutorService createPool(int size, ThreadFactory threads) {
     var pool =
         new ThreadPoolExecutor(size, size, 0, TimeUnit.SECONDS, new FollowUpQueue(), threads);
     pool.prestartAllCoreThreads();
@@ -99,7 +99,7 @@ public final class FollowUpQueue extends ForwardingBlockingQueue<Runnable> {
         idle.push(woken);
       }
       try {
-        sleep(woken, watches);
+        awaitWakeUp(woken, watches);
       } finally {
         synchronized (idle) {
           idle.remove(woken);
@@ -108,7 +108,7 @@ public final class FollowUpQueue extends ForwardingBlockingQueue<Runnable> {
     }
   }
 
-  private void sleep(Semaphore woken, boolean watches) throws InterruptedException {
+  private void awaitWakeUp(Semaphore woken, boolean watches) throws InterruptedException {
     if (!watches) {
       woken.acquire();
       return;

@@ -63,7 +63,7 @@ public final class JournalAnchorWriter implements Consumer<HashChain>, AutoClose
    */
   @Override
   public synchronized void accept(HashChain position) {
-    JournalAnchor next = anchor.with(position);
+    JournalAnchor next = anchor.withEnd(position);
     if (!next.equals(anchor)) {
       anchor = next;
       if (!due) {
@@ -75,19 +75,19 @@ public final class JournalAnchorWriter implements Consumer<HashChain>, AutoClose
 
   private void write() {
     try {
-      file.replace(takeDue());
+      file.replace(takePendingContent());
     } catch (RuntimeException e) {
       failed.accept(e);
     }
   }
 
-  private synchronized Bytes takeDue() {
+  private synchronized Bytes takePendingContent() {
     due = false;
     return anchor.canonical();
   }
 
   /** Closes the file after the pending writes, without blocking. It may be repeated. */
-  public synchronized CompletableFuture<Done> finish() {
+  public synchronized CompletableFuture<Done> closeAsync() {
     if (!thread.isShutdown()) {
       thread.execute(this::closeFile);
       thread.shutdown();
@@ -105,10 +105,10 @@ public final class JournalAnchorWriter implements Consumer<HashChain>, AutoClose
     }
   }
 
-  /** Like {@link #finish}, but waits up to ten seconds. */
+  /** Like {@link #closeAsync}, but waits up to ten seconds. */
   @Override
   public void close() {
-    var unused = finish();
+    var unused = closeAsync();
     try {
       thread.awaitTermination(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (InterruptedException e) {

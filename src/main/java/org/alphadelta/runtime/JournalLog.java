@@ -59,7 +59,7 @@ public record JournalLog(
             || logged.add(
                 codeOf(record.manifest()).equals(Optional.of(LogCode.NODE_STARTED))
                     ? List.of(record.manifest())
-                    : List.of(record.correlation(), codecs.sentence(record)));
+                    : List.of(record.correlation(), codecs.describe(record)));
   }
 
   /**
@@ -67,7 +67,7 @@ public record JournalLog(
    */
   public static Optional<LogCode> codeOf(String manifest) {
     String stream = manifest.substring(0, manifest.indexOf('.'));
-    return LogCode.of(AREAS.getOrDefault(stream, stream) + "." + EventCodecs.kind(manifest))
+    return LogCode.of(AREAS.getOrDefault(stream, stream) + "." + EventCodecs.kindOf(manifest))
         .filter(code -> !LOGGED_ELSEWHERE.contains(code));
   }
 
@@ -92,6 +92,6 @@ public record JournalLog(
                     },
                     about.id().hex()))
         .orElse(line)
-        .log("{}", names.get().in(codecs.on(network.get()).sentence(record)));
+        .log("{}", names.get().nameAddressesIn(codecs.withNetwork(network.get()).describe(record)));
   }
 }

@@ -25,7 +25,7 @@ import org.alphadelta.journal.SkippedEvent;
 public record Journaled<E extends Canonical, B>(
     HashChain chain, B state, BiFunction<B, E, B> transition) {
   /** Returns the state before the first event of a stream. */
-  public static <E extends Canonical, B> Journaled<E, B> start(
+  public static <E extends Canonical, B> Journaled<E, B> initialState(
       String stream, B empty, BiFunction<B, E, B> transition) {
     return new Journaled<>(HashChain.start(stream), empty, transition);
   }
@@ -37,7 +37,7 @@ public record Journaled<E extends Canonical, B>(
    * @param causes looks up the earlier record that a new record cites as its cause
    * @param blocks has the times of the blocks that the events come from
    */
-  public List<HashLinked<E>> link(
+  public List<HashLinked<E>> linkEvents(
       List<Observed<E>> events, EventCodecs codecs, Causes causes, OpenStores blocks) {
     List<HashLinked<E>> linked = new ArrayList<>();
     HashChain at = chain;
@@ -45,16 +45,17 @@ public record Journaled<E extends Canonical, B>(
     for (Observed<E> observed : events) {
       E event = observed.event();
       HashLinked<E> plain =
-          at.next(
+          at.linkEvent(
               event,
               codecs,
               observed.atMillis(),
-              subject -> Optional.ofNullable(before.get(subject)).or(() -> causes.of(subject)));
+              subject ->
+                  Optional.ofNullable(before.get(subject)).or(() -> causes.findNewest(subject)));
       long blockMillis =
           event instanceof FromBlock from ? blocks.blockMillis(from.place()).orElse(0L) : 0;
-      HashLinked<E> next = blockMillis > 0 ? plain.dated(blockMillis, codecs) : plain;
+      HashLinked<E> next = blockMillis > 0 ? plain.withBlockTime(blockMillis, codecs) : plain;
       linked.add(next);
-      at = at.after(next);
+      at = at.withRecord(next);
       next.record()
           .correlation()
           .ifPresent(subject -> before.put(subject.id(), next.record().id()));
@@ -63,24 +64,24 @@ public record Journaled<E extends Canonical, B>(
   }
 
   /**
-   * Applies an event that was read back from this stream, like {@link #after}.
+   * Applies an event that was read back from this stream, like {@link #withEvent}.
    *
    * @throws UnsafeState if the record does not contain the hash of the previous record
    */
   @SuppressWarnings("unchecked") // a stream holds only its own actor's events
   public Journaled<E, B> replay(JournalRecord record, Canonical event) {
-    return after(new HashLinked<>(record, (E) event));
+    return withEvent(new HashLinked<>(record, (E) event));
   }
 
-  public Journaled<E, B> after(HashLinked<E> linked) {
+  public Journaled<E, B> withEvent(HashLinked<E> linked) {
     return new Journaled<>(
-        chain.after(linked),
+        chain.withRecord(linked),
         linked.event() instanceof SkippedEvent ? state : transition.apply(state, linked.event()),
         transition);
   }
 
   /** Returns the state of this type among the states of a journal's streams. */
-  public static <S> Optional<S> find(List<Journaled<?, ?>> streams, Class<S> type) {
+  public static <S> Optional<S> findState(List<Journaled<?, ?>> streams, Class<S> type) {
     return streams.stream()
         .<Object>map(Journaled::state)
         .filter(type::isInstance)

@@ -38,7 +38,7 @@ public abstract class JournaledBehavior<C, E extends Canonical, S>
     super(PersistenceId.ofUniqueId(empty.chain().stream() + journaling.place().idSuffix()));
     this.empty = empty;
     this.journaling = journaling;
-    this.anchored = journaling.states().open(empty.chain().stream());
+    this.anchored = journaling.states().registerStream(empty.chain().stream());
   }
 
   /** Handles a command. Side effects must run only after the resulting events are persisted. */
@@ -46,7 +46,7 @@ public abstract class JournaledBehavior<C, E extends Canonical, S>
       Journaled<E, S> journal, C command);
 
   /** Called after the journal has been replayed, before the first command. */
-  protected abstract void recovered(S state);
+  protected abstract void onRecovered(S state);
 
   /** Persists the events, if there are any, and then passes the resulting state to {@code then}. */
   protected final Effect<HashLinked<E>, Journaled<E, S>> persist(
@@ -58,7 +58,7 @@ public abstract class JournaledBehavior<C, E extends Canonical, S>
   protected final Effect<HashLinked<E>, Journaled<E, S>> persistObserved(
       Journaled<E, S> journal, List<Observed<E>> events, Consumer<S> then) {
     List<HashLinked<E>> linked =
-        journal.link(events, journaling.codecs(), journaling.causes(), journaling.blocks());
+        journal.linkEvents(events, journaling.codecs(), journaling.causes(), journaling.blocks());
     return linked.isEmpty()
         ? Effect().none().thenRun(after -> then.accept(after.state()))
         : Effect()
@@ -72,13 +72,13 @@ public abstract class JournaledBehavior<C, E extends Canonical, S>
                     // file, so report that hash even if the record was written in a batch.
                     journaling.anchor().accept(new HashChain(first.stream(), 1, first.link()));
                   }
-                  durable(after);
+                  publishDurableState(after);
                   linked.forEach(next -> journaling.listener().accept(next.record()));
                   then.accept(after.state());
                 });
   }
 
-  private void durable(Journaled<E, S> journal) {
+  private void publishDurableState(Journaled<E, S> journal) {
     journaling.anchor().accept(journal.chain());
     journaling.states().put(journal);
   }
@@ -100,10 +100,10 @@ public abstract class JournaledBehavior<C, E extends Canonical, S>
 
   @Override
   public final EventHandler<Journaled<E, S>, HashLinked<E>> eventHandler() {
-    return this::after;
+    return this::applyEvent;
   }
 
-  private Journaled<E, S> after(Journaled<E, S> journal, HashLinked<E> linked) {
+  private Journaled<E, S> applyEvent(Journaled<E, S> journal, HashLinked<E> linked) {
     // A new record becomes a cause only once it is durable.
     if (!isRecovered) {
       journaling.causes().add(linked.record());
@@ -111,7 +111,7 @@ public abstract class JournaledBehavior<C, E extends Canonical, S>
     if (linked.sequence() == anchored.sequence()) {
       requireAnchored(linked.sequence(), Optional.of(linked.record().link()));
     }
-    return journal.after(linked);
+    return journal.withEvent(linked);
   }
 
   /**
@@ -119,7 +119,7 @@ public abstract class JournaledBehavior<C, E extends Canonical, S>
    * missing, because LevelDB and Akka report a lost key as the end of the stream.
    */
   private void requireAnchored(long last, Optional<Hash> link) {
-    JournalAnchor.judge(anchored, last, link)
+    JournalAnchor.findMismatch(anchored, last, link)
         .ifPresent(
             mismatch -> {
               throw JournalDamage.of(mismatch);
@@ -137,9 +137,9 @@ public abstract class JournaledBehavior<C, E extends Canonical, S>
               }
               isRecovered = true;
               if (journal.chain().sequence() > 0) {
-                durable(journal);
+                publishDurableState(journal);
               }
-              recovered(journal.state());
+              onRecovered(journal.state());
             })
         .build();
   }

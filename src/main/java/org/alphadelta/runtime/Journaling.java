@@ -43,11 +43,11 @@ public record Journaling(
         codecs, clock, anchor, causes, states, listener.andThen(more), place, blocks);
   }
 
-  public Journaling at(Place other) {
+  public Journaling withPlace(Place other) {
     return new Journaling(codecs, clock, anchor, causes, states, listener, other, blocks);
   }
 
-  public Journaling datedBy(OpenStores stores) {
+  public Journaling withBlockTimesFrom(OpenStores stores) {
     return new Journaling(codecs, clock, anchor, causes, states, listener, place, stores);
   }
 }

@@ -74,7 +74,7 @@ public record NodeEnvironment(
 
   /** Returns the validator's key that is a member of this committee, whether current or not. */
   public Optional<Signer> validatorIn(Committee committee) {
-    return keys.flatMap(held -> held.in(committee));
+    return keys.flatMap(held -> held.findSignerIn(committee));
   }
 
   /** Returns which chains are this node's own once it has moved to {@code current}. */
@@ -82,13 +82,13 @@ public record NodeEnvironment(
     return new FollowPolicy(rule, keys, pins(), current);
   }
 
-  /** Like {@link ValidatorKeys#onChange}, also for a node without keys. */
+  /** Like {@link ValidatorKeys#addListener}, also for a node without keys. */
   public Runnable onKeyChange(Runnable listener) {
-    return keys.map(held -> held.onChange(listener)).orElse(() -> {});
+    return keys.map(held -> held.addListener(listener)).orElse(() -> {});
   }
 
   /** Returns a copy that keeps its signing files elsewhere. */
-  public NodeEnvironment at(Disk otherDisk, HomeLayout otherHome) {
+  public NodeEnvironment withHome(Disk otherDisk, HomeLayout otherHome) {
     return new NodeEnvironment(
         otherDisk, otherHome, verifier, checks, keys, trust, budget, metrics, gateways, stores);
   }

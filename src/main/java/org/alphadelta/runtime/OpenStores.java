@@ -51,13 +51,13 @@ public final class OpenStores {
                     .filter(chain -> chain.kind() == place.kind())
                     .sorted(Comparator.comparing(ChainId::genesis))
                     .flatMap(chain -> read(chain, store -> store.header(place.height())).stream())
-                    .filter(header -> place.matches(alphaOf(header.chain()), header))
+                    .filter(header -> place.matches(alphaGenesisOf(header.chain()), header))
                     .map(Header::timeMillis)
                     .findFirst());
   }
 
   /** Remembers a new block's time, which the journal still needs if the store fails. */
-  public void stored(ChainId chain, Header header) {
+  public void recordBlockTime(ChainId chain, Header header) {
     synchronized (recent) {
       recent.add(new Dated(chain, header.height(), header.timeMillis()));
     }
@@ -78,7 +78,7 @@ public final class OpenStores {
   }
 
   /** A node has one pair for each network and generation. */
-  private Hash alphaOf(ChainId chain) {
+  private Hash alphaGenesisOf(ChainId chain) {
     return stores.keySet().stream()
         .filter(
             other ->
@@ -105,8 +105,8 @@ public final class OpenStores {
   }
 
   /** Returns the height from which this node has every block of a chain, or 0 if it has none. */
-  public long blocksFrom(ChainId chain) {
-    return read(chain, store -> Optional.of(store.height() == 0 ? 0 : store.pruned() + 1))
+  public long firstStoredHeight(ChainId chain) {
+    return read(chain, store -> Optional.of(store.height() == 0 ? 0 : store.prunedHeight() + 1))
         .orElse(0L);
   }
 
@@ -127,7 +127,7 @@ public final class OpenStores {
   }
 
   /** Registers an action that makes an open store's tree available to peers. It must not block. */
-  public void onRequest(Hash root, Runnable action) {
+  public void addTreeRequestListener(Hash root, Runnable action) {
     onRequest.merge(
         root,
         List.of(action),
@@ -135,7 +135,7 @@ public final class OpenStores {
   }
 
   /** A peer has asked for a tree. Runs its actions, each of which runs only once. */
-  public void requested(Hash root) {
+  public void onTreeRequested(Hash root) {
     Optional.ofNullable(onRequest.remove(root)).orElse(List.of()).forEach(Runnable::run);
   }
 }

@@ -52,7 +52,7 @@ final class PauseDetector {
   }
 
   /** Returns what has happened since the last check. Call this at least once a second. */
-  List<PastCondition> check() {
+  List<PastCondition> detectPauses() {
     Reading now = readClocks();
     long awake = now.monotonicMillis() - last.monotonicMillis();
     long elapsed =
@@ -63,23 +63,26 @@ final class PauseDetector {
     List<PastCondition> found = new ArrayList<>();
     if (awake >= MIN_MILLIS) {
       thawedMillis = OptionalLong.of(now.monotonicMillis());
-      found.add(sinceLastCheck(ConditionCode.NODE_PAUSED, "the process did not run", awake, now));
+      found.add(
+          conditionSinceLastCheck(
+              ConditionCode.NODE_PAUSED, "the process did not run", awake, now));
     }
     if (elapsed - awake >= MIN_SUSPENSION_MILLIS) {
       found.add(
-          sinceLastCheck(ConditionCode.NODE_SUSPENDED, "the machine was suspended", elapsed, now));
+          conditionSinceLastCheck(
+              ConditionCode.NODE_SUSPENDED, "the machine was suspended", elapsed, now));
     }
     if (Math.abs(jump) >= MIN_MILLIS) {
-      String size = Durations.text(1_000 * Math.round(Math.abs(jump) / 1e3));
+      String size = Durations.format(1_000 * Math.round(Math.abs(jump) / 1e3));
       String sentence = "the clock jumped " + size + (jump > 0 ? " forwards" : " backwards");
-      found.add(sinceLastCheck(ConditionCode.CLOCK_JUMPED, sentence, 0, now));
+      found.add(conditionSinceLastCheck(ConditionCode.CLOCK_JUMPED, sentence, 0, now));
     }
     last = now;
     return found;
   }
 
   /** Returns whether a check has found a pause within this time. */
-  boolean hasThawedWithin(Duration time) {
+  boolean hasResumedWithin(Duration time) {
     return thawedMillis.isPresent()
         && monotonic.millis() - thawedMillis.getAsLong() < time.toMillis();
   }
@@ -95,7 +98,7 @@ final class PauseDetector {
     return reading;
   }
 
-  private PastCondition sinceLastCheck(
+  private PastCondition conditionSinceLastCheck(
       ConditionCode code, String sentence, long lastedMillis, Reading now) {
     return new PastCondition(
         Condition.of(code, Condition.NODE, last.wallMillis(), sentence),

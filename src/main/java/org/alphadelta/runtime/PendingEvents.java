@@ -31,7 +31,7 @@ public record PendingEvents(Disk disk, HomeLayout home) {
   /**
    * Returns the events, oldest first. No signature depends on one, so damaged ones are left out.
    */
-  public List<HomeEvent> all() {
+  public List<HomeEvent> readAll() {
     List<HomeEvent> events = new ArrayList<>();
     Bytes content = new ReadOnlyDisk().read(home.pendingEvents(), MAX_BYTES).orElse(Bytes.EMPTY);
     for (String line : content.utf8().lines().toList()) {
@@ -39,7 +39,7 @@ public record PendingEvents(Disk disk, HomeLayout home) {
           && line.length() % 2 == 0
           && JournalRecord.CODEC.decode(Bytes.ofHex(line)) instanceof Decoded.Ok<JournalRecord> ok
           && ok.value().link().equals(ok.value().expectedLink())
-          && CODECS.read(ok.value()) instanceof EventReading.Known known) {
+          && CODECS.decode(ok.value()) instanceof EventReading.Known known) {
         events.add((HomeEvent) known.event());
       }
     }
@@ -48,12 +48,12 @@ public record PendingEvents(Disk disk, HomeLayout home) {
 
   /** Adds an event durably. It replaces the last one if that is from an interrupted attempt. */
   public void add(HomeEvent event, Predicate<HomeEvent> isEarlierAttempt) {
-    new AtomicFile(disk, home.pendingEvents()).replace(with(event, isEarlierAttempt));
+    new AtomicFile(disk, home.pendingEvents()).replace(contentWith(event, isEarlierAttempt));
   }
 
   /** Returns the content that {@link #add} would write. */
-  public Bytes with(HomeEvent event, Predicate<HomeEvent> isEarlierAttempt) {
-    List<HomeEvent> events = all();
+  public Bytes contentWith(HomeEvent event, Predicate<HomeEvent> isEarlierAttempt) {
+    List<HomeEvent> events = readAll();
     if (!events.isEmpty() && isEarlierAttempt.test(events.getLast())) {
       events.removeLast();
     }
@@ -63,7 +63,11 @@ public record PendingEvents(Disk disk, HomeLayout home) {
             .skip(Math.max(0, events.size() - MAX_EVENTS))
             .map(
                 one ->
-                    HashChain.start(Streams.NODE).next(one, CODECS, 0).record().canonical().hex()
+                    HashChain.start(Streams.NODE)
+                            .linkEvent(one, CODECS, 0)
+                            .record()
+                            .canonical()
+                            .hex()
                         + "\n")
             .collect(Collectors.joining()));
   }
@@ -71,7 +75,7 @@ public record PendingEvents(Disk disk, HomeLayout home) {
   /** Forgets the events, which must be journaled. A shared file cannot be deleted. */
   public void clear(boolean isShared) {
     AtomicFile file = new AtomicFile(disk, home.pendingEvents());
-    if (isShared && !all().isEmpty()) {
+    if (isShared && !readAll().isEmpty()) {
       file.replace(Bytes.utf8("\n"));
     } else if (!isShared && disk.exists(file.path())) {
       file.delete();

@@ -28,7 +28,7 @@ public record ProposalBudget(int mib, BooleanSupplier isDiskLow) {
   private static final long MIB = 1L << 20;
 
   /** Returns the most bytes that this many valid accounts take, or {@link Long#MAX_VALUE}. */
-  public static long bytesOf(long accounts) {
+  public static long maxAccountBytes(long accounts) {
     return LongMath.saturatedMultiply(accounts, ACCOUNT_BYTES);
   }
 
@@ -39,10 +39,10 @@ public record ProposalBudget(int mib, BooleanSupplier isDiskLow) {
    * @param accounts the number of accounts that the files declare and that must be downloaded
    */
   public Optional<Rejection> checkDownload(long fileBytes, long accounts) {
-    long needed = Math.ceilDiv(LongMath.saturatedAdd(fileBytes, bytesOf(accounts)), MIB);
+    long needed = Math.ceilDiv(LongMath.saturatedAdd(fileBytes, maxAccountBytes(accounts)), MIB);
     return needed <= mib
         ? Optional.empty()
-        : tooLarge(
+        : overBudgetRejection(
             lenientFormat(
                 "The proposal's %s accounts need up to %s MiB, and this node allows %s MiB for a"
                     + " proposal. To vote Yes, set %s to at least %s and restart the node.",
@@ -52,7 +52,7 @@ public record ProposalBudget(int mib, BooleanSupplier isDiskLow) {
   /** Returns the reason to pause the download of accounts, or empty if the disk has room. */
   public Optional<Rejection> checkDisk() {
     return isDiskLow.getAsBoolean()
-        ? tooLarge(
+        ? overBudgetRejection(
             lenientFormat(
                 "The download of the proposal's accounts is paused because the disk of state/ is filling up. Free some"
                     + " space, or lower %s and restart the node.",
@@ -60,7 +60,7 @@ public record ProposalBudget(int mib, BooleanSupplier isDiskLow) {
         : Optional.empty();
   }
 
-  private static Optional<Rejection> tooLarge(String message) {
+  private static Optional<Rejection> overBudgetRejection(String message) {
     return Optional.of(Rejection.of(GovernanceRejections.OVER_BUDGET, message));
   }
 }

@@ -23,11 +23,11 @@ public final class RateLimiter<K> {
     return paidUntilMillis.getOrDefault(key, nowMillis) - nowMillis <= (burst - 1) * costMillis;
   }
 
-  public void count(K key, long nowMillis) {
-    count(key, nowMillis, intervalMillis);
+  public void recordEvent(K key, long nowMillis) {
+    recordEvent(key, nowMillis, intervalMillis);
   }
 
-  private void count(K key, long nowMillis, long costMillis) {
+  private void recordEvent(K key, long nowMillis, long costMillis) {
     paidUntilMillis.put(
         key, Math.max(nowMillis, paidUntilMillis.getOrDefault(key, nowMillis)) + costMillis);
   }
@@ -44,7 +44,7 @@ public final class RateLimiter<K> {
     long costMillis = slowdown * intervalMillis;
     boolean isAllowed = allows(key, nowMillis, costMillis);
     if (isAllowed) {
-      count(key, nowMillis, costMillis);
+      recordEvent(key, nowMillis, costMillis);
     }
     return isAllowed;
   }

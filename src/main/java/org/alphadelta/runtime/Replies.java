@@ -63,7 +63,7 @@ public final class Replies {
    * Sends the reply to the asking actor, without waking another thread. It is empty after the
    * timeout.
    */
-  public static <M, T, C> void pipe(
+  public static <M, T, C> void askAndPipeToSelf(
       ActorContext<C> asker,
       RecipientRef<M> actor,
       Function<ActorRef<T>, M> message,

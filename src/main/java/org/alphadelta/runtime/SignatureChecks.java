@@ -43,7 +43,7 @@ public final class SignatureChecks {
   /** The CPU budget for the other gossip of committee members, in percent of one core. */
   private static final int PERCENT = 40;
 
-  /** The share of each core that {@link #checkOnAllCores} may use. Consensus keeps the rest. */
+  /** The share of each core that {@link #verifyOnAllCores} may use. Consensus keeps the rest. */
   private static final int PERCENT_OF_EACH_CORE = 60;
 
   /** The number of signatures that are worth waking another thread: about 2 ms of work. */
@@ -99,22 +99,22 @@ public final class SignatureChecks {
    * @param then receives the result on another thread, even if the peer has disconnected; it must
    *     do nothing but send a message
    */
-  public <T> void check(
+  public <T> void verifyAsync(
       PeerClass from,
       String peer,
       List<T> claims,
       BiPredicate<T, SignatureVerifier> rule,
       Consumer<Checked<T>> then) {
     Work<T> work = new Work<>(List.copyOf(claims), rule, then);
-    oneCore.add(from, peer, () -> work.step(verifier));
+    oneCore.add(from, peer, () -> work.verifyNext(verifier));
   }
 
   /**
-   * Like {@link #check}, but verifies slices of the items side by side. Use it only for members and
-   * local clients, because items after a forged one may be verified in vain. {@code rule} must be
-   * thread-safe. A few items may be verified on the calling thread.
+   * Like {@link #verifyAsync}, but verifies slices of the items side by side. Use it only for
+   * members and local clients, because items after a forged one may be verified in vain. {@code
+   * rule} must be thread-safe. A few items may be verified on the calling thread.
    */
-  public <T> void checkOnAllCores(
+  public <T> void verifyOnAllCores(
       String peer,
       List<T> claims,
       BiPredicate<T, SignatureVerifier> rule,
@@ -173,7 +173,7 @@ public final class SignatureChecks {
     }
 
     /** Verifies the next signature. Returns false once the result has been delivered. */
-    boolean step(SignatureVerifier verifier) {
+    boolean verifyNext(SignatureVerifier verifier) {
       Optional<T> forged = Optional.empty();
       if (valid.size() < claims.size()) {
         T next = claims.get(valid.size());

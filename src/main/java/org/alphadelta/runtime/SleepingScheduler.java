@@ -56,14 +56,14 @@ public final class SleepingScheduler extends AbstractScheduler implements Closea
   @Override
   public Cancellable scheduleOnce(
       FiniteDuration delay, Runnable action, ExecutionContext executor) {
-    return start(new Task(action, executor, 0), delay);
+    return scheduleTask(new Task(action, executor, 0), delay);
   }
 
   @Override
   @SuppressWarnings("deprecation") // scheduleAtFixedRate calls it
   public Cancellable schedule(
       FiniteDuration delay, FiniteDuration interval, Runnable action, ExecutionContext executor) {
-    return start(
+    return scheduleTask(
         new Task(action, executor, Math.clamp(interval.toNanos(), tickNanos, MAX_DELAY_NANOS)),
         delay);
   }
@@ -80,14 +80,14 @@ public final class SleepingScheduler extends AbstractScheduler implements Closea
     LockSupport.unpark(thread);
     takeDue(Long.MAX_VALUE).stream()
         .filter(task -> task.action instanceof Scheduler.TaskRunOnClose)
-        .forEach(task -> task.reportFailureOf(task.action));
+        .forEach(task -> task.runAndReportFailure(task.action));
   }
 
-  private Task start(Task task, FiniteDuration delay) {
+  private Task scheduleTask(Task task, FiniteDuration delay) {
     long nanos = Math.min(delay.toNanos(), MAX_DELAY_NANOS);
     if (nanos <= 0 && !isClosed) {
       task.executor.execute(task);
-    } else if (!add(task, now() + nanos)) {
+    } else if (!add(task, elapsedNanos() + nanos)) {
       // Akka recognizes a shutdown by these two types.
       throw new IllegalStateException(new SchedulerException("the actor system has terminated"));
     }
@@ -118,8 +118,9 @@ public final class SleepingScheduler extends AbstractScheduler implements Closea
 
   private void run() {
     while (!isClosed) {
-      takeDue(now()).forEach(task -> task.reportFailureOf(() -> task.executor.execute(task)));
-      long sleepNanos = planWakeUp() - now();
+      takeDue(elapsedNanos())
+          .forEach(task -> task.runAndReportFailure(() -> task.executor.execute(task)));
+      long sleepNanos = planWakeUp() - elapsedNanos();
       if (sleepNanos > 0 && !isClosed) {
         LockSupport.parkNanos(sleepNanos);
       }
@@ -137,11 +138,13 @@ public final class SleepingScheduler extends AbstractScheduler implements Closea
 
   private synchronized long planWakeUp() {
     wakeNanos =
-        tasks.isEmpty() ? now() + MAX_SLEEP_NANOS : roundUp(tasks.first().dueNanos, tickNanos);
+        tasks.isEmpty()
+            ? elapsedNanos() + MAX_SLEEP_NANOS
+            : roundUp(tasks.first().dueNanos, tickNanos);
     return wakeNanos;
   }
 
-  private long now() {
+  private long elapsedNanos() {
     return clock.nanos() - startNanos;
   }
 
@@ -174,11 +177,11 @@ public final class SleepingScheduler extends AbstractScheduler implements Closea
         return;
       }
       if (intervalNanos > 0) {
-        add(this, roundUp(now() + intervalNanos / 2, intervalNanos));
+        add(this, roundUp(elapsedNanos() + intervalNanos / 2, intervalNanos));
       }
     }
 
-    void reportFailureOf(Runnable step) {
+    void runAndReportFailure(Runnable step) {
       try {
         step.run();
       } catch (RuntimeException failure) {

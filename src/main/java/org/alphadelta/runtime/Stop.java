@@ -17,10 +17,10 @@ import org.alphadelta.core.Stopping;
 public record Stop(int exitCode, PublicText why) {
   /** Creates a stop of which the journal learns only what the exit code means. */
   public Stop(int exitCode, String details) {
-    this(exitCode, meaning(exitCode).withDetails(details));
+    this(exitCode, describeExitCode(exitCode).withDetails(details));
   }
 
-  private static PublicText meaning(int exitCode) {
+  private static PublicText describeExitCode(int exitCode) {
     return switch (exitCode) {
       case ExitCode.USAGE -> PublicText.of("the configuration is wrong");
       case ExitCode.UNREACHABLE -> PublicText.of("the database is not usable");
@@ -38,7 +38,7 @@ public record Stop(int exitCode, PublicText why) {
   }
 
   /** Returns the line to print for the operator. */
-  public String line() {
+  public String formatLine() {
     return exitCode == ExitCode.SAFETY_STOP ? "safety stop: " + reason() : reason();
   }
 
@@ -52,7 +52,7 @@ public record Stop(int exitCode, PublicText why) {
   public static Stop of(String who, Throwable failure) {
     List<Stop> known =
         Throwables.getCausalChain(failure).stream()
-            .flatMap(at -> byType(who, at).stream())
+            .flatMap(at -> fromKnownFailure(who, at).stream())
             .toList();
     return known.stream()
         .filter(stop -> stop.exitCode() == ExitCode.UNREACHABLE)
@@ -66,26 +66,26 @@ public record Stop(int exitCode, PublicText why) {
                         .withDetails(who + " failed: " + failure)));
   }
 
-  private static Optional<Stop> byType(String who, Throwable failure) {
+  private static Optional<Stop> fromKnownFailure(String who, Throwable failure) {
     return switch (failure) {
-      case Stopping own -> citing(own.exitCode(), who, own.kind().withDetails(failure));
+      case Stopping own -> attributedTo(own.exitCode(), who, own.kind().withDetails(failure));
       case JournalFailureException journal ->
-          citing(
+          attributedTo(
               ExitCode.SAFETY_STOP,
               who,
               PublicText.of("the journal has failed").withDetails(journal));
       // The message of a failed batch has the whole statement, with its values.
       case SQLException sql ->
-          citing(
+          attributedTo(
               ExitCode.UNREACHABLE,
               who,
-              meaning(ExitCode.UNREACHABLE)
+              describeExitCode(ExitCode.UNREACHABLE)
                   .withDetails(Objects.requireNonNullElse(sql.getNextException(), sql)));
       default -> Optional.empty();
     };
   }
 
-  private static Optional<Stop> citing(int exitCode, String who, PublicText reason) {
+  private static Optional<Stop> attributedTo(int exitCode, String who, PublicText reason) {
     return Optional.of(
         new Stop(exitCode, PublicText.of("%s: %s", PublicText.vouchFor(who), reason)));
   }

@@ -25,13 +25,13 @@ public final class StreamStates {
   }
 
   /** Notes that an actor writes a stream, and returns the position that its replay must reach. */
-  HashChain open(String stream) {
+  HashChain registerStream(String stream) {
     streams.add(stream);
-    return end(stream);
+    return endOf(stream);
   }
 
   /** Returns the ends of the previous journal, if this one replaces it and has not begun. */
-  public List<HashChain> before() {
+  public List<HashChain> previousJournalEnds() {
     return atStart.before();
   }
 
@@ -41,11 +41,11 @@ public final class StreamStates {
   }
 
   /** Returns the newest record of a stream that is known to be durable, without reading it. */
-  public HashChain end(String stream) {
+  public HashChain endOf(String stream) {
     return ends.getOrDefault(stream, HashChain.start(stream));
   }
 
-  /** Returns each stream's {@link #end}, also if no actor has replayed it. */
+  /** Returns each stream's {@link #endOf}, also if no actor has replayed it. */
   public SortedMap<String, HashChain> ends() {
     return new TreeMap<>(ends);
   }

@@ -7,10 +7,10 @@ public interface Vitals {
   Vitals HEALTHY = Optional::empty;
 
   /** Returns a sentence, without paths, about an actor or disk that does not respond. */
-  Optional<String> stuck();
+  Optional<String> whyStuck();
 
   /** Returns true during work that may rightly keep a node from voting, such as its start. */
-  default boolean busy() {
+  default boolean isBusy() {
     return false;
   }
 }

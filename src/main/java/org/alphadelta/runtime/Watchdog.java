@@ -95,14 +95,14 @@ public final class Watchdog implements Vitals, AutoCloseable {
   }
 
   /** Wraps an actor, so that each of its messages is an operation. */
-  public static <T> Behavior<T> watched(Class<T> type, String name, Behavior<T> actor) {
+  public static <T> Behavior<T> watchActor(Class<T> type, String name, Behavior<T> actor) {
     return Behaviors.intercept(
         () ->
             new BehaviorInterceptor<T, T>(type) {
               @Override
               public Behavior<T> aroundReceive(
                   TypedActorContext<T> context, T message, ReceiveTarget<T> target) {
-                try (Underway handling = Underway.message(name)) {
+                try (Underway handling = Underway.beginMessage(name)) {
                   return target.apply(context, message);
                 }
               }
@@ -128,7 +128,7 @@ public final class Watchdog implements Vitals, AutoCloseable {
   public synchronized List<PastCondition> takePastConditions() {
     detectPauses(); // after a thaw, the caller may run before the watchdog's thread
     if (hang.isEmpty() && slowness.filter(open -> open.lastedMillis() >= partMillis).isPresent()) {
-      cutSlowness();
+      flushSlowness();
     }
     List<PastCondition> taken = List.copyOf(untaken);
     untaken.clear();
@@ -136,24 +136,25 @@ public final class Watchdog implements Vitals, AutoCloseable {
   }
 
   /** Makes a slowness that still lasts a past condition, as far as it has come. */
-  public synchronized void cutSlowness() {
+  public synchronized void flushSlowness() {
     slowness.filter(open -> open.lastedMillis() > 0).ifPresent(untaken::add);
     slowness =
         slowness.map(
             open ->
                 new PastCondition(
-                    open.condition().since(open.untilMillis()), 0, open.untilMillis()));
+                    open.condition().withSinceMillis(open.untilMillis()), 0, open.untilMillis()));
     partMillis = LATER_PART_MILLIS;
   }
 
   /** Returns whether the process was paused so recently that its peers' messages may be unread. */
-  public synchronized boolean hasJustThawed() {
+  public synchronized boolean checkRecentPause() {
     detectPauses();
-    return pauses.isPresent() && pauses.get().hasThawedWithin(Duration.ofSeconds(RECOVERY_SECONDS));
+    return pauses.isPresent()
+        && pauses.get().hasResumedWithin(Duration.ofSeconds(RECOVERY_SECONDS));
   }
 
   private synchronized void detectPauses() {
-    pauses.ifPresent(detector -> untaken.addAll(detector.check()));
+    pauses.ifPresent(detector -> untaken.addAll(detector.detectPauses()));
   }
 
   private synchronized void trackSlowness(Optional<Hang> slow) {
@@ -165,7 +166,7 @@ public final class Watchdog implements Vitals, AutoCloseable {
       long lasted = slowness.get().lastedMillis() + SAMPLE_INTERVAL.toMillis();
       slowness = Optional.of(new PastCondition(slowness.get().condition(), lasted, now));
     } else {
-      cutSlowness();
+      flushSlowness();
       slowness = seen;
       partMillis = FIRST_PART_MILLIS;
     }
@@ -177,12 +178,12 @@ public final class Watchdog implements Vitals, AutoCloseable {
   }
 
   @Override
-  public Optional<String> stuck() {
+  public Optional<String> whyStuck() {
     return hang.filter(Hang::isStuck).map(Hang::sentence);
   }
 
   @Override
-  public boolean busy() {
+  public boolean isBusy() {
     return operations.get().stream().anyMatch(one -> one.kind() == Kind.LONG_WORK);
   }
 
@@ -191,17 +192,17 @@ public final class Watchdog implements Vitals, AutoCloseable {
       while (true) {
         Thread.sleep(SAMPLE_INTERVAL);
         detectPauses();
-        Optional<String> before = stuck();
-        sample();
+        Optional<String> before = whyStuck();
+        sampleOperations();
         // The actor that logs conditions may be the one that hangs.
-        stuck().filter(now -> before.isEmpty()).ifPresent(LogCode.NODE_UNRESPONSIVE::log);
+        whyStuck().filter(now -> before.isEmpty()).ifPresent(LogCode.NODE_UNRESPONSIVE::log);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
-  void sample() {
+  void sampleOperations() {
     List<Underway> open = operations.get();
     List<Kind> lasting = open.stream().filter(ages::containsKey).map(Underway::kind).toList();
     boolean isBusy = lasting.contains(Kind.LONG_WORK);
@@ -212,14 +213,14 @@ public final class Watchdog implements Vitals, AutoCloseable {
       next.put(one, one.pollProgress() ? 0 : ages.getOrDefault(one, -1) + step);
     }
     ages = next;
-    Optional<Hang> disk = oldest(Kind.DISK, isBusy ? PATIENT_SECONDS : DISK_SECONDS);
+    Optional<Hang> disk = findLongestHang(Kind.DISK, isBusy ? PATIENT_SECONDS : DISK_SECONDS);
     // An actor that waits for a disk is only the effect.
-    Optional<Hang> actor = oldest(Kind.ACTOR, PATIENT_SECONDS);
+    Optional<Hang> actor = findLongestHang(Kind.ACTOR, PATIENT_SECONDS);
     trackSlowness(findSlowPart(actor));
     Optional<Hang> worst =
         disk.filter(Hang::isStuck)
             .or(() -> actor.filter(Hang::isStuck))
-            .or(() -> oldest(Kind.LONG_WORK, WORK_STUCK_SECONDS).filter(Hang::isStuck));
+            .or(() -> findLongestHang(Kind.LONG_WORK, WORK_STUCK_SECONDS).filter(Hang::isStuck));
     sinceSlowDisk = disk.isPresent() ? 0 : sinceSlowDisk + 1;
     recovering = worst.isPresent() ? RECOVERY_SECONDS : Math.max(0, recovering - 1);
     if (worst.isPresent() || recovering == 0) {
@@ -245,8 +246,8 @@ public final class Watchdog implements Vitals, AutoCloseable {
                         .findFirst());
     slowDiskSeconds = call.isPresent() ? slowDiskSeconds + 1 : 0;
     soundDiskSeconds = call.isPresent() ? 0 : IntMath.saturatedAdd(soundDiskSeconds, 1);
-    return call.map(one -> new Hang(part(one), slowDiskSeconds, Hang.Level.SLOW))
-        .or(() -> oldest(Kind.REMOTE, PATIENT_SECONDS))
+    return call.map(one -> new Hang(describePart(one), slowDiskSeconds, Hang.Level.SLOW))
+        .or(() -> findLongestHang(Kind.REMOTE, PATIENT_SECONDS))
         .or(
             () ->
                 actor.map(
@@ -256,24 +257,26 @@ public final class Watchdog implements Vitals, AutoCloseable {
         .filter(one -> one.seconds() >= SLOW_SECONDS);
   }
 
-  private Optional<Hang> oldest(Kind kind, int stuckSeconds) {
+  private Optional<Hang> findLongestHang(Kind kind, int stuckSeconds) {
     return ages.entrySet().stream()
         .filter(one -> one.getKey().kind() == kind && one.getValue() >= SLOW_SECONDS)
         .max(Map.Entry.comparingByValue())
         .map(
             one ->
                 new Hang(
-                    part(one.getKey()), one.getValue(), level(kind, one.getValue(), stuckSeconds)));
+                    describePart(one.getKey()),
+                    one.getValue(),
+                    hangLevel(kind, one.getValue(), stuckSeconds)));
   }
 
-  private static Hang.Level level(Kind kind, int seconds, int stuckSeconds) {
+  private static Hang.Level hangLevel(Kind kind, int seconds, int stuckSeconds) {
     if (seconds >= (kind == Kind.LONG_WORK ? WORK_DEAD_SECONDS : DEAD_SECONDS)) {
       return Hang.Level.DEAD;
     }
     return seconds >= stuckSeconds ? Hang.Level.STUCK : Hang.Level.SLOW;
   }
 
-  private String part(Underway operation) {
+  private String describePart(Underway operation) {
     if (operation.kind() == Kind.ACTOR) {
       return "the actor " + operation.subject();
     } else if (operation.kind() == Kind.LONG_WORK) {

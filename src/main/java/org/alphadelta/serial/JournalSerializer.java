@@ -49,26 +49,30 @@ public final class JournalSerializer extends SerializerWithStringManifest {
         JournalRecord.CODEC
             .decode(Bytes.of(bytes))
             .orThrow(why -> new NotSerializableException(why.sentence()));
-    return switch (codecs.read(record)) {
+    return switch (codecs.decode(record)) {
       case EventReading.Known known -> new HashLinked<>(record, known.event());
       case EventReading.Unknown unknown ->
           new HashLinked<>(
               record,
               codecs
-                  .forReplay(record)
+                  .decodeForReplay(record)
                   .orElseThrow(
                       () ->
                           new NotSerializableException(
-                              place(record)
+                              describePosition(record)
                                   + ": this build has no codec for "
                                   + unknown.manifest())));
       case EventReading.Malformed malformed ->
           throw new NotSerializableException(
-              place(record) + ": " + malformed.manifest() + " is malformed: " + malformed.why());
+              describePosition(record)
+                  + ": "
+                  + malformed.manifest()
+                  + " is malformed: "
+                  + malformed.why());
     };
   }
 
-  private static String place(JournalRecord record) {
+  private static String describePosition(JournalRecord record) {
     return record.stream() + " " + record.sequence();
   }
 }

@@ -82,32 +82,32 @@ public final class ChainChannel implements SignerChannel {
   }
 
   /** Sets what runs, on any thread, when a reply has become ready. It must not block. */
-  public void onAnswer(Runnable listener) {
+  public void setReplyListener(Runnable listener) {
     onAnswer = listener;
   }
 
   /** Takes the certificate of a decided block, which saves decoding that block again. */
-  public void decided(CommitCertificate certificate) {
+  public void onDecided(CommitCertificate certificate) {
     decided = Optional.of(certificate);
   }
 
   @Override
-  public Reply<SignRecord> recall(Optional<OwnMessage> seen) {
+  public Reply<SignRecord> requestSigningState(Optional<OwnMessage> seen) {
     if (refusal.filter(last -> clock.millis() - last.atMillis() < RETRY_MILLIS).isPresent()) {
-      throw notNow();
+      throw unavailableError();
     }
     Optional<SignerChannels.Session> now =
-        Optional.of(connected.get().orElseThrow(ChainChannel::notNow));
+        Optional.of(connected.get().orElseThrow(ChainChannel::unavailableError));
     if (!now.equals(session)) {
       signerEpoch = 0;
     }
     session = now;
     provenHeight = 1;
     // The signer can judge a signature only when it knows which keys have joined and left.
-    List<CommitteeChange> next = changes(signerEpoch, PAGE);
+    List<CommitteeChange> next = readCommitteeChanges(signerEpoch, PAGE);
     boolean isLastPage = next.size() < PAGE;
     Reply<SignerMessage.State> reply =
-        ask(
+        sendRequest(
             new SignerMessage.Recall(genesis, founders, next, isLastPage ? seen : Optional.empty()),
             Position.NONE,
             SignerMessage.State.class);
@@ -118,22 +118,22 @@ public final class ChainChannel implements SignerChannel {
                 answer -> {
                   signerEpoch = answer.epoch();
                   if (seen.isPresent() && !isLastPage) {
-                    throw notNow();
+                    throw unavailableError();
                   }
                   state = Optional.of(answer.record());
-                  reached(answer.record().watermark());
+                  clearRefusalUpTo(answer.record().watermark());
                   return answer.record();
                 });
   }
 
   @Override
-  public Reply<Signature> sign(SignRequest request) {
+  public Reply<Signature> requestSignature(SignRequest request) {
     long height = request.position().height();
     Optional<CertifiedHeader> parent =
-        height == provenHeight ? Optional.empty() : Optional.of(prove(height - 1));
+        height == provenHeight ? Optional.empty() : Optional.of(proveBlockToSigner(height - 1));
     provenHeight = height;
     Reply<SignerMessage.Signed> reply =
-        ask(
+        sendRequest(
             new SignerMessage.SignConsensus(chain, request, parent),
             request.position(),
             SignerMessage.Signed.class);
@@ -142,32 +142,35 @@ public final class ChainChannel implements SignerChannel {
             .poll()
             .map(
                 answer -> {
-                  reached(request.position());
+                  clearRefusalUpTo(request.position());
                   return answer.signature();
                 });
   }
 
   /** Returns a certified block, and sends ahead the changes that the signer needs to verify it. */
-  private CertifiedHeader prove(long height) {
+  private CertifiedHeader proveBlockToSigner(long height) {
     CertifiedHeader block =
-        blocks.read(chain, store -> certified(store, height)).orElseThrow(ChainChannel::notNow);
+        blocks
+            .read(chain, store -> findCertifiedHeader(store, height))
+            .orElseThrow(ChainChannel::unavailableError);
     if (block.header().nextEpoch() > signerEpoch) {
-      var unused = show(session.orElseThrow(), changes(signerEpoch, PAGE));
+      var unused =
+          sendCommitteeChanges(session.orElseThrow(), readCommitteeChanges(signerEpoch, PAGE));
     }
     return block;
   }
 
-  private Optional<CertifiedHeader> certified(BlockStore store, long height) {
+  private Optional<CertifiedHeader> findCertifiedHeader(BlockStore store, long height) {
     return decided
         .filter(certificate -> certificate.height() == height)
-        .or(() -> store.certified(height).map(CertifiedBlock::certificate))
+        .or(() -> store.certifiedBlock(height).map(CertifiedBlock::certificate))
         .flatMap(
             certificate ->
                 store.header(height).map(header -> new CertifiedHeader(header, certificate)));
   }
 
   /** Returns at most {@code most} changes, after skipping {@code from}. A split comes last. */
-  private List<CommitteeChange> changes(int from, int most) {
+  private List<CommitteeChange> readCommitteeChanges(int from, int most) {
     return blocks
         .read(
             chain,
@@ -184,7 +187,8 @@ public final class ChainChannel implements SignerChannel {
   /**
    * Sends the next changes that the signer lacks. If there are more, a later attempt sends those.
    */
-  private CompletableFuture<Void> show(SignerChannels.Session to, List<CommitteeChange> next) {
+  private CompletableFuture<Void> sendCommitteeChanges(
+      SignerChannels.Session to, List<CommitteeChange> next) {
     return to.ask(new SignerMessage.Recall(genesis, founders, next, Optional.empty()))
         .thenAccept(
             answer -> {
@@ -195,17 +199,17 @@ public final class ChainChannel implements SignerChannel {
   }
 
   @Override
-  public void leave() {
-    departure = Optional.of(changes(0, Integer.MAX_VALUE));
-    var unused = showDeparture();
+  public void reportChainLeft() {
+    departure = Optional.of(readCommitteeChanges(0, Integer.MAX_VALUE));
+    var unused = sendDepartureProof();
   }
 
-  CompletableFuture<Void> showDeparture() {
+  CompletableFuture<Void> sendDepartureProof() {
     List<CommitteeChange> all = departure.orElse(List.of());
     try {
       if (signerEpoch < all.size()) {
-        return show(
-            connected.get().orElseThrow(ChainChannel::notNow),
+        return sendCommitteeChanges(
+            connected.get().orElseThrow(ChainChannel::unavailableError),
             all.stream().skip(signerEpoch).limit(PAGE).toList());
       }
     } catch (SignerUnavailable away) {
@@ -214,20 +218,21 @@ public final class ChainChannel implements SignerChannel {
     return CompletableFuture.allOf();
   }
 
-  private <T> Reply<T> ask(SignerMessage request, Position position, Class<T> expected) {
+  private <T> Reply<T> sendRequest(SignerMessage request, Position position, Class<T> expected) {
     if (!session.equals(connected.get())) {
-      throw notNow();
+      throw unavailableError();
     }
     CompletableFuture<SignerMessage> answer = session.orElseThrow().ask(request);
     Runnable listener = onAnswer;
     var unused = answer.whenComplete((message, failure) -> listener.run());
-    return () -> answer.isDone() ? Optional.of(read(answer, position, expected)) : Optional.empty();
+    return () ->
+        answer.isDone() ? Optional.of(unwrapReply(answer, position, expected)) : Optional.empty();
   }
 
-  private <T> T read(
+  private <T> T unwrapReply(
       CompletableFuture<SignerMessage> answer, Position position, Class<T> expected) {
     if (answer.isCompletedExceptionally()) {
-      throw notNow();
+      throw unavailableError();
     }
     SignerMessage message = answer.join();
     if (expected.isInstance(message)) {
@@ -244,7 +249,7 @@ public final class ChainChannel implements SignerChannel {
   }
 
   /** A refusal is over when the signer has signed at its position or later, for whichever node. */
-  private void reached(Position position) {
+  private void clearRefusalUpTo(Position position) {
     if (refusal.filter(last -> last.position().compareTo(position) <= 0).isPresent()) {
       refusal = Optional.empty();
     }
@@ -268,7 +273,7 @@ public final class ChainChannel implements SignerChannel {
     return state;
   }
 
-  private static SignerUnavailable notNow() {
+  private static SignerUnavailable unavailableError() {
     return new SignerUnavailable("The remote signer cannot be asked now.");
   }
 }

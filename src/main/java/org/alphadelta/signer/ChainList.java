@@ -25,15 +25,15 @@ public record ChainList(List<ChainId> chains) {
    * Returns whether the signer has got to this pair or beyond, and so needs no certificate for it.
    */
   public boolean hasReached(GenesisPairId pair) {
-    return has(pair) || chains.stream().anyMatch(chain -> order(chain, pair) > 0);
+    return has(pair) || chains.stream().anyMatch(chain -> compareSuccession(chain, pair) > 0);
   }
 
   /** Returns whether a listed chain comes before this pair in the order of upgrades. */
   public boolean beginsBefore(GenesisPairId pair) {
-    return chains.stream().anyMatch(chain -> order(chain, pair) < 0);
+    return chains.stream().anyMatch(chain -> compareSuccession(chain, pair) < 0);
   }
 
-  private static int order(ChainId chain, GenesisPairId pair) {
+  private static int compareSuccession(ChainId chain, GenesisPairId pair) {
     return GenesisPairId.BY_SUCCESSION.compare(
         new GenesisPairId(chain.network(), chain.generation(), pair.alpha(), pair.delta()), pair);
   }

@@ -67,14 +67,14 @@ public sealed interface FileMessage extends SignerMessage {
       implements FileMessage {
 
     public static List<Piece> of(UpgradeCertificate certificate) {
-      return cut(true, certificate.canonical());
+      return split(true, certificate.canonical());
     }
 
     public static List<Piece> of(Genesis genesis) {
-      return cut(false, genesis.canonical());
+      return split(false, genesis.canonical());
     }
 
-    private static List<Piece> cut(boolean isCertificate, Bytes file) {
+    private static List<Piece> split(boolean isCertificate, Bytes file) {
       List<Piece> pieces = new ArrayList<>();
       for (int at = 0; at < file.length(); at += PIECE_BYTES) {
         int end = Math.min(file.length(), at + PIECE_BYTES);

@@ -72,7 +72,7 @@ public final class SignerChannels {
    *
    * @throws SignerUnavailable if the request was not sent
    */
-  public CompletableFuture<Optional<PolkaCertificate>> lock(
+  public CompletableFuture<Optional<PolkaCertificate>> fetchLock(
       GenesisHeader genesis, Committee founders) {
     return session
         .get()
@@ -85,12 +85,12 @@ public final class SignerChannels {
                 throw new SignerUnavailable(refused.text());
               }
               return answer instanceof SignerMessage.State state
-                  ? lock(state.record())
+                  ? findActiveLock(state.record())
                   : Optional.empty();
             });
   }
 
-  private static Optional<PolkaCertificate> lock(SignRecord state) {
+  private static Optional<PolkaCertificate> findActiveLock(SignRecord state) {
     long last = state.lastHeight().orElse(Long.MAX_VALUE);
     return state.memory().lock().filter(lock -> state.bar().isEmpty() && lock.height() <= last);
   }
@@ -111,7 +111,7 @@ public final class SignerChannels {
    *
    * @param createdAtHeight the height of the block that holds the proposal or validator change
    */
-  public CompletableFuture<Optional<String>> whyYesStands(
+  public CompletableFuture<Optional<String>> askWhyYesStands(
       ChainId chain, Hash proposal, long createdAtHeight) {
     Optional<String> away =
         Optional.of(
@@ -140,10 +140,10 @@ public final class SignerChannels {
   }
 
   /** Shows the signer the blocks with which the validator has left chains, unless it has them. */
-  public CompletableFuture<Void> showDepartures() {
+  public CompletableFuture<Void> sendDepartureProofs() {
     return CompletableFuture.allOf(
         channels.values().stream()
-            .map(ChainChannel::showDeparture)
+            .map(ChainChannel::sendDepartureProof)
             .toArray(CompletableFuture<?>[]::new));
   }
 }

@@ -61,7 +61,7 @@ public sealed interface SignerMessage extends Canonical
           .with(21, FileMessage.Inventory.class)
           .with(22, FileMessage.Piece.class)
           .with(23, FileMessage.Taken.class)
-          .complete();
+          .build();
 
   /**
    * The signer's first message, with the request id 0. It is sent again when a key is added.

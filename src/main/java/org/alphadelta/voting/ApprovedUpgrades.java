@@ -28,21 +28,22 @@ public record ApprovedUpgrades(
     left = Set.copyOf(left);
   }
 
-  public ApprovedUpgrades approve(Hash proposal) {
-    return new ApprovedUpgrades(with(approved, proposal), held, left);
+  public ApprovedUpgrades withApproved(Hash proposal) {
+    return new ApprovedUpgrades(copyAndAdd(approved, proposal), held, left);
   }
 
   /** Returns a copy with the given complete list of stored certificates. */
-  public ApprovedUpgrades hold(List<UpgradeCertificate> certificates) {
+  public ApprovedUpgrades withCertificates(List<UpgradeCertificate> certificates) {
     return new ApprovedUpgrades(approved, certificates, left);
   }
 
   /**
    * Returns a copy in which this validator has left the chain pair {@code source} through an
-   * upgrade. {@link #due} then no longer returns the certificate of that upgrade.
+   * upgrade. {@link #certificatesToActivate} then no longer returns the certificate of that
+   * upgrade.
    */
-  public ApprovedUpgrades leave(GenesisPairId source) {
-    return new ApprovedUpgrades(approved, held, with(left, source));
+  public ApprovedUpgrades withSourceLeft(GenesisPairId source) {
+    return new ApprovedUpgrades(approved, held, copyAndAdd(left, source));
   }
 
   /** Returns whether a certificate for this proposal is stored. */
@@ -54,7 +55,7 @@ public record ApprovedUpgrades(
    * Returns the certificate of an upgrade of {@code source} above {@code height}, if its chains
    * inherit their accounts and this validator has not left yet.
    */
-  Optional<UpgradeCertificate> unreached(GenesisPairId source, long height) {
+  Optional<UpgradeCertificate> findInheritingUpgradeAbove(GenesisPairId source, long height) {
     return held.stream()
         .filter(c -> c.activation().height() > height && c.terms().alphaHeader().inherits())
         .filter(c -> UpgradeCertificates.source(c).equals(source) && !left.contains(source))
@@ -62,12 +63,12 @@ public record ApprovedUpgrades(
   }
 
   /** Returns the stored certificate that has this activation block. */
-  Optional<UpgradeCertificate> activatedIn(Header block) {
+  Optional<UpgradeCertificate> findByActivationBlock(Header block) {
     return held.stream().filter(c -> c.activation().equals(block)).findFirst();
   }
 
   /** Returns the certificates of approved proposals. */
-  public List<UpgradeCertificate> proven() {
+  public List<UpgradeCertificate> approvedCertificates() {
     return held.stream().filter(c -> approved.contains(c.proposal())).toList();
   }
 
@@ -77,10 +78,10 @@ public record ApprovedUpgrades(
    *
    * @param isOwn tests whether this validator holds a key
    */
-  public List<UpgradeCertificate> due(Predicate<PublicKey> isOwn) {
+  public List<UpgradeCertificate> certificatesToActivate(Predicate<PublicKey> isOwn) {
     List<UpgradeCertificate> due = new ArrayList<>();
     Set<Hash> done = new LinkedHashSet<>();
-    for (UpgradeCertificate certificate : proven()) {
+    for (UpgradeCertificate certificate : approvedCertificates()) {
       if (!left.contains(UpgradeCertificates.source(certificate))
           && certificate.yesVotes().stream()
               .map(vote -> vote.transaction().sender())
@@ -92,7 +93,7 @@ public record ApprovedUpgrades(
     return due;
   }
 
-  private static <T> Set<T> with(Set<T> some, T one) {
+  private static <T> Set<T> copyAndAdd(Set<T> some, T one) {
     Set<T> all = new LinkedHashSet<>(some);
     all.add(one);
     return all;

@@ -147,15 +147,16 @@ public final class CertificateAssembler
   public Behavior<Command> onMessage(Command command) {
     switch (command) {
       case Opened opened -> pairs.put(opened.pair(), opened.chains());
-      case Reached reached -> reached(reached);
-      case Left left -> approvals = approvals.leave(left.source());
+      case Reached reached -> activateIfStalled(reached);
+      case Left left -> approvals = approvals.withSourceLeft(left.source());
       case Follow late when late.deadline().hasPassed() ->
           late.replyTo().tell(CommandResult.TOO_LATE);
-      case Follow follow -> follow.replyTo().tell(follow(follow.certificate()));
-      case Ratifier.Approved approved -> approved(approved.pair(), approved.decision().proposal());
+      case Follow follow -> follow.replyTo().tell(followUpgrade(follow.certificate()));
+      case Ratifier.Approved approved ->
+          onProposalApproved(approved.pair(), approved.decision().proposal());
       case Held held -> {
-        approvals = approvals.hold(held.certificates());
-        activate();
+        approvals = approvals.withCertificates(held.certificates());
+        activateDueUpgrades();
       }
       case Again again -> {
         attempts++;
@@ -164,9 +165,9 @@ public final class CertificateAssembler
               .get(again.proposal())
               .ifPresent(source -> genesisStore.tell(new GenesisStore.FindSuccessor(source)));
         }
-        askAttestations(again.proposal());
+        requestAttestations(again.proposal());
       }
-      case AttestationsAre are -> askCertificate(are);
+      case AttestationsAre are -> requestCertificate(are);
       case CertificateIs is ->
           is.certificate()
               .ifPresent(c -> genesisStore.tell(new GenesisStore.Certified(List.of(c))));
@@ -179,13 +180,13 @@ public final class CertificateAssembler
    * has not opened the chain pair {@code source}. That is safe, because {@link Ratifier} repeats
    * the approval after every block.
    */
-  private void approved(GenesisPairId source, Hash proposal) {
-    approvals = approvals.approve(proposal);
+  private void onProposalApproved(GenesisPairId source, Hash proposal) {
+    approvals = approvals.withApproved(proposal);
     if (approvals.isProven(proposal)) {
-      activate();
+      activateDueUpgrades();
     } else if (pairs.get(source).isPresent() && assembling.get(proposal).isEmpty()) {
       assembling.put(proposal, source);
-      askAttestations(proposal);
+      requestAttestations(proposal);
     }
   }
 
@@ -194,23 +195,23 @@ public final class CertificateAssembler
    * all peers may have pruned the missing blocks. That needs new chains that inherit their
    * accounts, whose proof later shows that the source Delta no longer needs this validator.
    */
-  private void reached(Reached now) {
+  private void activateIfStalled(Reached now) {
     approvals
-        .unreached(now.pair(), now.height())
+        .findInheritingUpgradeAbove(now.pair(), now.height())
         .ifPresent(
             certificate -> {
               sameReports = lastReached.equals(Optional.of(now)) ? sameReports + 1 : 0;
               lastReached = Optional.of(now);
               if (sameReports >= STUCK_REPORTS) {
-                approvals = approvals.approve(certificate.proposal());
-                activate();
+                approvals = approvals.withApproved(certificate.proposal());
+                activateDueUpgrades();
               }
             });
   }
 
   /** Only the store knows whether this node's own history or its pin file rules an upgrade out. */
-  private CommandResult follow(UpgradeCertificate offered) {
-    Optional<UpgradeCertificate> trusted = approvals.activatedIn(offered.activation());
+  private CommandResult followUpgrade(UpgradeCertificate offered) {
+    Optional<UpgradeCertificate> trusted = approvals.findByActivationBlock(offered.activation());
     if (trusted.isEmpty()) {
       genesisStore.tell(new GenesisStore.Certified(List.of(offered)));
       return CommandResult.notReady(
@@ -221,19 +222,19 @@ public final class CertificateAssembler
     return new CommandResult.Accepted(trusted.get().proposal());
   }
 
-  private void activate() {
-    for (UpgradeCertificate proven : approvals.proven()) {
+  private void activateDueUpgrades() {
+    for (UpgradeCertificate proven : approvals.approvedCertificates()) {
       assembling.remove(proven.proposal());
       timers.cancel(proven.proposal());
     }
     for (UpgradeCertificate certificate :
-        approvals.due(key -> keys.filter(own -> own.holds(key)).isPresent())) {
+        approvals.certificatesToActivate(key -> keys.filter(own -> own.holds(key)).isPresent())) {
       GenesisPairId source = UpgradeCertificates.source(certificate);
       upgrade.ifPresent(to -> to.tell(new UpgradeProtocol.Activate(source, certificate)));
     }
   }
 
-  private void askAttestations(Hash proposal) {
+  private void requestAttestations(Hash proposal) {
     Optional<GenesisPairId> source = assembling.get(proposal);
     if (source.isEmpty()) {
       return;
@@ -246,7 +247,7 @@ public final class CertificateAssembler
                 to -> new GenesisStore.Served(source.get(), to),
                 ASK_TIMEOUT,
                 getContext().getSystem().scheduler()),
-            (served, late) -> answer(proposal, served == null ? Optional.empty() : served));
+            (served, late) -> toSelfMessage(proposal, served == null ? Optional.empty() : served));
   }
 
   /**
@@ -254,14 +255,14 @@ public final class CertificateAssembler
    * the proposal's upgrade certificate, the message carries the stored certificates. Otherwise it
    * carries the genesis attestations, which are needed to assemble the certificate.
    */
-  private static Private answer(Hash proposal, Optional<ServedGenesis> served) {
+  private static Private toSelfMessage(Hash proposal, Optional<ServedGenesis> served) {
     List<UpgradeCertificate> held = served.map(ServedGenesis::certificates).orElse(List.of());
     return held.stream().anyMatch(certificate -> certificate.proposal().equals(proposal))
         ? new Held(held)
         : new AttestationsAre(proposal, served.map(ServedGenesis::attestations).orElse(List.of()));
   }
 
-  private void askCertificate(AttestationsAre are) {
+  private void requestCertificate(AttestationsAre are) {
     Optional<ActorRef<ChainPair.Command>> chains =
         assembling.get(are.proposal()).flatMap(pairs::get);
     if (chains.isEmpty()) {

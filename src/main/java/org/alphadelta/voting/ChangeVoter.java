@@ -133,8 +133,9 @@ public final class ChangeVoter
   private Optional<Running> running = Optional.empty();
 
   /** Returns the state to which the events of the stream are applied. */
-  public static Journaled<ChangeEvent, ChangeVoterState> start() {
-    return Journaled.start(Streams.VALIDATORS, ChangeVoterState.EMPTY, ChangeVoterState::after);
+  public static Journaled<ChangeEvent, ChangeVoterState> initialState() {
+    return Journaled.initialState(
+        Streams.VALIDATORS, ChangeVoterState.EMPTY, ChangeVoterState::withEvent);
   }
 
   public static Behavior<Command> create(NodeEnvironment environment, Journaling journaling) {
@@ -143,13 +144,13 @@ public final class ChangeVoter
 
   private ChangeVoter(
       ActorContext<Command> context, NodeEnvironment environment, Journaling journaling) {
-    super(start(), journaling);
+    super(initialState(), journaling);
     this.context = context;
     this.environment = environment;
   }
 
   @Override
-  protected void recovered(ChangeVoterState state) {
+  protected void onRecovered(ChangeVoterState state) {
     // The chains repeat their reports, and the next one makes this actor resend.
   }
 
@@ -158,15 +159,15 @@ public final class ChangeVoter
       Journaled<ChangeEvent, ChangeVoterState> journal, Command command) {
     return switch (command) {
       case Observe observe when observe.head().kind() == ChainKind.DELTA ->
-          observeDelta(journal, observe);
-      case Observe observe -> observeAlpha(journal, observe);
+          onDeltaHead(journal, observe);
+      case Observe observe -> onAlphaHead(journal, observe);
       case Propose late when late.deadline().hasPassed() ->
           reply(late.replyTo(), CommandResult.TOO_LATE);
       case Vote late when late.deadline().hasPassed() ->
           reply(late.replyTo(), CommandResult.TOO_LATE);
-      case Propose propose -> propose(journal, propose);
-      case Vote vote -> vote(journal, vote);
-      case SignerAnswered answered -> signerAnswered(journal, answered);
+      case Propose propose -> proposeChange(journal, propose);
+      case Vote vote -> castVote(journal, vote);
+      case SignerAnswered answered -> onSignerAnswered(journal, answered);
       case Refused refused -> {
         unanswered.remove(refused.payload());
         yield persist(
@@ -181,7 +182,7 @@ public final class ChangeVoter
     };
   }
 
-  private Effect<HashLinked<ChangeEvent>, Journaled<ChangeEvent, ChangeVoterState>> observeAlpha(
+  private Effect<HashLinked<ChangeEvent>, Journaled<ChangeEvent, ChangeVoterState>> onAlphaHead(
       Journaled<ChangeEvent, ChangeVoterState> journal, Observe observed) {
     ChainHead head = observed.head();
     Hash chain = head.chain().genesis();
@@ -190,44 +191,48 @@ public final class ChangeVoter
     running = current.or(() -> running);
     List<ChangeEvent> events =
         new ArrayList<>(
-            journal.state().newSteps(chain, state.changes(), handled(chain), head.committees()));
+            journal
+                .state()
+                .newSteps(chain, state.changes(), journaledChanges(chain), head.committees()));
     if (events.size() == ChangeVoterState.MAX_STEPS) {
       return persist(journal, events, after -> {}); // the next report continues
     }
     ChangeVoterState informed = journal.state();
     for (ChangeEvent step : events) {
-      informed = informed.after(step);
+      informed = informed.withEvent(step);
     }
-    events.addAll(informed.abandoned(nextBlock(head), state));
+    events.addAll(informed.abandonmentEvents(nextBlockContext(head), state));
     return persist(
         journal,
         events,
         after -> {
           handled.put(chain, state.changes());
-          current.filter(alpha -> !observed.behind()).ifPresent(alpha -> resend(after, alpha));
+          current
+              .filter(alpha -> !observed.behind())
+              .ifPresent(alpha -> sendDueTransactions(after, alpha));
         });
   }
 
-  private Effect<HashLinked<ChangeEvent>, Journaled<ChangeEvent, ChangeVoterState>> observeDelta(
+  private Effect<HashLinked<ChangeEvent>, Journaled<ChangeEvent, ChangeVoterState>> onDeltaHead(
       Journaled<ChangeEvent, ChangeVoterState> journal, Observe delta) {
     Hash chain = delta.alphaGenesis();
     return persist(
         journal,
-        journal.state().newClosings(chain, handled(chain), delta.head().committees()),
+        journal.state().newClosings(chain, journaledChanges(chain), delta.head().committees()),
         after -> {});
   }
 
-  private Effect<HashLinked<ChangeEvent>, Journaled<ChangeEvent, ChangeVoterState>> propose(
+  private Effect<HashLinked<ChangeEvent>, Journaled<ChangeEvent, ChangeVoterState>> proposeChange(
       Journaled<ChangeEvent, ChangeVoterState> journal, Propose propose) {
-    if (running.isEmpty() || self().isEmpty()) {
-      return reply(propose.replyTo(), notReady());
+    if (running.isEmpty() || ownKey().isEmpty()) {
+      return reply(propose.replyTo(), notReadyResult());
     }
     Running alpha = running.get();
     ChangeRequested asked =
         new ChangeRequested(
-            alpha.chain(), self().orElseThrow(), propose.change(), alpha.head().height());
+            alpha.chain(), ownKey().orElseThrow(), propose.change(), alpha.head().height());
     Optional<Rejection> refused =
-        journal.state().check(asked, nextBlock(alpha.head()), alpha.state());
+        journal.state().check(asked, nextBlockContext(alpha.head()), alpha.state());
     if (refused.isPresent()) {
       return reply(propose.replyTo(), new CommandResult.Refused(refused.get()));
     }
@@ -238,30 +243,30 @@ public final class ChangeVoter
             journal,
             List.of(asked),
             after ->
-                sendFirst(
+                sendFirstAttempt(
                     alpha,
                     payload,
                     why -> new RequestAbandoned(alpha.chain(), asked.change(), why),
                     propose.replyTo()));
   }
 
-  private Effect<HashLinked<ChangeEvent>, Journaled<ChangeEvent, ChangeVoterState>> vote(
+  private Effect<HashLinked<ChangeEvent>, Journaled<ChangeEvent, ChangeVoterState>> castVote(
       Journaled<ChangeEvent, ChangeVoterState> journal, Vote vote) {
-    if (running.isEmpty() || self().isEmpty()) {
-      return reply(vote.replyTo(), notReady());
+    if (running.isEmpty() || ownKey().isEmpty()) {
+      return reply(vote.replyTo(), notReadyResult());
     }
     Running alpha = running.get();
     BallotCast cast =
-        new BallotCast(alpha.chain(), vote.change(), self().orElseThrow(), vote.ballot());
+        new BallotCast(alpha.chain(), vote.change(), ownKey().orElseThrow(), vote.ballot());
     Optional<Rejection> refused =
-        journal.state().check(cast, nextBlock(alpha.head()), alpha.state());
+        journal.state().check(cast, nextBlockContext(alpha.head()), alpha.state());
     Optional<SignerChannels> signer = SignerChannels.of(environment.keys());
     if (signer.isPresent()
         && journal.state().isSendingYes(vote.change())
         && refused.filter(ChangeVoterState.StillSending.class::isInstance).isPresent()) {
       long created = alpha.state().changes().get(vote.change()).orElseThrow().createdAtHeight();
       context.pipeToSelf(
-          signer.get().whyYesStands(alpha.head().chain(), vote.change(), created),
+          signer.get().askWhyYesStands(alpha.head().chain(), vote.change(), created),
           (why, failure) -> new SignerAnswered(vote, alpha.chain(), why));
       return Effect().none();
     }
@@ -275,15 +280,15 @@ public final class ChangeVoter
             journal,
             List.of(cast),
             after ->
-                sendFirst(
+                sendFirstAttempt(
                     alpha,
                     payload,
                     why -> new BallotAbandoned(alpha.chain(), cast.id(), why),
                     vote.replyTo()));
   }
 
-  private Effect<HashLinked<ChangeEvent>, Journaled<ChangeEvent, ChangeVoterState>> signerAnswered(
-      Journaled<ChangeEvent, ChangeVoterState> journal, SignerAnswered answered) {
+  private Effect<HashLinked<ChangeEvent>, Journaled<ChangeEvent, ChangeVoterState>>
+      onSignerAnswered(Journaled<ChangeEvent, ChangeVoterState> journal, SignerAnswered answered) {
     Vote vote = answered.vote();
     if (answered.whyYesStands().isPresent()) {
       return reply(
@@ -303,12 +308,12 @@ public final class ChangeVoter
   }
 
   /** An operator who is told of a refusal must be able to rely on it, so it is journaled first. */
-  private void sendFirst(
+  private void sendFirstAttempt(
       Running alpha,
       Payload payload,
       Function<String, Own> abandon,
       ActorRef<CommandResult> replyTo) {
-    sent.sent(payload, alpha.head().height());
+    sent.recordSent(payload, alpha.head().height());
     unanswered.add(payload);
     context.pipeToSelf(
         Replies.<ChainPair.Command, CommandResult>ask(
@@ -328,7 +333,7 @@ public final class ChangeVoter
   }
 
   /** Sends what is not on chain yet. Only a node that has caught up can know what that is. */
-  private void resend(ChangeVoterState state, Running alpha) {
+  private void sendDueTransactions(ChangeVoterState state, Running alpha) {
     List<Payload> due = new ArrayList<>();
     state.requests().stream()
         .filter(own -> own.chain().equals(alpha.chain()))
@@ -336,23 +341,24 @@ public final class ChangeVoter
     state.ballots().values().stream()
         .filter(own -> own.chain().equals(alpha.chain()))
         .forEach(own -> due.add(new Payload.VoteOnChange(own.id(), own.ballot())));
-    for (ChangeProposal open : alpha.state().changes().open()) {
+    for (ChangeProposal open : alpha.state().changes().openChanges()) {
       if (!open.challenges().isEmpty()
-          && self()
+          && ownKey()
               .filter(key -> open.awaitsConfirmationOf(key, alpha.head().committee()))
               .isPresent()
-          && open.change().newVersion().flatMap(RulesVersion::check).isEmpty()) {
+          && open.change().newVersion().flatMap(RulesVersion::checkSupported).isEmpty()) {
         due.add(new Payload.ConfirmSync(open.id(), open.challenges().getLast()));
       }
     }
     due.stream()
         .filter(
-            payload -> !unanswered.contains(payload) && sent.isDue(payload, alpha.head().height()))
+            payload ->
+                !unanswered.contains(payload) && sent.isSendDue(payload, alpha.head().height()))
         .forEach(payload -> send(alpha, payload, Optional.empty()));
   }
 
   private void send(Running alpha, Payload payload, Optional<ActorRef<CommandResult>> replyTo) {
-    sent.sent(payload, alpha.head().height());
+    sent.recordSent(payload, alpha.head().height());
     alpha.pair().tell(new ChainPair.Submit(ChainKind.ALPHA, payload, replyTo));
   }
 
@@ -362,19 +368,19 @@ public final class ChangeVoter
     return Effect().none();
   }
 
-  private Optional<PublicKey> self() {
+  private Optional<PublicKey> ownKey() {
     return environment.validator().map(Signer::publicKey);
   }
 
-  private ValidatorChanges handled(Hash chain) {
+  private ValidatorChanges journaledChanges(Hash chain) {
     return handled.get(chain).orElse(ValidatorChanges.EMPTY);
   }
 
-  private static GovernanceContext nextBlock(ChainHead alpha) {
-    return alpha.next(Optional.empty()).governance();
+  private static GovernanceContext nextBlockContext(ChainHead alpha) {
+    return alpha.nextBlockContext(Optional.empty()).governance();
   }
 
-  private static CommandResult notReady() {
+  private static CommandResult notReadyResult() {
     return CommandResult.notReady(
         "This node cannot sign: it has no validator key, or Alpha is not open yet.");
   }

@@ -53,12 +53,12 @@ final class FollowUpEvents {
   }
 
   /** Allows another attempt to build a proposal's genesis, because one of its files has arrived. */
-  void tryAgain(Proposal proposal) {
+  void allowRebuildRetry(Proposal proposal) {
     incomplete.remove(proposal.id());
   }
 
   /** Returns the open proposals whose genesis cannot be built although their files are stored. */
-  Map<Hash, Rejection> refused() {
+  Map<Hash, Rejection> refusedProposals() {
     return Map.copyOf(refused);
   }
 
@@ -70,24 +70,24 @@ final class FollowUpEvents {
    * @param before the {@link Governor} actor's state before {@code events}
    * @param chains the newest governance state of each Alpha chain that this node runs
    */
-  List<GovernorEvent> of(
+  List<GovernorEvent> deriveEvents(
       GovernorState before, List<GovernorEvent> events, Collection<GovernanceSnapshot> chains) {
     GovernorState state = before;
     for (GovernorEvent event : events) {
-      state = state.after(event);
+      state = state.withEvent(event);
     }
     List<GovernorEvent> more = new ArrayList<>();
     Set<Hash> open = new HashSet<>();
     for (GovernanceSnapshot snapshot : chains) {
-      for (Proposal proposal : snapshot.state().open()) {
+      for (Proposal proposal : snapshot.state().openProposals()) {
         open.add(proposal.id());
-        if (state.rebuilt(proposal.id()).isEmpty()) {
-          state = take(state, recordRebuild(state, snapshot, proposal), more);
+        if (state.findRebuiltGenesis(proposal.id()).isEmpty()) {
+          state = applyCommand(state, rebuildIfFilesStored(state, snapshot, proposal), more);
         }
       }
-      Optional<Signer> self = environment.validatorIn(snapshot.source());
+      Optional<Signer> self = environment.validatorIn(snapshot.sourceCommittee());
       if (self.isPresent()) {
-        state = attest(state, snapshot, self.get().publicKey(), more);
+        state = addReadinessEvents(state, snapshot, self.get().publicKey(), more);
       }
     }
     refused.keySet().retainAll(open);
@@ -95,27 +95,28 @@ final class FollowUpEvents {
     return more;
   }
 
-  private static GovernorState attest(
+  private static GovernorState addReadinessEvents(
       GovernorState before, GovernanceSnapshot snapshot, PublicKey self, List<GovernorEvent> into) {
     GovernorState state = before;
     for (Hash due :
         before.readinessDue(
             snapshot.state(), self, snapshot.height() + 1, snapshot.parameters().freeze())) {
       GovernorCommand attest =
-          new GovernorCommand.AttestReadiness(snapshot.nextBlock(), snapshot.state(), self, due);
-      state = take(state, Optional.of(attest), into);
+          new GovernorCommand.AttestReadiness(
+              snapshot.nextBlockContext(), snapshot.state(), self, due);
+      state = applyCommand(state, Optional.of(attest), into);
     }
     return state;
   }
 
-  private static GovernorState take(
+  private static GovernorState applyCommand(
       GovernorState state, Optional<GovernorCommand> command, List<GovernorEvent> into) {
     GovernorState after = state;
     if (command.isPresent()
         && state.decide(command.get()) instanceof GovernorDecision.Decided decided) {
       for (GovernorEvent event : decided.events()) {
         into.add(event);
-        after = after.after(event);
+        after = after.withEvent(event);
       }
     }
     return after;
@@ -125,33 +126,33 @@ final class FollowUpEvents {
    * Builds an open proposal's genesis from the files that are stored now, and returns its hashes.
    * Returns empty if a file is missing, or if the proposal is or becomes {@link #refused}.
    */
-  Optional<GenesisPairId> rebuild(GovernanceSnapshot snapshot, Proposal proposal) {
+  Optional<GenesisPairId> rebuildGenesis(GovernanceSnapshot snapshot, Proposal proposal) {
     if (refused.containsKey(proposal.id())) {
       return Optional.empty();
     }
     GenesisRebuild.Result result = rebuild.rebuild(snapshot.chain(), proposal.terms());
     if (result instanceof GenesisRebuild.Unusable(String why)) {
-      refuse(proposal, GovernanceRejections.unusable(why));
+      markRefused(proposal, GovernanceRejections.unusable(why));
     }
     Optional<Rejection> unknown = result.pair().flatMap(GenesisPair::checkRulesKnown);
-    unknown.ifPresent(why -> refuse(proposal, why));
+    unknown.ifPresent(why -> markRefused(proposal, why));
     return result.pair().filter(pair -> unknown.isEmpty()).map(GenesisPair::id);
   }
 
-  private void refuse(Proposal proposal, Rejection why) {
+  private void markRefused(Proposal proposal, Rejection why) {
     refused.put(proposal.id(), why);
     LogCode.GOVERNANCE_GENESIS_FAILED.log(
         "cannot build the genesis of proposal {}: {}", proposal.id().brief(), why.sentence());
   }
 
   /** Returns the command that records a rebuilt genesis, if it can be built now. */
-  private Optional<GovernorCommand> recordRebuild(
+  private Optional<GovernorCommand> rebuildIfFilesStored(
       GovernorState state, GovernanceSnapshot snapshot, Proposal proposal) {
-    if (!state.pinned().keySet().containsAll(proposal.terms().parameterFiles())
+    if (!state.pinnedFiles().keySet().containsAll(proposal.terms().parameterFiles())
         || incomplete.contains(proposal.id())) {
       return Optional.empty();
     }
-    Optional<GenesisPairId> pair = rebuild(snapshot, proposal);
+    Optional<GenesisPairId> pair = rebuildGenesis(snapshot, proposal);
     if (pair.isEmpty()) {
       incomplete.add(proposal.id());
     }

@@ -159,8 +159,8 @@ public final class Governor
   static final Duration YES_TIMEOUT = Duration.ofSeconds(3);
 
   /** Returns the state before the first event. */
-  public static Journaled<GovernorEvent, GovernorState> start() {
-    return Journaled.start(Streams.GOVERNOR, GovernorState.EMPTY, GovernorState::after);
+  public static Journaled<GovernorEvent, GovernorState> initialState() {
+    return Journaled.initialState(Streams.GOVERNOR, GovernorState.EMPTY, GovernorState::withEvent);
   }
 
   public static Behavior<Command> create(
@@ -175,7 +175,7 @@ public final class Governor
       NodeEnvironment environment,
       Journaling journaling,
       Links links) {
-    super(start(), journaling);
+    super(initialState(), journaling);
     this.timers = timers;
     this.selfRef = context.getSelf();
     this.context = context;
@@ -198,10 +198,10 @@ public final class Governor
   }
 
   @Override
-  protected void recovered(GovernorState state) {
+  protected void onRecovered(GovernorState state) {
     links.node().tell(new Recovered());
-    if (!state.pinned().isEmpty()) {
-      links.genesisStore().tell(new GenesisStore.Keep(state.pinned()));
+    if (!state.pinnedFiles().isEmpty()) {
+      links.genesisStore().tell(new GenesisStore.Keep(state.pinnedFiles()));
     }
   }
 
@@ -209,34 +209,34 @@ public final class Governor
   protected Effect<HashLinked<GovernorEvent>, Journaled<GovernorEvent, GovernorState>> onCommand(
       Journaled<GovernorEvent, GovernorState> journal, Command command) {
     return switch (command) {
-      case Observe observe -> observe(journal, observe);
+      case Observe observe -> onGovernanceSnapshot(journal, observe);
       case Cast cast -> {
         // A Yes is final, so a waiting Yes must not take effect after a newer vote.
-        takeEarly().ifPresent(yes -> refuse(yes.cast(), yes.missing()));
-        yield cast(journal, cast, missing -> retryLater(cast, missing));
+        takePostponedYes().ifPresent(yes -> refuseVote(yes.cast(), yes.missing()));
+        yield castVote(journal, cast, missing -> postponeYes(cast, missing));
       }
-      case SignerAnswered answered -> signerAnswered(journal, answered);
+      case SignerAnswered answered -> onSignerAnswered(journal, answered);
       case YesDue due ->
-          takeEarly()
+          takePostponedYes()
               .map(EarlyYes::cast)
-              .map(yes -> cast(journal, yes, missing -> refuse(yes, missing)))
+              .map(yes -> castVote(journal, yes, missing -> refuseVote(yes, missing)))
               .orElseGet(() -> Effect().none());
-      case ParametersStored stored -> stored(journal, stored);
+      case ParametersStored stored -> onParametersStored(journal, stored);
       case Served served -> {
         attestations = new StoredAttestations(served.pairs());
-        retryIfPrepared(journal.state());
+        retryYesIfReady(journal.state());
         yield Effect().none();
       }
       case Obstructed(Map<Hash, Rejection> now) -> {
         obstructed = now;
-        warn();
+        publishWarnings();
         yield Effect().none();
       }
     };
   }
 
-  private Effect<HashLinked<GovernorEvent>, Journaled<GovernorEvent, GovernorState>> observe(
-      Journaled<GovernorEvent, GovernorState> journal, Observe observed) {
+  private Effect<HashLinked<GovernorEvent>, Journaled<GovernorEvent, GovernorState>>
+      onGovernanceSnapshot(Journaled<GovernorEvent, GovernorState> journal, Observe observed) {
     GovernanceSnapshot snapshot = observed.snapshot();
     if (chains
         .get(snapshot.chain())
@@ -244,25 +244,25 @@ public final class Governor
         .isPresent()) {
       return Effect().none(); // an outdated snapshot would undo counted votes
     }
-    if (snapshot.state().open().stream().anyMatch(one -> chainOf(one.id()).isEmpty())) {
+    if (snapshot.state().openProposals().stream().anyMatch(one -> chainOf(one.id()).isEmpty())) {
       // After a restart, the journal knows a proposal first, and reports of its files were dropped.
-      duties.trackAgain();
+      duties.resetTrackedProposals();
     }
     chains.put(snapshot.chain(), observed);
-    return decided(
+    return decideAndPersist(
         journal,
         new GovernorCommand.Observe(
             snapshot.chain(), snapshot.height(), snapshot.state(), snapshot.committees()),
-        after -> duties.proceed(after, observed),
+        after -> duties.performDuties(after, observed),
         refused -> {});
   }
 
-  private Effect<HashLinked<GovernorEvent>, Journaled<GovernorEvent, GovernorState>> cast(
+  private Effect<HashLinked<GovernorEvent>, Journaled<GovernorEvent, GovernorState>> castVote(
       Journaled<GovernorEvent, GovernorState> journal,
       Cast cast,
       Consumer<Rejection> whenPostponed) {
     if (cast.deadline().hasPassed()) {
-      refuse(cast, RequestDeadline.PASSED);
+      refuseVote(cast, RequestDeadline.PASSED);
       return Effect().none();
     }
     Optional<Signer> self = environment.validator();
@@ -272,44 +272,45 @@ public final class Governor
           self.isEmpty()
               ? "this node has no validator key."
               : "this node does not know it. Check the id, and that the node is in sync.";
-      refuse(
+      refuseVote(
           cast,
           Rejection.of(
               "unknown-proposal", "Cannot vote on proposal " + cast.proposal().hex() + ": " + why));
       return Effect().none();
     }
     GovernanceSnapshot snapshot = chain.get().snapshot();
-    PublicKey voter = environment.validatorIn(snapshot.source()).orElse(self.get()).publicKey();
+    PublicKey voter =
+        environment.validatorIn(snapshot.sourceCommittee()).orElse(self.get()).publicKey();
     // This comes first, because a failed attempt adds an obstacle.
     Optional<GenesisPairId> rebuilt =
-        cast.ballot() == Ballot.YES ? rebuilt(snapshot, cast.proposal()) : Optional.empty();
+        cast.ballot() == Ballot.YES ? rebuildGenesis(snapshot, cast.proposal()) : Optional.empty();
     var vote =
         new GovernorCommand.CastVote(
-            snapshot.nextBlock(),
+            snapshot.nextBlockContext(),
             snapshot.state(),
             voter,
             cast.proposal(),
             cast.ballot(),
             rebuilt,
             Optional.ofNullable(obstacles().get(cast.proposal())),
-            attestations.check(snapshot));
+            attestations.checkSufficient(snapshot));
     return switch (journal.state().decide(vote)) {
       case GovernorDecision.Decided decided ->
-          persistAll(journal, decided, after -> duties.sendVote(chain.get(), cast));
+          persistWithDerivedEvents(journal, decided, after -> duties.sendVote(chain.get(), cast));
       case GovernorDecision.Postponed(Rejection missing) -> {
         whenPostponed.accept(missing);
         yield Effect().none();
       }
       case GovernorDecision.Refused(Rejection why) -> {
         if (why instanceof GovernanceRejections.GenesisNotRebuilt) {
-          duties.fetchBoth(snapshot, cast.proposal());
+          duties.fetchParameterFiles(snapshot, cast.proposal());
         }
         boolean isHandled =
             self.get() instanceof RemoteSigner
-                && (answerRepeat(journal.state(), chain.get(), voter, cast)
-                    || askSigner(journal.state(), snapshot, voter, cast));
+                && (tryAnswerRepeatedVote(journal.state(), chain.get(), voter, cast)
+                    || tryQueryYesDismissal(journal.state(), snapshot, voter, cast));
         if (!isHandled) {
-          refuse(cast, why);
+          refuseVote(cast, why);
         }
         yield Effect().none();
       }
@@ -322,7 +323,8 @@ public final class Governor
    *
    * @return false if the vote is no repeat
    */
-  private boolean answerRepeat(GovernorState state, Observe chain, PublicKey voter, Cast cast) {
+  private boolean tryAnswerRepeatedVote(
+      GovernorState state, Observe chain, PublicKey voter, Cast cast) {
     if (cast.ballot() == Ballot.YES
         && hasUnsentYes(state, chain.snapshot(), voter, cast.proposal())) {
       duties.sendVote(chain, cast);
@@ -347,7 +349,7 @@ public final class Governor
    *
    * @return false if there is no unsent Yes
    */
-  private boolean askSigner(
+  private boolean tryQueryYesDismissal(
       GovernorState state, GovernanceSnapshot snapshot, PublicKey voter, Cast cast) {
     Optional<SignerChannels> signer = SignerChannels.of(environment.keys());
     if (signer.isEmpty() || !hasUnsentYes(state, snapshot, voter, cast.proposal())) {
@@ -356,20 +358,25 @@ public final class Governor
     var dismiss = new GovernorCommand.DismissYes(snapshot.chain(), voter, cast.proposal());
     long created = snapshot.state().proposal(cast.proposal()).orElseThrow().createdAtHeight();
     context.pipeToSelf(
-        signer.get().whyYesStands(snapshot.pair().chain(ChainKind.ALPHA), cast.proposal(), created),
+        signer
+            .get()
+            .askWhyYesStands(snapshot.pair().chain(ChainKind.ALPHA), cast.proposal(), created),
         (why, failure) -> new SignerAnswered(cast, dismiss, why));
     return true;
   }
 
-  private Effect<HashLinked<GovernorEvent>, Journaled<GovernorEvent, GovernorState>> signerAnswered(
-      Journaled<GovernorEvent, GovernorState> journal, SignerAnswered answered) {
+  private Effect<HashLinked<GovernorEvent>, Journaled<GovernorEvent, GovernorState>>
+      onSignerAnswered(Journaled<GovernorEvent, GovernorState> journal, SignerAnswered answered) {
     Cast cast = answered.cast();
     if (answered.whyYesStands().isPresent()) {
-      refuse(cast, GovernanceRejections.yesStands(answered.whyYesStands().get()));
+      refuseVote(cast, GovernanceRejections.yesStands(answered.whyYesStands().get()));
       return Effect().none();
     }
-    return decided(
-        journal, answered.dismiss(), after -> selfRef.tell(cast), refused -> refuse(cast, refused));
+    return decideAndPersist(
+        journal,
+        answered.dismiss(),
+        after -> selfRef.tell(cast),
+        refused -> refuseVote(cast, refused));
   }
 
   /** Returns whether a Yes is in the journal, but not on the chain yet. */
@@ -383,12 +390,12 @@ public final class Governor
 
   private SortedMap<Hash, Rejection> obstacles() {
     SortedMap<Hash, Rejection> all = new TreeMap<>(obstructed);
-    all.putAll(followUps.refused());
+    all.putAll(followUps.refusedProposals());
     return all;
   }
 
   /** Tells the node about the obstacles that do not go away by waiting, if they have changed. */
-  private void warn() {
+  private void publishWarnings() {
     List<String> now =
         obstacles().entrySet().stream()
             .filter(one -> !(one.getValue() instanceof GovernanceRejections.AccountsMissing))
@@ -400,21 +407,21 @@ public final class Governor
     }
   }
 
-  private void retryLater(Cast cast, Rejection missing) {
+  private void postponeYes(Cast cast, Rejection missing) {
     early = Optional.of(new EarlyYes(cast, missing));
     timers.startSingleTimer(new YesDue(), YES_TIMEOUT);
   }
 
-  private void retryIfPrepared(GovernorState state) {
+  private void retryYesIfReady(GovernorState state) {
     early
         .map(yes -> yes.cast().proposal())
-        .filter(proposal -> state.rebuilt(proposal).isPresent())
+        .filter(proposal -> state.findRebuiltGenesis(proposal).isPresent())
         .flatMap(this::chainOf)
-        .filter(chain -> attestations.check(chain.snapshot()).isEmpty())
+        .filter(chain -> attestations.checkSufficient(chain.snapshot()).isEmpty())
         .ifPresent(chain -> selfRef.tell(new YesDue()));
   }
 
-  private Optional<EarlyYes> takeEarly() {
+  private Optional<EarlyYes> takePostponedYes() {
     Optional<EarlyYes> taken = early;
     early = Optional.empty();
     timers.cancel(new YesDue());
@@ -425,43 +432,44 @@ public final class Governor
    * Builds a proposal's genesis from its two parameter files and returns the resulting hashes. This
    * check is repeated just before a Yes vote, because a Yes cannot be revoked.
    */
-  private Optional<GenesisPairId> rebuilt(GovernanceSnapshot snapshot, Hash proposal) {
+  private Optional<GenesisPairId> rebuildGenesis(GovernanceSnapshot snapshot, Hash proposal) {
     return snapshot
         .state()
         .proposal(proposal)
         .filter(p -> p.status() == ProposalStatus.OPEN)
-        .flatMap(p -> followUps.rebuild(snapshot, p));
+        .flatMap(p -> followUps.rebuildGenesis(snapshot, p));
   }
 
-  private Effect<HashLinked<GovernorEvent>, Journaled<GovernorEvent, GovernorState>> stored(
-      Journaled<GovernorEvent, GovernorState> journal, ParametersStored stored) {
+  private Effect<HashLinked<GovernorEvent>, Journaled<GovernorEvent, GovernorState>>
+      onParametersStored(Journaled<GovernorEvent, GovernorState> journal, ParametersStored stored) {
     Optional<GovernanceSnapshot> asking =
         snapshots().stream()
-            .filter(snapshot -> !naming(snapshot, stored.cid()).isEmpty())
+            .filter(snapshot -> !proposalsUsingFile(snapshot, stored.cid()).isEmpty())
             .findFirst();
     if (asking.isEmpty()) {
       return Effect().none(); // a later proposal that names the file will request it
     }
-    naming(asking.get(), stored.cid()).forEach(followUps::tryAgain);
-    return decided(
+    proposalsUsingFile(asking.get(), stored.cid()).forEach(followUps::allowRebuildRetry);
+    return decideAndPersist(
         journal,
         new GovernorCommand.PinParameters(asking.get().chain(), stored.cid(), stored.size()),
         after -> {
-          chains.values().forEach(chain -> duties.proceed(after, chain));
-          retryIfPrepared(after);
+          chains.values().forEach(chain -> duties.performDuties(after, chain));
+          retryYesIfReady(after);
         },
         refused -> {});
   }
 
   /** Decides a command that cannot wait. */
-  private Effect<HashLinked<GovernorEvent>, Journaled<GovernorEvent, GovernorState>> decided(
-      Journaled<GovernorEvent, GovernorState> journal,
-      GovernorCommand command,
-      Consumer<GovernorState> then,
-      Consumer<Rejection> refused) {
+  private Effect<HashLinked<GovernorEvent>, Journaled<GovernorEvent, GovernorState>>
+      decideAndPersist(
+          Journaled<GovernorEvent, GovernorState> journal,
+          GovernorCommand command,
+          Consumer<GovernorState> then,
+          Consumer<Rejection> refused) {
     switch (journal.state().decide(command)) {
       case GovernorDecision.Decided decided -> {
-        return persistAll(journal, decided, then);
+        return persistWithDerivedEvents(journal, decided, then);
       }
       case GovernorDecision.Postponed(Rejection missing) -> refused.accept(missing);
       case GovernorDecision.Refused(Rejection why) -> refused.accept(why);
@@ -470,19 +478,21 @@ public final class Governor
   }
 
   /** Persists the events of a decision together with their {@link FollowUpEvents}. */
-  private Effect<HashLinked<GovernorEvent>, Journaled<GovernorEvent, GovernorState>> persistAll(
-      Journaled<GovernorEvent, GovernorState> journal,
-      GovernorDecision.Decided decided,
-      Consumer<GovernorState> then) {
+  private Effect<HashLinked<GovernorEvent>, Journaled<GovernorEvent, GovernorState>>
+      persistWithDerivedEvents(
+          Journaled<GovernorEvent, GovernorState> journal,
+          GovernorDecision.Decided decided,
+          Consumer<GovernorState> then) {
     List<GovernorEvent> events = new ArrayList<>(decided.events());
 
-    events.addAll(followUps.of(journal.state(), events, snapshots()));
+    events.addAll(followUps.deriveEvents(journal.state(), events, snapshots()));
     return persist(
         journal,
         events,
         after -> {
-          duties.track(after, snapshots().stream().map(GovernanceSnapshot::pair).toList());
-          warn();
+          duties.publishTrackedProposals(
+              after, snapshots().stream().map(GovernanceSnapshot::pair).toList());
+          publishWarnings();
           then.accept(after);
         });
   }
@@ -498,13 +508,14 @@ public final class Governor
   }
 
   /** Returns the open or approved proposals of a chain that name a parameter file. */
-  private static List<Proposal> naming(GovernanceSnapshot chain, Cid cid) {
-    return Stream.concat(chain.state().open().stream(), chain.state().approved().stream())
+  private static List<Proposal> proposalsUsingFile(GovernanceSnapshot chain, Cid cid) {
+    return Stream.concat(
+            chain.state().openProposals().stream(), chain.state().approvedProposal().stream())
         .filter(proposal -> proposal.terms().parameterFiles().contains(cid))
         .toList();
   }
 
-  private static void refuse(Cast cast, Rejection rejection) {
+  private static void refuseVote(Cast cast, Rejection rejection) {
     cast.replyTo().tell(new CommandResult.Refused(rejection));
   }
 }

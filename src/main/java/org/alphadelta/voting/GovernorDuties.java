@@ -63,7 +63,7 @@ final class GovernorDuties {
    */
   void sendVote(Observe chain, Governor.Cast cast) {
     Payload vote = new Payload.CastVote(cast.proposal(), cast.ballot());
-    sent.sent(vote, chain.snapshot().height());
+    sent.recordSent(vote, chain.snapshot().height());
     chain.replyTo().tell(new Submission(vote, Optional.of(cast.replyTo())));
   }
 
@@ -71,15 +71,15 @@ final class GovernorDuties {
    * Reacts to a new state of an Alpha chain. On a validator, sends its governance transactions that
    * are not on chain yet, and tells the upgrade actor which proposals it supports.
    */
-  void proceed(GovernorState state, Observe chain) {
-    reportChange(chain.snapshot());
+  void performDuties(GovernorState state, Observe chain) {
+    reportCommitteeChange(chain.snapshot());
     environment
-        .validatorIn(chain.snapshot().source())
+        .validatorIn(chain.snapshot().sourceCommittee())
         .or(environment::validator)
-        .ifPresent(self -> act(state, chain, self.publicKey()));
+        .ifPresent(self -> performValidatorDuties(state, chain, self.publicKey()));
   }
 
-  private void reportChange(GovernanceSnapshot chain) {
+  private void reportCommitteeChange(GovernanceSnapshot chain) {
     SortedMap<Long, ChangeProposal> effective = chain.state().changes().effective();
     if (!effective.isEmpty() && reported.getOrDefault(chain.chain(), 0L) < effective.lastKey()) {
       long first = effective.lastKey();
@@ -91,7 +91,7 @@ final class GovernorDuties {
   }
 
   /** Fetches both parameter files again, in case a local copy was lost. */
-  void fetchBoth(GovernanceSnapshot snapshot, Hash proposal) {
+  void fetchParameterFiles(GovernanceSnapshot snapshot, Hash proposal) {
     ProposalTerms terms = snapshot.state().proposal(proposal).orElseThrow().terms();
     terms.parameterFiles().forEach(this::fetch);
   }
@@ -103,7 +103,7 @@ final class GovernorDuties {
    *
    * @param running the chain pairs that this node runs; not empty
    */
-  void track(GovernorState state, List<GenesisPairId> running) {
+  void publishTrackedProposals(GovernorState state, List<GenesisPairId> running) {
     List<GenesisStore.OpenProposal> open = new ArrayList<>();
     Set<Cid> approved = new HashSet<>();
     for (Proposal proposal : state.openOrApproved()) {
@@ -124,8 +124,11 @@ final class GovernorDuties {
     }
   }
 
-  /** Lets the next {@link #track} repeat the list, so that all stored files are reported again. */
-  void trackAgain() {
+  /**
+   * Lets the next {@link #publishTrackedProposals} repeat the list, so that all stored files are
+   * reported again.
+   */
+  void resetTrackedProposals() {
     tracked = Optional.empty();
   }
 
@@ -149,11 +152,11 @@ final class GovernorDuties {
     links.genesisStore().tell(new GenesisStore.Fetch(cid, parameters.narrow()));
   }
 
-  private void act(GovernorState state, Observe chain, PublicKey self) {
+  private void performValidatorDuties(GovernorState state, Observe chain, PublicKey self) {
     GovernanceSnapshot snapshot = chain.snapshot();
     state
         .yesVotesToSend(snapshot.chain(), snapshot.state(), self, snapshot.height() + 1)
-        .forEach(vote -> send(chain, new Payload.CastVote(vote.proposal(), vote.ballot())));
+        .forEach(vote -> sendIfDue(chain, new Payload.CastVote(vote.proposal(), vote.ballot())));
     state
         .readinessToSend(
             snapshot.chain(),
@@ -163,20 +166,22 @@ final class GovernorDuties {
             snapshot.parameters().freeze())
         .forEach(
             ready ->
-                send(
+                sendIfDue(
                     chain,
                     new Payload.AttestReadiness(ready.proposal(), ready.alpha(), ready.delta())));
     links
         .upgrade()
         .ifPresent(
             upgrade ->
-                new PendingUpgrades(state, snapshot, self).commands().forEach(upgrade::tell));
+                new PendingUpgrades(state, snapshot, self)
+                    .buildUpgradeCommands()
+                    .forEach(upgrade::tell));
   }
 
-  private void send(Observe chain, Payload payload) {
+  private void sendIfDue(Observe chain, Payload payload) {
     long height = chain.snapshot().height();
-    if (sent.isDue(payload, height)) {
-      sent.sent(payload, height);
+    if (sent.isSendDue(payload, height)) {
+      sent.recordSent(payload, height);
       chain.replyTo().tell(new Submission(payload, Optional.empty()));
     }
   }

@@ -24,12 +24,13 @@ record PendingUpgrades(GovernorState state, GovernanceSnapshot chain, PublicKey 
    * which it has not decided on. For a supported proposal whose genesis this node has built with
    * the expected hashes, they include a command to prepare the upgrade.
    */
-  List<UpgradeProtocol.Command> commands() {
+  List<UpgradeProtocol.Command> buildUpgradeCommands() {
     List<Proposal> supported = new ArrayList<>();
     List<Proposal> undecided = new ArrayList<>();
     for (Proposal proposal :
-        Iterables.concat(chain.state().open(), chain.state().approved().stream().toList())) {
-      if (ballot(proposal).equals(Optional.of(Ballot.YES)) && canStillPass(proposal)) {
+        Iterables.concat(
+            chain.state().openProposals(), chain.state().approvedProposal().stream().toList())) {
+      if (findOwnBallot(proposal).equals(Optional.of(Ballot.YES)) && canStillPass(proposal)) {
         supported.add(proposal);
       } else if (isUndecided(proposal) && canStillPass(proposal)) {
         undecided.add(proposal);
@@ -41,7 +42,11 @@ record PendingUpgrades(GovernorState state, GovernanceSnapshot chain, PublicKey 
             chain.pair(), supported.stream().map(Proposal::id).toList(), undecided));
     supported.stream()
         .filter(
-            p -> state.rebuilt(p.id()).filter(GovernorEvent.GenesisRebuilt::matches).isPresent())
+            p ->
+                state
+                    .findRebuiltGenesis(p.id())
+                    .filter(GovernorEvent.GenesisRebuilt::matches)
+                    .isPresent())
         .forEach(p -> commands.add(new UpgradeProtocol.Prepare(chain.pair(), p)));
     return commands;
   }
@@ -53,17 +58,18 @@ record PendingUpgrades(GovernorState state, GovernanceSnapshot chain, PublicKey 
    */
   private boolean isUndecided(Proposal proposal) {
     return chain.height() < proposal.votingEndsHeight()
-        && chain.source().contains(self)
-        && ballot(proposal).orElse(Ballot.ABSTAIN) == Ballot.ABSTAIN
-        && state.rebuilt(proposal.id()).isPresent();
+        && chain.sourceCommittee().contains(self)
+        && findOwnBallot(proposal).orElse(Ballot.ABSTAIN) == Ballot.ABSTAIN
+        && state.findRebuiltGenesis(proposal.id()).isPresent();
   }
 
   private boolean canStillPass(Proposal proposal) {
     long freeze = chain.parameters().freeze();
-    return Tally.canStillPass(proposal, chain.state(), chain.source(), freeze, chain.height());
+    return Tally.canStillPass(
+        proposal, chain.state(), chain.sourceCommittee(), freeze, chain.height());
   }
 
-  private Optional<Ballot> ballot(Proposal proposal) {
+  private Optional<Ballot> findOwnBallot(Proposal proposal) {
     return chain.state().vote(proposal.id(), self).map(CastBallot::ballot);
   }
 }

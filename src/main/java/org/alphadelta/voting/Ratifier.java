@@ -58,8 +58,8 @@ public final class Ratifier
   /**
    * Returns the ratifier's initial state, to which the events of its journal stream are applied.
    */
-  public static Journaled<RatifierEvent, RatifierState> start() {
-    return Journaled.start(Streams.RATIFIER, RatifierState.EMPTY, RatifierState::after);
+  public static Journaled<RatifierEvent, RatifierState> initialState() {
+    return Journaled.initialState(Streams.RATIFIER, RatifierState.EMPTY, RatifierState::withEvent);
   }
 
   public static Behavior<Command> create(
@@ -73,13 +73,13 @@ public final class Ratifier
       ActorRef<Notification> node,
       Journaling journaling,
       ActorRef<CertificateAssembler.Command> assembler) {
-    super(start(), journaling);
+    super(initialState(), journaling);
     this.node = node;
     this.assembler = assembler;
   }
 
   @Override
-  protected void recovered(RatifierState state) {
+  protected void onRecovered(RatifierState state) {
     node.tell(new Recovered());
   }
 
@@ -87,16 +87,17 @@ public final class Ratifier
   protected Effect<HashLinked<RatifierEvent>, Journaled<RatifierEvent, RatifierState>> onCommand(
       Journaled<RatifierEvent, RatifierState> journal, Command command) {
     return switch (command) {
-      case Observe observe -> observe(journal, observe.snapshot());
+      case Observe observe -> journalOutcomes(journal, observe.snapshot());
     };
   }
 
-  private Effect<HashLinked<RatifierEvent>, Journaled<RatifierEvent, RatifierState>> observe(
-      Journaled<RatifierEvent, RatifierState> journal, GovernanceSnapshot snapshot) {
+  private Effect<HashLinked<RatifierEvent>, Journaled<RatifierEvent, RatifierState>>
+      journalOutcomes(
+          Journaled<RatifierEvent, RatifierState> journal, GovernanceSnapshot snapshot) {
     List<RatifierEvent> events =
         journal
             .state()
-            .decide(
+            .newOutcomeEvents(
                 snapshot.chain(),
                 snapshot.state(),
                 handled.getOrDefault(snapshot.chain(), GovernanceState.EMPTY),
@@ -107,13 +108,13 @@ public final class Ratifier
         events,
         after -> {
           handled.put(snapshot.chain(), snapshot.state());
-          announce(after, snapshot);
+          announceApproval(after, snapshot);
         });
   }
 
-  private void announce(RatifierState state, GovernanceSnapshot snapshot) {
+  private void announceApproval(RatifierState state, GovernanceSnapshot snapshot) {
     state
-        .approved(snapshot.chain())
+        .findApproval(snapshot.chain())
         .ifPresent(decision -> assembler.tell(new Approved(snapshot.pair(), decision)));
   }
 }

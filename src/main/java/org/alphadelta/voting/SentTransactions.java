@@ -18,11 +18,11 @@ final class SentTransactions {
 
   private final BoundedMap<Payload, Long> heights = new BoundedMap<>(MAX);
 
-  void sent(Payload payload, long height) {
+  void recordSent(Payload payload, long height) {
     heights.put(payload, height);
   }
 
-  boolean isDue(Payload payload, long height) {
+  boolean isSendDue(Payload payload, long height) {
     return heights.get(payload).filter(last -> height - last < RESEND_BLOCKS).isEmpty();
   }
 }

@@ -16,7 +16,7 @@ import org.alphadelta.governance.GovernanceSnapshot;
  */
 record StoredAttestations(Map<GenesisPairId, ServedGenesis> pairs) {
   /** Returns why this node could not certify an upgrade of a chain, or empty if it could. */
-  Optional<Rejection> check(GovernanceSnapshot chain) {
+  Optional<Rejection> checkSufficient(GovernanceSnapshot chain) {
     ServedGenesis served = pairs.get(chain.pair());
     if (served == null) {
       return Optional.of(
@@ -25,8 +25,10 @@ record StoredAttestations(Map<GenesisPairId, ServedGenesis> pairs) {
               "This node is still loading its genesis attestations. Vote again in a few seconds."));
     }
     List<Address> founders =
-        served.unattested().stream().map(key -> new Address(chain.pair().network(), key)).toList();
-    long needed = served.attestationsNeeded();
+        served.governorsWithoutAttestation().stream()
+            .map(key -> new Address(chain.pair().network(), key))
+            .toList();
+    long needed = served.countMissingAttestations();
     return needed > 0
         ? Optional.of(GovernanceRejections.attestationsMissing(needed, founders))
         : Optional.empty();

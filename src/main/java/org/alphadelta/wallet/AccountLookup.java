@@ -35,8 +35,8 @@ public final class AccountLookup {
       }
       return Optional.of(
           trusted.isPresent()
-              ? Balance.proven(trusted.get(), kind, address)
-              : Balance.believed(client, kind, address));
+              ? Balance.fetchVerified(trusted.get(), kind, address)
+              : Balance.fetchUnverified(client, kind, address));
     } catch (OperatorError failure) {
       if (NodeHttpClient.isChainNotOpen(failure) || isBehind(failure, trusted, kind)) {
         return Optional.empty();
@@ -56,13 +56,13 @@ public final class AccountLookup {
             .map(AccountLookup::provenCommittee)
             .orElseGet(
                 () ->
-                    RemoteGenesis.decoded(
+                    RemoteGenesis.decode(
                         client
                             .get("/network/alpha/committee/latest", CommitteeAtJson.class)
                             .canonical(),
                         Committee.CODEC));
     return committee
-        .named(account)
+        .findByName(account)
         .map(member -> new Address(network, member.key()))
         .orElseThrow(
             () ->
@@ -77,7 +77,7 @@ public final class AccountLookup {
     return proofs.awaitsFirstBlock(ChainKind.ALPHA)
         ? founders
         : proofs
-            .lastChange(proofs.head(ChainKind.ALPHA))
+            .lastChange(proofs.proveHead(ChainKind.ALPHA))
             .map(CommitteeChange::next)
             .orElse(founders);
   }

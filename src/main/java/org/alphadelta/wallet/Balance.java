@@ -23,8 +23,8 @@ import org.alphadelta.ledger.Mappings;
 public record Balance(
     Optional<AccountJson> account, Optional<Header> header, boolean isAfterSplit) {
   /** Verifies the node's answer from a trusted genesis. Fails with exit code 3 if it is false. */
-  static Balance proven(RemoteProofs proofs, ChainKind kind, Address address) {
-    ProvenEntry entry = proofs.prove(proofs.account(kind, address.key()));
+  static Balance fetchVerified(RemoteProofs proofs, ChainKind kind, Address address) {
+    ProvenEntry entry = proofs.prove(proofs.accountKey(kind, address.key()));
     return new Balance(
         entry.json().value().map(AccountJson.class::cast),
         entry.header(),
@@ -32,14 +32,14 @@ public record Balance(
   }
 
   /** Takes the node's word. It asks for a proof only because that answer also covers absence. */
-  static Balance believed(NodeHttpClient node, ChainKind kind, Address address) {
+  static Balance fetchUnverified(NodeHttpClient node, ChainKind kind, Address address) {
     record Entry(long height, Optional<AccountJson> value, ProofJson proof) {}
     Entry entry = node.get("/network" + path(kind, address) + "?proof=true", Entry.class);
     Optional<Header> header =
         Optional.of(entry.height())
             .filter(height -> height > 0)
             .map(height -> node.get("/network/" + kind + "/block/" + height, BlockJson.class))
-            .map(block -> RemoteGenesis.decoded(block.header().canonical(), Header.CODEC));
+            .map(block -> RemoteGenesis.decode(block.header().canonical(), Header.CODEC));
     return new Balance(entry.value(), header, entry.proof().split().isPresent());
   }
 

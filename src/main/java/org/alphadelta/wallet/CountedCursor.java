@@ -42,7 +42,7 @@ public record CountedCursor(FeedCursor place, Totals alpha, Totals delta) {
     return new CountedCursor(place, Totals.of(Account.EMPTY), Totals.of(Account.EMPTY));
   }
 
-  Totals on(ChainKind kind) {
+  Totals totalsOn(ChainKind kind) {
     return kind == ChainKind.ALPHA ? alpha : delta;
   }
 
@@ -52,11 +52,11 @@ public record CountedCursor(FeedCursor place, Totals alpha, Totals delta) {
         : new CountedCursor(place.with(kind, position), alpha, totals);
   }
 
-  String text(Scope scope) {
+  String format(Scope scope) {
     String text =
         lenientFormat(
             "%s%s%s.%s.%s.%s.",
-            place.text(scope),
+            place.format(scope),
             FeedCursor.SUFFIX,
             alpha.balance,
             alpha.nextSequence,
@@ -65,20 +65,22 @@ public record CountedCursor(FeedCursor place, Totals alpha, Totals delta) {
     return text + Sha256.plain(Bytes.utf8(text)).brief();
   }
 
-  /** Parses {@link #text}. Returns empty if it has no totals, is damaged or is of another scope. */
+  /**
+   * Parses {@link #format}. Returns empty if it has no totals, is damaged or is of another scope.
+   */
   public static Optional<CountedCursor> parse(String text, Scope scope) {
     Matcher parts = FORM.matcher(text);
     return FeedCursor.parse(text, scope)
         .filter(place -> parts.matches())
-        .map(place -> new CountedCursor(place, totals(parts, 1), totals(parts, 3)))
-        .filter(cursor -> cursor.text(scope).equals(text));
+        .map(place -> new CountedCursor(place, parseTotals(parts, 1), parseTotals(parts, 3)))
+        .filter(cursor -> cursor.format(scope).equals(text));
   }
 
-  private static Totals totals(Matcher parts, int group) {
-    return new Totals(number(parts.group(group)), number(parts.group(group + 1)));
+  private static Totals parseTotals(Matcher parts, int group) {
+    return new Totals(parseLongOrZero(parts.group(group)), parseLongOrZero(parts.group(group + 1)));
   }
 
-  private static long number(String digits) {
+  private static long parseLongOrZero(String digits) {
     return Objects.requireNonNullElse(Longs.tryParse(digits), 0L);
   }
 }

@@ -69,9 +69,11 @@ public record Delivery(OutcomeProver prover, Payer payer, boolean waits, Operato
             : OperatorError.cannotTell(
                 lenientFormat(
                     "%s The node may have kept transaction %s. %s",
-                    failure.lines().getFirst(), transaction.id(), advice(prover, transaction)));
+                    failure.lines().getFirst(),
+                    transaction.id(),
+                    describeNextStep(prover, transaction)));
       }
-      prover.deadline().note(failure);
+      prover.deadline().recordFailure(failure);
       return isBelieved ? Offer.UNSIGNED : Offer.UNSURE;
     }
   }
@@ -83,17 +85,17 @@ public record Delivery(OutcomeProver prover, Payer payer, boolean waits, Operato
    * @throws OperatorError with exit code 4 if nothing is proven in time, or the fee has risen too
    *     far
    */
-  Optional<TxOutcome> follow(Transaction sent, Offer first) throws InterruptedException {
+  Optional<TxOutcome> awaitOutcome(Transaction sent, Offer first) throws InterruptedException {
     if (!waits && first == Offer.ACCEPTED) {
       return Optional.empty();
     }
-    shell.say(
+    shell.printNote(
         lenientFormat(
             "sent transaction %s with sequence %s%s; waiting for its block",
             sent.id(),
             sent.sequence(),
             sent.payload() instanceof TransferPublic transfer
-                ? " and a fee of at most " + Quantities.credits(transfer.maxFee())
+                ? " and a fee of at most " + Quantities.formatCredits(transfer.maxFee())
                 : ""));
     if (waits && first == Offer.ACCEPTED) {
       awaitBlock(sent);
@@ -103,7 +105,7 @@ public record Delivery(OutcomeProver prover, Payer payer, boolean waits, Operato
       try {
         prover.chains().refresh();
         boolean isHeld = isPending(sent);
-        Optional<TxOutcome> outcome = isHeld ? Optional.empty() : prover.of(sent);
+        Optional<TxOutcome> outcome = isHeld ? Optional.empty() : prover.proveOutcome(sent);
         if (outcome.isEmpty() && !isHeld && polls++ % POLLS_PER_OFFER == 0) {
           payer.send(sent);
           isHeld = true;
@@ -112,15 +114,15 @@ public record Delivery(OutcomeProver prover, Payer payer, boolean waits, Operato
           return outcome;
         }
       } catch (OperatorError failure) {
-        prover.deadline().note(failure);
+        prover.deadline().recordFailure(failure);
         // Behind another transfer that is held up, the node objects to the sequence number first.
         if (NodeHttpClient.isRefusal(failure, LedgerRejections.FEE_ABOVE_LIMIT)
             || NodeHttpClient.isRefusal(failure, LedgerRejections.WRONG_SEQUENCE)) {
           requireFeeAccepted(sent);
         }
       }
-    } while (prover.deadline().pause());
-    throw undecided(prover, sent);
+    } while (prover.deadline().awaitNextPoll());
+    throw outcomeUnknownError(prover, sent);
   }
 
   /** Ends the wait once the proven prices exclude a transfer. A later vote can lower them again. */
@@ -128,12 +130,12 @@ public record Delivery(OutcomeProver prover, Payer payer, boolean waits, Operato
     Optional<String> excess =
         prover
             .deadline()
-            .attempt(
+            .tryRequest(
                 () ->
                     Optional.of(prover.chains().prove(sent.chain(), sent.sender()))
-                        .filter(chain -> chain.account().nextSequence() <= sent.sequence())
-                        .flatMap(chain -> Fee.expected(chain, sent)))
-            .flatMap(fee -> fee.excess(sent));
+                        .filter(chain -> chain.proveAccount().nextSequence() <= sent.sequence())
+                        .flatMap(chain -> Fee.estimate(chain, sent)))
+            .flatMap(fee -> fee.describeIfAboveLimit(sent));
     if (excess.isPresent()) {
       throw OperatorError.cannotTell(
           lenientFormat(
@@ -152,8 +154,8 @@ public record Delivery(OutcomeProver prover, Payer payer, boolean waits, Operato
 
   private Optional<TransactionJson> findPending(Transaction sent) {
     return Optional.of(sent.chain())
-        .filter(prover.chains()::runs)
-        .flatMap(chain -> prover.chains().reader(chain).hint(sent.id()))
+        .filter(prover.chains()::isRunning)
+        .flatMap(chain -> prover.chains().reader(chain).fetchStatusIfIndexed(sent.id()))
         .filter(known -> known.status() == TransactionStatus.PENDING)
         .flatMap(TransactionStatusJson::transaction)
         .filter(held -> held.afterSplit().isEmpty());
@@ -184,13 +186,15 @@ public record Delivery(OutcomeProver prover, Payer payer, boolean waits, Operato
   }
 
   /** Returns the error for a transaction whose outcome was not proven in time. */
-  public static OperatorError undecided(OutcomeProver prover, Transaction sent) {
-    return prover.deadline().exceeded("proof of transaction " + sent.id(), advice(prover, sent));
+  public static OperatorError outcomeUnknownError(OutcomeProver prover, Transaction sent) {
+    return prover
+        .deadline()
+        .timeoutError("proof of transaction " + sent.id(), describeNextStep(prover, sent));
   }
 
   /** No node need remember the transaction, so the advice carries all of it. */
-  private static String advice(OutcomeProver prover, Transaction sent) {
-    return OutcomeProver.key(sent).isPresent()
+  private static String describeNextStep(OutcomeProver prover, Transaction sent) {
+    return OutcomeProver.idempotencyNonce(sent).isPresent()
         ? "Repeat the command, through any node. Its idempotency key pays at most once."
         : "It may be paid, now or later, so do not pay again. Find out with: adn tx show --wait --node URL "
             + (prover.chains().isPinned() ? "--pins FILE " : "")

@@ -35,19 +35,19 @@ public record Fee(long credits, long forNewAccount, boolean isExact) {
    * Estimates the fee in the next block. The prices are proven, and the node says whether the
    * recipient has an account.
    */
-  static Fee expected(ProvenChain chain, Payload.TransferPublic transfer) {
+  static Fee estimate(ProvenChain chain, Payload.TransferPublic transfer) {
     ChainReader reader = chain.reader();
     return of(
-        chain.prices(),
+        chain.nextParameters(),
         transfer,
-        reader.node().find(reader.path(reader.account(transfer.recipient()))).isEmpty());
+        reader.node().find(reader.path(reader.accountKey(transfer.recipient()))).isEmpty());
   }
 
   /** Estimates the fee of a transaction, if it is a transfer on this chain. */
-  static Optional<Fee> expected(ProvenChain chain, Transaction transaction) {
+  static Optional<Fee> estimate(ProvenChain chain, Transaction transaction) {
     return chain.id().equals(transaction.chain())
             && transaction.payload() instanceof Payload.TransferPublic transfer
-        ? Optional.of(expected(chain, transfer))
+        ? Optional.of(estimate(chain, transfer))
         : Optional.empty();
   }
 
@@ -55,13 +55,13 @@ public record Fee(long credits, long forNewAccount, boolean isExact) {
    * Returns the fee that a transfer has paid, proven from its block. Without the state before that
    * block, it is not exact. Under rules that this build lacks, it is unknown.
    */
-  static Optional<Fee> paid(ProvenChain proven, Block block, Transaction transaction) {
+  static Optional<Fee> provePaid(ProvenChain proven, Block block, Transaction transaction) {
     if (!(transaction.payload() instanceof Payload.TransferPublic transfer)) {
       return Optional.empty();
     }
     ChainReader chain = proven.reader();
-    ChainParameters prices = proven.prices(block.height());
-    if (RulesVersion.check(prices.rulesVersion()).isPresent()) {
+    ChainParameters prices = proven.parametersAt(block.height());
+    if (RulesVersion.checkSupported(prices.rulesVersion()).isPresent()) {
       return Optional.empty();
     }
     Fee most = of(prices, transfer, true);
@@ -69,8 +69,10 @@ public record Fee(long credits, long forNewAccount, boolean isExact) {
     try {
       boolean created =
           !most.isExact
-              && isFirstToName(to, transaction, block)
-              && chain.value(chain.account(to), chain.parent(block.header())).isEmpty();
+              && isFirstUseInBlock(to, transaction, block)
+              && chain
+                  .fetchProvenValue(chain.accountKey(to), chain.fetchParent(block.header()))
+                  .isEmpty();
       return Optional.of(
           created ? new Fee(most.credits, most.forNewAccount, true) : of(prices, transfer, false));
     } catch (OperatorError unproven) {
@@ -79,7 +81,8 @@ public record Fee(long credits, long forNewAccount, boolean isExact) {
   }
 
   /** Returns whether no earlier transaction of the same block has created this account. */
-  private static boolean isFirstToName(PublicKey account, Transaction transaction, Block block) {
+  private static boolean isFirstUseInBlock(
+      PublicKey account, Transaction transaction, Block block) {
     return block.transactions().stream()
         .map(SignedTransaction::transaction)
         .takeWhile(earlier -> !earlier.equals(transaction))
@@ -94,14 +97,14 @@ public record Fee(long credits, long forNewAccount, boolean isExact) {
    * Returns sentences for the user if a transfer does not accept this fee. That transfer stays
    * valid in case the fee falls, so its replacement must exclude it.
    */
-  Optional<String> excess(Transaction transaction) {
+  Optional<String> describeIfAboveLimit(Transaction transaction) {
     return transaction.payload() instanceof Payload.TransferPublic transfer
             && credits > transfer.maxFee()
         ? Optional.of(
             lenientFormat(
                 "The fee is %s, but the transfer accepts at most %s. To pay that fee, sign it with --max-fee %s and %s.",
-                Quantities.credits(credits),
-                Quantities.number(transfer.maxFee()),
+                Quantities.formatCredits(credits),
+                Quantities.formatNumber(transfer.maxFee()),
                 credits,
                 transfer.idempotent()
                     ? "the same --idempotency-key"
@@ -109,24 +112,24 @@ public record Fee(long credits, long forNewAccount, boolean isExact) {
         : Optional.empty();
   }
 
-  boolean isCovered(Payload.TransferPublic transfer, AccountJson sender) {
+  boolean isAffordable(Payload.TransferPublic transfer, AccountJson sender) {
     return transfer.amount() <= Math.max(0, sender.balance()) - credits;
   }
 
   @Override
   public String toString() {
-    String most = Quantities.credits(credits);
+    String most = Quantities.formatCredits(credits);
     if (forNewAccount == 0) {
       return most;
     }
     return isExact
         ? most
             + ", including "
-            + Quantities.number(forNewAccount)
+            + Quantities.formatNumber(forNewAccount)
             + " for the recipient's new account"
         : most
             + ", or "
-            + Quantities.credits(credits - forNewAccount)
+            + Quantities.formatCredits(credits - forNewAccount)
             + " if the recipient has an account by then";
   }
 }

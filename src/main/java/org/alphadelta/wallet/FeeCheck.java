@@ -22,7 +22,7 @@ final class FeeCheck {
    * Returns whether the recipient is proven to have had an account before a transaction of a
    * verified block. Fails with exit code 3 if it is proven to have had none.
    */
-  boolean provesAccount(PublicKey recipient, ProvenChain chain, Block block, int index) {
+  boolean tryProveAccountExisted(PublicKey recipient, ProvenChain chain, Block block, int index) {
     if (block.transactions().stream()
         .limit(index)
         .anyMatch(
@@ -39,9 +39,9 @@ final class FeeCheck {
       Header parent =
           lastParent
               .filter(last -> last.hash().equals(block.header().previous()))
-              .orElseGet(() -> reader.parent(block.header()));
+              .orElseGet(() -> reader.fetchParent(block.header()));
       lastParent = Optional.of(parent);
-      if (reader.value(reader.account(recipient), parent).isPresent()) {
+      if (reader.fetchProvenValue(reader.accountKey(recipient), parent).isPresent()) {
         return true;
       }
     } catch (OperatorError failure) {
@@ -50,7 +50,7 @@ final class FeeCheck {
       }
       return false;
     }
-    throw reader.lie(
+    throw reader.falseAnswerError(
         "false-fee", "The feed denies the fee for a new account in block " + block.height() + ".");
   }
 }

@@ -78,17 +78,17 @@ public final class FeedCheck {
     this.reader =
         CountedCursor.of(
             FeedCursor.of(
-                chains.running(ChainKind.ALPHA),
+                chains.runningChain(ChainKind.ALPHA),
                 scope.newestFirst() ? Position.END : Position.balance(0)));
   }
 
   /** Returns the cursor after all that was read. */
   public String cursor() {
-    return reader.text(scope);
+    return reader.format(scope);
   }
 
   /** Returns a sentence for each way in which the reconciliation rests on the node's word. */
-  public Set<String> doubts() {
+  public Set<String> caveats() {
     return doubts;
   }
 
@@ -98,28 +98,29 @@ public final class FeedCheck {
    *
    * @param pages asks the node for the page at a cursor
    */
-  public boolean read(
+  public boolean readAndVerify(
       Optional<String> start, Function<String, FeedJson> pages, Consumer<FeedEntryJson> out) {
     seek(start);
     // The first request comes before the proofs, so that a node can say why it refuses a cursor.
-    FeedJson page = pages.apply(reader.place().text(scope));
-    List<ProvenChain> heads = Json.list(scope.kinds(), this::chain);
-    heads.forEach(this::requireReached);
+    FeedJson page = pages.apply(reader.place().format(scope));
+    List<ProvenChain> heads = Json.mapList(scope.kinds(), this::proveCursorChain);
+    heads.forEach(this::requireCursorReached);
     if (start.filter(text -> !text.contains(FeedCursor.SUFFIX)).isPresent()) {
       heads.forEach(this::proveTotals);
     }
-    Optional<FeedEntryJson> listed = take(page, out);
+    Optional<FeedEntryJson> listed = verifyPage(page, out);
     boolean more = page.more() || !scope.newestFirst();
     int idlePages = 0;
-    while (more && listed.isEmpty() && !passes(page, heads) && idlePages < MAX_IDLE_PAGES) {
+    while (more && listed.isEmpty() && !isPastHeads(page, heads) && idlePages < MAX_IDLE_PAGES) {
       CountedCursor before = reader;
       page = pages.apply(page.cursor());
-      listed = take(page, out);
+      listed = verifyPage(page, out);
       more = page.more();
       idlePages += reader.equals(before) ? 1 : 0;
     }
     Optional<FeedEntryJson> upgrade =
-        (scope.newestFirst() ? endAtGenesis(heads) : endAtHeads(heads)).map(this::upgrade);
+        (scope.newestFirst() ? reconcileAtGenesis(heads) : reconcileAtHeads(heads))
+            .map(this::advancePastUpgrade);
     if (listed.isPresent() && upgrade.isPresent()) {
       requireSame(listed.get(), upgrade.get());
     }
@@ -129,7 +130,7 @@ public final class FeedCheck {
 
   private void seek(Optional<String> start) {
     if (start.isEmpty() && !scope.newestFirst()) {
-      GenesisHeader first = chains.lineage().getLast();
+      GenesisHeader first = chains.fetchLineage().getLast();
       require(
           first.predecessor().isEmpty(),
           "history-not-kept",
@@ -144,45 +145,47 @@ public final class FeedCheck {
         .ifPresent(stored -> reader = stored);
     for (ChainKind kind : scope.kinds()) {
       if (start.equals(Optional.of(FeedCursor.NOW))) {
-        reader = reader.with(kind, Position.balance(chain(kind).height()), reader.on(kind));
-      } else if (scope.newestFirst() && reader.place().on(kind).equals(Position.END)) {
-        ProvenChain head = chain(kind);
-        reader = reader.with(kind, Position.after(head.height()), Totals.of(head.account()));
+        reader =
+            reader.with(
+                kind, Position.balance(proveCursorChain(kind).height()), reader.totalsOn(kind));
+      } else if (scope.newestFirst() && reader.place().positionOn(kind).equals(Position.END)) {
+        ProvenChain head = proveCursorChain(kind);
+        reader = reader.with(kind, Position.after(head.height()), Totals.of(head.proveAccount()));
       }
     }
   }
 
   /** Returns a chain of the reader's generation. Its newest block is proven once. */
-  private ProvenChain chain(ChainKind kind) {
-    if (isReadersAlpha(chains.running(ChainKind.ALPHA))) {
-      return prove(chains.running(kind));
+  private ProvenChain proveCursorChain(ChainKind kind) {
+    if (isCursorAlpha(chains.runningChain(ChainKind.ALPHA))) {
+      return prove(chains.runningChain(kind));
     }
-    return ended(
+    return proveEndedChain(
         proven.keySet().stream()
-            .filter(this::isReadersAlpha)
+            .filter(this::isCursorAlpha)
             .findFirst()
-            .orElseGet(() -> ancestor(this::isReadersAlpha)),
+            .orElseGet(() -> requireAncestorChain(this::isCursorAlpha)),
         kind);
   }
 
-  private boolean isReadersAlpha(ChainId id) {
+  private boolean isCursorAlpha(ChainId id) {
     return id.kind() == ChainKind.ALPHA
         && reader.place().isIn(id)
         && reader.place().genesis().equals(id.genesis().brief());
   }
 
-  private ChainId ancestor(Predicate<ChainId> wanted) {
+  private ChainId requireAncestorChain(Predicate<ChainId> wanted) {
     Optional<ChainId> found =
-        chains.lineage().stream().map(GenesisHeader::chain).filter(wanted).findFirst();
+        chains.fetchLineage().stream().map(GenesisHeader::chain).filter(wanted).findFirst();
     require(found.isPresent(), "history-not-kept", "needs chains that the node does not prove");
     return found.orElseThrow();
   }
 
   /** Returns a chain of the generation of {@code alpha}, which an upgrade has ended. */
-  private ProvenChain ended(ChainId alpha, ChainKind kind) {
+  private ProvenChain proveEndedChain(ChainId alpha, ChainKind kind) {
     ProvenChain chain = prove(prove(alpha).client().pair().id().chain(kind));
     if (chain.split().isEmpty()) {
-      throw chain.reader().lacks("the last block");
+      throw chain.reader().missingDataError("the last block");
     }
     return chain;
   }
@@ -191,19 +194,19 @@ public final class FeedCheck {
     return proven.computeIfAbsent(id, first -> chains.prove(id, scope.owner()));
   }
 
-  private Position position(ProvenChain chain) {
-    return reader.place().on(chain.id().kind());
+  private Position cursorPosition(ProvenChain chain) {
+    return reader.place().positionOn(chain.id().kind());
   }
 
-  private void requireReached(ProvenChain chain) {
-    if (Position.after(chain.height()).isBefore(position(chain))) {
-      throw chain.reader().lacks("the cursor's block");
+  private void requireCursorReached(ProvenChain chain) {
+    if (Position.after(chain.height()).isBefore(cursorPosition(chain))) {
+      throw chain.reader().missingDataError("the cursor's block");
     }
   }
 
   /** Finds the totals for a cursor that a node has made. */
   private void proveTotals(ProvenChain chain) {
-    Position at = position(chain);
+    Position at = cursorPosition(chain);
     if (at.isBalance()) {
       return;
     }
@@ -211,37 +214,39 @@ public final class FeedCheck {
       throw OperatorError.usage(
           "--cursor: no balance can be proven there. Give a cursor that was printed with --pins.");
     }
-    Header last = block(chain, at.height() - 1).header();
+    Header last = proveBlock(chain, at.height() - 1).header();
     reader =
         reader.with(
             chain.id().kind(),
             at,
-            totals(chain.reader().value(chain.reader().account(scope.owner()), last)));
+            decodeTotals(
+                chain.reader().fetchProvenValue(chain.reader().accountKey(scope.owner()), last)));
   }
 
   /** Returns whether the node says that it has listed everything up to the proven blocks. */
-  private boolean passes(FeedJson page, List<ProvenChain> heads) {
+  private boolean isPastHeads(FeedJson page, List<ProvenChain> heads) {
     Optional<FeedCursor> next = FeedCursor.parse(page.cursor(), scope);
     requireOrder(next.isPresent());
     return !scope.newestFirst()
         && heads.stream()
-            .allMatch(head -> next.orElseThrow().on(head.id().kind()).height() > head.height());
+            .allMatch(
+                head -> next.orElseThrow().positionOn(head.id().kind()).height() > head.height());
   }
 
   /** Verifies the entries of a page. Returns its upgrade, unverified. */
-  private Optional<FeedEntryJson> take(FeedJson page, Consumer<FeedEntryJson> out) {
+  private Optional<FeedEntryJson> verifyPage(FeedJson page, Consumer<FeedEntryJson> out) {
 
     Optional<FeedEntryJson> upgrade = Optional.empty();
     for (FeedEntryJson entry : page.entries()) {
       requireOrder(upgrade.isEmpty());
       switch (entry) {
         case UpgradeEntryJson last -> upgrade = Optional.of(last);
-        case BalanceEntryJson balance -> out.accept(balance(balance, chainOf(entry)));
+        case BalanceEntryJson balance -> out.accept(verifyAndApplyBalance(balance, chainOf(entry)));
         case TransferEntryJson transfer -> {
           ProvenChain chain = chainOf(entry);
           // A newer transfer waits for the next reconciliation.
           if (entry.height() <= chain.height()) {
-            out.accept(transfer(transfer, chain));
+            out.accept(verifyAndApplyTransfer(transfer, chain));
           }
         }
       }
@@ -251,7 +256,7 @@ public final class FeedCheck {
 
   private ProvenChain chainOf(FeedEntryJson entry) {
     requireOrder(scope.kinds().contains(entry.chain().chain()));
-    ProvenChain chain = chain(entry.chain().chain());
+    ProvenChain chain = proveCursorChain(entry.chain().chain());
     requireOrder(entry.chain().equals(ChainIdJson.of(chain.id())));
     require(!chain.isAfterSplit(entry.height()), "after-split", "lists a block after the split");
     return chain;
@@ -260,16 +265,16 @@ public final class FeedCheck {
   /**
    * Reads the whole block, because an audit path does not prove the index that prevents a repeat.
    */
-  private FeedEntryJson transfer(TransferEntryJson entry, ProvenChain chain) {
+  private FeedEntryJson verifyAndApplyTransfer(TransferEntryJson entry, ProvenChain chain) {
     Position at = new Position(entry.height(), entry.index());
-    requireTrue(entry.height() > 0);
-    Block block = block(chain, entry.height());
-    requireTrue(entry.index() >= 0 && entry.index() < block.transactions().size());
+    requireGenuineEntry(entry.height() > 0);
+    Block block = proveBlock(chain, entry.height());
+    requireGenuineEntry(entry.index() >= 0 && entry.index() < block.transactions().size());
     SignedTransaction signed = block.transactions().get(entry.index());
-    requireTrue(AccountIndex.parties(signed).contains(scope.owner()));
+    requireGenuineEntry(AccountIndex.parties(signed).contains(scope.owner()));
     var transfer = (Payload.TransferPublic) signed.transaction().payload();
-    ChainParameters prices = chain.prices(entry.height());
-    Optional<Rejection> unknown = RulesVersion.check(prices.rulesVersion());
+    ChainParameters prices = chain.parametersAt(entry.height());
+    Optional<Rejection> unknown = RulesVersion.checkSupported(prices.rulesVersion());
     if (unknown.isPresent()) { // a true fee could look like a lie, and a false one could pass
       throw new OperatorError(
           ExitCode.WRONG_BUILD,
@@ -282,28 +287,32 @@ public final class FeedCheck {
             TransferEntryJson.of(
                 cursor, scope.owner(), block, entry.index(), fee, Optional.empty());
     requireSame(entry, rebuilt.apply(""));
-    requireOrder(!position(chain).isBalance() && scope.awaits(position(chain), at));
+    requireOrder(!cursorPosition(chain).isBalance() && scope.isUnread(cursorPosition(chain), at));
     if (entry.credit() == 0
         && !newAccount
-        && !fees.provesAccount(transfer.recipient(), chain, block, entry.index())) {
+        && !fees.tryProveAccountExisted(transfer.recipient(), chain, block, entry.index())) {
       doubts.add(
           "The fees of old withdrawals are not proven. Deposits as small as their fees for new accounts could be missing.");
     }
     ChainKind kind = chain.id().kind();
     reader =
         reader.with(
-            kind, scope.past(at), reader.on(kind).plus(entry, scope.newestFirst() ? -1 : 1));
+            kind,
+            scope.positionAfter(at),
+            reader.totalsOn(kind).plus(entry, scope.newestFirst() ? -1 : 1));
     return rebuilt.apply(cursor());
   }
 
   /** A balance anywhere but at the start of a feed would stand in for the transfers before it. */
-  private FeedEntryJson balance(BalanceEntryJson entry, ProvenChain chain) {
+  private FeedEntryJson verifyAndApplyBalance(BalanceEntryJson entry, ProvenChain chain) {
     Position at = Position.balance(entry.height());
     Genesis genesis = genesis(chain);
     requireOrder(
         scope.newestFirst()
-            ? entry.height() == 0 && !genesis.header().inherits() && at.isBefore(position(chain))
-            : at.equals(position(chain)));
+            ? entry.height() == 0
+                && !genesis.header().inherits()
+                && at.isBefore(cursorPosition(chain))
+            : at.equals(cursorPosition(chain)));
     Totals totals =
         genesis
             .parameters()
@@ -311,11 +320,11 @@ public final class FeedCheck {
             .filter(listed -> entry.height() == 0)
             .map(listed -> new Totals(listed, 0))
             .orElseGet(() -> provenBalance(entry, chain, genesis.header()));
-    requireTrue(entry.balance() == totals.balance());
+    requireGenuineEntry(entry.balance() == totals.balance());
     if (scope.newestFirst()) {
       reconcile(chain, totals);
     }
-    reader = reader.with(chain.id().kind(), scope.past(at), totals);
+    reader = reader.with(chain.id().kind(), scope.positionAfter(at), totals);
     return new BalanceEntryJson(
         cursor(), entry.chain(), entry.height(), totals.balance(), Optional.empty());
   }
@@ -323,18 +332,20 @@ public final class FeedCheck {
   private Totals provenBalance(BalanceEntryJson entry, ProvenChain chain, GenesisHeader genesis) {
     Hash root = genesis.stateRoot();
     if (entry.height() != 0) {
-      root = block(chain, entry.height()).header().stateRoot();
+      root = proveBlock(chain, entry.height()).header().stateRoot();
     } else if (genesis.inherits()) {
-      root = ChainState.root(genesis.kind(), block(chain, 1).header().inherited().orElse(root));
+      root =
+          ChainState.root(genesis.kind(), proveBlock(chain, 1).header().inherited().orElse(root));
     }
-    StateProof proof = RemoteGenesis.decoded(entry.proof().orElse(Bytes.EMPTY), StateProof.CODEC);
-    requireTrue(proof.at().equals(chain.reader().account(scope.owner())) && proof.verify(root));
-    return totals(proof.value());
+    StateProof proof = RemoteGenesis.decode(entry.proof().orElse(Bytes.EMPTY), StateProof.CODEC);
+    requireGenuineEntry(
+        proof.at().equals(chain.reader().accountKey(scope.owner())) && proof.verify(root));
+    return decodeTotals(proof.value());
   }
 
-  private static Totals totals(Optional<Bytes> account) {
+  private static Totals decodeTotals(Optional<Bytes> account) {
     return Totals.of(
-        account.map(value -> RemoteGenesis.decoded(value, Account.CODEC)).orElse(Account.EMPTY));
+        account.map(value -> RemoteGenesis.decode(value, Account.CODEC)).orElse(Account.EMPTY));
   }
 
   private static Genesis genesis(ProvenChain chain) {
@@ -342,10 +353,10 @@ public final class FeedCheck {
   }
 
   /** Reconciles a feed that runs forwards. Returns its Alpha if an upgrade follows. */
-  private Optional<ChainId> endAtHeads(List<ProvenChain> heads) {
+  private Optional<ChainId> reconcileAtHeads(List<ProvenChain> heads) {
     for (ProvenChain head : heads) {
-      require(!position(head).isBalance(), "incomplete", "lacks its opening balance");
-      Totals newest = Totals.of(head.account());
+      require(!cursorPosition(head).isBalance(), "incomplete", "lacks its opening balance");
+      Totals newest = Totals.of(head.proveAccount());
       reconcile(head, newest);
       reader = reader.with(head.id().kind(), Position.after(head.height()), newest);
     }
@@ -355,7 +366,7 @@ public final class FeedCheck {
   }
 
   /** Reconciles a feed that runs backwards. Returns the Alpha before it, if there is one. */
-  private Optional<ChainId> endAtGenesis(List<ProvenChain> heads) {
+  private Optional<ChainId> reconcileAtGenesis(List<ProvenChain> heads) {
     Optional<ChainId> source =
         heads
             .getFirst()
@@ -364,19 +375,21 @@ public final class FeedCheck {
             .alpha()
             .header()
             .predecessor()
-            .map(hash -> ancestor(id -> id.genesis().equals(hash)));
+            .map(hash -> requireAncestorChain(id -> id.genesis().equals(hash)));
     for (ProvenChain head : heads) {
       if (genesis(head).header().inherits()) {
-        reconcile(head, Totals.of(ended(source.orElseThrow(), head.id().kind()).account()));
+        reconcile(
+            head,
+            Totals.of(proveEndedChain(source.orElseThrow(), head.id().kind()).proveAccount()));
       } else {
-        require(position(head).isBalance(), "incomplete", "ends before its genesis");
+        require(cursorPosition(head).isBalance(), "incomplete", "ends before its genesis");
       }
     }
     return source;
   }
 
   private void reconcile(ProvenChain chain, Totals expected) {
-    Totals counted = reader.on(chain.id().kind());
+    Totals counted = reader.totalsOn(chain.id().kind());
     require(
         counted.balance() == expected.balance(),
         "incomplete",
@@ -385,7 +398,7 @@ public final class FeedCheck {
             chain.id(), counted.balance(), expected.balance()));
     if (counted.nextSequence() != expected.nextSequence()) {
       require(
-          mayGovern(chain),
+          isOwnerEverAlphaValidator(chain),
           "incomplete",
           "of " + chain.id() + " lacks a transaction that the account has sent");
       doubts.add(
@@ -393,7 +406,7 @@ public final class FeedCheck {
     }
   }
 
-  private boolean mayGovern(ProvenChain chain) {
+  private boolean isOwnerEverAlphaValidator(ProvenChain chain) {
     return chain.id().kind() == ChainKind.ALPHA
         && Stream.concat(
                 Stream.of(chain.client().pair().committee()),
@@ -401,42 +414,42 @@ public final class FeedCheck {
             .anyMatch(committee -> committee.keys().contains(scope.owner()));
   }
 
-  private FeedEntryJson upgrade(ChainId alpha) {
-    ProvenChain source = ended(alpha, ChainKind.ALPHA);
+  private FeedEntryJson advancePastUpgrade(ChainId alpha) {
+    ProvenChain source = proveEndedChain(alpha, ChainKind.ALPHA);
     Header activation = source.split().orElseThrow();
     // Governance is frozen at the split, and a node that joined later has only the newest state.
     Bytes proposal =
         source
             .reader()
-            .value(
-                Mappings.proposal(ChainKind.ALPHA, activation.upgrade().orElseThrow()),
+            .fetchProvenValue(
+                Mappings.proposalKey(ChainKind.ALPHA, activation.upgrade().orElseThrow()),
                 source.head().header().orElseThrow())
             .orElse(Bytes.EMPTY);
-    GenesisHeader target = RemoteGenesis.decoded(proposal, Proposal.CODEC).terms().alphaHeader();
+    GenesisHeader target = RemoteGenesis.decode(proposal, Proposal.CODEC).terms().alphaHeader();
     reader =
         new CountedCursor(
             FeedCursor.pastUpgrade(scope, alpha, target), reader.alpha(), reader.delta());
     return UpgradeEntryJson.of(cursor(), activation, target);
   }
 
-  private Block block(ProvenChain chain, long height) {
+  private Block proveBlock(ProvenChain chain, long height) {
     Block block =
         lastBlock
             .filter(last -> last.height() == height && last.header().chain().equals(chain.id()))
-            .orElseGet(() -> chain.block(height).block());
+            .orElseGet(() -> chain.proveBlock(height).block());
     lastBlock = Optional.of(block);
     return block;
   }
 
   private void requireSame(FeedEntryJson claimed, FeedEntryJson rebuilt) {
-    requireTrue(facts(claimed).equals(facts(rebuilt)));
+    requireGenuineEntry(comparableFields(claimed).equals(comparableFields(rebuilt)));
   }
 
-  private static ObjectNode facts(FeedEntryJson entry) {
+  private static ObjectNode comparableFields(FeedEntryJson entry) {
     return Json.parse(Json.write(entry).utf8()).remove(List.of("proof", "cursor"));
   }
 
-  private void requireTrue(boolean holds) {
+  private void requireGenuineEntry(boolean holds) {
     require(holds, "false-entry", "has an entry that the chain contradicts");
   }
 

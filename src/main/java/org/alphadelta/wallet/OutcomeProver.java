@@ -22,29 +22,37 @@ import org.alphadelta.ledger.Transaction;
  */
 public record OutcomeProver(ProvenChains chains, Deadline deadline) {
   /** Returns the final outcome of a transaction, or empty while none can be proven. */
-  public Optional<TxOutcome> of(Transaction sent) {
-    if (chains.runs(sent.chain()) || !chains.inherits(sent.chain())) {
-      return onOwnChain(sent);
+  public Optional<TxOutcome> proveOutcome(Transaction sent) {
+    if (chains.isRunning(sent.chain()) || !chains.inheritsAccountsFrom(sent.chain())) {
+      return proveOnOwnChain(sent);
     }
     // After a handover, or if it has skipped the last old blocks, a node has only the new chain.
-    return deadline.attempt(() -> onOwnChain(sent)).or(() -> Optional.of(onHeir(sent)));
+    return deadline
+        .tryRequest(() -> proveOnOwnChain(sent))
+        .or(() -> Optional.of(proveOnSuccessor(sent)));
   }
 
-  private Optional<TxOutcome> onOwnChain(Transaction sent) {
+  private Optional<TxOutcome> proveOnOwnChain(Transaction sent) {
     Optional<Long> claimed =
-        chains.reader(sent.chain()).hint(sent.id()).flatMap(TransactionStatusJson::height);
+        chains
+            .reader(sent.chain())
+            .fetchStatusIfIndexed(sent.id())
+            .flatMap(TransactionStatusJson::height);
     ProvenChain chain = chains.prove(sent.chain(), sent.sender());
-    if (claimed.isPresent() && !chain.isAfterSplit(claimed.get()) && key(sent).isEmpty()) {
-      return Optional.of(inBlock(chain, claimed.get(), sent.id()));
+    if (claimed.isPresent()
+        && !chain.isAfterSplit(claimed.get())
+        && idempotencyNonce(sent).isEmpty()) {
+      return Optional.of(proveInclusion(chain, claimed.get(), sent.id()));
     }
-    Optional<TxOutcome> used = ifUsed(chain, sent);
+    Optional<TxOutcome> used = proveKeyOrSequenceUsed(chain, sent);
     if (used.isPresent()) {
       return used;
     }
     if (chain.split().isPresent()) {
       return Optional.of(
           new TxOutcome.Missed(
-              deadline.attempt(() -> claimed.map(height -> inBlock(chain, height, sent.id())))));
+              deadline.tryRequest(
+                  () -> claimed.map(height -> proveInclusion(chain, height, sent.id())))));
     }
     return sent.payload() instanceof TransferPublic transfer
             && transfer.isExpiredAt(chain.height() + 1)
@@ -53,27 +61,29 @@ public record OutcomeProver(ProvenChains chains, Deadline deadline) {
   }
 
   /** A number that the new chain has found unused was also unused at the split. */
-  private TxOutcome onHeir(Transaction sent) {
-    return ifUsed(chains.prove(chains.running(sent.chain().kind()), sent.sender()), sent)
+  private TxOutcome proveOnSuccessor(Transaction sent) {
+    return proveKeyOrSequenceUsed(
+            chains.prove(chains.runningChain(sent.chain().kind()), sent.sender()), sent)
         .orElse(new TxOutcome.Missed(Optional.empty()));
   }
 
   /** Returns empty if the idempotency key and the sequence number are both unused. */
-  private Optional<TxOutcome> ifUsed(ProvenChain chain, Transaction sent) {
-    Optional<Receipt> receipt = key(sent).flatMap(nonce -> chain.receipt(sent.sender(), nonce));
+  private Optional<TxOutcome> proveKeyOrSequenceUsed(ProvenChain chain, Transaction sent) {
+    Optional<Receipt> receipt =
+        idempotencyNonce(sent).flatMap(nonce -> chain.proveReceipt(sent.sender(), nonce));
     if (receipt.isPresent()) {
       return Optional.of(new TxOutcome.KeyUsed(chain, sent.sender(), receipt.get()));
     }
-    if (chain.account().nextSequence() <= sent.sequence()) {
+    if (chain.proveAccount().nextSequence() <= sent.sequence()) {
       return Optional.empty();
     }
-    if (key(sent).isPresent()) {
+    if (idempotencyNonce(sent).isPresent()) {
       return Optional.of(new TxOutcome.Replaced(Optional.empty()));
     }
     SequenceSearch.Place place =
         new SequenceSearch(chain.reader(), sent.sender(), sent.sequence())
             .find(chain.height(), deadline);
-    TxOutcome.Included user = inBlock(chain, place.height(), place.transaction());
+    TxOutcome.Included user = proveInclusion(chain, place.height(), place.transaction());
     return Optional.of(
         isSamePayment(user.transaction(), sent) ? user : new TxOutcome.Replaced(Optional.of(user)));
   }
@@ -82,8 +92,8 @@ public record OutcomeProver(ProvenChains chains, Deadline deadline) {
    * Proves that a block holds a transaction. The block may be after the split. The sender's
    * signature is verified too, so that not even old validator keys can invent a rival.
    */
-  public static TxOutcome.Included inBlock(ProvenChain chain, long height, Hash id) {
-    Block block = chain.block(height).block();
+  public static TxOutcome.Included proveInclusion(ProvenChain chain, long height, Hash id) {
+    Block block = chain.proveBlock(height).block();
     return block.transactions().stream()
         .filter(one -> one.id().equals(id) && one.transaction().chain().equals(chain.id()))
         .findFirst()
@@ -93,7 +103,7 @@ public record OutcomeProver(ProvenChains chains, Deadline deadline) {
             () ->
                 chain
                     .reader()
-                    .lie(
+                    .falseAnswerError(
                         "not-in-block",
                         lenientFormat(
                             "Block %s does not hold a validly signed transaction %s.",
@@ -110,7 +120,7 @@ public record OutcomeProver(ProvenChains chains, Deadline deadline) {
   }
 
   /** Returns the nonce of an idempotent transfer. */
-  static Optional<Bytes> key(Transaction transaction) {
+  static Optional<Bytes> idempotencyNonce(Transaction transaction) {
     return transaction.payload() instanceof TransferPublic transfer && transfer.idempotent()
         ? Optional.of(transfer.nonce())
         : Optional.empty();

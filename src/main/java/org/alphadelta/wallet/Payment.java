@@ -45,10 +45,11 @@ public final class Payment {
 
   /** Pays with this sequence number and no other. */
   public TransactionReport pay(long sequence) throws InterruptedException {
-    ProvenChain chain = preflight.read(() -> preflight.prove(order.chain()));
+    ProvenChain chain = preflight.readWithRetry(() -> preflight.proveRunningChain(order.chain()));
     order.requireNetwork(chain.id(), chains.node());
-    Fee fee = preflight.read(() -> Fee.expected(chain, terms));
-    return preflight.sendOnly(draft(chain, sequence, order.maxFee().orElse(fee.credits())));
+    Fee fee = preflight.readWithRetry(() -> Fee.estimate(chain, terms));
+    return preflight.sendUnlessDecided(
+        buildTransaction(chain, sequence, order.maxFee().orElse(fee.credits())));
   }
 
   /** Pays with the first sequence number that it can get. */
@@ -57,62 +58,65 @@ public final class Payment {
     Optional<Lost> lost = Optional.empty();
     PaymentChecks.Look look;
     do {
-      look = preflight.look(order.chain(), terms);
+      look = preflight.proveChainAndReceipt(order.chain(), terms);
       ProvenChain chain = look.chain();
       if (look.receipt().isPresent()) {
         TransactionReport first =
-            Verdicts.report(draft(chain, 0, terms.maxFee()), look.receipt().get());
-        delivery.shell().say("note: this idempotency key has already paid. This is that payment.");
+            Verdicts.toReport(buildTransaction(chain, 0, terms.maxFee()), look.receipt().get());
+        delivery
+            .shell()
+            .printNote("note: this idempotency key has already paid. This is that payment.");
         return first;
       }
-      if (lost.isPresent() && !mayFollow(lost.get(), chain.id())) {
+      if (lost.isPresent() && !canRetryOn(lost.get(), chain.id())) {
         break;
       }
       // On a chain that has split, the node may be about to open the new one.
       Optional<Attempt> attempt =
-          preflight.isClosed(chain) ? Optional.empty() : attempt(chain, lost);
+          preflight.isClosed(chain) ? Optional.empty() : trySend(chain, lost);
       if (attempt.isPresent()) {
         Transaction sent = attempt.get().transaction();
-        Optional<TxOutcome> outcome = delivery.follow(sent, attempt.get().offer());
+        Optional<TxOutcome> outcome = delivery.awaitOutcome(sent, attempt.get().offer());
         if (outcome.isEmpty()) {
           return TransactionReport.of(sent, Optional.of(attempt.get().fee())).pending();
         }
         if (outcome.get() instanceof TxOutcome.Included
             || outcome.get() instanceof TxOutcome.KeyUsed) {
-          return Verdicts.report(sent, outcome.get());
+          return Verdicts.toReport(sent, outcome.get());
         }
         lost = Optional.of(new Lost(sent, outcome.get()));
       }
-    } while ((delivery.waits() || !preflight.isClosed(look.chain())) && deadline.pause());
+    } while ((delivery.waits() || !preflight.isClosed(look.chain())) && deadline.awaitNextPoll());
     if (lost.isPresent()) {
-      return Verdicts.report(lost.get().transaction(), lost.get().outcome());
+      return Verdicts.toReport(lost.get().transaction(), lost.get().outcome());
     }
     preflight.requireOpen(look.chain());
-    throw deadline.exceeded("the node to take the transfer", PaymentChecks.UNPAID);
+    throw deadline.timeoutError("the node to take the transfer", PaymentChecks.UNPAID);
   }
 
   /**
    * The user's height and address hold for one chain, and a sequence number only while it is
    * inherited.
    */
-  private boolean mayFollow(Lost lost, ChainId next) throws InterruptedException {
+  private boolean canRetryOn(Lost lost, ChainId next) throws InterruptedException {
     ChainId before = lost.transaction().chain();
     if (terms.lastValidHeight() > 0) {
       return next.equals(before) && lost.outcome() instanceof TxOutcome.Replaced;
     }
     return next.equals(before)
-        || (next.network() == before.network() && preflight.read(() -> chains.inherits(before)));
+        || (next.network() == before.network()
+            && preflight.readWithRetry(() -> chains.inheritsAccountsFrom(before)));
   }
 
   /** Returns empty if nothing was sent, and it is worth trying again. */
-  private Optional<Attempt> attempt(ProvenChain chain, Optional<Lost> lost) throws IOException {
+  private Optional<Attempt> trySend(ProvenChain chain, Optional<Lost> lost) throws IOException {
     order.requireNetwork(chain.id(), chains.node());
     Closeable held = lock.get();
     try (held) {
       Deadline deadline = delivery.prover().deadline();
-      Optional<Fee> expected = deadline.attempt(() -> Optional.of(Fee.expected(chain, terms)));
+      Optional<Fee> expected = deadline.tryRequest(() -> Optional.of(Fee.estimate(chain, terms)));
       Optional<AccountJson> sender =
-          deadline.attempt(() -> Optional.of(chain.reader().available(chain.owner())));
+          deadline.tryRequest(() -> Optional.of(chain.reader().fetchPendingAccount(chain.owner())));
       if (expected.isEmpty() || sender.isEmpty()) {
         return Optional.empty();
       }
@@ -120,17 +124,17 @@ public final class Payment {
       // The user has seen the limit of the first attempt, so no later one raises it.
       long maxFee = lost.map(Lost::maxFee).or(order::maxFee).orElse(fee.credits());
       long next = Math.max(0, sender.get().nextSequence());
-      long sequence = lost.map(last -> sequenceAfter(last, next)).orElse(next);
-      Transaction transaction = draft(chain, sequence, maxFee);
+      long sequence = lost.map(last -> retrySequence(last, next)).orElse(next);
+      Transaction transaction = buildTransaction(chain, sequence, maxFee);
       PaymentChecks.requireUnexpired(chain, terms);
       // The transfer that has taken the credits may be a pending one with the same idempotency key.
       if (sequence > next
           || (terms.idempotent()
-              && !fee.isCovered(terms, sender.get())
-              && next > chain.account().nextSequence())) {
+              && !fee.isAffordable(terms, sender.get())
+              && next > chain.proveAccount().nextSequence())) {
         return Optional.empty();
       }
-      preflight.requireCovered(transaction, terms, sender.get(), fee);
+      preflight.requireAffordable(transaction, terms, sender.get(), fee);
       Delivery.Offer offer = delivery.offer(transaction);
       // A number that must be kept is followed, until a block shows who has used it.
       return offer == Delivery.Offer.UNSIGNED && sequence == next
@@ -143,7 +147,7 @@ public final class Payment {
    * Keeps the number unless a rival has used it. Old validator keys can forge an expiry or a split,
    * but no rival, and the chain executes each number once.
    */
-  private long sequenceAfter(Lost lost, long next) {
+  private long retrySequence(Lost lost, long next) {
     long number = lost.transaction().sequence();
     if (terms.idempotent()) {
       return next;
@@ -151,12 +155,12 @@ public final class Payment {
     return lost.outcome() instanceof TxOutcome.Replaced ? Math.max(next, number + 1) : number;
   }
 
-  private Transaction draft(ProvenChain chain, long sequence, long maxFee) {
+  private Transaction buildTransaction(ProvenChain chain, long sequence, long maxFee) {
     // An approval names the height, so a default that moves with the chain would never fit it.
     long last =
         delivery.payer().needsApproval()
             ? terms.lastValidHeight()
-            : order.chooseLastValidHeight(chain.head().height(), chain.prices());
+            : order.chooseLastValidHeight(chain.head().height(), chain.nextParameters());
     return new Transaction(
         chain.id(),
         chain.owner(),

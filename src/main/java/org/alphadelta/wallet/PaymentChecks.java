@@ -48,81 +48,83 @@ public record PaymentChecks(Delivery delivery, int keySince, boolean afterSplit)
   }
 
   /** Reads from the node, and waits for it to restart, catch up or open a chain. */
-  <T> T read(Supplier<T> request) throws InterruptedException {
-    return read(request, true);
+  <T> T readWithRetry(Supplier<T> request) throws InterruptedException {
+    return readWithRetry(request, true);
   }
 
-  private <T> T read(Supplier<T> request, boolean isPatient) throws InterruptedException {
+  private <T> T readWithRetry(Supplier<T> request, boolean isPatient) throws InterruptedException {
     while (true) {
       try {
         chains().refresh();
         return request.get();
       } catch (OperatorError failure) {
-        if (!isPatient || !delivery.prover().deadline().pause()) {
+        if (!isPatient || !delivery.prover().deadline().awaitNextPoll()) {
           throw new OperatorError(
-              failure.undecided().exitCode(), failure.lines().getFirst() + " " + UNPAID);
+              failure.toInconclusive().exitCode(), failure.lines().getFirst() + " " + UNPAID);
         }
       }
     }
   }
 
-  ProvenChain prove(ChainKind kind) {
-    return chains().prove(chains().running(kind), delivery.payer().key());
+  ProvenChain proveRunningChain(ChainKind kind) {
+    return chains().prove(chains().runningChain(kind), delivery.payer().key());
   }
 
-  Look look(ChainKind kind, Payload payload) throws InterruptedException {
+  Look proveChainAndReceipt(ChainKind kind, Payload payload) throws InterruptedException {
     Optional<ReceiptSearch> search =
         payload instanceof TransferPublic transfer && transfer.idempotent()
             ? Optional.of(
                 new ReceiptSearch(chains(), delivery.payer().keys(), transfer.nonce(), keySince))
             : Optional.empty();
     Look here =
-        read(
+        readWithRetry(
             () -> {
-              ProvenChain chain = prove(kind);
-              return new Look(chain, search.flatMap(key -> key.on(chain)));
+              ProvenChain chain = proveRunningChain(kind);
+              return new Look(chain, search.flatMap(key -> key.findOnChain(chain)));
             });
     return new Look(
         here.chain(),
         here.receipt().isPresent() || search.isEmpty()
             ? here.receipt()
-            : read(() -> search.get().elsewhere(kind), false));
+            : readWithRetry(() -> search.get().findElsewhere(kind), false));
   }
 
   /** Sends exactly this transaction, unless its outcome is known already. */
-  public TransactionReport sendOnly(Transaction transaction) throws InterruptedException {
-    Look look = look(transaction.chain().kind(), transaction.payload());
+  public TransactionReport sendUnlessDecided(Transaction transaction) throws InterruptedException {
+    Look look = proveChainAndReceipt(transaction.chain().kind(), transaction.payload());
     ProvenChain chain = look.chain();
     boolean isHere = chain.id().equals(transaction.chain());
     Optional<TxOutcome> outcome =
         look.receipt().isPresent() || (isHere && afterSplit)
             ? look.receipt()
-            : read(() -> delivery.prover().of(transaction), delivery.waits());
+            : readWithRetry(() -> delivery.prover().proveOutcome(transaction), delivery.waits());
     if (outcome.isPresent()) {
-      return Verdicts.report(transaction, outcome.get());
+      return Verdicts.toReport(transaction, outcome.get());
     }
     requireOpen(chain);
-    Optional<Fee> fee = read(() -> Fee.expected(chain, transaction));
+    Optional<Fee> fee = readWithRetry(() -> Fee.estimate(chain, transaction));
     Delivery.Offer offer =
-        read(() -> delivery.isPending(transaction))
+        readWithRetry(() -> delivery.isPending(transaction))
             ? Delivery.Offer.ACCEPTED
             : Delivery.Offer.UNSURE;
     if (isHere && offer == Delivery.Offer.UNSURE) {
-      requireFit(
-          transaction, read(() -> chains().reader(chain.id()).available(chain.owner())), fee);
+      requireSendable(
+          transaction,
+          readWithRetry(() -> chains().reader(chain.id()).fetchPendingAccount(chain.owner())),
+          fee);
       offer = delivery.offer(transaction);
     }
     return delivery
-        .follow(transaction, offer)
-        .map(end -> Verdicts.report(transaction, end))
+        .awaitOutcome(transaction, offer)
+        .map(end -> Verdicts.toReport(transaction, end))
         .orElseGet(() -> TransactionReport.of(transaction, fee).pending());
   }
 
   /** A command that waits accepts another number than the next, because the node may be behind. */
-  private void requireFit(Transaction transaction, AccountJson sender, Optional<Fee> fee) {
+  private void requireSendable(Transaction transaction, AccountJson sender, Optional<Fee> fee) {
     if (transaction.sequence() == sender.nextSequence()) {
       if (transaction.payload() instanceof TransferPublic transfer && fee.isPresent()) {
-        requireCovered(transaction, transfer, sender, fee.get());
+        requireAffordable(transaction, transfer, sender, fee.get());
       }
     } else if (!delivery.waits()) {
       throw OperatorError.no(
@@ -166,24 +168,24 @@ public record PaymentChecks(Delivery delivery, int keySince, boolean afterSplit)
    * Checks the highest fee and the balance. The own node checks the balance itself, after it has
    * checked that the key is its own.
    */
-  void requireCovered(
+  void requireAffordable(
       Transaction transaction, TransferPublic transfer, AccountJson sender, Fee fee) {
-    Optional<String> excess = fee.excess(transaction);
+    Optional<String> excess = fee.describeIfAboveLimit(transaction);
     if (excess.isPresent()) {
       throw OperatorError.no("Nothing was sent. " + excess.get());
     }
-    if (delivery.payer() instanceof Payer.Local && !fee.isCovered(transfer, sender)) {
+    if (delivery.payer() instanceof Payer.Local && !fee.isAffordable(transfer, sender)) {
       long most = Math.max(0, sender.balance()) - fee.credits();
       throw OperatorError.no(
           lenientFormat(
               "Nothing was sent: %s has %s available on %s, too little for %s plus a fee of %s. %s",
               new Address(transaction.chain().network(), transaction.sender()),
-              Quantities.credits(sender.balance()),
+              Quantities.formatCredits(sender.balance()),
               transaction.chain().kind(),
-              Quantities.credits(transfer.amount()),
-              Quantities.credits(fee.credits()),
+              Quantities.formatCredits(transfer.amount()),
+              Quantities.formatCredits(fee.credits()),
               most > 0
-                  ? "Send at most " + Quantities.credits(most) + "."
+                  ? "Send at most " + Quantities.formatCredits(most) + "."
                   : "Check the key and the chain, or fund the account."));
     }
   }

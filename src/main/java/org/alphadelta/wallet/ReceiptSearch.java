@@ -26,33 +26,33 @@ record ReceiptSearch(ProvenChains chains, List<PublicKey> senders, Bytes nonce, 
    * Searches beyond the running chain. Fails with exit code 4 unless every predecessor is accounted
    * for.
    */
-  Optional<TxOutcome> elsewhere(ChainKind kind) {
-    return beforeResets(kind).or(() -> onOtherChain(kind));
+  Optional<TxOutcome> findElsewhere(ChainKind kind) {
+    return findBeforeResets(kind).or(() -> findOnOtherChain(kind));
   }
 
-  Optional<TxOutcome> on(ProvenChain chain) {
+  Optional<TxOutcome> findOnChain(ProvenChain chain) {
     return senders.stream()
         .<TxOutcome>flatMap(
             sender ->
                 chain
-                    .receipt(sender, nonce)
+                    .proveReceipt(sender, nonce)
                     .map(found -> new TxOutcome.KeyUsed(chain, sender, found))
                     .stream())
         .findFirst();
   }
 
-  private Optional<TxOutcome> beforeResets(ChainKind kind) {
-    List<GenesisHeader> line = chains.lineage();
+  private Optional<TxOutcome> findBeforeResets(ChainKind kind) {
+    List<GenesisHeader> line = chains.fetchLineage();
     for (int i = 0; i < line.size() && line.get(i).generation() > since; i++) {
       GenesisHeader genesis = line.get(i);
       if (i + 1 == line.size()) {
         if (!genesis.inherits() || genesis.generation() - 1 > since) {
-          throw unknown(genesis, chains.node() + " does not know the earlier chains.");
+          throw cannotTellError(genesis, chains.node() + " does not know the earlier chains.");
         }
       } else if (line.get(i + 1).network() != genesis.network()) {
         break;
       } else if (!genesis.inherits()) {
-        Optional<TxOutcome> found = atSplit(line.get(i + 1), kind, genesis);
+        Optional<TxOutcome> found = findAtSplit(line.get(i + 1), kind, genesis);
         if (found.isPresent()) {
           return found;
         }
@@ -61,23 +61,24 @@ record ReceiptSearch(ProvenChains chains, List<PublicKey> senders, Bytes nonce, 
     return Optional.empty();
   }
 
-  private Optional<TxOutcome> atSplit(GenesisHeader source, ChainKind kind, GenesisHeader target) {
+  private Optional<TxOutcome> findAtSplit(
+      GenesisHeader source, ChainKind kind, GenesisHeader target) {
     try {
       GenesisPair pair =
-          RemoteGenesis.earlier(chains.node(), source.network(), source.generation())
+          RemoteGenesis.fetchEarlierPair(chains.node(), source.network(), source.generation())
               .filter(one -> one.alpha().header().equals(source))
-              .orElseThrow(() -> chains.reader(source.chain()).lacks("the blocks"));
+              .orElseThrow(() -> chains.reader(source.chain()).missingDataError("the blocks"));
       ProvenChain old = chains.prove(pair.id().chain(kind));
       if (old.split().isEmpty()) {
-        throw old.reader().lacks("the last block");
+        throw old.reader().missingDataError("the last block");
       }
-      return on(old);
+      return findOnChain(old);
     } catch (OperatorError unproven) {
-      throw unknown(target, unproven.lines().getFirst());
+      throw cannotTellError(target, unproven.lines().getFirst());
     }
   }
 
-  private static OperatorError unknown(GenesisHeader genesis, String why) {
+  private static OperatorError cannotTellError(GenesisHeader genesis, String why) {
     return OperatorError.cannotTell(
         lenientFormat(
             "Cannot tell whether the idempotency key has paid before generation %s. %s If the key was not used before that upgrade, add --key-since %s.",
@@ -87,11 +88,11 @@ record ReceiptSearch(ProvenChains chains, List<PublicKey> senders, Bytes nonce, 
   /**
    * This only catches a mistake, so a chain that is stalled or not open must not stop the payment.
    */
-  private Optional<TxOutcome> onOtherChain(ChainKind kind) {
+  private Optional<TxOutcome> findOnOtherChain(ChainKind kind) {
     try {
-      return on(
+      return findOnChain(
           chains.prove(
-              chains.running(kind == ChainKind.ALPHA ? ChainKind.DELTA : ChainKind.ALPHA)));
+              chains.runningChain(kind == ChainKind.ALPHA ? ChainKind.DELTA : ChainKind.ALPHA)));
     } catch (OperatorError unavailable) {
       return Optional.empty();
     }

@@ -25,8 +25,8 @@ record SequenceSearch(ChainReader chain, PublicKey sender, long sequence) {
   Place find(long usedAt, Deadline deadline) {
     long top = firstKnownUse(usedAt);
     for (long height = top; height > 0; height--) {
-      deadline.requireTime(top - height);
-      for (SignedTransaction signed : chain.block(height).block().transactions()) {
+      deadline.requireTimeLeft(top - height);
+      for (SignedTransaction signed : chain.fetchBlock(height).block().transactions()) {
         if (signed.transaction().sender().equals(sender)
             && signed.transaction().sequence() == sequence) {
           return new Place(height, signed.id());
@@ -57,7 +57,7 @@ record SequenceSearch(ChainReader chain, PublicKey sender, long sequence) {
     record Entry(AccountJson value) {}
     return chain
         .node()
-        .find(chain.path(chain.account(sender)) + "&height=" + height, Entry.class)
+        .find(chain.path(chain.accountKey(sender)) + "&height=" + height, Entry.class)
         .filter(entry -> entry.value().nextSequence() > sequence)
         .isPresent();
   }

@@ -25,18 +25,18 @@ public final class SignedFile {
 
   /** Writes a new file. An existing one is never replaced. */
   public static void write(Path file, SignedTransaction signed) throws IOException {
-    HomeFiles.write(
+    HomeFiles.createFile(
         file, Json.write(new BroadcastRequestJson(signed.canonical())).utf8() + "\n", false);
   }
 
   /** Reads a file, or standard input for {@code -}. Fails with exit code 3 if it is not valid. */
   public static SignedTransaction read(Path file) throws IOException {
-    Bytes content = InputFile.bytes(file, MAX_BYTES);
+    Bytes content = InputFile.readBytes(file, MAX_BYTES);
     SignedTransaction signed =
         SignedTransaction.CODEC
             .decode(content)
             .toOptional()
-            .or(() -> ofText(content.utf8().strip()))
+            .or(() -> parseText(content.utf8().strip()))
             .orElseThrow(
                 () ->
                     OperatorError.no(
@@ -50,7 +50,7 @@ public final class SignedFile {
     return signed;
   }
 
-  private static Optional<SignedTransaction> ofText(String text) {
+  private static Optional<SignedTransaction> parseText(String text) {
     try {
       Bytes bytes =
           text.startsWith("{")

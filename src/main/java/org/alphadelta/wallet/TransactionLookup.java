@@ -27,15 +27,17 @@ public record TransactionLookup(ProvenChains chains) {
   public record Found(ChainId chain, TransactionReport report) {}
 
   /** A caller that {@code provesOutcome} can do without the node's index. */
-  public Found of(Transaction transaction, boolean provesOutcome) {
+  public Found lookUp(Transaction transaction, boolean provesOutcome) {
     ChainReader reader = chains.reader(transaction.chain());
-    return of(
+    return toFound(
         transaction,
-        provesOutcome ? reader.hint(transaction.id()) : reader.status(transaction.id()));
+        provesOutcome
+            ? reader.fetchStatusIfIndexed(transaction.id())
+            : reader.fetchStatus(transaction.id()));
   }
 
-  private Found of(Transaction transaction, Optional<TransactionStatusJson> status) {
-    Optional<Fee> fee = fee(transaction, status.flatMap(TransactionStatusJson::height));
+  private Found toFound(Transaction transaction, Optional<TransactionStatusJson> status) {
+    Optional<Fee> fee = findFee(transaction, status.flatMap(TransactionStatusJson::height));
     return new Found(
         transaction.chain(),
         new TransactionReport(
@@ -52,7 +54,7 @@ public record TransactionLookup(ProvenChains chains) {
    * @throws OperatorError with exit code 4 if the node has no record, or 3 if it sends another
    *     transaction
    */
-  public Found of(Hash id) {
+  public Found lookUpById(Hash id) {
     List<Found> answers = new ArrayList<>();
     List<OperatorError> unknown = new ArrayList<>();
     for (ChainKind kind : ChainKind.values()) {
@@ -60,7 +62,7 @@ public record TransactionLookup(ProvenChains chains) {
         chains
             .node()
             .find("/network/" + kind + "/transaction/" + id, TransactionStatusJson.class)
-            .ifPresent(status -> answers.add(of(id, holder(kind, status), status)));
+            .ifPresent(status -> answers.add(toFound(id, chainOf(kind, status), status)));
       } catch (OperatorError failure) {
         if (!NodeHttpClient.isIndexUnavailable(failure)) {
           throw failure;
@@ -83,14 +85,14 @@ public record TransactionLookup(ProvenChains chains) {
   }
 
   /** Asks the node for the whole id. Fails with exit code 2 if several match, or 4 if none does. */
-  public Hash complete(HashPrefix id) {
+  public Hash resolvePrefix(HashPrefix id) {
     List<Hash> known =
         chains.node().get("/v1/search?q=" + id, HistoryApi.MatchesJson.class).matches().stream()
             .filter(
                 match -> match.kind().equals("transaction") && match.id().matches("[0-9a-f]{64}"))
             .map(match -> Hash.ofHex(match.id()))
             .toList();
-    return id.among(known)
+    return id.findUniqueMatch(known)
         .orElseThrow(
             () ->
                 OperatorError.cannotTell(
@@ -99,15 +101,15 @@ public record TransactionLookup(ProvenChains chains) {
                         chains.node(), id)));
   }
 
-  private ChainId holder(ChainKind kind, TransactionStatusJson status) {
+  private ChainId chainOf(ChainKind kind, TransactionStatusJson status) {
     return status
         .chain()
         .filter(at -> at.generation() >= 0)
         .map(at -> new ChainId(at.network(), at.generation(), kind, at.genesisHash()))
-        .orElse(chains.running(kind));
+        .orElse(chains.runningChain(kind));
   }
 
-  private Found of(Hash id, ChainId chain, TransactionStatusJson status) {
+  private Found toFound(Hash id, ChainId chain, TransactionStatusJson status) {
     if (status.transaction().isEmpty()) {
       return new Found(
           chain,
@@ -118,35 +120,35 @@ public record TransactionLookup(ProvenChains chains) {
               Optional.empty()));
     }
     SignedTransaction signed =
-        RemoteGenesis.decoded(status.transaction().get().canonical(), SignedTransaction.CODEC);
+        RemoteGenesis.decode(status.transaction().get().canonical(), SignedTransaction.CODEC);
     if (!signed.id().equals(id)) {
       throw OperatorError.no(
           chains.node() + " sent another transaction than " + id + ". Try another node.");
     }
-    return of(signed.transaction(), Optional.of(status));
+    return toFound(signed.transaction(), Optional.of(status));
   }
 
-  private Optional<Fee> fee(Transaction transaction, Optional<Long> height) {
-    if (!chains.runs(transaction.chain())) {
+  private Optional<Fee> findFee(Transaction transaction, Optional<Long> height) {
+    if (!chains.isRunning(transaction.chain())) {
       return Optional.empty();
     }
     try {
       ProvenChain chain = chains.prove(transaction.chain());
       return height.isPresent()
-          ? Fee.paid(chain, chain.reader().block(height.get()).block(), transaction)
-          : Fee.expected(chain, transaction);
+          ? Fee.provePaid(chain, chain.reader().fetchBlock(height.get()).block(), transaction)
+          : Fee.estimate(chain, transaction);
     } catch (OperatorError unavailable) {
       return Optional.empty();
     }
   }
 
   /** Fails with exit code 4 unless the node runs this chain or a successor. */
-  public void requireRelated(ChainId signedFor) {
-    if (!chains.runs(signedFor) && !chains.succeeds(signedFor)) {
+  public void requireSameOrSuccessorChain(ChainId signedFor) {
+    if (!chains.isRunning(signedFor) && !chains.isSuccessorOf(signedFor)) {
       throw OperatorError.cannotTell(
           lenientFormat(
               "The transaction is signed for %s, but the node runs %s. Nothing was sent. Use a node of that chain. If its network has been relaunched, the file is void: check whether it had paid, and sign a new one.",
-              signedFor, chains.running(signedFor.kind())));
+              signedFor, chains.runningChain(signedFor.kind())));
     }
   }
 }

@@ -55,7 +55,7 @@ public final class ValidatorPayers {
       List<PublicKey> held =
           named.isPresent()
               ? List.of()
-              : Json.list(
+              : Json.mapList(
                   admin
                       .client()
                       .get("/v1/admin/validators/keys", ValidatorApi.OwnKeysJson.class)
@@ -67,9 +67,9 @@ public final class ValidatorPayers {
           held,
           admin.client().get("/v1/admin/home", AccessApi.HomeFactsJson.class).remoteSigner());
     }
-    NodeConfig config = HomeFiles.config(HomeFiles.existing(home), context);
+    NodeConfig config = HomeFiles.loadConfig(HomeFiles.requireHome(home), context);
     List<PublicKey> own =
-        named.isEmpty() || payload.idempotent() ? HomeFiles.publicKeys(config) : List.of();
+        named.isEmpty() || payload.idempotent() ? HomeFiles.readPublicKeys(config) : List.of();
     return bindPayer(admin, named, own, config.hasRemoteSigner());
   }
 

@@ -22,27 +22,27 @@ public final class Verdicts {
   private Verdicts() {}
 
   /** Fails with exit code 3 if the transfer's idempotency key has paid on other terms. */
-  public static TransactionReport report(Transaction sent, TxOutcome outcome) {
+  public static TransactionReport toReport(Transaction sent, TxOutcome outcome) {
     return switch (outcome) {
-      case TxOutcome.Included included -> report(included);
+      case TxOutcome.Included included -> toReport(included);
       case TxOutcome.KeyUsed used -> ofReceipt(sent, used);
       case TxOutcome.Replaced(Optional<TxOutcome.Included> rival) ->
-          dropped(
+          droppedReport(
               sent,
               DropReasons.SEQUENCE_USED.code(),
               rival
                   .map(Verdicts::describe)
                   .orElse("Another transaction has used its sequence number."));
       case TxOutcome.Expired expired ->
-          dropped(
+          droppedReport(
               sent,
               LedgerRejections.TRANSACTION_EXPIRED,
               "The chain has reached its last valid height without it.");
       case TxOutcome.Missed(Optional<TxOutcome.Included> late) ->
-          late.map(Verdicts::report)
+          late.map(Verdicts::toReport)
               .orElseGet(
                   () ->
-                      dropped(
+                      droppedReport(
                           sent,
                           DropReasons.CHAIN_LEFT.code(),
                           "Its chain was upgraded before a block included it. Pay on the new chain."));
@@ -50,24 +50,26 @@ public final class Verdicts {
   }
 
   /**
-   * Like {@link #report(Transaction, TxOutcome)}, but a key that has paid on other terms is a drop.
+   * Like {@link #toReport(Transaction, TxOutcome)}, but a key that has paid on other terms is a
+   * drop.
    */
-  public static TransactionReport lookedUp(Transaction sent, TxOutcome outcome) {
+  public static TransactionReport toLookupReport(Transaction sent, TxOutcome outcome) {
     return outcome instanceof TxOutcome.KeyUsed used
             && !used.receipt().matches((TransferPublic) sent.payload())
-        ? dropped(
+        ? droppedReport(
             sent,
             LedgerRejections.NONCE_USED,
             "Transaction "
                 + used.receipt().transaction()
                 + " has used its idempotency key on other terms.")
-        : report(sent, outcome);
+        : toReport(sent, outcome);
   }
 
-  public static TransactionReport report(TxOutcome.Included found) {
+  public static TransactionReport toReport(TxOutcome.Included found) {
     Block block = found.block();
     ProvenChain chain = found.chain();
-    return TransactionReport.of(found.transaction(), Fee.paid(chain, block, found.transaction()))
+    return TransactionReport.of(
+            found.transaction(), Fee.provePaid(chain, block, found.transaction()))
         .with(
             new TransactionReport.Status(
                 chain.isAfterSplit(block.height())
@@ -88,12 +90,12 @@ public final class Verdicts {
         other.payload() instanceof TransferPublic paid
             ? lenientFormat(
                 " That one paid %s to %s; do not pay again if it was an earlier attempt.",
-                Quantities.credits(paid.amount()),
+                Quantities.formatCredits(paid.amount()),
                 new Address(other.chain().network(), paid.recipient()))
             : "");
   }
 
-  private static TransactionReport dropped(Transaction sent, String reason, String detail) {
+  private static TransactionReport droppedReport(Transaction sent, String reason, String detail) {
     DropJson drop =
         new DropJson(
             reason, detail, "every-node", "This transaction is not paid, and never will be.");
@@ -118,19 +120,20 @@ public final class Verdicts {
     }
     // The block adds only details, so it is not worth a failure.
     return new Deadline(0)
-        .attempt(
+        .tryRequest(
             () ->
                 Optional.of(used.chain())
                     .filter(chain -> chain.id().equals(receipt.chain()))
                     .map(
                         chain ->
-                            report(
-                                OutcomeProver.inBlock(
+                            toReport(
+                                OutcomeProver.proveInclusion(
                                     chain, receipt.height(), receipt.transaction()))))
-        .orElseGet(() -> withoutBlock(terms, used));
+        .orElseGet(() -> ofReceiptWithoutBlock(terms, used));
   }
 
-  private static TransactionReport withoutBlock(TransferPublic terms, TxOutcome.KeyUsed used) {
+  private static TransactionReport ofReceiptWithoutBlock(
+      TransferPublic terms, TxOutcome.KeyUsed used) {
     Receipt receipt = used.receipt();
     var known =
         new TransferPublic(

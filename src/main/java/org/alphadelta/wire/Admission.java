@@ -19,7 +19,7 @@ public interface Admission {
    * unless this node already knows that an upgrade will happen. This node announces the height in
    * its first handshake message.
    */
-  default Optional<Long> activation(Wanted chain) {
+  default Optional<Long> activationHeight(Wanted chain) {
     return Optional.empty();
   }
 

@@ -15,7 +15,7 @@ public final class Batches {
    * Returns the longest prefix with at most {@code mostValues} values and {@code mostBytes} bytes.
    * It may be empty.
    */
-  public static <T extends Canonical> List<T> first(
+  public static <T extends Canonical> List<T> fittingPrefix(
       List<T> values, int mostValues, long mostBytes) {
     long bytes = 0;
     int count = 0;
@@ -43,7 +43,7 @@ public final class Batches {
     List<List<T>> batches = new ArrayList<>();
     int at = 0;
     while (at < values.size()) {
-      List<T> batch = first(values.subList(at, values.size()), mostValues, mostBytes);
+      List<T> batch = fittingPrefix(values.subList(at, values.size()), mostValues, mostBytes);
       if (batch.isEmpty()) {
         at++;
       } else {

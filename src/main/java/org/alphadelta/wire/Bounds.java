@@ -8,7 +8,7 @@ import java.util.List;
 final class Bounds {
   private Bounds() {}
 
-  static <T> List<T> limited(List<T> values, int most) {
+  static <T> List<T> requireAtMost(List<T> values, int most) {
     require(values.size() <= most, "the number of list elements", values.size());
     return List.copyOf(values);
   }

@@ -33,7 +33,7 @@ public sealed interface CompactMessage extends PeerMessage.OfChain {
 
     public static MissingRequest of(ChainKind chain, PartialBlock block) {
       return new MissingRequest(
-          chain, block.header().hash(), Bytes.of(block.missing().toByteArray()));
+          chain, block.header().hash(), Bytes.of(block.missingPositions().toByteArray()));
     }
 
     /** Answers from the block's transactions. Positions beyond their end are ignored. */
@@ -52,7 +52,7 @@ public sealed interface CompactMessage extends PeerMessage.OfChain {
       implements CompactMessage {
 
     public MissingResponse {
-      transactions = Bounds.limited(transactions, BlockLimits.MAX_TRANSACTIONS);
+      transactions = Bounds.requireAtMost(transactions, BlockLimits.MAX_TRANSACTIONS);
     }
   }
 }

@@ -54,7 +54,7 @@ public record Cost(int checks, int reads, int writes) {
    * The extra charge is zero for a full-size record and grows as the record gets shorter. This
    * keeps a peer from flooding the node with tiny records, empty records or key updates.
    */
-  public static long recordNanos(int length) {
+  public static long tlsRecordNanos(int length) {
     return RECORD.toNanos() * Math.max(0, FULL_RECORD - length) / FULL_RECORD;
   }
 
@@ -82,7 +82,7 @@ public record Cost(int checks, int reads, int writes) {
    * Returns the cost of a message that needs {@code checks} signature checks and one write, with
    * fsync, to the consensus write-ahead log.
    */
-  static Cost logged(int checks) {
+  static Cost checksAndLogWrite(int checks) {
     return new Cost(checks, 0, 1);
   }
 

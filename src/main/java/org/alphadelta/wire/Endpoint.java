@@ -52,7 +52,7 @@ public record Endpoint(
 
   public Endpoint {
     checkArgument(serial >= 0, "a serial number must not be negative, found %s", serial);
-    sentries = Bounds.limited(sentries, MAX_SENTRIES);
+    sentries = Bounds.requireAtMost(sentries, MAX_SENTRIES);
   }
 
   /** Returns whether this is dated in the future, for a clock in milliseconds since 1970. */
@@ -74,7 +74,7 @@ public record Endpoint(
    * Returns the addresses at which to reach the validator, each with the node key that should
    * answer.
    */
-  public Map<ListenAddress, PublicKey> nodes() {
+  public Map<ListenAddress, PublicKey> nodeKeysByAddress() {
     Map<ListenAddress, PublicKey> nodes = new LinkedHashMap<>();
     address.ifPresent(own -> nodes.put(own, nodeKey));
     sentries.forEach(sentry -> nodes.put(sentry.address(), sentry.nodeKey()));

@@ -11,11 +11,11 @@ import org.alphadelta.core.codec.Decoded;
 public record Envelope(WireMessage message) implements Canonical {
   /** Decodes the content of a frame of this kind. */
   public static Decoded<WireMessage> decode(FrameKind kind, Bytes content) {
-    return kind.envelope().decode(content, kind.cap()).map(Envelope::message);
+    return kind.envelopeCodec().decode(content, kind.maxBytes()).map(Envelope::message);
   }
 
   @Override
   public Bytes canonical() {
-    return message.frameKind().envelope().encode(this);
+    return message.frameKind().envelopeCodec().encode(this);
   }
 }

@@ -20,12 +20,12 @@ public final class ExpectedFrames {
   private final Map<FrameKind, Integer> missing = new EnumMap<>(FrameKind.class);
 
   /** Records a sent frame. If it is a request, the peer may now send the response. */
-  public void asked(FrameKind sent) {
-    if (sent.answerBytes() == 0) {
+  public void onSent(FrameKind sent) {
+    if (sent.maxResponseBytes() == 0) {
       return;
     }
     for (FrameKind kind : FrameKind.values()) {
-      if (kind.question().equals(Optional.of(sent))) {
+      if (kind.requestKind().equals(Optional.of(sent))) {
         missing.merge(kind, kind.maxAnswers(), (old, more) -> Math.min(MAX_MISSING, old + more));
       }
     }
@@ -35,12 +35,12 @@ public final class ExpectedFrames {
    * Records that a complete frame of this kind arrived. If this node was waiting for responses of
    * that kind, it now expects one fewer.
    */
-  public void arrived(FrameKind kind) {
+  public void onReceived(FrameKind kind) {
     missing.computeIfPresent(kind, (k, left) -> left > 1 ? left - 1 : null);
   }
 
   /** Returns whether a response of this kind is outstanding. */
-  public boolean isAsked(FrameKind kind) {
+  public boolean isAwaited(FrameKind kind) {
     return missing.containsKey(kind);
   }
 
@@ -49,13 +49,14 @@ public final class ExpectedFrames {
    * the connection's phase does not allow the kind, or if the frame is too long or needed a request
    * that this node did not send.
    */
-  public Optional<Rejection> refuse(Phase phase, PeerClass sender, FrameKind kind, long length) {
-    int unasked = kind.unasked(sender);
+  public Optional<Rejection> checkAllowed(
+      Phase phase, PeerClass sender, FrameKind kind, long length) {
+    int unasked = kind.maxUnsolicitedBytes(sender);
     return phase
-        .refuse(kind, length)
+        .checkAllowed(kind, length)
         .or(
             () ->
-                length <= unasked || isAsked(kind)
+                length <= unasked || isAwaited(kind)
                     ? Optional.empty()
                     : Optional.of(FrameRejections.unasked(kind, length, unasked)));
   }

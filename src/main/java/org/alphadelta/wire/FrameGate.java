@@ -12,7 +12,7 @@ public interface FrameGate {
    * Returns a rejection if the peer may not send a frame of this kind and length now, or empty if
    * it may.
    */
-  Optional<Rejection> refuse(FrameKind kind, long length);
+  Optional<Rejection> checkAllowed(FrameKind kind, long length);
 
   /**
    * Returns whether memory has been reserved to receive this frame. If not, the reader waits. Only

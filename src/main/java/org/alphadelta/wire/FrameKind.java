@@ -2,7 +2,7 @@ package org.alphadelta.wire;
 
 import static org.alphadelta.wire.Cost.NOTHING;
 import static org.alphadelta.wire.Cost.checks;
-import static org.alphadelta.wire.Cost.logged;
+import static org.alphadelta.wire.Cost.checksAndLogWrite;
 import static org.alphadelta.wire.Cost.reads;
 import static org.alphadelta.wire.Destination.ADDRESSES;
 import static org.alphadelta.wire.Destination.BLOCK_FETCHER;
@@ -14,8 +14,8 @@ import static org.alphadelta.wire.Destination.GENESIS_STORE;
 import static org.alphadelta.wire.Destination.MEMPOOL;
 import static org.alphadelta.wire.FrameSize.OF_MEMBERS;
 import static org.alphadelta.wire.FrameSize.UNASKED;
-import static org.alphadelta.wire.FrameSize.answers;
-import static org.alphadelta.wire.FrameSize.smallOrAnswers;
+import static org.alphadelta.wire.FrameSize.responseTo;
+import static org.alphadelta.wire.FrameSize.smallOrResponseTo;
 import static org.alphadelta.wire.Lane.PROPOSALS;
 import static org.alphadelta.wire.Lane.REST;
 import static org.alphadelta.wire.Lane.URGENT;
@@ -91,26 +91,27 @@ public enum FrameKind {
   HELLO(1, Hello.class, URGENT, UNASKED, checks(2), CONNECTION),
   PROOF(2, Proof.class, URGENT, UNASKED, checks(1 + Limits.MAX_PROVEN_KEYS), CONNECTION),
   WELCOME(3, Welcome.class, URGENT, UNASKED, NOTHING, CONNECTION),
-  REFUSAL(4, Refusal.class, REST, smallOrAnswers(HELLO, 1), NOTHING, CONNECTION),
-  PROPOSAL(5, ProposalMessage.class, PROPOSALS, OF_MEMBERS, logged(1), CONSENSUS),
-  VOTE(6, VoteMessage.class, URGENT, UNASKED, logged(1), CONSENSUS),
-  POLKA(7, PolkaMessage.class, URGENT, UNASKED, logged(1), CONSENSUS),
-  VALUE_REQUEST(8, ValueRequest.class, URGENT, UNASKED, logged(1), CONSENSUS),
-  VALUE_RESPONSE(9, ValueResponse.class, PROPOSALS, OF_MEMBERS, logged(1), CONSENSUS),
-  HEIGHT_QUERY(10, HeightQuery.class, URGENT, UNASKED, logged(1), CONSENSUS),
-  HEIGHT_ANSWER(11, HeightAnswer.class, PROPOSALS, OF_MEMBERS, logged(1), CONSENSUS),
+  REFUSAL(4, Refusal.class, REST, smallOrResponseTo(HELLO, 1), NOTHING, CONNECTION),
+  PROPOSAL(5, ProposalMessage.class, PROPOSALS, OF_MEMBERS, checksAndLogWrite(1), CONSENSUS),
+  VOTE(6, VoteMessage.class, URGENT, UNASKED, checksAndLogWrite(1), CONSENSUS),
+  POLKA(7, PolkaMessage.class, URGENT, UNASKED, checksAndLogWrite(1), CONSENSUS),
+  VALUE_REQUEST(8, ValueRequest.class, URGENT, UNASKED, checksAndLogWrite(1), CONSENSUS),
+  VALUE_RESPONSE(9, ValueResponse.class, PROPOSALS, OF_MEMBERS, checksAndLogWrite(1), CONSENSUS),
+  HEIGHT_QUERY(10, HeightQuery.class, URGENT, UNASKED, checksAndLogWrite(1), CONSENSUS),
+  HEIGHT_ANSWER(11, HeightAnswer.class, PROPOSALS, OF_MEMBERS, checksAndLogWrite(1), CONSENSUS),
   TRANSACTIONS(12, TransactionGossip.class, REST, UNASKED, checks(1), MEMPOOL),
   CHAIN_STATUS(13, ChainStatus.class, PROPOSALS, UNASKED, NOTHING, BLOCK_FETCHER),
   PING(14, Ping.class, URGENT, UNASKED, NOTHING, CONNECTION),
   PONG(15, Pong.class, URGENT, UNASKED, NOTHING, CONNECTION),
   BLOCKS_REQUEST(16, BlocksRequest.class, REST, UNASKED, reads(1), BLOCK_SERVER),
-  BLOCKS_RESPONSE(17, BlocksResponse.class, REST, answers(BLOCKS_REQUEST), NOTHING, BLOCK_FETCHER),
+  BLOCKS_RESPONSE(
+      17, BlocksResponse.class, REST, responseTo(BLOCKS_REQUEST), NOTHING, BLOCK_FETCHER),
   ATTESTATIONS_REQUEST(18, AttestationsRequest.class, REST, UNASKED, reads(1), GENESIS_STORE),
   ATTESTATIONS(
       19,
       Attestations.class,
       REST,
-      smallOrAnswers(ATTESTATIONS_REQUEST, 1),
+      smallOrResponseTo(ATTESTATIONS_REQUEST, 1),
       checks(1),
       GENESIS_SEARCH,
       GENESIS_STORE),
@@ -123,46 +124,53 @@ public enum FrameKind {
       23,
       ParametersResponse.class,
       REST,
-      answers(PARAMETERS_REQUEST),
+      responseTo(PARAMETERS_REQUEST),
       NOTHING,
       GENESIS_SEARCH,
       GENESIS_STORE),
   CERTIFICATES_REQUEST(24, CertificatesRequest.class, REST, UNASKED, reads(50), GENESIS_STORE),
-  CERTIFICATES(25, Certificates.class, REST, answers(CERTIFICATES_REQUEST), NOTHING, GENESIS_STORE),
+  CERTIFICATES(
+      25, Certificates.class, REST, responseTo(CERTIFICATES_REQUEST), NOTHING, GENESIS_STORE),
   ENDPOINTS(26, Endpoints.class, REST, UNASKED, checks(1), ADDRESSES),
   GOODBYE(27, Goodbye.class, REST, UNASKED, NOTHING, CONNECTION),
   UPGRADE_SCHEDULED(28, UpgradeScheduled.class, REST, UNASKED, NOTHING, CONNECTION),
   STATE_OUTLINE_REQUEST(29, OutlineRequest.class, REST, UNASKED, reads(16), GENESIS_STORE),
   STATE_OUTLINE_RESPONSE(
-      30, OutlineResponse.class, REST, answers(STATE_OUTLINE_REQUEST), NOTHING, GENESIS_STORE),
+      30, OutlineResponse.class, REST, responseTo(STATE_OUTLINE_REQUEST), NOTHING, GENESIS_STORE),
   STATE_CHUNK_REQUEST(31, ChunkRequest.class, REST, UNASKED, reads(4), GENESIS_STORE),
   STATE_CHUNK_RESPONSE(
-      32, ChunkResponse.class, REST, answers(STATE_CHUNK_REQUEST), NOTHING, GENESIS_STORE),
+      32, ChunkResponse.class, REST, responseTo(STATE_CHUNK_REQUEST), NOTHING, GENESIS_STORE),
   SNAPSHOT_REQUEST(33, SnapshotRequest.class, REST, UNASKED, reads(16), GENESIS_STORE),
   SNAPSHOT_RESPONSE(
-      34, SnapshotResponse.class, REST, answers(SNAPSHOT_REQUEST), checks(1), GENESIS_STORE),
+      34, SnapshotResponse.class, REST, responseTo(SNAPSHOT_REQUEST), checks(1), GENESIS_STORE),
   INHERITANCE_REQUEST(35, InheritanceRequest.class, REST, UNASKED, reads(4), GENESIS_STORE),
   INHERITANCE_RESPONSE(
-      36, InheritanceResponse.class, REST, answers(INHERITANCE_REQUEST), checks(1), GENESIS_STORE),
+      36,
+      InheritanceResponse.class,
+      REST,
+      responseTo(INHERITANCE_REQUEST),
+      checks(1),
+      GENESIS_STORE),
   /** Rare, and priced so that a peer cannot keep the actor busy that classifies connections. */
   KEY_PROOF(37, KeyProof.class, URGENT, UNASKED, checks(50), CONNECTION),
   RECOGNITION(38, Recognition.class, URGENT, UNASKED, NOTHING, CONNECTION),
   CHANGES_REQUEST(39, ChangesRequest.class, REST, UNASKED, reads(4), GENESIS_STORE),
   CHANGES_RESPONSE(
-      40, ChangesResponse.class, REST, answers(CHANGES_REQUEST), checks(1), GENESIS_STORE),
+      40, ChangesResponse.class, REST, responseTo(CHANGES_REQUEST), checks(1), GENESIS_STORE),
   /** A proof reads about one record for each level of the block tree. */
   ANCESTOR_REQUEST(41, AncestorRequest.class, REST, UNASKED, reads(32), GENESIS_STORE),
   ANCESTOR_RESPONSE(
       42,
       AncestorResponse.class,
       REST,
-      answers(ANCESTOR_REQUEST),
+      responseTo(ANCESTOR_REQUEST),
       NOTHING,
       GENESIS_STORE,
       BLOCK_FETCHER),
-  COMPACT_BODY(43, CompactBody.class, PROPOSALS, OF_MEMBERS, logged(1), CONSENSUS),
-  MISSING_REQUEST(44, MissingRequest.class, URGENT, UNASKED, logged(1), CONSENSUS),
-  MISSING_RESPONSE(45, MissingResponse.class, PROPOSALS, OF_MEMBERS, logged(1), CONSENSUS),
+  COMPACT_BODY(43, CompactBody.class, PROPOSALS, OF_MEMBERS, checksAndLogWrite(1), CONSENSUS),
+  MISSING_REQUEST(44, MissingRequest.class, URGENT, UNASKED, checksAndLogWrite(1), CONSENSUS),
+  MISSING_RESPONSE(
+      45, MissingResponse.class, PROPOSALS, OF_MEMBERS, checksAndLogWrite(1), CONSENSUS),
   /**
    * Tunnels use connections of any chains, so that they work while a relay is on the other side of
    * an upgrade.
@@ -190,7 +198,7 @@ public enum FrameKind {
     for (FrameKind kind : values()) {
       BY_NUMBER.put((long) kind.number, kind);
       BY_TYPE.put(kind.type, kind);
-      kind.question().ifPresent(asked -> ANSWER_BYTES.putIfAbsent(asked, kind.cap()));
+      kind.requestKind().ifPresent(asked -> ANSWER_BYTES.putIfAbsent(asked, kind.maxBytes()));
     }
   }
 
@@ -219,7 +227,7 @@ public enum FrameKind {
     this.message = codec(type);
     this.envelope =
         message
-            .wrapped("message", message.cap(), number, name().toLowerCase(Locale.ROOT))
+            .wrapInMessage("message", message.maxBytes(), number, name().toLowerCase(Locale.ROOT))
             .as(Envelope::new, Envelope::message);
   }
 
@@ -250,20 +258,20 @@ public enum FrameKind {
   }
 
   /** Returns the maximum size of an envelope of this kind from any sender, in bytes. */
-  public int cap() {
-    return message.cap();
+  public int maxBytes() {
+    return message.maxBytes();
   }
 
   /**
    * Returns the maximum size in bytes of a frame of this kind that the sender may send without
    * being asked. Committee members have a higher limit for some kinds.
    */
-  int unasked(PeerClass sender) {
-    return Math.min(cap(), sender == PeerClass.MEMBER ? size.member() : size.unasked());
+  int maxUnsolicitedBytes(PeerClass sender) {
+    return Math.min(maxBytes(), sender == PeerClass.MEMBER ? size.member() : size.unasked());
   }
 
   /** Returns the kind of request that this kind responds to, if it is a response. */
-  public Optional<FrameKind> question() {
+  public Optional<FrameKind> requestKind() {
     return size.question();
   }
 
@@ -281,7 +289,7 @@ public enum FrameKind {
   }
 
   /** Returns the maximum size of a response to this kind in bytes, or 0 if it is not a request. */
-  public int answerBytes() {
+  public int maxResponseBytes() {
     return ANSWER_BYTES.getOrDefault(this, 0);
   }
 
@@ -315,7 +323,7 @@ public enum FrameKind {
    * Returns whether decoding a frame of this length is too much work for the thread that carries
    * votes. A block or a file is only copied there.
    */
-  public boolean isHeavy(int length) {
+  public boolean isCostlyToDecode(int length) {
     return length > Limits.UNASKED_BYTES && !OPAQUE.contains(this);
   }
 
@@ -338,16 +346,16 @@ public enum FrameKind {
   }
 
   /** Returns the codec for messages of this kind. */
-  Codec<WireMessage> message() {
+  Codec<WireMessage> messageCodec() {
     return message;
   }
 
   /** Returns the codec for the whole envelope of this kind. */
-  Codec<Envelope> envelope() {
+  Codec<Envelope> envelopeCodec() {
     return envelope;
   }
 
-  static FrameKind carrying(Canonical message) {
+  static FrameKind ofMessage(Canonical message) {
     return Objects.requireNonNull(BY_TYPE.get(message.getClass()), "no frame kind is declared");
   }
 

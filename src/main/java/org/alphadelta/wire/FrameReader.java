@@ -63,7 +63,7 @@ public final class FrameReader {
   }
 
   /** Returns the number of bytes fed but not yet returned in a frame. */
-  public int buffered() {
+  public int bufferedBytes() {
     return end - start;
   }
 
@@ -87,11 +87,11 @@ public final class FrameReader {
     }
     return FrameKind.ofNumber(declaredKind(tagBytes))
         .map(kind -> read(gate, kind, length))
-        .orElseGet(() -> new FrameRead.Broken(FrameRejections.unknownKind(tag(tagBytes))));
+        .orElseGet(() -> new FrameRead.Broken(FrameRejections.unknownKind(formatTag(tagBytes))));
   }
 
   private FrameRead read(FrameGate gate, FrameKind kind, long length) {
-    Optional<Rejection> refused = gate.refuse(kind, length);
+    Optional<Rejection> refused = gate.checkAllowed(kind, length);
     if (refused.isPresent()) {
       return new FrameRead.Broken(refused.get());
     }
@@ -104,7 +104,7 @@ public final class FrameReader {
       return new FrameRead.NeedsMore();
     }
     target = 0;
-    Bytes content = Bytes.between(held, from, from + (int) length);
+    Bytes content = Bytes.copyOfRange(held, from, from + (int) length);
     start = from + (int) length;
     if (length > Limits.UNASKED_BYTES) {
       // Nothing pays for the large buffer once this frame has been handled.
@@ -151,7 +151,7 @@ public final class FrameReader {
     return (tag & 7) == 2 ? tag >>> 3 : 0;
   }
 
-  private String tag(int tagBytes) {
+  private String formatTag(int tagBytes) {
     int at = start + Frames.LENGTH_BYTES;
     return Bytes.of(Arrays.copyOfRange(held, at, at + tagBytes)).hex();
   }

@@ -26,12 +26,12 @@ record FrameSize(int unasked, int member, Optional<FrameKind> question, int answ
       new FrameSize(Limits.UNASKED_BYTES, Integer.MAX_VALUE, Optional.empty(), 0);
 
   /** The frame is allowed only as the single response to a request. */
-  static FrameSize answers(FrameKind question) {
+  static FrameSize responseTo(FrameKind question) {
     return new FrameSize(0, 0, Optional.of(question), 1);
   }
 
   /** The frame may exceed {@link Limits#UNASKED_BYTES} only as a response to a request. */
-  static FrameSize smallOrAnswers(FrameKind question, int answers) {
+  static FrameSize smallOrResponseTo(FrameKind question, int answers) {
     return new FrameSize(
         Limits.UNASKED_BYTES, Limits.UNASKED_BYTES, Optional.of(question), answers);
   }

@@ -61,8 +61,8 @@ public sealed interface GenesisMessage extends PeerMessage
     public static final int MAX = Committee.MAX_MEMBERS * 3 / 2;
 
     public Attestations {
-      attestations = Bounds.limited(attestations, MAX);
-      headers = Bounds.limited(headers, 2);
+      attestations = Bounds.requireAtMost(attestations, MAX);
+      headers = Bounds.requireAtMost(headers, 2);
     }
 
     public Attestations(List<SignedAttestation> attestations) {
@@ -70,7 +70,7 @@ public sealed interface GenesisMessage extends PeerMessage
     }
 
     @Override
-    public int items() {
+    public int countItems() {
       return attestations.size();
     }
   }
@@ -117,13 +117,13 @@ public sealed interface GenesisMessage extends PeerMessage
       implements GenesisMessage {
 
     public Certificates {
-      certificates = Bounds.limited(certificates, Limits.MAX_CERTIFICATES);
+      certificates = Bounds.requireAtMost(certificates, Limits.MAX_CERTIFICATES);
     }
 
     /** Returns a message with as many of the leading certificates as fit in one frame. */
-    public static Certificates fitting(List<UpgradeCertificate> certificates) {
+    public static Certificates truncatedToFrame(List<UpgradeCertificate> certificates) {
       return new Certificates(
-          Batches.first(
+          Batches.fittingPrefix(
               certificates,
               Limits.MAX_CERTIFICATES,
               UpgradeCertificate.MAX_BYTES + Codec.SMALL_BYTES));
@@ -135,7 +135,7 @@ public sealed interface GenesisMessage extends PeerMessage
       implements GenesisMessage {
 
     public Endpoints {
-      endpoints = Bounds.limited(endpoints, Limits.MAX_ENDPOINTS);
+      endpoints = Bounds.requireAtMost(endpoints, Limits.MAX_ENDPOINTS);
     }
 
     /** Distributes all endpoints over as many frames as needed. */
@@ -148,13 +148,14 @@ public sealed interface GenesisMessage extends PeerMessage
     }
 
     /** Returns a message with as many of the leading endpoints as fit in one frame. */
-    public static Endpoints fitting(List<SignedEndpoint> endpoints) {
+    public static Endpoints truncatedToFrame(List<SignedEndpoint> endpoints) {
       return new Endpoints(
-          Batches.first(endpoints, Limits.MAX_ENDPOINTS, Limits.UNASKED_BYTES - Codec.SMALL_BYTES));
+          Batches.fittingPrefix(
+              endpoints, Limits.MAX_ENDPOINTS, Limits.UNASKED_BYTES - Codec.SMALL_BYTES));
     }
 
     @Override
-    public int items() {
+    public int countItems() {
       return endpoints.size();
     }
   }

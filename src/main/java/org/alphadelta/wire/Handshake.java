@@ -33,7 +33,7 @@ import org.alphadelta.core.UnsafeState;
  * </pre>
  *
  * <p>The proof that a step sends has only the node key's signature. A validator key may be in
- * another process, so the caller adds the results of {@link #prove}.
+ * another process, so the caller adds the results of {@link #proveValidatorKey}.
  *
  * @param hello this node's hello, with a nonce that was never used before
  * @param tlsPeer the key that the peer has proven in TLS
@@ -62,25 +62,25 @@ public record Handshake(
   }
 
   /** Handles a message received in the given state. */
-  public HandshakeStep on(HandshakeState state, HandshakeMessage message) {
+  public HandshakeStep onMessage(HandshakeState state, HandshakeMessage message) {
     if (message instanceof HandshakeMessage.Refusal refusal) {
       return new HandshakeStep.Failed(new HandshakeRejection.RefusedByPeer(refusal), List.of());
     }
     return switch (state) {
-      case HandshakeState.AwaitsHello awaiting when message instanceof Hello peer -> greeted(peer);
+      case HandshakeState.AwaitsHello awaiting when message instanceof Hello peer -> onHello(peer);
       case HandshakeState.DialerAwaitsProof awaiting
           when message instanceof HandshakeMessage.Proof proof ->
-          proven(awaiting.listener(), proof);
+          onProof(awaiting.listener(), proof);
       case HandshakeState.ListenerAwaitsProof awaiting
           when message instanceof HandshakeMessage.Proof proof ->
-          proven(awaiting, proof);
+          onProof(awaiting, proof);
       case HandshakeState.DialerAwaitsWelcome awaiting
           when message instanceof HandshakeMessage.Welcome welcome ->
-          welcomed(awaiting, welcome.scope());
-      case HandshakeState.AwaitsHello awaiting -> unexpected(state, message);
-      case HandshakeState.DialerAwaitsProof awaiting -> unexpected(state, message);
-      case HandshakeState.ListenerAwaitsProof awaiting -> unexpected(state, message);
-      case HandshakeState.DialerAwaitsWelcome awaiting -> unexpected(state, message);
+          onWelcome(awaiting, welcome.scope());
+      case HandshakeState.AwaitsHello awaiting -> refuseUnexpected(state, message);
+      case HandshakeState.DialerAwaitsProof awaiting -> refuseUnexpected(state, message);
+      case HandshakeState.ListenerAwaitsProof awaiting -> refuseUnexpected(state, message);
+      case HandshakeState.DialerAwaitsWelcome awaiting -> refuseUnexpected(state, message);
     };
   }
 
@@ -88,19 +88,19 @@ public record Handshake(
    * Proves a validator key to the peer that sent this hello, during or after the handshake. It
    * blocks and throws as the key's {@link Signer#sign} does.
    */
-  public PeerMessage.KeyProof prove(Hello peer, Signer validatorKey) {
+  public PeerMessage.KeyProof proveValidatorKey(Hello peer, Signer validatorKey) {
     Bytes message =
-        Transcript.of(side, own(peer), peer).signingBytes(side, Transcript.Key.VALIDATOR);
+        Transcript.of(side, ownHelloFor(peer), peer).signingBytes(side, Transcript.Key.VALIDATOR);
     return new PeerMessage.KeyProof(validatorKey.publicKey(), validatorKey.sign(message));
   }
 
   /** Returns whether the peer that sent this hello has made the proof for this connection. */
-  public boolean verifies(Hello peer, PeerMessage.KeyProof proof) {
-    return verifies(peer, Transcript.Key.VALIDATOR, proof.key(), proof.signature());
+  public boolean isValidProof(Hello peer, PeerMessage.KeyProof proof) {
+    return isValidProof(peer, Transcript.Key.VALIDATOR, proof.key(), proof.signature());
   }
 
-  private HandshakeStep greeted(Hello peer) {
-    Optional<HandshakeRejection.Fault> fault = fault(peer);
+  private HandshakeStep onHello(Hello peer) {
+    Optional<HandshakeRejection.Fault> fault = checkHello(peer);
     if (fault.isPresent()) {
       return refuse(fault.get());
     }
@@ -112,7 +112,7 @@ public record Handshake(
             case Admission.Decision.Granted granted ->
                 new HandshakeStep.Continue(
                     new HandshakeState.ListenerAwaitsProof(peer, granted.scope()),
-                    List.of(own(peer), proof(peer)));
+                    List.of(ownHelloFor(peer), signNodeProof(peer)));
             case Admission.Decision.Refused refused ->
                 new HandshakeStep.Failed(
                     new HandshakeRejection.NotAdmitted(refused.refusal()),
@@ -125,35 +125,39 @@ public record Handshake(
    * Returns the hello message that this node sends to the peer. If this node is the listener, its
    * hello names the same chains that the dialer asked for.
    */
-  private Hello own(Hello peer) {
+  private Hello ownHelloFor(Hello peer) {
     return switch (side) {
       case DIALER -> hello;
-      case LISTENER -> hello.answering(peer.wanted(), admission.activation(peer.wanted()));
+      case LISTENER -> hello.toReply(peer.wanted(), admission.activationHeight(peer.wanted()));
     };
   }
 
-  private HandshakeStep proven(Hello listener, HandshakeMessage.Proof proof) {
-    return fault(listener, proof)
+  private HandshakeStep onProof(Hello listener, HandshakeMessage.Proof proof) {
+    return checkProof(listener, proof)
         .map(this::refuse)
         .orElseGet(
             () ->
                 new HandshakeStep.Continue(
-                    new HandshakeState.DialerAwaitsWelcome(listener, keys(proof)),
-                    List.of(proof(listener))));
+                    new HandshakeState.DialerAwaitsWelcome(listener, validatorKeysOf(proof)),
+                    List.of(signNodeProof(listener))));
   }
 
-  private HandshakeStep proven(
+  private HandshakeStep onProof(
       HandshakeState.ListenerAwaitsProof state, HandshakeMessage.Proof proof) {
-    return fault(state.dialer(), proof)
+    return checkProof(state.dialer(), proof)
         .map(this::refuse)
         .orElseGet(
             () ->
                 new HandshakeStep.Established(
-                    session(state.dialer(), keys(proof), state.dialer().wanted(), state.granted()),
+                    buildResult(
+                        state.dialer(),
+                        validatorKeysOf(proof),
+                        state.dialer().wanted(),
+                        state.granted()),
                     List.of(new HandshakeMessage.Welcome(state.granted()))));
   }
 
-  private HandshakeStep welcomed(HandshakeState.DialerAwaitsWelcome state, Scope scope) {
+  private HandshakeStep onWelcome(HandshakeState.DialerAwaitsWelcome state, Scope scope) {
     boolean known =
         switch (hello.wanted()) {
           case Wanted.Pair pair -> true;
@@ -166,20 +170,21 @@ public record Handshake(
         };
     return fits
         ? new HandshakeStep.Established(
-            session(state.listener(), state.validatorKeys(), hello.wanted(), scope), List.of())
+            buildResult(state.listener(), state.validatorKeys(), hello.wanted(), scope), List.of())
         : refuse(HandshakeRejection.wrongScope(scope, hello.wanted()));
   }
 
-  private HandshakeStep unexpected(HandshakeState state, HandshakeMessage message) {
-    return refuse(HandshakeRejection.unexpectedMessage(message.frameKind(), state.awaited()));
+  private HandshakeStep refuseUnexpected(HandshakeState state, HandshakeMessage message) {
+    return refuse(HandshakeRejection.unexpectedMessage(message.frameKind(), state.expectedKind()));
   }
 
-  private HandshakeResult session(Hello peer, List<PublicKey> keys, Wanted wanted, Scope scope) {
+  private HandshakeResult buildResult(
+      Hello peer, List<PublicKey> keys, Wanted wanted, Scope scope) {
     int protocol = Math.min(hello.protocolMax(), peer.protocolMax());
     return new HandshakeResult(side, peer, keys, wanted, scope, protocol);
   }
 
-  private Optional<HandshakeRejection.Fault> fault(Hello peer) {
+  private Optional<HandshakeRejection.Fault> checkHello(Hello peer) {
     if (!peer.nodeKey().equals(tlsPeer)) {
       return Optional.of(HandshakeRejection.wrongNodeKey(peer.nodeKey(), tlsPeer));
     }
@@ -198,27 +203,28 @@ public record Handshake(
     return Optional.empty();
   }
 
-  private Optional<HandshakeRejection.Fault> fault(Hello peer, HandshakeMessage.Proof proof) {
-    if (!verifies(peer, Transcript.Key.NODE, peer.nodeKey(), proof.node())) {
+  private Optional<HandshakeRejection.Fault> checkProof(Hello peer, HandshakeMessage.Proof proof) {
+    if (!isValidProof(peer, Transcript.Key.NODE, peer.nodeKey(), proof.node())) {
       return Optional.of(HandshakeRejection.badProof("node"));
     }
-    return proof.validators().stream().allMatch(key -> verifies(peer, key))
+    return proof.validators().stream().allMatch(key -> isValidProof(peer, key))
         ? Optional.empty()
         : Optional.of(HandshakeRejection.badProof("validator"));
   }
 
-  private boolean verifies(Hello peer, Transcript.Key kind, PublicKey key, Signature signature) {
-    Bytes message = Transcript.of(side, own(peer), peer).signingBytes(side.other(), kind);
+  private boolean isValidProof(
+      Hello peer, Transcript.Key kind, PublicKey key, Signature signature) {
+    Bytes message = Transcript.of(side, ownHelloFor(peer), peer).signingBytes(side.other(), kind);
     return verifier.verify(key, message, signature);
   }
 
-  private HandshakeMessage.Proof proof(Hello peer) {
-    Transcript transcript = Transcript.of(side, own(peer), peer);
+  private HandshakeMessage.Proof signNodeProof(Hello peer) {
+    Transcript transcript = Transcript.of(side, ownHelloFor(peer), peer);
     return new HandshakeMessage.Proof(
         nodeKey.sign(transcript.signingBytes(side, Transcript.Key.NODE)), List.of(), false);
   }
 
-  private static List<PublicKey> keys(HandshakeMessage.Proof proof) {
+  private static List<PublicKey> validatorKeysOf(HandshakeMessage.Proof proof) {
     return proof.validators().stream().map(PeerMessage.KeyProof::key).distinct().toList();
   }
 

@@ -36,7 +36,7 @@ public sealed interface HandshakeMessage extends WireMessage
       implements HandshakeMessage {
 
     public Proof {
-      validators = Bounds.limited(validators, Limits.MAX_PROVEN_KEYS);
+      validators = Bounds.requireAtMost(validators, Limits.MAX_PROVEN_KEYS);
     }
   }
 
@@ -63,8 +63,8 @@ public sealed interface HandshakeMessage extends WireMessage
       implements HandshakeMessage {
 
     public Refusal {
-      Text.require("refusal", found, Text.MAX_SENTENCE);
-      Text.require("refusal", expected, Text.MAX_SENTENCE);
+      Text.requirePrintable("refusal", found, Text.MAX_SENTENCE);
+      Text.requirePrintable("refusal", expected, Text.MAX_SENTENCE);
       checkArgument(
           certificates.size() <= Limits.MAX_CERTIFICATES,
           "a refusal may have at most %s certificates, found %s",
@@ -79,7 +79,7 @@ public sealed interface HandshakeMessage extends WireMessage
      */
     public static Refusal of(RefusalCode code, String found, String expected) {
       return new Refusal(
-          code, Text.sentence(found), Text.sentence(expected), Optional.empty(), List.of());
+          code, Text.sanitize(found), Text.sanitize(expected), Optional.empty(), List.of());
     }
 
     /** Creates the refusal for a network on which this node has no chain. */
@@ -99,15 +99,16 @@ public sealed interface HandshakeMessage extends WireMessage
         Wanted wanted, Optional<GenesisPairId> held, List<UpgradeCertificate> certificates) {
       return new Refusal(
           RefusalCode.WRONG_GENESIS,
-          Text.sentence(wanted.pairId().map(Refusal::hashes).orElse(wanted.toString())),
-          Text.sentence(
-              held.map(Refusal::hashes)
+          Text.sanitize(wanted.pairId().map(Refusal::describePair).orElse(wanted.toString())),
+          Text.sanitize(
+              held.map(Refusal::describePair)
                   .orElse("no genesis yet, as this node is still starting or joining")),
           held,
-          Batches.first(certificates, Limits.MAX_CERTIFICATES, Limits.REFUSED_CERTIFICATES_BYTES));
+          Batches.fittingPrefix(
+              certificates, Limits.MAX_CERTIFICATES, Limits.REFUSED_CERTIFICATES_BYTES));
     }
 
-    private static String hashes(GenesisPairId pair) {
+    private static String describePair(GenesisPairId pair) {
       return pair.network() + " g" + pair.generation() + " " + pair.alpha() + " " + pair.delta();
     }
   }

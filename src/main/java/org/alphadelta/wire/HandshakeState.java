@@ -7,7 +7,7 @@ import org.alphadelta.core.PublicKey;
 /** The state of one side of a handshake. {@link Handshake} lists the legal transitions. */
 public sealed interface HandshakeState {
   /** Returns the kind of message expected next. A refusal may also arrive at any time. */
-  default FrameKind awaited() {
+  default FrameKind expectedKind() {
     return switch (this) {
       case AwaitsHello awaiting -> FrameKind.HELLO;
       case DialerAwaitsProof awaiting -> FrameKind.PROOF;
@@ -17,7 +17,7 @@ public sealed interface HandshakeState {
   }
 
   /** Returns the peer's hello, once it has arrived. */
-  default Optional<Hello> peer() {
+  default Optional<Hello> peerHello() {
     return switch (this) {
       case AwaitsHello awaiting -> Optional.empty();
       case DialerAwaitsProof awaiting -> Optional.of(awaiting.listener());

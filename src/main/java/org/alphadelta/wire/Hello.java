@@ -50,7 +50,7 @@ public record Hello(
       throw new IllegalArgumentException(
           "an activation height must be at least 1, found " + activation.get());
     }
-    Text.require("software label", software, Text.MAX_LABEL);
+    Text.requirePrintable("software label", software, Text.MAX_LABEL);
   }
 
   /**
@@ -58,7 +58,7 @@ public record Hello(
    * that names the chains that the dialer asked for ({@code dialed}). {@code scheduled} is the
    * height at which an upgrade of those chains will take effect, if any.
    */
-  Hello answering(Wanted dialed, Optional<Long> scheduled) {
+  Hello toReply(Wanted dialed, Optional<Long> scheduled) {
     return new Hello(protocolMin, protocolMax, dialed, nonce, nodeKey, listen, scheduled, software);
   }
 }

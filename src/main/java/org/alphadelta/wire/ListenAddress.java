@@ -51,7 +51,7 @@ public record ListenAddress(@Field(1) String host, @Field(2) int port) implement
 
   public ListenAddress {
     checkArgument(
-        hostOf(host).filter(host::equals).isPresent(),
+        normalizeHost(host).filter(host::equals).isPresent(),
         "a host must be a lower-case name or an IP address in its shortest form; this host of %s"
             + " characters is neither",
         host.length());
@@ -67,7 +67,7 @@ public record ListenAddress(@Field(1) String host, @Field(2) int port) implement
     int port = Digits.toInt(match.group(2));
     return port < 1 || port > 65535
         ? Optional.empty()
-        : hostOf(match.group(1)).map(host -> new ListenAddress(host, port));
+        : normalizeHost(match.group(1)).map(host -> new ListenAddress(host, port));
   }
 
   /** Returns the address of a bound or connected socket. */
@@ -75,23 +75,23 @@ public record ListenAddress(@Field(1) String host, @Field(2) int port) implement
     String literal = socket.getAddress().getHostAddress();
     int zone = literal.indexOf('%');
     String host = zone < 0 ? literal : literal.substring(0, zone);
-    return new ListenAddress(hostOf(host).orElseThrow(), socket.getPort());
+    return new ListenAddress(normalizeHost(host).orElseThrow(), socket.getPort());
   }
 
   /**
    * Normalizes a host name in any letter case, or an IP address in any notation. IPv6 may be in
    * brackets. Returns empty if the text is neither.
    */
-  public static Optional<String> hostOf(String text) {
+  public static Optional<String> normalizeHost(String text) {
     if (text.length() > MAX_HOST) {
       return Optional.empty();
     }
     if (text.indexOf(':') >= 0) {
       boolean brackets = text.startsWith("[") && text.endsWith("]");
-      return ipAddress(brackets ? text.substring(1, text.length() - 1) : text);
+      return normalizeIp(brackets ? text.substring(1, text.length() - 1) : text);
     }
     String name = text.toLowerCase(Locale.ROOT);
-    return ipAddress(name)
+    return normalizeIp(name)
         .or(
             () ->
                 Optional.of(name)
@@ -100,7 +100,7 @@ public record ListenAddress(@Field(1) String host, @Field(2) int port) implement
   }
 
   /** Normalizes an IP literal. An IPv4-mapped IPv6 address becomes plain IPv4, as in a socket. */
-  private static Optional<String> ipAddress(String text) {
+  private static Optional<String> normalizeIp(String text) {
     return IP_CHARACTERS.matcher(text).matches() && InetAddresses.isInetAddress(text)
         ? Optional.of(InetAddresses.toAddrString(InetAddresses.forString(text)))
         : Optional.empty();
@@ -110,12 +110,12 @@ public record ListenAddress(@Field(1) String host, @Field(2) int port) implement
    * Formats {@code host:port}, with IPv6 in brackets (RFC 3986). Unlike the constructor, it allows
    * port 0, which means any free port.
    */
-  public static String text(String host, int port) {
+  public static String format(String host, int port) {
     return host.indexOf(':') < 0 ? host + ":" + port : "[" + host + "]:" + port;
   }
 
   @Override
   public String toString() {
-    return text(host, port);
+    return format(host, port);
   }
 }

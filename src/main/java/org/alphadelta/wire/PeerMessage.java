@@ -54,7 +54,7 @@ public sealed interface PeerMessage extends WireMessage
     /** Returns the codec for frames that carry one type of consensus message. */
     static Codec<ConsensusFrame> codec(Codec<?> message) {
       String name = message.type().replace(" message", "") + " frame";
-      return Codec.of(ConsensusFrame.class, name, message.cap())
+      return Codec.of(ConsensusFrame.class, name, message.maxBytes())
           .with(2, FieldType.message(message));
     }
 
@@ -63,18 +63,18 @@ public sealed interface PeerMessage extends WireMessage
      * a {@link ConsensusMessage.HeightAnswer}, which lists the proposals, votes and polkas of one
      * height, can be too long. It keeps its first proposals, and its last votes and polkas.
      */
-    public static ConsensusFrame fitting(ChainKind chain, ConsensusMessage message) {
+    public static ConsensusFrame truncatedToFrame(ChainKind chain, ConsensusMessage message) {
       return message instanceof ConsensusMessage.HeightAnswer answer
           ? new ConsensusFrame(
               chain,
               new ConsensusMessage.HeightAnswer(
                   answer.height(),
-                  Batches.first(
+                  Batches.fittingPrefix(
                       answer.proposals(),
                       ConsensusMessage.HeightAnswer.MAX_PROPOSALS,
                       Limits.ANSWERED_CERTIFICATES_BYTES),
                   Batches.last(answer.votes(), ConsensusMessage.HeightAnswer.MAX_VOTES),
-                  Batches.first(
+                  Batches.fittingPrefix(
                           answer.polkas().reversed(),
                           ConsensusMessage.HeightAnswer.MAX_POLKAS,
                           Limits.ANSWERED_CERTIFICATES_BYTES)
@@ -84,7 +84,7 @@ public sealed interface PeerMessage extends WireMessage
 
     @Override
     public FrameKind frameKind() {
-      return FrameKind.carrying(message);
+      return FrameKind.ofMessage(message);
     }
 
     /** The kind's cost has one signature check. Polkas and height answers need many more. */
@@ -92,11 +92,11 @@ public sealed interface PeerMessage extends WireMessage
     public long costNanos() {
       int further =
           switch (message) {
-            case ConsensusMessage.ProposalMessage one -> signatures(one.proposal()) - 1;
+            case ConsensusMessage.ProposalMessage one -> countSignatures(one.proposal()) - 1;
             case ConsensusMessage.PolkaMessage polka -> polka.certificate().signatures().size();
             case ConsensusMessage.HeightAnswer all ->
                 all.votes().size()
-                    + all.proposals().stream().mapToInt(ConsensusFrame::signatures).sum()
+                    + all.proposals().stream().mapToInt(ConsensusFrame::countSignatures).sum()
                     + all.polkas().stream().mapToInt(polka -> polka.signatures().size()).sum();
             case ConsensusMessage.VoteMessage vote -> 0;
             case ConsensusMessage.ValueRequest request -> 0;
@@ -106,7 +106,7 @@ public sealed interface PeerMessage extends WireMessage
       return frameKind().costNanos(1) + further * Cost.CHECK.toNanos();
     }
 
-    private static int signatures(SignedProposal signed) {
+    private static int countSignatures(SignedProposal signed) {
       return 1 + signed.polka().map(polka -> polka.signatures().size()).orElse(0);
     }
   }
@@ -118,7 +118,7 @@ public sealed interface PeerMessage extends WireMessage
       implements PeerMessage {
 
     public TransactionGossip {
-      transactions = Bounds.limited(transactions, Limits.MAX_GOSSIPED_TRANSACTIONS);
+      transactions = Bounds.requireAtMost(transactions, Limits.MAX_GOSSIPED_TRANSACTIONS);
     }
 
     /** Distributes all transactions over as many frames as needed. */
@@ -133,7 +133,7 @@ public sealed interface PeerMessage extends WireMessage
     }
 
     @Override
-    public int items() {
+    public int countItems() {
       return transactions.size();
     }
 
@@ -188,8 +188,8 @@ public sealed interface PeerMessage extends WireMessage
 
   /**
    * Proves that the sender holds a validator key. The signature covers the hello messages of this
-   * connection, so it is valid on no other ({@link Handshake#prove}). It is part of the handshake's
-   * proof, or follows later if the key is new or its signer was away.
+   * connection, so it is valid on no other ({@link Handshake#proveValidatorKey}). It is part of the
+   * handshake's proof, or follows later if the key is new or its signer was away.
    */
   record KeyProof(@Field(1) PublicKey key, @Field(2) Signature signature) implements PeerMessage {}
 
@@ -219,16 +219,16 @@ public sealed interface PeerMessage extends WireMessage
     }
 
     @Override
-    public int items() {
+    public int countItems() {
       return count;
     }
   }
 
   /**
    * Carries consecutive blocks from the first requested height, and ends with a certified one; see
-   * {@link BlockStore#answer}. It is empty if the sender lacks the first block. Each element is an
-   * encoded {@link CommittedBlock}, so the sender can serve it from its store without decoding. The
-   * last block may begin just below {@link BlockBatch#TARGET_BYTES}.
+   * {@link BlockStore#readSyncResponse}. It is empty if the sender lacks the first block. Each
+   * element is an encoded {@link CommittedBlock}, so the sender can serve it from its store without
+   * decoding. The last block may begin just below {@link BlockBatch#TARGET_BYTES}.
    */
   @Encoded(maxBytes = BlockBatch.TARGET_BYTES + CertifiedBlock.MAX_BYTES + Codec.SMALL_BYTES)
   record BlocksResponse(
@@ -236,7 +236,7 @@ public sealed interface PeerMessage extends WireMessage
       implements OfChain {
 
     public BlocksResponse {
-      blocks = Bounds.limited(blocks, BlockBatch.MAX_BLOCKS);
+      blocks = Bounds.requireAtMost(blocks, BlockBatch.MAX_BLOCKS);
     }
 
     /**
@@ -274,7 +274,7 @@ public sealed interface PeerMessage extends WireMessage
   record Goodbye(@Field(1) GoodbyeReason reason, @Field(2) String text) implements PeerMessage {
 
     public Goodbye {
-      Text.require("goodbye", text, Text.MAX_SENTENCE);
+      Text.requirePrintable("goodbye", text, Text.MAX_SENTENCE);
     }
   }
 }

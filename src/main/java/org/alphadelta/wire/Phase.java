@@ -21,7 +21,7 @@ public enum Phase implements FrameGate {
   BOOTSTRAP;
 
   /** Returns whether frames of this kind are accepted in this phase. */
-  public boolean takes(FrameKind kind) {
+  public boolean accepts(FrameKind kind) {
     if (kind.carries(HandshakeMessage.class)) {
       return this == DIALING || (this == ACCEPTING && kind != FrameKind.WELCOME);
     }
@@ -38,12 +38,12 @@ public enum Phase implements FrameGate {
   }
 
   @Override
-  public Optional<Rejection> refuse(FrameKind kind, long length) {
-    if (!takes(kind)) {
+  public Optional<Rejection> checkAllowed(FrameKind kind, long length) {
+    if (!accepts(kind)) {
       return Optional.of(FrameRejections.notTaken(kind, this));
     }
-    return length > kind.cap()
-        ? Optional.of(FrameRejections.tooLong(kind, length, kind.cap()))
+    return length > kind.maxBytes()
+        ? Optional.of(FrameRejections.tooLong(kind, length, kind.maxBytes()))
         : Optional.empty();
   }
 

@@ -13,7 +13,7 @@ public final class Text {
    * Truncates text to {@link #MAX_SENTENCE} characters, and replaces everything but printable ASCII
    * with question marks.
    */
-  public static String sentence(String text) {
+  public static String sanitize(String text) {
     StringBuilder clean = new StringBuilder();
     text.chars().limit(MAX_SENTENCE).forEach(c -> clean.append(isPrintable(c) ? (char) c : '?'));
     return clean.toString();
@@ -24,7 +24,7 @@ public final class Text {
    *
    * @throws IllegalArgumentException if it is too long or not printable ASCII
    */
-  static void require(String what, String text, int most) {
+  static void requirePrintable(String what, String text, int most) {
     checkArgument(
         text.length() <= most && text.chars().allMatch(Text::isPrintable),
         "found a %s of %s characters, expected at most %s printable ASCII characters",

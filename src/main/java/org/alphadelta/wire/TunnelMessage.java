@@ -46,10 +46,10 @@ public sealed interface TunnelMessage extends PeerMessage {
     public static final Routes NONE = new Routes(List.of(), List.of(), List.of(), List.of());
 
     public Routes {
-      guarded = Bounds.limited(guarded, MAX_KEYS);
-      wanted = Bounds.limited(wanted, MAX_KEYS);
-      near = Bounds.limited(near, MAX_KEYS);
-      far = Bounds.limited(far, MAX_KEYS);
+      guarded = Bounds.requireAtMost(guarded, MAX_KEYS);
+      wanted = Bounds.requireAtMost(wanted, MAX_KEYS);
+      near = Bounds.requireAtMost(near, MAX_KEYS);
+      far = Bounds.requireAtMost(far, MAX_KEYS);
     }
 
     /** Returns the heap, in bytes, that the receiver keeps until the next message of this kind. */

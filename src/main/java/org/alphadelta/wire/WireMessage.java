@@ -7,20 +7,20 @@ import org.alphadelta.core.codec.Canonical;
 public sealed interface WireMessage extends Canonical permits HandshakeMessage, PeerMessage {
   /** Returns the kind of frame that carries this message. */
   default FrameKind frameKind() {
-    return FrameKind.carrying(this);
+    return FrameKind.ofMessage(this);
   }
 
   /**
    * Returns the number of items, such as transactions or requested blocks, that the receiver must
    * verify, read or store for this message.
    */
-  default int items() {
+  default int countItems() {
     return 1;
   }
 
   /** Returns the receiver's worst-case CPU time for this message. */
   default long costNanos() {
-    return frameKind().costNanos(items());
+    return frameKind().costNanos(countItems());
   }
 
   /** Returns the most heap, in bytes, that this message takes, given the length of its frame. */
@@ -31,6 +31,6 @@ public sealed interface WireMessage extends Canonical permits HandshakeMessage, 
   /** Encodes the message without its {@link Envelope}. */
   @Override
   default Bytes canonical() {
-    return frameKind().message().encode(this);
+    return frameKind().messageCodec().encode(this);
   }
 }

@@ -19,10 +19,11 @@ class ProcessTextTest {
   void argumentsAreRestoredOnlyFromAMatchingCommandLine() {
     String[] decoded = {"--memo", IN_ASCII, ""};
 
-    assertThat(ProcessText.restored(decoded, line("java", "Main", "--memo", MEMO, "")))
+    assertThat(ProcessText.redecodeAsUtf8(decoded, line("java", "Main", "--memo", MEMO, "")))
         .containsExactly("--memo", MEMO, "");
-    assertThat(ProcessText.restored(decoded, line("java", "@file"))).isEqualTo(decoded);
-    assertThat(ProcessText.restored(decoded, line("java", "-ea", "@file", ""))).isEqualTo(decoded);
+    assertThat(ProcessText.redecodeAsUtf8(decoded, line("java", "@file"))).isEqualTo(decoded);
+    assertThat(ProcessText.redecodeAsUtf8(decoded, line("java", "-ea", "@file", "")))
+        .isEqualTo(decoded);
   }
 
   @Test
@@ -34,8 +35,10 @@ class ProcessTextTest {
 
   @Test
   void utf8IsNotTakenForLatin1() {
-    assertThat(ProcessText.problem(MEMO, ISO_8859_1)).isEmpty();
-    assertThat(ProcessText.problem(new String(MEMO.getBytes(UTF_8), ISO_8859_1), ISO_8859_1))
+    assertThat(ProcessText.findEncodingProblem(MEMO, ISO_8859_1)).isEmpty();
+    assertThat(
+            ProcessText.findEncodingProblem(
+                new String(MEMO.getBytes(UTF_8), ISO_8859_1), ISO_8859_1))
         .isPresent();
   }
 

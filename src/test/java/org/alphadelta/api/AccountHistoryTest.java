@@ -61,7 +61,7 @@ class AccountHistoryTest {
 
   @BeforeEach
   void start(@TempDir Path directory) throws IOException {
-    pins = Files.writeString(directory.resolve("pins.json"), PinFile.text(Pins.of(FIRST.pair())));
+    pins = Files.writeString(directory.resolve("pins.json"), PinFile.format(Pins.of(FIRST.pair())));
     node = new FeedNode(directory, FeedNode.INDEXED).with(FIRST);
   }
 
@@ -209,7 +209,7 @@ class AccountHistoryTest {
                 ADDRESS.key().hex(),
                 FIRST.pair().alpha().hash().hex(),
                 FIRST.pair().delta().hash().hex(),
-                String.join(",", Json.list(FeedStory.COUNTING, Hash::hex))));
+                String.join(",", Json.mapList(FeedStory.COUNTING, Hash::hex))));
 
     assertThat(result.exit()).as(result.output()).isZero();
   }
@@ -374,7 +374,7 @@ class AccountHistoryTest {
             .orElseThrow()
             .with(ALPHA, new Position(height, 1));
     return TransferEntryJson.of(
-        cursor.text(SCOPE),
+        cursor.format(SCOPE),
         ADDRESS.key(),
         FIRST.blocks(ALPHA).get(height - 1).block(),
         0,

@@ -34,7 +34,7 @@ class AfterSplitTest {
 
   private static SplitView serve(SplitView view) {
     servers.node.ledger = Optional.of(view);
-    servers.node.feed().advanced(SplitChains.PAIR.id(), view, true);
+    servers.node.feed().onChainAdvanced(SplitChains.PAIR.id(), view, true);
     return view;
   }
 

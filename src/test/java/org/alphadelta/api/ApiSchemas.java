@@ -28,7 +28,8 @@ final class ApiSchemas {
   static final ApiSchemas PUBLIC =
       new ApiSchemas(RestServer.endpoints(NODE, NodeEvents.codecs(), List.of()));
   static final ApiSchemas ADMIN =
-      new ApiSchemas(new AdminRoutes(NODE, Optional.empty(), AccessRoutes.ofNoNode()).endpoints());
+      new ApiSchemas(
+          new AdminRoutes(NODE, Optional.empty(), AccessRoutes.forDocumentation()).endpoints());
 
   final List<HttpOperation> operations;
   final ObjectNode document;
@@ -40,7 +41,11 @@ final class ApiSchemas {
         new Call("GET", List.of(), Map.of(), Map.of(), "", Bytes.EMPTY, Optional.empty(), false);
     Call.Caller reader = new Call.Caller("reader", "", Set.of(Scope.READ), () -> true);
     Bytes body =
-        operations.getLast().handler().handle(call.by(reader, RequestDeadline.NEVER)).body();
+        operations
+            .getLast()
+            .handler()
+            .handle(call.withCaller(reader, RequestDeadline.NEVER))
+            .body();
     this.document = Json.parse(body.utf8());
   }
 

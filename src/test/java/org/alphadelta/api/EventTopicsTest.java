@@ -93,7 +93,7 @@ class EventTopicsTest {
 
   private void grow(GenesisPair pair, long oldest, long height, int transfers) {
     var view = new GrowingChain(world, pair.alpha(), oldest, height, transfers, reads);
-    node.feed().advanced(pair.id(), view, true);
+    node.feed().onChainAdvanced(pair.id(), view, true);
   }
 
   private void peerLeaves() {
@@ -114,7 +114,7 @@ class EventTopicsTest {
     node.journal = Optional.of(Histories.records());
     grow(world.pair, 1, 0, 2);
     grow(world.pair, 1, 2, 2);
-    node.feed().evaluated(List.of(STALLED), 1);
+    node.feed().updateConditions(List.of(STALLED), 1);
     peerLeaves();
   }
 
@@ -151,7 +151,7 @@ class EventTopicsTest {
           .allSatisfy(
               e -> assertThat(ApiSchemas.PUBLIC.violations(schema, e.data().toString())).isEmpty());
       assertThat(events.stream().filter(e -> e.type().equals(topic.label())).map(Event::data))
-          .containsExactlyElementsOf(Json.list(own, Event::data));
+          .containsExactlyElementsOf(Json.mapList(own, Event::data));
     }
     assertThat(batch(Map.of(), "0").body()).isEqualTo(batch(Map.of("topics", ALL), "0").body());
   }
@@ -160,7 +160,7 @@ class EventTopicsTest {
   void aTransferAfterTheSplitIsNoTransactionEvent() {
     for (ChainKind kind : ChainKind.values()) {
       SplitView view = new SplitView(kind, false);
-      node.feed().advanced(SplitChains.PAIR.id(), view, true);
+      node.feed().onChainAdvanced(SplitChains.PAIR.id(), view, true);
       String start = kind + "-testnet-g0=" + (view.height() - 2);
       assertThat(after("transaction", start)).isEmpty();
       assertThat(after("head,transaction,after-split", start))
@@ -187,10 +187,10 @@ class EventTopicsTest {
   @Test
   void aConditionIsReportedWhenItStartsNamesOthersAndEnds() {
     String id = position("condition");
-    node.feed().evaluated(List.of(STALLED), 1);
-    node.feed().evaluated(List.of(STALLED.with("idle_seconds", 9)), 2);
-    node.feed().evaluated(List.of(STALLED.naming(List.of(Actors.v(2)))), 3);
-    node.feed().evaluated(List.of(), 4);
+    node.feed().updateConditions(List.of(STALLED), 1);
+    node.feed().updateConditions(List.of(STALLED.with("idle_seconds", 9)), 2);
+    node.feed().updateConditions(List.of(STALLED.withValidators(List.of(Actors.v(2)))), 3);
+    node.feed().updateConditions(List.of(), 4);
     assertThat(after("condition", id))
         .extracting(e -> e.text("kind") + " " + e.text("time_millis"))
         .containsExactly("started 1", "changed 3", "ended 4");
@@ -201,10 +201,10 @@ class EventTopicsTest {
     everythingHappens();
     List<Event> all = after(ALL, "0");
     for (int i = 0; i < all.size(); i++) {
-      assertThat(Json.list(after(ALL, all.get(i).id()), Event::data))
+      assertThat(Json.mapList(after(ALL, all.get(i).id()), Event::data))
           .as(all.get(i).id())
           .containsExactlyInAnyOrderElementsOf(
-              Json.list(all.subList(i + 1, all.size()), Event::data));
+              Json.mapList(all.subList(i + 1, all.size()), Event::data));
     }
   }
 

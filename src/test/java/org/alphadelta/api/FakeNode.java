@@ -170,7 +170,7 @@ public final class FakeNode implements NodePort {
   public Optional<ValidatorKeys> keys() {
     // The key v6 is no member, so it can apply.
     ValidatorKeys keys = new ValidatorKeys(List.of(world.key(6), world.key(1)));
-    keys.rotateWith(() -> world.key(7));
+    keys.setRotation(() -> world.key(7));
     return Optional.of(keys);
   }
 
@@ -276,13 +276,14 @@ public final class FakeNode implements NodePort {
   }
 
   @Override
-  public CompletionStage<Optional<TransactionFate>> fate(ChainKind kind, Hash transaction) {
+  public CompletionStage<Optional<TransactionFate>> findTransactionFate(
+      ChainKind kind, Hash transaction) {
     return CompletableFuture.completedFuture(
         fates.stream().filter(fate -> fate.id().equals(transaction)).findFirst());
   }
 
   @Override
-  public CompletionStage<Optional<Account>> available(ChainId chain, PublicKey sender) {
+  public CompletionStage<Optional<Account>> accountAfterPending(ChainId chain, PublicKey sender) {
     return CompletableFuture.completedFuture(Optional.empty());
   }
 
@@ -293,7 +294,7 @@ public final class FakeNode implements NodePort {
   }
 
   @Override
-  public CompletionStage<CommandResult> submit(
+  public CompletionStage<CommandResult> signAndSubmit(
       ChainKind kind, Draft draft, RequestDeadline deadline) {
     lastDraft = draft;
     return switch (draft.payload()) {
@@ -328,8 +329,8 @@ public final class FakeNode implements NodePort {
   }
 
   @Override
-  public Optional<Bytes> parameterFile(Cid cid) {
-    return Optional.of(world.successor.alpha().parameters().canonical()).filter(cid::names);
+  public Optional<Bytes> readParameterFile(Cid cid) {
+    return Optional.of(world.successor.alpha().parameters().canonical()).filter(cid::matches);
   }
 
   @Override
@@ -349,28 +350,28 @@ public final class FakeNode implements NodePort {
   }
 
   @Override
-  public CompletionStage<Boolean> journalAnswers() {
+  public CompletionStage<Boolean> isJournalResponsive() {
     return CompletableFuture.completedFuture(true);
   }
 
   @Override
-  public CompletionStage<Boolean> audit(List<AdminEvent> events, boolean asHolder) {
+  public CompletionStage<Boolean> appendAudit(List<AdminEvent> events, boolean asHolder) {
     (asHolder ? auditedAsHolder : audited).addAll(events);
     return auditing.apply(events);
   }
 
   /** Returns the tokens of a machine m1 that has no named ones yet. */
   public static AccessRoutes access(String token) {
-    Path file = Path.of("target", "tokens", AdminTokens.draw()).toAbsolutePath();
+    Path file = Path.of("target", "tokens", AdminTokens.generateToken()).toAbsolutePath();
     return new AccessRoutes(
         new AdminTokens(token, "m1", file),
         new AccessApi.HomeFactsJson("http://127.0.0.1:1", Optional.empty(), false),
-        AccessRoutes.ofNoNode().process());
+        AccessRoutes.forDocumentation().process());
   }
 
   private final class OwnJournal implements JournalView {
     @Override
-    public CompletionStage<List<String>> streams() {
+    public CompletionStage<List<String>> readStreams() {
       return CompletableFuture.completedFuture(
           journal.isPresent()
               ? List.copyOf(ends().keySet())
@@ -378,7 +379,7 @@ public final class FakeNode implements NodePort {
     }
 
     @Override
-    public CompletionStage<List<JournalRecord>> records(
+    public CompletionStage<List<JournalRecord>> readRecords(
         String stream, long fromSequence, int limit) {
       return CompletableFuture.completedFuture(
           FakeNode.this.records(stream).stream()
@@ -389,10 +390,10 @@ public final class FakeNode implements NodePort {
 
     @Override
     public List<Journaled<?, ?>> states() {
-      Journaled<GovernorEvent, GovernorState> state = Governor.start();
+      Journaled<GovernorEvent, GovernorState> state = Governor.initialState();
       for (JournalRecord record : FakeNode.this.records(Streams.GOVERNOR)) {
         state =
-            state.replay(record, ((EventReading.Known) NodeEvents.codecs().read(record)).event());
+            state.replay(record, ((EventReading.Known) NodeEvents.codecs().decode(record)).event());
       }
       return List.of(state);
     }
@@ -474,7 +475,7 @@ public final class FakeNode implements NodePort {
       implements LedgerView, AccountIndex {
     private CommittedBlock served(CertifiedBlock one) {
       return hasCaughtUp && one.block().height() < height()
-          ? CommittedBlock.linked(one.block())
+          ? CommittedBlock.withoutCertificate(one.block())
           : CommittedBlock.of(one);
     }
 
@@ -489,12 +490,12 @@ public final class FakeNode implements NodePort {
     }
 
     @Override
-    public LongStream upFrom(PublicKey owner, long least) {
+    public LongStream heightsUpFrom(PublicKey owner, long least) {
       return LongStream.rangeClosed(least, height());
     }
 
     @Override
-    public LongStream downFrom(PublicKey owner, long most) {
+    public LongStream heightsDownFrom(PublicKey owner, long most) {
       return LongStream.iterate(most, at -> at > floor(), at -> at - 1);
     }
 
@@ -530,7 +531,7 @@ public final class FakeNode implements NodePort {
     }
 
     @Override
-    public Optional<AncestorProof> prove(long height, long under) {
+    public Optional<AncestorProof> proveAncestor(long height, long under) {
       return block(height)
           .filter(kept -> under <= height())
           .map(kept -> TestChains.prove(blocks, height, under));

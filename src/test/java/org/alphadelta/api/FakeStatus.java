@@ -112,7 +112,7 @@ final class FakeStatus {
         0,
         height,
         world.committee.size(),
-        world.committee.tolerates(),
+        world.committee.toleratedFaults(),
         world.committee.governorBound(),
         false,
         new Liveness(400, false, world.committee.size(), List.of(), List.of(), List.of()),

@@ -73,7 +73,7 @@ final class FeedNode implements AutoCloseable {
                 new Class<?>[] {NodePort.class},
                 (self, method, arguments) -> answer(method, arguments));
     List<HttpOperation> routes =
-        Json.list(RestServer.endpoints(port, NodeEvents.codecs(), List.of()), this::lying);
+        Json.mapList(RestServer.endpoints(port, NodeEvents.codecs(), List.of()), this::lying);
     HttpGateway gateway =
         new HttpGateway(
             new RouteTable(routes),
@@ -83,7 +83,7 @@ final class FeedNode implements AutoCloseable {
             ProcessorDemand.constant());
     server =
         org.alphadelta.api.http.HttpServer.listen(
-                "127.0.0.1", 0, gateway, RestSettings.STANDARD.connections(), Optional.empty())
+                "127.0.0.1", 0, gateway, RestSettings.STANDARD.connectionLimits(), Optional.empty())
             .serve();
     client = NodeHttpClient.at(URI.create("http://" + server));
   }
@@ -153,13 +153,13 @@ final class FeedNode implements AutoCloseable {
           .pollInterval(Duration.ofMillis(5))
           .ignoreException(IndexUnavailable.class)
           .untilAsserted(
-              () -> view.accountIndex().orElseThrow().upFrom(owner, 1).forEach(at -> {}));
+              () -> view.accountIndex().orElseThrow().heightsUpFrom(owner, 1).forEach(at -> {}));
     }
   }
 
   private Object answer(Method method, Object[] arguments) throws ReflectiveOperationException {
     return switch (method.getName()) {
-      case "pairs" -> CompletableFuture.completedFuture(Json.list(pairs, GenesisPair::id));
+      case "pairs" -> CompletableFuture.completedFuture(Json.mapList(pairs, GenesisPair::id));
       case "view" ->
           CompletableFuture.completedFuture(
               view((PairSelector) arguments[0], (ChainKind) arguments[1]));

@@ -118,7 +118,8 @@ final class FeedStory {
     SimStore store = new SimStore();
     old.chains.storeAlpha(store);
     CERTIFICATES.add(
-        UpgradeCertificates.ofChain(old.chains.alpha, store, id, Pairs.attestations(old.pair, 1, 4))
+        UpgradeCertificates.assembleFromChain(
+                old.chains.alpha, store, id, Pairs.attestations(old.pair, 1, 4))
             .orElseThrow());
     old.pay(DELTA, 1, OWNER);
     List<ChainOrigin> origins =
@@ -145,8 +146,8 @@ final class FeedStory {
           var listing =
               GenesisParameters.of(
                   NetworkId.TESTNET, generation, kind, PRICES, 3, Actors.committee(4, 0), accounts);
-          return inherits ? listing.inheriting() : listing;
+          return inherits ? listing.withInheritedAccounts() : listing;
         };
-    return GenesisGenerator.pair(of.apply(ALPHA), of.apply(DELTA), predecessor);
+    return GenesisGenerator.generatePair(of.apply(ALPHA), of.apply(DELTA), predecessor);
   }
 }

@@ -106,7 +106,7 @@ class FeedTest {
     }
 
     List<Hash> ids() {
-      return Json.list(only(TransferEntryJson.class), one -> one.transaction().id());
+      return Json.mapList(only(TransferEntryJson.class), one -> one.transaction().id());
     }
 
     void hasEverything() {
@@ -254,10 +254,10 @@ class FeedTest {
     Scope scope = new Scope(ADDRESS.key(), Optional.empty(), false);
     FeedCursor parsed = FeedCursor.parse(cursor, scope).orElseThrow();
     follower()
-        .from(parsed.text(Records.with(scope, "owner", Actors.v(1))))
+        .from(parsed.format(Records.with(scope, "owner", Actors.v(1))))
         .isRefused(whole, "malformed-cursor");
     follower()
-        .from(Records.with(parsed, "genesis", "00000000").text(scope))
+        .from(Records.with(parsed, "genesis", "00000000").format(scope))
         .isRefused(whole, "other-genesis");
     assertThatThrownBy(
             () ->
@@ -292,7 +292,7 @@ class FeedTest {
   private static Hash root(TransferEntryJson entry) {
     int node = entry.index();
     int last = entry.proof().orElseThrow().transactions() - 1;
-    Hash hash = MerkleTree.leaf(entry.transaction().canonical());
+    Hash hash = MerkleTree.leafHash(entry.transaction().canonical());
     for (Hash sibling : entry.proof().orElseThrow().path()) {
       while (node == last && node != 0 && node % 2 == 0) {
         node >>= 1;

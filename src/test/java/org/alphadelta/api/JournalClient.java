@@ -37,7 +37,7 @@ public final class JournalClient {
   public boolean readsTakeovers(int port, long count) {
     NodeHttpClient node = NodeHttpClient.at(URI.create("http://127.0.0.1:" + port));
     long start = System.nanoTime();
-    try (EventReader events = node.events("/v1/events?topics=journal", lastId)) {
+    try (EventReader events = node.openEventStream("/v1/events?topics=journal", lastId)) {
       while (takeovers < count && System.nanoTime() - start < PATIENCE.toNanos()) {
         EventReader.Message message = events.next();
         if (!message.type().isEmpty()) {

@@ -164,7 +164,7 @@ final class SmallWorld {
     List<GenesisAccount> owners =
         List.of(
             new GenesisAccount(Actors.v(1), 1_000_000), new GenesisAccount(Actors.v(2), 1_000_000));
-    return GenesisGenerator.pair(
+    return GenesisGenerator.generatePair(
         GenesisParameters.of(NETWORK, generation, ChainKind.ALPHA, PARAMETERS, 3, members, owners),
         GenesisParameters.of(NETWORK, generation, ChainKind.DELTA, PARAMETERS, 3, members, owners),
         predecessor);
@@ -229,7 +229,7 @@ final class SmallWorld {
             0,
             MerkleTree.root(
                 before.stream()
-                    .map(earlier -> MerkleTree.leaf(earlier.block().hash().bytes()))
+                    .map(earlier -> MerkleTree.leafHash(earlier.block().hash().bytes()))
                     .toList()));
     List<PublicKey> keys = signers.stream().map(Actors::v).toList();
     return TestChains.certify(chain(kind), new Block(header, transactions), keys);

@@ -49,7 +49,7 @@ class StandbyAdminTest {
     try (HttpServer server =
         new AdminServer(standby, Optional.of(route), FakeNode.access(LoopbackServers.TOKEN))
             .bind(HttpServer::listen, 0)) {
-      NodeHttpClient client = NodeHttpClient.admin(server.port(), LoopbackServers.TOKEN);
+      NodeHttpClient client = NodeHttpClient.forAdminPort(server.port(), LoopbackServers.TOKEN);
       requests.accept(client);
       client.shutdown();
     }
@@ -96,7 +96,7 @@ class StandbyAdminTest {
     onStandby(
         (request, deadline) -> {
           assertThat(deadline.remaining()).isLessThanOrEqualTo(HttpGateway.TIME_TO_BEGIN);
-          return holders.answer(request, deadline.atMost(Duration.ZERO));
+          return holders.handleForwarded(request, deadline.atMost(Duration.ZERO));
         },
         client ->
             assertThatThrownBy(() -> client.post("/v1/admin/upgrades/retry", Map.of()))
@@ -112,13 +112,14 @@ class StandbyAdminTest {
     onStandby(
         (request, deadline) -> {
           owner.get().post("/v1/admin/tokens/bob/revoke", Map.of());
-          return holders.answer(request, deadline);
+          return holders.handleForwarded(request, deadline);
         },
         client -> {
           owner.set(client);
           String token =
               client.post("/v1/admin/tokens", Map.of("name", "bob")).get("token").asText();
-          NodeHttpClient bob = NodeHttpClient.admin(URI.create(client.toString()).getPort(), token);
+          NodeHttpClient bob =
+              NodeHttpClient.forAdminPort(URI.create(client.toString()).getPort(), token);
           assertThatThrownBy(() -> bob.post("/v1/admin/upgrades/retry", Map.of()))
               .hasMessageContaining("deadline-passed");
           bob.shutdown();
@@ -131,7 +132,7 @@ class StandbyAdminTest {
   void passesPathQueryAndBodyAndKeepsAParameterFile() {
     String id = "ab".repeat(32);
     onStandby(
-        holders::answer,
+        holders::handleForwarded,
         client -> {
           client.post("/v1/admin/parameters", "application/octet-stream", Bytes.utf8("file"));
           assertThat(holder.commands).hasSize(1).isEqualTo(standby.commands);
@@ -172,7 +173,7 @@ class StandbyAdminTest {
             Bytes.of(new byte[bytes]),
             "alice",
             "m2");
-    assertThat(holders.answer(request, RequestDeadline.NEVER).status()).isEqualTo(status);
+    assertThat(holders.handleForwarded(request, RequestDeadline.NEVER).status()).isEqualTo(status);
   }
 
   @Test
@@ -183,7 +184,8 @@ class StandbyAdminTest {
 
   @Test
   void theOutcomeIsUnknownIfTheHoldersActorsDoNotAnswer() {
-    Answer silent = Problem.of(Status.UNAVAILABLE, "node-silent", "silence", "an answer").answer();
+    Answer silent =
+        Problem.of(Status.UNAVAILABLE, "node-silent", "silence", "an answer").toAnswer();
     onStandby(
         (request, deadline) ->
             new HolderPort.AdminResponse(503, silent.contentType(), silent.body()),
@@ -194,7 +196,7 @@ class StandbyAdminTest {
   void theOutcomeIsUnknownIfTheStandbyDiesAfterReceivingTheRequest() throws IOException {
     NodeHttpClient client;
     try (ServerSocket port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      client = NodeHttpClient.admin(port.getLocalPort(), LoopbackServers.TOKEN);
+      client = NodeHttpClient.forAdminPort(port.getLocalPort(), LoopbackServers.TOKEN);
       var exitCode = CompletableFuture.supplyAsync(() -> exitCodeOfAVote(client));
       try (Socket accepted = port.accept()) {
         assertThat(accepted.getInputStream().read()).isPositive();
@@ -219,7 +221,7 @@ class StandbyAdminTest {
     holder.fates = List.of(new TransactionFate.Pending(signed.id(), signed, 1));
     String to = signed.transaction().sender().hex();
     onStandby(
-        holders::answer,
+        holders::handleForwarded,
         client ->
             client.post("/v1/admin/transfers", Map.of("chain", "delta", "to", to, "amount", "7")));
 

@@ -44,8 +44,10 @@ class ValidatorRoutesTest {
         servers.getJson(
             "/network/program/credits.alpha/mapping/account/" + account + "?proof=true");
 
-    assertThat(ProvenEntry.statedChanges(entry)).as("without the split").isEqualTo(5);
-    assertThat(ProvenEntry.changes(servers.getJson("/network/alpha/committee-changes?from=2"), ""))
+    assertThat(ProvenEntry.claimedChangeCount(entry)).as("without the split").isEqualTo(5);
+    assertThat(
+            ProvenEntry.decodeChanges(
+                servers.getJson("/network/alpha/committee-changes?from=2"), ""))
         .isEqualTo(store.changes().subList(2, 5));
     assertThat(servers.getJson("/network/alpha/committee-changes?from=5").path("changes"))
         .isEmpty();

@@ -63,7 +63,7 @@ class WaitingPostsTest {
 
   @AfterEach
   void close() throws IOException {
-    node.watches.forEach(TransactionWatch::end);
+    node.watches.forEach(TransactionWatch::endWait);
     for (Socket socket : sockets) {
       socket.close();
     }

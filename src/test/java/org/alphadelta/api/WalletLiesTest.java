@@ -83,11 +83,11 @@ class WalletLiesTest {
                         "name",
                         one.name(),
                         "pins",
-                        PinFile.text(one.pins()),
+                        PinFile.format(one.pins()),
                         "verdict",
                         one.verdict(),
                         "nodes",
-                        Json.list(one.nodes(), ProofCase.Node::responses)));
+                        Json.mapList(one.nodes(), ProofCase.Node::responses)));
     AncestorProof real = TestChains.prove(chains.alphaBlocks, paid.block().height(), ACTIVATION);
     var proofs =
         Map.of(
@@ -106,7 +106,7 @@ class WalletLiesTest {
             "address",
             ProofCase.ADDRESS,
             "pins",
-            PinFile.text(Pins.of(PAIR)),
+            PinFile.format(Pins.of(PAIR)),
             "seed",
             SEED,
             "nodes",
@@ -193,7 +193,7 @@ class WalletLiesTest {
             block.hash(),
             index,
             TransactionJson.of(block.transactions().get(index)))
-        .on(
+        .withChainAndProof(
             block.header().chain(),
             Optional.of(InclusionProofJson.of(CommittedBlock.of(certified)).apply(index)));
   }
@@ -205,8 +205,8 @@ class WalletLiesTest {
     var certificates =
         new GenesisCertificateJson(
             PairJson.of(pair.id()),
-            Json.list(Pairs.attestations(pair, 1, 3), AttestationJson::of),
-            Json.list(upgrades, UpgradeCertificateJson::of));
+            Json.mapList(Pairs.attestations(pair, 1, 3), AttestationJson::of),
+            Json.mapList(upgrades, UpgradeCertificateJson::of));
     all.put("/network/genesis/certificate", Json.write(certificates).utf8());
     all.put("/network/genesis", Json.write(GenesisPairJson.of(pair)).utf8());
     all.put("/network/genesis?canonical=true", pair.canonical().hex());
@@ -233,10 +233,11 @@ class WalletLiesTest {
             TestChains.accountKey(kind, PAYER.publicKey()),
             TestChains.accountKey(kind, KEYED.recipient()),
             TestChains.accountKey(kind, PAIR.committee().keys().getFirst()),
-            Mappings.receipt(head.chain().network(), kind, PAYER.publicKey(), KEYED.nonce()))) {
+            Mappings.receiptStateKey(
+                head.chain().network(), kind, PAYER.publicKey(), KEYED.nonce()))) {
       all.put(
           "/network/program/" + at.program() + "/mapping/account/" + at.key(),
-          Json.write(version.entry(head.state().prove(at).orElseThrow(), true)).utf8());
+          Json.write(version.toEntryJson(head.state().prove(at).orElseThrow(), true)).utf8());
     }
   }
 }

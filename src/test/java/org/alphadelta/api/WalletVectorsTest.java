@@ -124,10 +124,10 @@ class WalletVectorsTest {
                     .withMaxFee(0)));
     addAmounts(all.putArray("amounts"));
     all.set("idempotent", idempotent());
-    all.set("chains", Json.tree(GenesisApi.PairJson.of(PAIR.id())));
+    all.set("chains", Json.toTree(GenesisApi.PairJson.of(PAIR.id())));
     ObjectNode genesis = all.putObject("genesis");
     for (ChainKind kind : ChainKind.values()) {
-      ObjectNode json = (ObjectNode) Json.tree(GenesisApi.GenesisJson.of(PAIR.of(kind)));
+      ObjectNode json = (ObjectNode) Json.toTree(GenesisApi.GenesisJson.of(PAIR.of(kind)));
       genesis.set(kind.toString(), json.retain("header", "committee"));
     }
     addBlocks(all);
@@ -167,7 +167,8 @@ class WalletVectorsTest {
     StateProof proof =
         state
             .prove(
-                Mappings.receipt(state.network(), state.kind(), KEY.publicKey(), payload.nonce()))
+                Mappings.receiptStateKey(
+                    state.network(), state.kind(), KEY.publicKey(), payload.nonce()))
             .orElseThrow();
     return transfer(chains.alpha.chain(), 0, payload)
         .put("idempotency_key", key)
@@ -265,7 +266,7 @@ class WalletVectorsTest {
     return JsonNodeFactory.instance
         .objectNode()
         .put("address", new Address(state.network(), owner).toString())
-        .put("exists", state.existing(owner).isPresent())
+        .put("exists", state.findAccount(owner).isPresent())
         .put("balance", Long.toString(account.balance()))
         .put("next_sequence", Long.toString(account.nextSequence()))
         .put("proof", proof(state, owner).canonical().hex());

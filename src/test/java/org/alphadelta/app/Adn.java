@@ -247,9 +247,9 @@ final class Adn {
    */
   private static List<String> ofTests(
       Optional<Path> front, String main, List<String> properties, List<String> arguments) {
-    Launch all = Launch.ofBuiltJar().withLast(System.getProperty("java.class.path"));
+    Launch all = Launch.ofBuiltJar().withClassPathSuffix(System.getProperty("java.class.path"));
     List<String> command =
-        new ArrayList<>(front.map(all::withFirst).orElse(all).adn(arguments, false));
+        new ArrayList<>(front.map(all::withClassPathPrefix).orElse(all).adn(arguments, false));
     command.set(command.indexOf(MAIN), main);
     command.addAll(command.indexOf("-cp"), properties);
     return command;

@@ -189,8 +189,8 @@ class BackupRunbooksIT {
     type("move", "adn backup restore", 0);
     adn(ExitCode.SAFETY_STOP, "start --home %s", own.home());
     Path home = directory.resolve("node2");
-    assertThat(SignStates.of(new HomeLayout(home)))
-        .isEqualTo(SignStates.of(new HomeLayout(own.home())));
+    assertThat(SignStates.readAll(new HomeLayout(home)))
+        .isEqualTo(SignStates.readAll(new HomeLayout(own.home())));
     return LiveMember.of("node2", home, own.p2pPort(), own.restPort(), own.address());
   }
 

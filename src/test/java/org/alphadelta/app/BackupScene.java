@@ -60,19 +60,19 @@ abstract class BackupScene {
 
   static void change(Path home, UnaryOperator<SignRecord> change) {
     HomeLayout layout = new HomeLayout(home);
-    SignStates.of(layout)
+    SignStates.readAll(layout)
         .values()
         .forEach(state -> FileSignState.overwrite(new FileDisk(), layout, change.apply(state)));
   }
 
   static Collection<SignRecord> states(Path home) {
-    return List.copyOf(SignStates.of(new HomeLayout(home)).values());
+    return List.copyOf(SignStates.readAll(new HomeLayout(home)).values());
   }
 
   static boolean isHeld(Path home) {
     HomeLayout layout = new HomeLayout(home);
     return SigningHold.of(layout).reason().isPresent()
-        || SignStates.validator(layout)
+        || SignStates.findValidator(layout)
             .filter(own -> !new SigningOrigin(new FileDisk(), layout, own).isKnown())
             .isPresent();
   }

@@ -73,16 +73,17 @@ class BackupTest extends BackupScene {
         .contains(" KiB");
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(backup)))
         .isEqualTo("rwx------");
-    assertThat(SigningHold.of(new HomeLayout(backup.resolve("home"))).restoring().isSet()).isTrue();
+    assertThat(SigningHold.of(new HomeLayout(backup.resolve("home"))).restoringMarker().isSet())
+        .isTrue();
     isRefused(backup, backup.resolve("home"), ExitCode.USAGE);
     cli.type("backup create %s --home %s", backup, old).isRefused(ExitCode.USAGE, "");
   }
 
   @Test
   void aBackupWithABlockThatNobodyHasSignedIsRefused() throws IOException {
-    GenesisPair pair = InputFile.genesis(sole.pair());
+    GenesisPair pair = InputFile.readValidGenesis(sole.pair());
     HomeLayout home = new HomeLayout(old).archive(); // no journal has to fit these chains
-    new ChainDirectory(new FileDisk(), home, pair.id()).ensure(pair);
+    new ChainDirectory(new FileDisk(), home, pair.id()).createIfAbsent(pair);
     TestChains chains =
         new TestChains(
             List.of(GenesisGenerator.origin(pair.alpha()), GenesisGenerator.origin(pair.delta())));
@@ -132,7 +133,7 @@ class BackupTest extends BackupScene {
         old.resolve("config/adn.conf"),
         "\nadn.signer.link-key = \"" + Actors.v(1).hex() + "\"\n",
         StandardOpenOption.APPEND);
-    change(old, SignRecord::atSigner);
+    change(old, SignRecord::toRemoteSignerStub);
     move(backup, old, ticket(fresh)).isRefused(ExitCode.USAGE, "--move-to");
     backUp();
     assertThat(restore(backup, fresh).exitsWith(0).out()).contains("adn start");
@@ -165,7 +166,7 @@ class BackupTest extends BackupScene {
 
   private void killsRestores(int stride) throws IOException {
     backUp();
-    change(old, state -> state.covering(50).stoppedAfter(70));
+    change(old, state -> state.covering(50).withTerminalMark(70));
     HomeTree before = HomeTree.of(old);
     Collection<SignRecord> signed = states(old);
     cli.type("backup restore %s --home %s", backup, old).exitsWith(ExitCode.NOT_CONFIRMED);
@@ -182,7 +183,7 @@ class BackupTest extends BackupScene {
       assertThat(states(home)).isEqualTo(signed);
       assertThat(isHeld(home)).isTrue();
       assertThat(home.resolve("restoring")).doesNotExist();
-      assertThat(new PendingEvents(new FileDisk(), new HomeLayout(home)).all())
+      assertThat(new PendingEvents(new FileDisk(), new HomeLayout(home)).readAll())
           .hasSize(finished ? 2 : 1)
           .hasOnlyElementsOfType(HomeEvent.Restored.class);
       assertThat(home.resolve("quarantine/genesis.cache.1")).exists();
@@ -193,10 +194,10 @@ class BackupTest extends BackupScene {
   void noWatermarkLetsAHalfRestoredHomeSign() {
     backUp();
     restore(backup, old).exitsWith(0);
-    SigningHold.of(new HomeLayout(old)).restoring().set(List.of());
+    SigningHold.of(new HomeLayout(old)).restoringMarker().set(List.of());
     recover(old).isRefused(ExitCode.SAFETY_STOP, "");
     refusesToSign(old);
-    SigningHold.of(new HomeLayout(old)).restoring().clear();
+    SigningHold.of(new HomeLayout(old)).restoringMarker().clear();
     recover(old).exitsWith(0);
     assertThat(isHeld(old)).isFalse();
   }
@@ -337,13 +338,13 @@ class BackupTest extends BackupScene {
   @Test
   void aBackupOfAnotherValidatorOrNetworkOrIntoARunningNodeIsRefused() throws IOException {
     backUp();
-    try (HomeLock lock = HomeLock.require(new HomeLayout(old))) {
+    try (HomeLock lock = HomeLock.acquire(new HomeLayout(old))) {
       restore(backup, old).isRefused(ExitCode.SAFETY_STOP, "");
       move(directory.resolve("move"), old, ticket(fresh)).isRefused(ExitCode.SAFETY_STOP, "");
     }
     assertThat(isHeld(old)).isFalse();
     Path key = Files.createDirectories(fresh.resolve("keys")).resolve("validator.key");
-    HomeFiles.write(key, "Ed25519 public key: " + Actors.v(1).hex() + "\n", true);
+    HomeFiles.createFile(key, "Ed25519 public key: " + Actors.v(1).hex() + "\n", true);
     isRefused(backup, fresh, ExitCode.NO);
     Path testnet = Files.createDirectories(directory.resolve("testnet/config"));
     Files.writeString(testnet.resolve("adn.conf"), "adn.network = testnet");
@@ -351,7 +352,7 @@ class BackupTest extends BackupScene {
     SignRecord own = states(old).iterator().next();
     ChainId other = new ChainId(own.chain().network(), 0, ChainKind.ALPHA, Sha256.plain());
     FileSignState.overwrite(
-        new FileDisk(), new HomeLayout(old), SignRecord.fresh(other, own.validator()));
+        new FileDisk(), new HomeLayout(old), SignRecord.initial(other, own.validator()));
     isRefused(backup, old, ExitCode.NO);
     isRefused(backup, directory, ExitCode.USAGE);
   }

@@ -253,7 +253,7 @@ class BadInputIT {
   void refusesAGenesisOfOtherGovernorsThanThePinnedOnes() {
     Path home = directory.resolve("other-governors");
     String address = SoleValidator.initialize(home, SoleValidator.NETWORK);
-    HomeSetup.pin(validator().genesis(0), home);
+    HomeSetup.copyPins(validator().genesis(0), home);
     Path other = directory.resolve("other-genesis");
     SoleValidator.genesis(other, SoleValidator.NETWORK, address);
     refuses(
@@ -274,7 +274,7 @@ class BadInputIT {
     String address = SoleValidator.initialize(foreign, NetworkId.MAINNET);
     Path genesis = directory.resolve("foreign-genesis");
     SoleValidator.genesis(genesis, NetworkId.MAINNET, address);
-    HomeSetup.pin(validator().genesis(0), home);
+    HomeSetup.copyPins(validator().genesis(0), home);
     refuses(
         home,
         NO,
@@ -300,7 +300,7 @@ class BadInputIT {
   void refusesADamagedGenesisFile(String name, double share, Consumer<byte[]> change)
       throws IOException {
     Path home = bare("damaged-" + name.replace(' ', '-'));
-    HomeSetup.pin(validator().genesis(0), home);
+    HomeSetup.copyPins(validator().genesis(0), home);
     Path damaged = directory.resolve("damaged-" + name.replace(' ', '-') + ".pair");
     Files.copy(validator().pair(), damaged);
     damage(damaged, share, change);
@@ -392,7 +392,7 @@ class BadInputIT {
       Arrays.fill(bytes, (byte) seed);
       governors.add(KeyPair.ofSeed(Bytes.of(bytes)).publicKey());
     }
-    Files.writeString(pins(home), PinFile.text(new Pins(SoleValidator.NETWORK, 0, governors)));
+    Files.writeString(pins(home), PinFile.format(new Pins(SoleValidator.NETWORK, 0, governors)));
     try (Adn.RunningNode node = Adn.RunningNode.start(home, directory.resolve("alone.log"))) {
       validator()
           .until(
@@ -520,7 +520,7 @@ class BadInputIT {
         "--peer",
         "127.0.0.1:" + validator().node().p2pPort(),
         "--observer");
-    HomeSetup.pin(validator().genesis(0), home);
+    HomeSetup.copyPins(validator().genesis(0), home);
     return home;
   }
 

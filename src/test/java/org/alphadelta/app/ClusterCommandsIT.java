@@ -74,8 +74,8 @@ class ClusterCommandsIT extends OnClusterHome {
     init(home, "m1");
     assertThat(at(home, "cluster status").out()).startsWith("Not signing:");
     RecordSource open =
-        DatabaseRecords.journal(
-            HomeFiles.config(HomeFiles.existing(home), Main.context(new Typed().shell())));
+        DatabaseRecords.openJournal(
+            HomeFiles.loadConfig(HomeFiles.requireHome(home), Main.context(new Typed().shell())));
     server().kill();
     try {
       assertThatThrownBy(open::streams)
@@ -87,7 +87,7 @@ class ClusterCommandsIT extends OnClusterHome {
       assertThat(status.exitCode()).as(status.err()).isEqualTo(ExitCode.UNREACHABLE);
       assertThat(status.err()).hasLineCount(1).contains("Unknown whether");
     } finally {
-      server().begin();
+      server().startServer();
     }
   }
 
@@ -175,7 +175,7 @@ class ClusterCommandsIT extends OnClusterHome {
   @Test
   void aMachineWithTheNodeKeyOfAnotherOneDoesNotStart() throws IOException {
     init(home, "m1");
-    String key = KeyFile.publicKey(home.resolve("keys/node.key")).orElseThrow().hex();
+    String key = KeyFile.readPublicKey(home.resolve("keys/node.key")).orElseThrow().hex();
     query("INSERT INTO adn.machine (name, process, node_key) VALUES ('m2', 'p', '" + key + "')");
 
     try (var twin = beating("true")) {
@@ -200,7 +200,7 @@ class ClusterCommandsIT extends OnClusterHome {
   void aConnectionPoolerIsRefusedWhateverItIgnores(String ignored) throws IOException {
     assumeTrue(Files.isExecutable(PgBouncer.PROGRAM), "PgBouncer is installed");
 
-    try (PgBouncer pooler = PgBouncer.before(server().port(), ignored)) {
+    try (PgBouncer pooler = PgBouncer.startInFrontOf(server().port(), ignored)) {
       await()
           .atMost(Duration.ofSeconds(30))
           .ignoreExceptions()
@@ -370,8 +370,8 @@ class ClusterCommandsIT extends OnClusterHome {
 
     assertThat(outcome.exitCode()).as(outcome.err()).isZero();
     assertThat(at(home, add + " m3").exitCode()).as("not empty").isEqualTo(ExitCode.USAGE);
-    assertThat(KeyFile.publicKey(added.resolve("keys/node.key")))
-        .isNotEqualTo(KeyFile.publicKey(home.resolve("keys/node.key")));
+    assertThat(KeyFile.readPublicKey(added.resolve("keys/node.key")))
+        .isNotEqualTo(KeyFile.readPublicKey(home.resolve("keys/node.key")));
     assertThat(at(added, "config validate").exitCode()).isZero();
     assertThat(query("SELECT count(*) FROM adn.machine")).as("named in a backup").isEqualTo("2");
     Path copied = new HomeLayout(added).config();
@@ -394,7 +394,7 @@ class ClusterCommandsIT extends OnClusterHome {
             + " FROM ";
     String take = "UPDATE adn.seat SET epoch = epoch + 1, holder = 'm1'";
     query("DELETE FROM adn.machine");
-    server().sql("adn", "-c", runs + "generate_series(1, 2) n", "-c", take);
+    server().runPsql("adn", "-c", runs + "generate_series(1, 2) n", "-c", take);
     assertThat(at(home, "cluster status").exitCode()).as("two of three").isEqualTo(ExitCode.NO);
     query(runs + "generate_series(3, 3) n");
     query("ALTER TABLE adn.file DISABLE TRIGGER seat");

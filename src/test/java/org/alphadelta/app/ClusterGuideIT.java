@@ -99,7 +99,9 @@ class ClusterGuideIT {
     home = Files.move(home, first.resolve("node1"));
     EditedConfig.write(
         new HomeLayout(home),
-        text -> EditedConfig.with(text, Map.of("adn.p2p.host", "0.0.0.0", "adn.p2p.port", "4130")));
+        text ->
+            EditedConfig.withValues(
+                text, Map.of("adn.p2p.host", "0.0.0.0", "adn.p2p.port", "4130")));
 
     type(script());
 
@@ -177,7 +179,7 @@ class ClusterGuideIT {
             .findFirst()
             .orElseThrow();
     try (Postgres server = Postgres.start()) {
-      server.sql(
+      server.runPsql(
           "postgres",
           "-c",
           "DROP DATABASE adn",
@@ -199,9 +201,9 @@ class ClusterGuideIT {
       assertThat(directory.resolve("database-password"))
           .as("after a second run")
           .hasContent(password);
-      server.renew();
+      server.recreateSchema();
       assertThat(
-              server.sql(
+              server.runPsql(
                   "adn",
                   "-c",
                   "SELECT rolname FROM pg_authid WHERE rolpassword IS NOT NULL AND has_database_privilege(oid, 'adn', 'CONNECT') ORDER BY 1"))

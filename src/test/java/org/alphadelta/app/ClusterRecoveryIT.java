@@ -75,7 +75,7 @@ class ClusterRecoveryIT extends OnClusterHome {
   @Test
   void noMachineOfAClusterFillsAnEmptyDatabaseOrCallsItWhole() throws IOException {
     Path later = initWithASecondHome();
-    server().renew();
+    server().recreateSchema();
 
     assertThat(init(later, "m2").exitCode()).isEqualTo(ExitCode.SAFETY_STOP);
     assertThat(init(home, "m1").exitCode()).isEqualTo(ExitCode.SAFETY_STOP);
@@ -131,7 +131,7 @@ class ClusterRecoveryIT extends OnClusterHome {
 
     Files.writeString(config, clustered);
     assertThat(at(home, "cluster leave --yes").exitCode()).as("after a crash").isZero();
-    server().renew();
+    server().recreateSchema();
     assertThat(init(home, "m1").exitCode()).as("a new cluster").isZero();
   }
 }

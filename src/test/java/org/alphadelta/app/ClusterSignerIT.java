@@ -48,7 +48,7 @@ class ClusterSignerIT extends OnPostgres {
 
   @BeforeEach
   void emptyDatabase() {
-    server().renew();
+    server().recreateSchema();
   }
 
   @Test
@@ -87,8 +87,9 @@ class ClusterSignerIT extends OnPostgres {
     SignerSetup signer = new SignerSetup(directory.resolve("signer"), OperatorCommands::json);
     String nodes = found(signer) + "," + add(2);
     server().query("DROP FUNCTION adn.require_seat CASCADE");
-    server().sql("postgres", "-c", "CREATE DATABASE copy TEMPLATE adn");
-    server().sql("copy", "-c", "UPDATE adn.seat SET epoch = epoch + 1, server = adn.server_id()");
+    server().runPsql("postgres", "-c", "CREATE DATABASE copy TEMPLATE adn");
+    server()
+        .runPsql("copy", "-c", "UPDATE adn.seat SET epoch = epoch + 1, server = adn.server_id()");
     Files.writeString(
         new HomeLayout(home(2)).config(),
         "\nadn.cluster.database.name = copy\nadn.p2p.peers = []\n",
@@ -155,16 +156,16 @@ class ClusterSignerIT extends OnPostgres {
 
   /** The machine m3 never reports, and a sole validator could not skip a forbidden height. */
   private void aRollbackAwaitsNoMachine() {
-    server().save();
+    server().saveBaseBackup();
     long epoch = awaitSigning(home(1), 0);
     server().restore();
     awaitSigning(home(1), epoch);
-    assertThat(server().sql("adn", "-c", "SELECT trusted > 0 FROM adn.seat")).isEqualTo("t");
+    assertThat(server().runPsql("adn", "-c", "SELECT trusted > 0 FROM adn.seat")).isEqualTo("t");
   }
 
   private void oneMachineGoesOnAlone() {
     server().kill();
-    server().begin(); // no machine has watched this
+    server().startServer(); // no machine has watched this
     run("cluster leave --yes --home %s", home(1));
     try (SoleValidator alone = SoleValidator.of(home(1))) {
       alone.started(Adn.RunningNode.start(home(1), directory.resolve("alone.log")));
@@ -191,7 +192,7 @@ class ClusterSignerIT extends OnPostgres {
                 ports.get(4).toString()));
     Path genesis = directory.resolve("genesis");
     SoleValidator.genesis(genesis, SoleValidator.NETWORK, address);
-    HomeSetup.pin(genesis, home(1));
+    HomeSetup.copyPins(genesis, home(1));
     Path pair = genesis.resolve("genesis.pair");
     run("genesis import %s --home %s", pair, home(1));
     signer.run("approve", "--genesis", pair.toString(), "--yes");

@@ -67,7 +67,7 @@ class ClusteredValidatorIT extends OnPostgres {
 
   @BeforeEach
   void empty() {
-    server().renew();
+    server().recreateSchema();
   }
 
   @Test
@@ -112,7 +112,7 @@ class ClusteredValidatorIT extends OnPostgres {
       JsonNode decided = sole.get(first, block).body();
       first.kill();
       server().kill();
-      server().begin();
+      server().startServer();
       until(() -> height(sole, second) > height + 20);
       assertThat(sole.get(second, block).body()).isEqualTo(decided);
     }
@@ -121,7 +121,7 @@ class ClusteredValidatorIT extends OnPostgres {
     assertThat(Adn.run("journal", "show", "node", "--home", home.toString(), "-o", "json").out())
         .containsPattern("(?s)SeatLost[^}]*told to stop by SIGTERM");
 
-    Files.writeString(new HomeLayout(home).current(), "damaged");
+    Files.writeString(new HomeLayout(home).currentPairFile(), "damaged");
     assertThat(Adn.run("journal", "verify", "--home", home.toString()).out())
         .contains("damaged current");
   }
@@ -277,7 +277,7 @@ class ClusteredValidatorIT extends OnPostgres {
         // Keep all machines from signing, so that the files do not change while they are copied.
         sql("ALTER DATABASE adn SET synchronous_commit = off");
         until(() -> node.log().contains("could not take the seat: synchronous_commit: found off"));
-        server().save();
+        server().saveBaseBackup();
         Directories.copy(sole.home().resolve("signing"), directory.resolve("signing"));
         sql(MENDED);
         signsOn(sole, node);
@@ -325,8 +325,8 @@ class ClusteredValidatorIT extends OnPostgres {
       SoleValidator.command("backup", "create", backup, "--home", home);
       Path lost = Files.move(sole.home(), directory.resolve("lost"));
       SoleValidator.command("backup", "restore", backup, "--home", home);
-      assertThat(SignStates.of(new HomeLayout(sole.home()))).isEmpty();
-      assertThat(SharedRecords.isMachine(new HomeLayout(sole.home()))).isTrue();
+      assertThat(SignStates.readAll(new HomeLayout(sole.home()))).isEmpty();
+      assertThat(SharedRecords.isClustered(new HomeLayout(sole.home()))).isTrue();
       Files.move(lost.resolve("keys"), sole.home().resolve("keys"));
       try (Adn.RunningNode node = holding(sole)) {
         signsOn(sole, node);
@@ -342,7 +342,7 @@ class ClusteredValidatorIT extends OnPostgres {
     Path home = another(sole);
     join(home, 1);
     SoleValidator.command("genesis", "import", sole.pair().toString(), "--home", home.toString());
-    server().save();
+    server().saveBaseBackup();
     String prevote = "0000000000000000001.0000000000." + SigningStep.PREVOTE.number();
     String newest = "SELECT max(position) FROM adn.file";
     // The first machine gets no further than its first prevote, and the second one only watches.
@@ -354,7 +354,7 @@ class ClusteredValidatorIT extends OnPostgres {
           Adn.RunningNode.start(sole.home(), directory.resolve("m0.log"))) {
         until(
             () ->
-                RollbackDetector.seen(new FileDisk(), new HomeLayout(home))
+                RollbackDetector.readSeenPositions(new FileDisk(), new HomeLayout(home))
                     .toString()
                     .contains(prevote));
         first.kill();
@@ -430,7 +430,7 @@ class ClusteredValidatorIT extends OnPostgres {
           node,
           () -> {
             server().kill();
-            server().begin();
+            server().startServer();
           });
       long warm = 0;
       for (int i = 0; i < takeovers; i++) {
@@ -502,7 +502,7 @@ class ClusteredValidatorIT extends OnPostgres {
             + " 1");
     Files.move(sole.home().resolve("signing"), directory.resolve("lost"));
     Files.move(directory.resolve("signing"), sole.home().resolve("signing"));
-    Files.delete(new HomeLayout(sole.home()).follower().records().resolve("database.seen"));
+    Files.delete(new HomeLayout(sole.home()).machineLayout().records().resolve("database.seen"));
   }
 
   private static void shows(SoleValidator sole, Adn.RunningNode node, String... metrics) {
@@ -557,7 +557,7 @@ class ClusteredValidatorIT extends OnPostgres {
           home.resolve("keys").resolve(key),
           StandardCopyOption.REPLACE_EXISTING);
     }
-    HomeSetup.pin(sole.genesis(0), home);
+    HomeSetup.copyPins(sole.genesis(0), home);
     return home;
   }
 
@@ -587,7 +587,7 @@ class ClusteredValidatorIT extends OnPostgres {
   }
 
   private static String sql(String query) {
-    return server().sql("adn", "-c", query);
+    return server().runPsql("adn", "-c", query);
   }
 
   private static void until(Callable<Boolean> condition) {

@@ -156,9 +156,9 @@ class DamageTableIT {
     try (SoleValidator sole = SoleValidator.used(directory)) {
       Path older = sole.older();
       // A killed process leaves this file behind.
-      Files.writeString(new HomeLayout(sole.home()).admin(), "{\"port\":1,\"token\":\"00\"}");
+      Files.writeString(new HomeLayout(sole.home()).adminFile(), "{\"port\":1,\"token\":\"00\"}");
       new CertificateStore(new FileDisk(), new HomeLayout(sole.home()))
-          .keep(new Samples(3).of(UpgradeCertificate.class));
+          .save(new Samples(3).of(UpgradeCertificate.class));
       StringBuilder starts = new StringBuilder(header());
       StringBuilder verdicts = new StringBuilder(header());
       for (Kind kind : Kind.values()) {

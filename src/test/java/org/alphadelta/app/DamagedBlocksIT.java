@@ -37,7 +37,7 @@ class DamagedBlocksIT {
           home.blocks(new ChainPointer(new FileDisk(), home).read().orElseThrow(), ChainKind.ALPHA);
       Path segment = new StoreFiles(blocks).segments().resolve("000000000001.blocks");
       byte[] bytes = Files.readAllBytes(segment);
-      Header next = Iterables.getOnlyElement(StoredBlocks.headers(blocks, Set.of(6L)).values());
+      Header next = Iterables.getOnlyElement(StoredBlocks.readHeaders(blocks, Set.of(6L)).values());
       bytes[Bytes.indexOf(bytes, next.canonical().toArray()) - BYTES_BEFORE_HEADER - 1] ^= 1;
       Files.write(segment, bytes);
       assertThat(Adn.run("journal", "verify", "--home", sole.home().toString()).exitCode())

@@ -9,6 +9,6 @@ class FreeSpaceMonitorTest {
   @ParameterizedTest
   @CsvSource({"0, 50", "232, 50", "2032, 500", "1000000, 1000"})
   void pollsFasterAsTheDiskFills(long freeMib, long millis) {
-    assertThat(FreeSpaceMonitor.pause(freeMib)).hasMillis(millis);
+    assertThat(FreeSpaceMonitor.pollInterval(freeMib)).hasMillis(millis);
   }
 }

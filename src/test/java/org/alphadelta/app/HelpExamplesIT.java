@@ -178,7 +178,7 @@ class HelpExamplesIT {
     Wallet wallet = Wallet.of(sole);
     files.put("my.key", wallet.key());
     files.put("words.txt", directory.resolve("words.txt"));
-    HomeFiles.write(files.get("words.txt"), "abandon ".repeat(11) + "about", true);
+    HomeFiles.createFile(files.get("words.txt"), "abandon ".repeat(11) + "about", true);
     Path signed = wallet.sign(directory.resolve("pay.tx"), sole.pair(), sole.nextSequence());
     files.put("pay.tx", signed);
     JsonNode sent = Wallet.type("tx send %s --home %s --wait", signed, sole.home()).json();

@@ -55,7 +55,7 @@ class IdentityIT {
     Path terms = directory.resolve("terms");
     long activation =
         5
-            + ChainTiming.ON_DEMAND.activation(
+            + ChainTiming.ON_DEMAND.activationHeight(
                 sole.get("/network/alpha/height/latest").body().path("height").asLong());
     new Cli()
         .type("genesis create --from %s --yes --out %s --block-interval-ms 100", sole.home(), next)

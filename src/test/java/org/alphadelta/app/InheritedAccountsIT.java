@@ -77,7 +77,8 @@ class InheritedAccountsIT {
       LiveNetwork network, GenesisPairId source, List<LiveMember> nodes) {
     network.trigger(source.chain(ChainKind.ALPHA)).advanceTo(ChainTiming.DELTA_GATE + 1);
     ProposedUpgrade upgrade =
-        ProposedUpgrade.submit(network, source, TIMING, network.members(), TIMING.inheriting());
+        ProposedUpgrade.submit(
+            network, source, TIMING, network.members(), TIMING.inheritingOptions());
     upgrade.approve(network.members());
     upgrade.activate();
     network.trigger(upgrade.target().chain(ChainKind.ALPHA)).advanceTo(ChainTiming.DELTA_GATE + 1);
@@ -137,7 +138,7 @@ class InheritedAccountsIT {
     network.members().forEach(network::start);
     ProposedUpgrade upgrade =
         ProposedUpgrade.submit(
-            network, network.pair(), TIMING, next, ChainTiming.running(100).inheriting());
+            network, network.pair(), TIMING, next, ChainTiming.running(100).inheritingOptions());
     network.members().stream()
         .filter(member -> !next.contains(member))
         .forEach(member -> upgrade.vote(member, "yes"));
@@ -155,7 +156,7 @@ class InheritedAccountsIT {
     Path blocks = new HomeLayout(stopped.home()).blocks(pair, ChainKind.ALPHA);
     try (LevelBlockStore store = LevelBlockStore.open(blocks, new Retention(1_000, 1, 0))) {
       CompletableFuture<Boolean> pruned = new CompletableFuture<>();
-      store.pruneBacklog(() -> pruned.complete(true), pruned::completeExceptionally);
+      store.startPruning(() -> pruned.complete(true), pruned::completeExceptionally);
       await("the pruning", pruned::isDone);
       assertThat(pruned).isCompletedWithValue(true);
     }

@@ -33,7 +33,7 @@ class IpV6IT {
       SoleValidator.initialize(
           joiner, SoleValidator.NETWORK, "--observer", "--peer", "[::1]:" + first.p2pPort());
       listenOnIpV6(joiner);
-      HomeSetup.pin(validator.genesis(0), joiner);
+      HomeSetup.copyPins(validator.genesis(0), joiner);
 
       try (Adn.RunningNode second =
           Adn.RunningNode.start(joiner, directory.resolve("joiner.log"))) {

@@ -74,8 +74,9 @@ class LargeJournalIT {
   }
 
   private JournalRecord next(Canonical event) {
-    HashLinked<Canonical> linked = position.next(event, NodeEvents.codecs(), position.sequence());
-    position = position.after(linked);
+    HashLinked<Canonical> linked =
+        position.linkEvent(event, NodeEvents.codecs(), position.sequence());
+    position = position.withRecord(linked);
     return linked.record();
   }
 }

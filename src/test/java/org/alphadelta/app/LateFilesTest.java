@@ -18,8 +18,8 @@ class LateFilesTest {
   void anArchiveThatItsNodeConvertsIsStartedAgainLater(@TempDir Path directory) throws IOException {
     HomeLayout home = new HomeLayout(directory);
     Files.createDirectories(home.archive().root());
-    try (HomeLock node = HomeLock.require(home)) {
-      try (HomeLock converting = HomeLock.require(home.archive())) {
+    try (HomeLock node = HomeLock.acquire(home)) {
+      try (HomeLock converting = HomeLock.acquire(home.archive())) {
         assertThatThrownBy(() -> LateFiles.awaitUnlocked(home.archive(), line -> {}))
             .isInstanceOfSatisfying(
                 OperatorError.class,

@@ -98,7 +98,7 @@ class LateSignerIT {
     adn(
         "genesis create --from %s --yes --network mainnet --inherit-accounts --out %s",
         node.home(), next);
-    long activation = TIMING.activation(node.newestHeight());
+    long activation = TIMING.activationHeight(node.newestHeight());
     adn(Typed.DRAFT + " --home %s --readiness-required", terms, next, activation, node.home());
     JsonNode submitted =
         adn("proposal submit %s --yes --params %s --home %s --wait", terms, next, node.home());

@@ -97,7 +97,8 @@ class LeftBehindIT {
       GenesisPairId pair = network.pair();
       for (int i = 0; i < 2; i++) {
         ProposedUpgrade upgrade =
-            ProposedUpgrade.submit(network, pair, RUNNING, network.members(), RUNNING.inheriting());
+            ProposedUpgrade.submit(
+                network, pair, RUNNING, network.members(), RUNNING.inheritingOptions());
         upgrade.approve(others);
         upgrade.activate();
         pair = upgrade.target();

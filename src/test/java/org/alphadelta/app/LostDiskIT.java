@@ -69,7 +69,7 @@ class LostDiskIT {
     losesItsDisk(2);
 
     assertThat(type(RECOVER, "--yes", ExitCode.NO).err()).contains("--accept-double-signing");
-    assertThat(SignStates.of(new HomeLayout(lost.home()))).isEmpty();
+    assertThat(SignStates.readAll(new HomeLayout(lost.home()))).isEmpty();
     await("the stall", () -> isStalled(other));
     List<String> stall = Runbook.named("stalled-chain").commands();
     assertThat(typeOnTheOther(stall.getFirst())).contains(ConditionCode.CHAIN_STALLED.label());
@@ -89,7 +89,7 @@ class LostDiskIT {
     List<LiveMember> leavers = network.members().subList(0, 3);
     ProposedUpgrade upgrade =
         ProposedUpgrade.submit(
-            network, network.pair(), timing, leavers, ChainTiming.running(100).inheriting());
+            network, network.pair(), timing, leavers, ChainTiming.running(100).inheritingOptions());
     upgrade.approve(leavers);
     await("the last blocks", () -> lost.newestHeight() >= upgrade.activation() - 12);
     loseDisk();

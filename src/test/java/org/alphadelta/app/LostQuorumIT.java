@@ -160,7 +160,8 @@ class LostQuorumIT {
               .replace("bob.example:4130", "127.0.0.1:" + peer.p2pPort())
               .replaceAll(FILES, " " + directory + "/");
       processes.add(
-          new ProcessBuilder(LAUNCHER.mainnet(Runbook.arguments(own + " " + more.apply(name))))
+          new ProcessBuilder(
+                  LAUNCHER.mainnetCommand(Runbook.arguments(own + " " + more.apply(name))))
               .redirectErrorStream(true)
               .start());
     }
@@ -178,7 +179,7 @@ class LostQuorumIT {
   }
 
   private void start(String name, Path home) {
-    network.start(name, LAUNCHER.mainnet("start", "--home", home.toString()));
+    network.start(name, LAUNCHER.mainnetCommand("start", "--home", home.toString()));
   }
 
   private void awaitBlocks(LiveMember node) {

@@ -42,7 +42,7 @@ class LostTransactionIT {
       Path home = directory.resolve("rpc");
       SoleValidator.initialize(
           home, SoleValidator.NETWORK, "--observer", "--peer", "127.0.0.1:" + port);
-      HomeSetup.pin(validator.genesis(0), home);
+      HomeSetup.copyPins(validator.genesis(0), home);
       Wallet wallet = Wallet.generate(directory);
       Path file = wallet.sign(directory.resolve("third.tx"), validator.pair(), 2);
       SignedTransaction stranded = pay(alpha, A, 1, 1);

@@ -170,7 +170,7 @@ class MainnetHandoverIT {
     Files.writeString(
         new HomeLayout(home).config(), "\nadn.network = mainnet\n", StandardOpenOption.APPEND);
     Files.delete(new HomeLayout(home).pins());
-    HomeSetup.pin(directory.resolve("genesis1"), home);
+    HomeSetup.copyPins(directory.resolve("genesis1"), home);
     try (Adn.RunningNode again = mainnet(home, "mainnet-again")) {
       asked.until(again, "/mainnet/alpha/height/latest", a -> a.status() == 200);
       theFeedCrossesTheHandover(asked, again);
@@ -202,7 +202,7 @@ class MainnetHandoverIT {
     Path late = directory.resolve("late");
     SoleValidator.initialize(
         late, NetworkId.TESTNET, "--observer", "--peer", "127.0.0.1:" + archive.p2pPort());
-    HomeSetup.pin(pinned.resolve("config"), late);
+    HomeSetup.copyPins(pinned.resolve("config"), late);
     try (Adn.RunningNode joiner = testnet(late, "late")) {
       SoleValidator.of(late)
           .until(joiner, "/testnet/alpha/block/" + activation, a -> a.status() == 200);
@@ -232,7 +232,7 @@ class MainnetHandoverIT {
     List<String> start = List.of("start", "--home", home.root().toString());
     Launch launch =
         Launch.ofBuiltJar()
-            .withFirst(mainnet)
+            .withClassPathPrefix(mainnet)
             .withOptions(List.of("-D" + LevelEngine.PROPERTY + "=off"));
 
     Adn.Outcome refused = Adn.run(launch.adn(start, false), "start");
@@ -247,7 +247,7 @@ class MainnetHandoverIT {
     HomeLayout home = new HomeLayout(copy("rival"));
     CertificateStore inUse = new CertificateStore(new FileDisk(), home);
     CertificateStore evidence = CertificateStore.ofEvidence(new FileDisk(), home);
-    UpgradeCertificate real = inUse.all().getFirst();
+    UpgradeCertificate real = inUse.readAll().getFirst();
     Header other = Records.with(real.activation(), "timeMillis", 1L);
     UpgradeCertificate rival =
         Records.with(
@@ -276,10 +276,10 @@ class MainnetHandoverIT {
             .untilAsserted(() -> assertThat(node.log()).contains(Trust.OWN_CONTRADICTED));
       }
     }
-    assertThat(evidence.all()).containsExactly(rival);
-    assertThat(inUse.all()).containsExactly(real);
+    assertThat(evidence.readAll()).containsExactly(rival);
+    assertThat(inUse.readAll()).containsExactly(real);
 
-    inUse.keep(rival); // as if it had arrived before the node reached the activation block
+    inUse.save(rival); // as if it had arrived before the node reached the activation block
     try (Adn.RunningNode again = asked.started(mainnet(home.root(), "rival-again"))) {
       asked.awaitAlphaBlocks(2);
       assertThat(asked.get(again, "/network/genesis/certificate").body().path("upgrades"))
@@ -298,10 +298,10 @@ class MainnetHandoverIT {
 
     HomeLayout layout = new HomeLayout(home);
     Files.delete(layout.genesisCache());
-    GenesisFiles.read(new FileDisk(), layout).restore(new FileDisk());
+    GenesisFiles.read(new FileDisk(), layout).repairFaults(new FileDisk());
     assertThat(
             new MainnetHandover(new FileDisk(), layout, Ed25519.verifier())
-                .cached()
+                .readCachedPairId()
                 .map(GenesisPairId::network))
         .contains(NetworkId.TESTNET);
   }
@@ -357,7 +357,7 @@ class MainnetHandoverIT {
         } catch (DiskFailure ended) {
           takeOver(new FileDisk(), home.root(), key);
         }
-        GenesisPairId pair = MainnetHandover.handedOver(new FileDisk(), home).orElseThrow();
+        GenesisPairId pair = MainnetHandover.findMainnetPair(new FileDisk(), home).orElseThrow();
         assertThat(ChainKind.values())
             .as("ended after change " + last)
             .allMatch(kind -> new InheritedStores(new FileDisk(), home).isReady(pair, kind));
@@ -426,7 +426,9 @@ class MainnetHandoverIT {
   private static Path linked(String name) throws IOException {
     HomeLayout home = new HomeLayout(copy(name));
     GenesisPairId old =
-        new MainnetHandover(new FileDisk(), home, Ed25519.verifier()).archived().orElseThrow();
+        new MainnetHandover(new FileDisk(), home, Ed25519.verifier())
+            .findArchivePair()
+            .orElseThrow();
     TestVolumes.link(home.journal(), directory.resolve(name + "-journal"));
     TestVolumes.link(home.blocks(old, ChainKind.ALPHA), directory.resolve(name + "-blocks"));
     return home.root();
@@ -439,11 +441,11 @@ class MainnetHandoverIT {
     Path home = copy("machine");
     try (Postgres database = Postgres.start()) {
       signsWith(database, home);
-      assertThat(database.sql("adn", "-c", "SELECT halted FROM adn.seat")).contains("m1 alone");
+      assertThat(database.runPsql("adn", "-c", "SELECT halted FROM adn.seat")).contains("m1 alone");
 
-      database.renew();
+      database.recreateSchema();
       signsWith(database, home);
-      assertThat(database.sql("adn", "-c", "SELECT halted FROM adn.seat"))
+      assertThat(database.runPsql("adn", "-c", "SELECT halted FROM adn.seat"))
           .as("of mainnet's own database")
           .isEmpty();
     }
@@ -480,7 +482,7 @@ class MainnetHandoverIT {
     HomeLayout layout = new HomeLayout(home);
     ChainPointer pointer = new ChainPointer(new FileDisk(), layout);
     Optional<GenesisPairId> successor = pointer.read();
-    ChainDirectory.all(new FileDisk(), layout).stream()
+    ChainDirectory.readAllPairs(new FileDisk(), layout).stream()
         .map(GenesisPair::id)
         .filter(pair -> !successor.equals(Optional.of(pair)))
         .forEach(pointer::pointAt);
@@ -505,7 +507,7 @@ class MainnetHandoverIT {
     Path home = copy("unproven");
     HomeLayout layout = new HomeLayout(home);
     HomeTree before = HomeTree.of(home);
-    GenesisPairId pair = MainnetHandover.handedOver(new FileDisk(), layout).orElseThrow();
+    GenesisPairId pair = MainnetHandover.findMainnetPair(new FileDisk(), layout).orElseThrow();
     MainnetHandover handover = new MainnetHandover(new FileDisk(), layout, Ed25519.verifier());
     Pins pins = pins(home);
     SortedSet<PublicKey> others = new TreeSet<>(pins.governors());
@@ -542,7 +544,7 @@ class MainnetHandoverIT {
 
   private static void takeOver(Disk disk, Path home, Optional<KeyPair> key) {
     HomeLayout layout = new HomeLayout(home);
-    GenesisPairId pair = MainnetHandover.handedOver(disk, layout).orElseThrow();
+    GenesisPairId pair = MainnetHandover.findMainnetPair(disk, layout).orElseThrow();
     StartCheck.run(new FileDisk(), layout);
     new MainnetHandover(disk, layout, Ed25519.verifier())
         .run(pins(home), pair, key.map(ValidatorKeys::of), Retention.STANDARD, 0);

@@ -35,7 +35,7 @@ class MissionJournalsTest {
                 .sorted()
                 .map(folder::resolve)
                 // The journal of a cluster has ended with its database.
-                .filter(home -> !SharedRecords.isMachine(new HomeLayout(home)))
+                .filter(home -> !SharedRecords.isClustered(new HomeLayout(home)))
                 .toList();
     assertThat(homes).isNotEmpty();
     for (Path home : homes) {

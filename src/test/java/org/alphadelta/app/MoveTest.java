@@ -54,7 +54,7 @@ class MoveTest extends BackupScene {
     assertThat(isHeld(other)).isTrue();
     restore(backup, fresh).exitsWith(0);
     assertThat(isHeld(fresh)).isFalse();
-    assertThat(new PendingEvents(new FileDisk(), new HomeLayout(fresh)).all())
+    assertThat(new PendingEvents(new FileDisk(), new HomeLayout(fresh)).readAll())
         .hasExactlyElementsOfTypes(HomeEvent.Moved.class);
     assertThat(states(fresh)).isEqualTo(states(old));
 
@@ -86,7 +86,7 @@ class MoveTest extends BackupScene {
         new BackupManifest.Origin(
             Instant.now().toString(),
             SoleValidator.NETWORK,
-            SignStates.validator(new HomeLayout(old)),
+            SignStates.findValidator(new HomeLayout(old)),
             false,
             false,
             Optional.of(ticket(fresh)));
@@ -113,6 +113,6 @@ class MoveTest extends BackupScene {
     String ticket = ticket(fresh);
     refusesToSign(fresh);
     move(backup, fresh, ticket).isRefused(ExitCode.SAFETY_STOP, "");
-    assertThat(SigningHold.of(new HomeLayout(fresh)).retired().isSet()).isFalse();
+    assertThat(SigningHold.of(new HomeLayout(fresh)).retiredMarker().isSet()).isFalse();
   }
 }

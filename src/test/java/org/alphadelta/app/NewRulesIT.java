@@ -112,12 +112,13 @@ class NewRulesIT {
   private void theOldBuildStopsAndTheNewOneGoesOn(LiveMember observer) throws IOException {
     String line = mainnet.awaitExit(observer, ExitCode.WRONG_BUILD);
     System.out.println(line);
-    assertThat(line).contains(RULES_UNKNOWN.label(), RULES_UNKNOWN.page());
+    assertThat(line).contains(RULES_UNKNOWN.label(), RULES_UNKNOWN.runbookPath());
     mainnet.start(observer, second);
 
     LiveMember wentBack = validators.getLast();
     mainnet.start(wentBack, first);
-    assertThat(mainnet.awaitExit(wentBack, ExitCode.WRONG_BUILD)).contains(RULES_UNKNOWN.page());
+    assertThat(mainnet.awaitExit(wentBack, ExitCode.WRONG_BUILD))
+        .contains(RULES_UNKNOWN.runbookPath());
     mainnet.awaitCaughtUp(observer, v1);
     mainnet.network().stop(List.of(observer));
   }

@@ -117,7 +117,7 @@ class NextReleaseIT {
             """,
             "network.governors = 1, life = [{ does = update, node = v1, to = next }]");
 
-    assertThat(result.violations("no-crash")).isOne();
+    assertThat(result.countViolations("no-crash")).isOne();
     assertThat(result.summary()).contains("exit code 10", "of sign record");
   }
 

@@ -113,7 +113,7 @@ class NodeShutdownTest {
     CompletableFuture<Integer> ended = new CompletableFuture<>();
     NodeProcess node = node(home, system);
     Thread.ofPlatform().start(() -> ended.completeAsync(() -> run(node), Runnable::run));
-    await().atMost(SoleValidator.PATIENCE).until(() -> Files.exists(home.admin()));
+    await().atMost(SoleValidator.PATIENCE).until(() -> Files.exists(home.adminFile()));
     end.accept(system.join());
     return ended.get(SoleValidator.PATIENCE.toSeconds(), TimeUnit.SECONDS);
   }
@@ -135,10 +135,10 @@ class NodeShutdownTest {
   private static NodeProcess node(HomeLayout home, UpgradeProtocol.Upgrades upgrades)
       throws Exception {
     CliContext context = Main.context(new Typed().shell());
-    NodeConfig config = HomeFiles.config(home, context);
+    NodeConfig config = HomeFiles.loadConfig(home, context);
     return new NodeProcess(
-        new NodeProcess.Definition(context, config, HomeFiles.pins(config)),
-        new NodeProcess.Keys(HomeFiles.nodeKey(config), Optional.empty()),
+        new NodeProcess.Definition(context, config, HomeFiles.readPins(config)),
+        new NodeProcess.Keys(HomeFiles.readNodeKey(config), Optional.empty()),
         Optional.empty(),
         NodeWiring.standard(),
         journaling -> upgrades);

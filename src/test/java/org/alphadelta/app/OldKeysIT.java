@@ -90,7 +90,9 @@ class OldKeysIT {
 
       for (Pins pins : List.of(Pins.of(genesis), PinFile.read(recent))) {
         Path joined = assertJoinsTheTruth(sole, pins, old, forged, "snapshot-mismatched");
-        assertThat(new SnapshotFiles(new FileDisk(), new HomeLayout(joined)).begin(genesis.id()))
+        assertThat(
+                new SnapshotFiles(new FileDisk(), new HomeLayout(joined))
+                    .readDownloaded(genesis.id()))
             .hasValue(early);
       }
     }

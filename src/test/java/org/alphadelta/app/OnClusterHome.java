@@ -22,7 +22,7 @@ abstract class OnClusterHome extends OnPostgres {
 
   @BeforeEach
   void empty() throws IOException {
-    server().renew();
+    server().recreateSchema();
     SoleValidator sole = SoleValidator.found(Files.createDirectories(directory.resolve("one")));
     home = sole.home();
     pair = sole.pair();
@@ -42,7 +42,7 @@ abstract class OnClusterHome extends OnPostgres {
   }
 
   static String query(String sql) {
-    return server().sql("adn", "-c", sql);
+    return server().runPsql("adn", "-c", sql);
   }
 
   static void isUsageError(Outcome outcome, String text) {

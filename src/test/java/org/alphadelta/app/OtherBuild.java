@@ -37,7 +37,7 @@ final class OtherBuild {
   /** Runs a command in this process. */
   static Adn.Outcome run(BuildInfo.Kind kind, String... arguments) {
     Typed typed = new Typed();
-    int exitCode = Main.commands(context(kind, typed.shell()), List.of()).execute(arguments);
+    int exitCode = Main.fullCommandLine(context(kind, typed.shell()), List.of()).execute(arguments);
     return new Adn.Outcome(exitCode, typed.out(), typed.err());
   }
 

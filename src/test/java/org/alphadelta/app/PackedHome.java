@@ -40,10 +40,10 @@ final class PackedHome {
     for (String paragraph : text.split("\n\n")) {
       String[] parts = paragraph.split("\n", 2);
       Path file = home.resolve(parts[0]);
-      SyncedFiles.privateDirectory(file.getParent());
+      SyncedFiles.createPrivateDirectory(file.getParent());
       byte[] packed = Base64.getMimeDecoder().decode(parts[1]);
       try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(packed))) {
-        HomeFiles.write(file, in.readAllBytes(), true);
+        HomeFiles.createFile(file, in.readAllBytes(), true);
       }
     }
   }

@@ -83,7 +83,7 @@ class PatroniIT {
     EditedConfig.write(
         new HomeLayout(home),
         text ->
-            EditedConfig.with(
+            EditedConfig.withValues(
                 text,
                 Map.of(
                     ClusterKeys.SYNCHRONOUS_FAILOVER.key(),

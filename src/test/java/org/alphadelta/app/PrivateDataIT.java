@@ -194,7 +194,7 @@ class PrivateDataIT extends OnPostgres {
                 keys.path("link_key").asText(), keys.path("validator_key").asText(), ports.get(2)));
     Path genesis = directory.resolve("genesis");
     SoleValidator.genesis(genesis, SoleValidator.NETWORK, address);
-    HomeSetup.pin(genesis, home.root());
+    HomeSetup.copyPins(genesis, home.root());
     adn("genesis import %s", genesis.resolve("genesis.pair"));
     signer.run("approve", "--genesis", genesis.resolve("genesis.pair").toString(), "--yes");
     Files.write(
@@ -255,7 +255,7 @@ class PrivateDataIT extends OnPostgres {
 
   /** Sends both kinds of token in good and in malformed requests, and where a path belongs. */
   private void sendTokens() throws IOException {
-    AdminFile admin = AdminFile.of(home).orElseThrow();
+    AdminFile admin = AdminFile.readIfPresent(home).orElseThrow();
 
     String named = adn("token create payroll").strip();
     for (String token : List.of(admin.token(), named)) {

@@ -42,7 +42,7 @@ class ReceiptsIT {
           "/network/delta/transaction/" + ids.getLast(), answer -> answer.body().has("height"));
       assertThat(verified(sole).at("/value/transaction").asText()).isEqualTo(ids.getFirst());
 
-      long activation = ChainTiming.ON_DEMAND.activation(ChainTiming.DELTA_GATE + 1);
+      long activation = ChainTiming.ON_DEMAND.activationHeight(ChainTiming.DELTA_GATE + 1);
       sole.approve();
       sole.runTo(activation);
       sole.until("/network/delta/block/1?generation=1", answer -> answer.status() == 200);

@@ -119,7 +119,7 @@ class RecoveryIT {
   }
 
   private static List<SignRecord> alpha(LiveMember member, GenesisPairId pair) {
-    return SignStates.of(new HomeLayout(member.home())).values().stream()
+    return SignStates.readAll(new HomeLayout(member.home())).values().stream()
         .filter(state -> state.chain().equals(pair.chain(ChainKind.ALPHA)))
         .toList();
   }
@@ -130,6 +130,6 @@ class RecoveryIT {
     for (String kept : List.of("config", "keys")) {
       Directories.copy(lost.resolve(kept), member.home().resolve(kept));
     }
-    Files.copy(new HomeLayout(lost).format(), new HomeLayout(member.home()).format());
+    Files.copy(new HomeLayout(lost).formatFile(), new HomeLayout(member.home()).formatFile());
   }
 }

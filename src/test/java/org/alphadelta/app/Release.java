@@ -139,7 +139,7 @@ record Release(OtherBuilds installed) {
   }
 
   List<String> command(String... arguments) {
-    List<String> command = new ArrayList<>(installed.mainnet(arguments));
+    List<String> command = new ArrayList<>(installed.mainnetCommand(arguments));
     command.add(1, "JAVA_HOME=" + System.getProperty("java.home"));
     return command;
   }

@@ -203,7 +203,7 @@ class RepeatedBackupTest extends BackupScene {
     sole.broadcast(paid);
     sole.included(paid.id().hex());
     sole.awaitAlphaBlocks(HEIGHT);
-    store = home.blocks(new HomeView(home).current().orElseThrow(), ChainKind.ALPHA);
+    store = home.blocks(new HomeView(home).readCurrentPair().orElseThrow(), ChainKind.ALPHA);
     Path segment = TestFiles.first(new StoreFiles(store).segments(), ".blocks");
     files = List.of(old.relativize(segment));
     cli.type("backup create %s --home %s", second, old).exitsWith(0);
@@ -218,7 +218,7 @@ class RepeatedBackupTest extends BackupScene {
     sole.until(status, answer -> answer.body().path("status").asText().equals("pruned"));
     Path pruned = directory.resolve("pruned");
     cli.type("backup create %s --home %s", pruned, old).exitsWith(0);
-    assertThat(FileCheck.ofRunning(home)).isEmpty();
+    assertThat(FileCheck.checkRunningHome(home)).isEmpty();
     sole.stop();
     Path ids = TestFiles.first(store.resolve("pruned-ids"), ".run");
     TestFiles.flipBit(ids, 0);

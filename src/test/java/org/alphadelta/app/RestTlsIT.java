@@ -72,7 +72,7 @@ class RestTlsIT {
   @ParameterizedTest
   @CsvSource({"ca.pem, ca.key", "ca.pem, pkcs1.key", "ed.pem, ed.key", "both.pem, both.pem"})
   void readsTheCommonKindsOfKeys(String certificate, String key) {
-    assertThat(PemTls.server(source(certificate), source(key)).expiry()).isInTheFuture();
+    assertThat(PemTls.loadServer(source(certificate), source(key)).expiry()).isInTheFuture();
   }
 
   @ParameterizedTest
@@ -126,8 +126,9 @@ class RestTlsIT {
       assertThat(Adn.run("proposal", "list", "--node", "http://localhost:" + port).exitCode())
           .isEqualTo(ExitCode.UNREACHABLE);
 
-      assertThat(firstEvent(PemTls.trusting(source("ca.pem")), port)).isEqualTo("event: position");
-      SSLContext otherPin = PemTls.pinned(Sha256.plain(Bytes.EMPTY));
+      assertThat(firstEvent(PemTls.clientTrusting(source("ca.pem")), port))
+          .isEqualTo("event: position");
+      SSLContext otherPin = PemTls.clientPinnedTo(Sha256.plain(Bytes.EMPTY));
       assertThatThrownBy(() -> firstEvent(otherPin, port)).isInstanceOf(SSLException.class);
       assertThat(node.log()).doesNotContain("jetty");
     }

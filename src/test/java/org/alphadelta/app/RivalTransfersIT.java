@@ -110,7 +110,7 @@ class RivalTransfersIT {
               how,
               queue)) {
         assertThat(observer.peerAddresses()).hasSize(1);
-        attacker.prepare();
+        attacker.fundAndConnect();
         for (int i = 0; i < payments; i++) {
           awaitStuckTwins(attacker, how);
 
@@ -147,7 +147,7 @@ class RivalTransfersIT {
       assertThat(Duration.ofNanos(System.nanoTime() - start))
           .as("time without a twin that a rival blocks")
           .isLessThan(Duration.ofMinutes(2));
-      attacker.strike();
+      attacker.sendRivalsAndTwins();
       long struck = System.nanoTime();
       Waiting.until(age.multipliedBy(2), () -> System.nanoTime() - struck > age.toNanos());
     } while (attacker.countStuckTwins() < (needsAll ? RivalSender.ACCOUNTS : 1));

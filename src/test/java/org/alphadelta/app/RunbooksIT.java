@@ -68,7 +68,7 @@ class RunbooksIT {
   /** Waits for a condition, and follows the runbook to which it points. */
   private void follow(ConditionCode code) throws IOException {
     await(code, true);
-    type(new Runbook(Path.of(code.page())));
+    type(new Runbook(Path.of(code.runbookPath())));
   }
 
   private void await(ConditionCode code, boolean active) {

@@ -18,7 +18,7 @@ import picocli.CommandLine;
 class RunbooksTest {
   @Test
   void everyCommandParses() throws IOException {
-    CommandLine adn = Main.commands(Main.context(new Typed().shell()), List.of());
+    CommandLine adn = Main.fullCommandLine(Main.context(new Typed().shell()), List.of());
     for (Runbook page : Runbook.all()) {
       assertThat(page.commands()).as(page.toString()).isNotEmpty();
       for (String command : page.commands()) {
@@ -34,7 +34,7 @@ class RunbooksTest {
   void everyConditionIsNamedInItsRunbookAndInTheIndex() {
     for (ConditionCode code : ConditionCode.values()) {
       String quoted = "`" + code.label() + "`";
-      assertThat(new Runbook(Path.of(code.page())).text()).contains(quoted);
+      assertThat(new Runbook(Path.of(code.runbookPath())).text()).contains(quoted);
       assertThat(Runbook.named("README").text()).contains(quoted);
     }
   }

@@ -25,7 +25,7 @@ class SeatHandoffIT extends OnPostgres {
 
   @Test
   void theSeatGoesOnlyToAMachineThatIsReady() throws IOException {
-    server().renew();
+    server().recreateSchema();
     try (SoleValidator sole = SoleValidator.found(directory);
         var standbys = beating("name IN ('m2', 'm3')")) {
       String home = sole.home().toString();
@@ -61,6 +61,6 @@ class SeatHandoffIT extends OnPostgres {
   }
 
   private static String sql(String query) {
-    return server().sql("adn", "-c", query);
+    return server().runPsql("adn", "-c", query);
   }
 }

@@ -70,7 +70,7 @@ class SeatProgressIT extends OnClusterHome {
 
   @Test
   void aKilledHolderIsReplacedAfterTheDatabasesClockWasSetBack() {
-    assumeTrue(SettableClock.installed().isPresent(), "faketime is not installed");
+    assumeTrue(SettableClock.findLibrary().isPresent(), "faketime is not installed");
     try (Adn.RunningNode one = start(home);
         Adn.RunningNode two = startStandby()) {
       long epoch = awaitReadyStandby();

@@ -127,10 +127,10 @@ class SecondVerifierIT {
     GenesisParameters alpha = listed.alpha().parameters();
     GenesisParameters delta = listed.delta().parameters();
     StringBuilder cases = new StringBuilder();
-    for (GenesisParameters first : List.of(alpha, alpha.inheriting())) {
-      for (GenesisParameters second : List.of(delta, delta.inheriting())) {
+    for (GenesisParameters first : List.of(alpha, alpha.withInheritedAccounts())) {
+      for (GenesisParameters second : List.of(delta, delta.withInheritedAccounts())) {
         GenesisPair target =
-            GenesisGenerator.pair(first, second, Optional.of(source.alpha().hash()));
+            GenesisGenerator.generatePair(first, second, Optional.of(source.alpha().hash()));
         cases.append(Pairs.terms(source, target, 32).canonical().hex()).append(',');
         cases.append(source.alpha().header().canonical().hex()).append('\n');
       }
@@ -224,15 +224,17 @@ class SecondVerifierIT {
   /** Event layouts are defined in both Java and Python, so a new event must be added to both. */
   @Test
   void theSecondVerifierReadsEveryKindOfEvent() {
-    EventCodecs codecs = NodeEvents.codecs().and(Upgrades.codecs());
+    EventCodecs codecs = NodeEvents.codecs().withCodecs(Upgrades.codecs());
     StringBuilder records = new StringBuilder();
     List<Class<?>> types = codecs.all().stream().<Class<?>>map(EventCodec::type).toList();
     for (Class<?> type : types) {
       for (int seed = 0; seed < SAMPLES; seed++) {
         Canonical event = (Canonical) new Samples(seed).of(type);
-        HashLinked<Canonical> plain = HashChain.start("sample").next(event, codecs, seed);
+        HashLinked<Canonical> plain = HashChain.start("sample").linkEvent(event, codecs, seed);
         JournalRecord record =
-            (event instanceof FromBlock && seed % 2 == 1 ? plain.dated(seed, codecs) : plain)
+            (event instanceof FromBlock && seed % 2 == 1
+                    ? plain.withBlockTime(seed, codecs)
+                    : plain)
                 .record();
         records.append(record.canonical().hex()).append("\n");
       }
@@ -285,7 +287,7 @@ class SecondVerifierIT {
    */
   private void agreeOnACheckpoint(Path home, Path older) throws IOException {
     Path checkpoint = Files.write(directory.resolve("checkpoint"), journal("checkpoint", home));
-    String key = KeyFile.publicKey(new HomeLayout(home).nodeKey()).orElseThrow().hex();
+    String key = KeyFile.readPublicKey(new HomeLayout(home).nodeKey()).orElseThrow().hex();
     String[] kept = {"--checkpoint", checkpoint.toString(), "--node-key", key};
     assertThat(SecondVerifier.second(home, kept)).isEqualTo(SecondVerifier.first(home, kept));
     assertThat(SecondVerifier.second(home, kept).verdict()).isEqualTo("ok");

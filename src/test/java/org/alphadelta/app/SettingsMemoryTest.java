@@ -16,9 +16,9 @@ class SettingsMemoryTest {
   void namesChangedKeysOnceAndKeepsTheirValuesPrivate(@TempDir Path run) throws IOException {
     SettingsMemory memory = new SettingsMemory(run.resolve("settings"));
 
-    assertThat(memory.replace(settings("first"))).isEmpty();
-    assertThat(memory.replace(settings("secret"))).containsExactly("adn.b");
-    assertThat(memory.replace(settings("secret"))).isEmpty();
+    assertThat(memory.storeAndListChanges(settings("first"))).isEmpty();
+    assertThat(memory.storeAndListChanges(settings("secret"))).containsExactly("adn.b");
+    assertThat(memory.storeAndListChanges(settings("secret"))).isEmpty();
     assertThat(Files.readString(memory.file())).doesNotContain("secret");
     assertThat(Files.getPosixFilePermissions(memory.file()))
         .isEqualTo(PosixFilePermissions.fromString("rw-------"));

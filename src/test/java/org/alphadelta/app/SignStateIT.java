@@ -130,7 +130,7 @@ class SignStateIT {
 
   private static List<Position> watermarks(Path home) {
     return new SigningFolder(new HomeLayout(home))
-        .entries().stream()
+        .readEntries().stream()
             .flatMap(
                 entry ->
                     entry instanceof SigningFolder.State state

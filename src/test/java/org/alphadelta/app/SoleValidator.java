@@ -157,7 +157,8 @@ final class SoleValidator implements AutoCloseable {
         network,
         ChainTiming.ON_DEMAND.options(network),
         address ->
-            Stream.concat(RUNNING.inheriting().stream(), Stream.of("--governor", "v1=" + address))
+            Stream.concat(
+                    RUNNING.inheritingOptions().stream(), Stream.of("--governor", "v1=" + address))
                 .toList());
   }
 
@@ -169,16 +170,16 @@ final class SoleValidator implements AutoCloseable {
     SoleValidator sole = new SoleValidator(directory, directory.resolve("v1"));
     String address = initialize(sole.home, network);
     GenesisPairId first =
-        HomeSetup.QUIET.genesis(
+        HomeSetup.QUIET.createGenesis(
             sole.genesis(0),
             new Generation(network, 0),
             Optional.empty(),
             governedBy(address, options));
     Generation next = ProposedUpgrade.successor(first);
     Address successor = new Address(next.network(), Address.parse(network, address).key());
-    HomeSetup.QUIET.genesis(
+    HomeSetup.QUIET.createGenesis(
         sole.genesis(1), next, Optional.of(first), successorOptions.apply(successor.toString()));
-    HomeSetup.pin(sole.genesis(0), sole.home);
+    HomeSetup.copyPins(sole.genesis(0), sole.home);
     Adn.Outcome imported =
         OtherBuild.run(
             BuildInfo.Kind.NETWORK_UPGRADES,
@@ -206,7 +207,7 @@ final class SoleValidator implements AutoCloseable {
 
   /** Creates the files of a first generation with this sole governor. */
   static void genesis(Path out, NetworkId network, String governor) {
-    HomeSetup.QUIET.genesis(
+    HomeSetup.QUIET.createGenesis(
         out,
         new Generation(network, 0),
         Optional.empty(),
@@ -240,7 +241,8 @@ final class SoleValidator implements AutoCloseable {
 
   String address() {
     return new Address(
-            NETWORK, KeyFile.publicKey(home.resolve("keys").resolve("validator.key")).orElseThrow())
+            NETWORK,
+            KeyFile.readPublicKey(home.resolve("keys").resolve("validator.key")).orElseThrow())
         .toString();
   }
 
@@ -441,7 +443,7 @@ final class SoleValidator implements AutoCloseable {
    */
   JsonNode approve() {
     JsonNode proposal =
-        propose(draft("terms", ChainTiming.ON_DEMAND.activation(ChainTiming.DELTA_GATE + 1)));
+        propose(draft("terms", ChainTiming.ON_DEMAND.activationHeight(ChainTiming.DELTA_GATE + 1)));
     String id = proposal.path("proposal_id").asText();
     command("proposal", "vote", id, "yes", "--home", home.toString(), "--yes");
     until("/v1/proposals/" + id + "/tally", tally -> !tally.body().path("committed").isEmpty());

@@ -74,7 +74,7 @@ class SuccessionIT {
             .isEqualTo(source);
       }
     }
-    assertThat(certificates(home).all()).hasSize(1);
+    assertThat(certificates(home).readAll()).hasSize(1);
   }
 
   /** A wallet has the old pin file, a transfer that was paid, and one that it signed too late. */
@@ -124,13 +124,13 @@ class SuccessionIT {
    */
   private void stops(SoleValidator validator) {
     Path home = joiner(validator, "witness");
-    UpgradeCertificate real = certificates(validator.home()).all().getFirst();
+    UpgradeCertificate real = certificates(validator.home()).readAll().getFirst();
     UpgradeCertificate rival = rival(real, validator.key());
-    certificates(home).keep(rival);
+    certificates(home).save(rival);
     try (Adn.RunningNode node = start(home)) {
       assertThat(node.awaitEnd()).as(node.log()).isEqualTo(SAFETY_STOP);
       CertificateStore kept = certificates(home);
-      assertThat(kept.all()).containsExactlyInAnyOrder(real, rival);
+      assertThat(kept.readAll()).containsExactlyInAnyOrder(real, rival);
       assertThat(node.log())
           .contains("safety stop", kept.path(real).toString(), kept.path(rival).toString());
     }
@@ -157,7 +157,7 @@ class SuccessionIT {
         new ArrayList<>(List.of("--observer", "--peer", "127.0.0.1:" + validator.node().p2pPort()));
     options.addAll(List.of(more));
     SoleValidator.initialize(home, SoleValidator.NETWORK, options.toArray(String[]::new));
-    HomeSetup.pin(validator.genesis(0), home);
+    HomeSetup.copyPins(validator.genesis(0), home);
     return home;
   }
 

@@ -206,9 +206,9 @@ class TokenSignerIT {
   /** Repeats a command, which must need an approval, until it needs no more. */
   private Cli.Outcome approved(String command) {
     Cli.Outcome outcome = new Cli().type(command);
-    assertThat(SignerSetup.request(outcome.err())).as(outcome.err()).isPresent();
-    while (SignerSetup.request(outcome.err()).isPresent()) {
-      setup.run("approve", SignerSetup.request(outcome.err()).orElseThrow(), "--yes");
+    assertThat(SignerSetup.findRequestId(outcome.err())).as(outcome.err()).isPresent();
+    while (SignerSetup.findRequestId(outcome.err()).isPresent()) {
+      setup.run("approve", SignerSetup.findRequestId(outcome.err()).orElseThrow(), "--yes");
       outcome = new Cli().type(command);
     }
     return outcome;

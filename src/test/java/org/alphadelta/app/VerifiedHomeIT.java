@@ -117,9 +117,10 @@ class VerifiedHomeIT {
   private void aNodeWithASignerMayLackItsVotes(Path home) throws IOException {
     HomeLayout rebuilt = new HomeLayout(copy(home));
     without("governor.vote-cast").of(rebuilt);
-    SignStates.of(rebuilt)
+    SignStates.readAll(rebuilt)
         .values()
-        .forEach(state -> FileSignState.overwrite(new FileDisk(), rebuilt, state.atSigner()));
+        .forEach(
+            state -> FileSignState.overwrite(new FileDisk(), rebuilt, state.toRemoteSignerStub()));
     assertThat(verify(rebuilt.root())).isEqualTo(new Said(OK, "", ""));
   }
 
@@ -155,7 +156,7 @@ class VerifiedHomeIT {
       damage.to(changed, random.nextInt((int) Files.size(changed)), changed);
       String what = damage + " " + file + ", round " + i;
       Said said = verify(copy);
-      if (Files.notExists(new HomeLayout(copy).format())) {
+      if (Files.notExists(new HomeLayout(copy).formatFile())) {
         // Nothing tells such a home from one of another version; see docs/reference/formats.md.
         assertThat(said.exitCode()).as(what + said).isEqualTo(ExitCode.WRONG_BUILD);
         continue;
@@ -217,10 +218,10 @@ class VerifiedHomeIT {
    * directory, whose name depends only on Alpha.
    */
   private static void withOtherPointer(HomeLayout home) throws IOException {
-    byte[] line = Files.readAllBytes(home.current());
+    byte[] line = Files.readAllBytes(home.currentPairFile());
     int last = line.length - 2;
     line[last] = (byte) (line[last] == '0' ? '1' : '0');
-    Files.write(home.current(), line);
+    Files.write(home.currentPairFile(), line);
   }
 
   private static GenesisPairId current(HomeLayout home) {

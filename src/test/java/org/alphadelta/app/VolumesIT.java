@@ -192,7 +192,7 @@ class VolumesIT {
     HomeLayout home = new HomeLayout(volumes.mount(directory.resolve("home"), "size=10m"));
     volumes.mount(home.chains(), "size=10m");
     TestVolumes.link(home.root().resolve("keys"), directory.resolve("secrets"));
-    Path stray = Files.createFile(home.current());
+    Path stray = Files.createFile(home.currentPairFile());
     String[] init = {"init", "--network", "devnet", "--home", home.root().toString()};
 
     assertThat(Adn.run(init).exitCode()).isEqualTo(2);

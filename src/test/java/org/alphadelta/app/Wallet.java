@@ -12,7 +12,7 @@ record Wallet(Path key, Path passphrase, String address) {
   static Wallet generate(Path directory) throws IOException {
     Path key = directory.resolve("wallet.key");
     Path passphrase = directory.resolve("wallet.passphrase");
-    HomeFiles.write(passphrase, "correct horse\n", true);
+    HomeFiles.createFile(passphrase, "correct horse\n", true);
     JsonNode made = type("keys generate %s --passphrase-file %s", key, passphrase).json();
     return new Wallet(key, passphrase, made.at("/addresses/" + SoleValidator.NETWORK).asText());
   }

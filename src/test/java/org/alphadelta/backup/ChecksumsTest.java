@@ -35,7 +35,7 @@ class ChecksumsTest {
 
   private static void readsWhatItWrites(long tables) throws IOException {
     StringWriter out = new StringWriter();
-    Checksums.Sink<Checksums.Entry> lines = Checksums.write(out, HASH);
+    Checksums.Sink<Checksums.Entry> lines = Checksums.beginWriting(out, HASH);
     CharSource list =
         CharSource.concat(
             () ->
@@ -44,7 +44,7 @@ class ChecksumsTest {
                     .iterator());
     AtomicLong read = new AtomicLong();
     try (BufferedReader in = list.openBufferedStream()) {
-      assertThat(Checksums.beginsWith(in, HASH)).isTrue();
+      assertThat(Checksums.verifyManifestLine(in, HASH)).isTrue();
       Checksums.read(in, tables, entry -> read.addAndGet(entry.equals(table(read.get())) ? 1 : 0));
     }
     assertThat(read).hasValue(tables);

@@ -107,11 +107,11 @@ class AgreementBenchTest {
   @Test
   void aPercentileIsAMeasuredDuration() {
     Latencies latencies = new Latencies();
-    assertThat(latencies.percentile(50)).isZero();
+    assertThat(latencies.percentileMillis(50)).isZero();
     for (int i = 100; i >= 1; i--) {
       latencies.add(i * 1_000_000L);
     }
-    assertThat(List.of(latencies.percentile(50), latencies.percentile(99)))
+    assertThat(List.of(latencies.percentileMillis(50), latencies.percentileMillis(99)))
         .containsExactly(50.0, 99.0);
   }
 
@@ -120,7 +120,7 @@ class AgreementBenchTest {
    */
   @Test
   void machineCpuTimeExcludesIdleTime() {
-    assertThat(ProcessorTime.busy("cpu  10 20 30 4000 500 6 7 8 9 10"))
+    assertThat(ProcessorTime.parseBusyNanos("cpu  10 20 30 4000 500 6 7 8 9 10"))
         .isEqualTo((10 + 20 + 30 + 6 + 7 + 8) * 10_000_000L);
   }
 
@@ -128,15 +128,15 @@ class AgreementBenchTest {
   void anAccountSendsItsNextTransferWhenTheOneBeforeIsDone() {
     ChainId chain =
         new ChainId(NetworkId.DEVNET, 0, ChainKind.ALPHA, Sha256.plain(Bytes.utf8("genesis")));
-    Senders senders = new Senders(chain, Senders.accounts(2), 2);
-    Senders.Transfer first = senders.next().orElseThrow();
-    Senders.Transfer second = senders.next().orElseThrow();
+    Senders senders = new Senders(chain, Senders.deriveKeys(2), 2);
+    Senders.Transfer first = senders.nextTransfer().orElseThrow();
+    Senders.Transfer second = senders.nextTransfer().orElseThrow();
     assertThat(first.node()).isNotEqualTo(second.node());
-    assertThat(senders.next()).isEmpty();
-    senders.takeBack(second);
-    assertThat(senders.next()).contains(second);
-    senders.done(first);
-    SignedTransaction next = senders.next().orElseThrow().signed();
+    assertThat(senders.nextTransfer()).isEmpty();
+    senders.requeue(second);
+    assertThat(senders.nextTransfer()).contains(second);
+    senders.onCommitted(first);
+    SignedTransaction next = senders.nextTransfer().orElseThrow().signed();
     assertThat(next.transaction().sender()).isEqualTo(first.signed().transaction().sender());
     assertThat(next.transaction().sequence()).isEqualTo(1);
     assertThat(next.canonical().length()).isEqualTo(Senders.BYTES);
@@ -145,15 +145,15 @@ class AgreementBenchTest {
   @Test
   void signingAheadGivesTheSameTransfersAndNoMemoTwice() {
     ChainId chain = new ChainId(NetworkId.DEVNET, 0, ChainKind.ALPHA, Sha256.plain(Bytes.EMPTY));
-    Senders ahead = new Senders(chain, Senders.accounts(4), 2);
-    Senders late = new Senders(chain, Senders.accounts(4), 2);
+    Senders ahead = new Senders(chain, Senders.deriveKeys(4), 2);
+    Senders late = new Senders(chain, Senders.deriveKeys(4), 2);
     Set<Bytes> memos = new HashSet<>();
     for (int i = 0; i < 30; i++) {
       ahead.signAhead(i % 5 == 0 ? i : 0);
-      Senders.Transfer transfer = late.next().orElseThrow();
-      assertThat(ahead.next()).contains(transfer);
-      ahead.done(transfer);
-      late.done(transfer);
+      Senders.Transfer transfer = late.nextTransfer().orElseThrow();
+      assertThat(ahead.nextTransfer()).contains(transfer);
+      ahead.onCommitted(transfer);
+      late.onCommitted(transfer);
       memos.add(((Payload.TransferPublic) transfer.signed().transaction().payload()).memo());
     }
     assertThat(memos).hasSize(30);
@@ -162,9 +162,9 @@ class AgreementBenchTest {
   @Test
   void aWaitingClientPollsOnlyWhatHasNoHeightAndCountsNoDroppedTransfer() throws IOException {
     ChainId chain = new ChainId(NetworkId.DEVNET, 0, ChainKind.ALPHA, Sha256.plain(Bytes.EMPTY));
-    Senders senders = new Senders(chain, Senders.accounts(3), 1);
+    Senders senders = new Senders(chain, Senders.deriveKeys(3), 1);
     List<SignedTransaction> batch =
-        List.of(senders.numbered(0), senders.numbered(1), senders.numbered(2));
+        List.of(senders.signNthTransfer(0), senders.signNthTransfer(1), senders.signNthTransfer(2));
     try (ServerSocket port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
         WaitingChannel channel =
             new WaitingChannel(new RestConnection(port.getLocalPort()), true, new AtomicBoolean());

@@ -50,7 +50,7 @@ class SmallHeapJournalIT {
   @Test
   void everySubcommandReadsTheJournalInASmallHeap() throws Exception {
     HomeLayout home = new HomeLayout(directory.resolve("home"));
-    new FormatFile(home).write(new FileDisk());
+    new FormatFile(home).writeIfAbsent(new FileDisk());
     new AtomicFile(new FileDisk(), home.config()).replace();
     HashChain[] end = {HashChain.start(Streams.GOVERNOR)};
     Stream<JournalRecord> governor =
@@ -59,8 +59,8 @@ class SmallHeapJournalIT {
             .flatMap(number -> new RecordedProposal(number).events().stream())
             .map(
                 event -> {
-                  HashLinked<GovernorEvent> next = end[0].next(event, Histories.CODECS, 1);
-                  end[0] = end[0].after(next);
+                  HashLinked<GovernorEvent> next = end[0].linkEvent(event, Histories.CODECS, 1);
+                  end[0] = end[0].withRecord(next);
                   return next.record();
                 });
     // An export without these streams is incomplete.

@@ -58,8 +58,9 @@ class AccountsDownloadTest {
         new AccountsDownload(
             new StateFiles(new FileDisk(), directory), wanted, ProposalBudget.STANDARD, Set.of());
 
-    assertThat(download.admits(outline)).isEqualTo(!isProposal);
+    assertThat(download.tryAdmitOutline(outline)).isEqualTo(!isProposal);
     chunks.forEach(
-        (part, chunk) -> assertThat(download.admits(part, chunk, bytes)).isEqualTo(!isProposal));
+        (part, chunk) ->
+            assertThat(download.tryAdmitChunk(part, chunk, bytes)).isEqualTo(!isProposal));
   }
 }

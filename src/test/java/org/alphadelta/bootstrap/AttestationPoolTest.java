@@ -40,28 +40,28 @@ class AttestationPoolTest {
 
   private AttestationPool pool() {
     NodeEnvironment environment = Pairs.observer(home, PAIR);
-    new ChainDirectory(environment.disk(), environment.home(), PAIR.id()).ensure(PAIR);
+    new ChainDirectory(environment.disk(), environment.home(), PAIR.id()).createIfAbsent(PAIR);
     return new AttestationPool(environment);
   }
 
   @Test
   void storesAGovernorsAttestationOnce() {
-    assertThat(pool.keep(attestation(PAIR, 1))).isFalse();
-    pool.hold(PAIR, List.of());
-    assertThat(pool.keep(attestation(PAIR, 1))).isTrue();
-    assertThat(pool.keep(attestation(PAIR, 1))).isFalse();
-    assertThat(pool.keep(attestation(PAIR, 6))).isFalse();
-    assertThat(pool.keep(Pairs.forged(PAIR, 2))).isFalse();
+    assertThat(pool.tryStore(attestation(PAIR, 1))).isFalse();
+    pool.storePair(PAIR, List.of());
+    assertThat(pool.tryStore(attestation(PAIR, 1))).isTrue();
+    assertThat(pool.tryStore(attestation(PAIR, 1))).isFalse();
+    assertThat(pool.tryStore(attestation(PAIR, 6))).isFalse();
+    assertThat(pool.tryStore(Pairs.forged(PAIR, 2))).isFalse();
     assertThat(pool.attestations()).containsExactly(attestation(PAIR, 1));
   }
 
   @Test
   void restartDoesNotRewriteTheFile() throws IOException {
-    pool.hold(PAIR, attestations(PAIR, 1, 3));
+    pool.storePair(PAIR, attestations(PAIR, 1, 3));
     Path file = new HomeLayout(home).attestations(PAIR.id());
     Files.setLastModifiedTime(file, FileTime.fromMillis(0));
 
-    assertThat(pool().hold(PAIR, attestations(PAIR, 1, 2))).hasSize(3);
+    assertThat(pool().storePair(PAIR, attestations(PAIR, 1, 2))).hasSize(3);
 
     assertThat(Files.getLastModifiedTime(file).toMillis()).isZero();
   }
@@ -69,12 +69,12 @@ class AttestationPoolTest {
   @Test
   void verifiesOnlyRelevantAttestations() {
     assertThat(pool.isNew(attestation(PAIR, 1))).isFalse();
-    pool.hold(PAIR, attestations(PAIR, 1, 2));
+    pool.storePair(PAIR, attestations(PAIR, 1, 2));
     assertThat(pool.isNew(attestation(PAIR, 1))).isFalse();
     assertThat(pool.isNew(attestation(PAIR, 3))).isTrue();
     assertThat(pool.isNew(attestation(PAIR, 6))).as("no governor").isFalse();
     assertThat(pool.isNew(attestation(OTHER, 1))).isTrue();
-    pool.contradicted(
+    pool.updateDoubleAttestations(
         new DoubleAttestations(
             List.of(new DoubleAttestation(attestation(OTHER, 1), attestation(PAIR, 1)))));
     assertThat(pool.isNew(attestation(OTHER, 1))).isFalse();
@@ -82,52 +82,55 @@ class AttestationPoolTest {
 
   @Test
   void detectsADoubleAttestationInEitherOrder() {
-    pool.hold(PAIR, attestations(PAIR, 1, 1));
+    pool.storePair(PAIR, attestations(PAIR, 1, 1));
     DoubleAttestation first = new DoubleAttestation(attestation(PAIR, 1), attestation(OTHER, 1));
-    assertThat(pool.contradiction(attestation(PAIR, 1))).isEmpty();
-    assertThat(pool.contradiction(attestation(OTHER, 1))).contains(first);
-    assertThat(pool.contradiction(attestation(OTHER, 2))).isEmpty();
-    assertThat(pool.keep(attestation(PAIR, 2))).isTrue();
-    assertThat(pool.contradiction(attestation(PAIR, 2)))
+    assertThat(pool.detectDoubleAttestation(attestation(PAIR, 1))).isEmpty();
+    assertThat(pool.detectDoubleAttestation(attestation(OTHER, 1))).contains(first);
+    assertThat(pool.detectDoubleAttestation(attestation(OTHER, 2))).isEmpty();
+    assertThat(pool.tryStore(attestation(PAIR, 2))).isTrue();
+    assertThat(pool.detectDoubleAttestation(attestation(PAIR, 2)))
         .contains(new DoubleAttestation(attestation(OTHER, 2), attestation(PAIR, 2)));
   }
 
   @Test
   void forgedForeignAndOtherGenerationAttestationsAreNoEvidence() {
-    pool.hold(PAIR, attestations(PAIR, 1, 5));
+    pool.storePair(PAIR, attestations(PAIR, 1, 5));
 
     GenesisPair next =
         Pairs.pair(1, Actors.committee(5, 1), 1000, Optional.of(PAIR.alpha().hash()));
-    assertThat(pool.contradiction(Pairs.forged(OTHER, 1))).isEmpty();
-    assertThat(pool.contradiction(attestation(OTHER, 6))).isEmpty();
-    assertThat(pool.contradiction(attestation(next, 1))).isEmpty();
+    assertThat(pool.detectDoubleAttestation(Pairs.forged(OTHER, 1))).isEmpty();
+    assertThat(pool.detectDoubleAttestation(attestation(OTHER, 6))).isEmpty();
+    assertThat(pool.detectDoubleAttestation(attestation(next, 1))).isEmpty();
   }
 
   @Test
   void servesBothHalvesOfAKnownDoubleAttestationAndReportsItOnce() {
-    pool.hold(PAIR, attestations(PAIR, 1, 2));
+    pool.storePair(PAIR, attestations(PAIR, 1, 2));
     DoubleAttestation known = new DoubleAttestation(attestation(OTHER, 1), attestation(PAIR, 1));
-    assertThat(pool.contradicted(new DoubleAttestations(List.of(known)))).containsExactly(known);
-    assertThat(pool.contradicted(new DoubleAttestations(List.of(known)))).isEmpty();
-    assertThat(pool.contradiction(attestation(OTHER, 1))).isEmpty();
+    assertThat(pool.updateDoubleAttestations(new DoubleAttestations(List.of(known))))
+        .containsExactly(known);
+    assertThat(pool.updateDoubleAttestations(new DoubleAttestations(List.of(known)))).isEmpty();
+    assertThat(pool.detectDoubleAttestation(attestation(OTHER, 1))).isEmpty();
     assertThat(pool.attestations())
         .containsExactlyInAnyOrder(
             attestation(PAIR, 1), attestation(PAIR, 2), attestation(OTHER, 1));
-    assertThat(pool.served(PAIR.id(), List.of()).orElseThrow().attestations())
+    assertThat(pool.findServedGenesis(PAIR.id(), List.of()).orElseThrow().attestations())
         .containsExactlyInAnyOrderElementsOf(attestations(PAIR, 1, 2));
   }
 
   @Test
   void aHeldPairTakesMoreAttestationsAndEachIsNewOnce() {
-    assertThat(pool.hold(PAIR, attestations(PAIR, 1, 1))).containsExactly(attestation(PAIR, 1));
-    assertThat(pool.hold(PAIR, attestations(PAIR, 1, 2))).containsExactly(attestation(PAIR, 2));
-    assertThat(pool.hold(PAIR, attestations(PAIR, 1, 2))).isEmpty();
+    assertThat(pool.storePair(PAIR, attestations(PAIR, 1, 1)))
+        .containsExactly(attestation(PAIR, 1));
+    assertThat(pool.storePair(PAIR, attestations(PAIR, 1, 2)))
+        .containsExactly(attestation(PAIR, 2));
+    assertThat(pool.storePair(PAIR, attestations(PAIR, 1, 2))).isEmpty();
   }
 
   @Test
   void attestationsSurviveARestart() {
-    pool.hold(PAIR, attestations(PAIR, 1, 3));
-    assertThat(pool().hold(PAIR, List.of())).hasSize(3).containsAll(attestations(PAIR, 1, 3));
+    pool.storePair(PAIR, attestations(PAIR, 1, 3));
+    assertThat(pool().storePair(PAIR, List.of())).hasSize(3).containsAll(attestations(PAIR, 1, 3));
   }
 
   private static SignedAttestation ofFalseDelta(String content) {
@@ -136,16 +139,17 @@ class AttestationPoolTest {
 
   @Test
   void falseAttestationsAreEvidenceAndLeaveRoomForTheTrueOne() {
-    pool.hold(PAIR, List.of());
-    assertThat(pool.keep(ofFalseDelta("a"))).isFalse();
-    assertThat(pool.contradiction(ofFalseDelta("a"))).isEmpty();
-    pool.contradicted(
-        new DoubleAttestations(List.of(pool.contradiction(ofFalseDelta("b")).orElseThrow())));
+    pool.storePair(PAIR, List.of());
+    assertThat(pool.tryStore(ofFalseDelta("a"))).isFalse();
+    assertThat(pool.detectDoubleAttestation(ofFalseDelta("a"))).isEmpty();
+    pool.updateDoubleAttestations(
+        new DoubleAttestations(
+            List.of(pool.detectDoubleAttestation(ofFalseDelta("b")).orElseThrow())));
 
     assertThat(pool.isNew(ofFalseDelta("c"))).isFalse();
     assertThat(pool.isNew(attestation(PAIR, 1))).isTrue();
-    assertThat(pool.keep(attestation(PAIR, 1))).isTrue();
-    assertThat(pool.served(PAIR.id(), List.of()).orElseThrow().attestations())
+    assertThat(pool.tryStore(attestation(PAIR, 1))).isTrue();
+    assertThat(pool.findServedGenesis(PAIR.id(), List.of()).orElseThrow().attestations())
         .containsExactly(attestation(PAIR, 1));
   }
 
@@ -153,7 +157,7 @@ class AttestationPoolTest {
   void removesAFalseAttestationFromItsFile() {
     AttestationFile file = new AttestationFile(new FileDisk(), new HomeLayout(home), PAIR.id());
     file.replace(List.of(ofFalseDelta("a"), attestation(PAIR, 2)));
-    pool.hold(PAIR, List.of());
+    pool.storePair(PAIR, List.of());
     assertThat(file.read()).containsExactly(attestation(PAIR, 2));
   }
 }

@@ -32,10 +32,10 @@ class BlockSupplyTest {
       String claims, boolean pruned, boolean gone) {
     BlockSupply supply = new BlockSupply();
     for (String claim : Splitter.on(' ').split(claims)) {
-      supply.claimed(peer(claim.charAt(0)), claim.charAt(1) - '0', PAIR.committee());
+      supply.recordClaim(peer(claim.charAt(0)), claim.charAt(1) - '0', PAIR.committee());
     }
     assertThat(supply.isPruned()).isEqualTo(pruned);
-    assertThat(supply.isGone()).isEqualTo(gone);
+    assertThat(supply.isPrunedEverywhere()).isEqualTo(gone);
     assertThat(supply.lacksBlockAfter(7)).isEqualTo(pruned);
     assertThat(supply.lacksBlockAfter(8)).isFalse();
   }

@@ -259,7 +259,7 @@ class DishonestStatePeerTest {
   private void assertFetched(StateOutline accounts) {
     assertThat(result()).isEmpty();
     assertThat(accounts.parts())
-        .allSatisfy(part -> assertThat(files().trees().chunk(part)).hasValue(chunkOf(part)));
+        .allSatisfy(part -> assertThat(files().trees().readChunk(part)).hasValue(chunkOf(part)));
   }
 
   private StateChunk chunkOf(StatePart part) {
@@ -278,8 +278,8 @@ class DishonestStatePeerTest {
           chunkOf(all).entries().stream()
               .filter(
                   one ->
-                      StateTree.bit(Leaf.of(one.key(), one.value()).path(), 0)
-                          == StateTree.bit(Hash.of(prefix), 0))
+                      StateTree.isBitSet(Leaf.of(one.key(), one.value()).path(), 0)
+                          == StateTree.isBitSet(Hash.of(prefix), 0))
               .toList();
       parts.add(new StatePart(Hash.of(prefix), 1, entries.size(), half.hash()));
       chunks.put(half.hash(), new StateChunk(entries));
@@ -339,7 +339,7 @@ class DishonestStatePeerTest {
 
   private void assertBeginsWith(PairSnapshot snapshot) {
     assertThat(result()).isEmpty();
-    assertThat(files().begin(PAIR.id())).hasValue(snapshot);
+    assertThat(files().readDownloaded(PAIR.id())).hasValue(snapshot);
   }
 
   @Test
@@ -369,7 +369,7 @@ class DishonestStatePeerTest {
     runUntil(() -> ticks.incrementAndGet() > PollClock.MIN_TICKS + 3);
     assertThat(peer.wasAsked(SnapshotRequest.class)).isTrue();
     assertThat(results.hasMessages()).isTrue();
-    assertThat(files().begin(PAIR.id())).isEmpty();
+    assertThat(files().readDownloaded(PAIR.id())).isEmpty();
   }
 
   @Test
@@ -601,7 +601,7 @@ class DishonestStatePeerTest {
     // The first offer brings the other trees, and the last peer is never asked.
     assertThat(offers).isEqualTo(SnapshotSearch.MAX_EMPTY_OFFERS + 2);
     assertThat(result()).isEmpty();
-    assertThat(files().begin(PAIR.id())).isEmpty();
+    assertThat(files().readDownloaded(PAIR.id())).isEmpty();
   }
 
   @Test
@@ -647,7 +647,7 @@ class DishonestStatePeerTest {
     search();
     assertKeepsSearching();
 
-    assertThat(Pairs.observer(home, PAIR).trust().get().dispute())
+    assertThat(Pairs.observer(home, PAIR).trust().get().findDispute())
         .as("after a restart")
         .isPresent();
     ChainId alpha = PAIR.id().chain(ChainKind.ALPHA);
@@ -659,7 +659,7 @@ class DishonestStatePeerTest {
             ForkProof.CODEC
                 .decode(kept)
                 .orThrow()
-                .judge(alpha, PAIR.committee(), TestChains.VERIFIER)
+                .findFork(alpha, PAIR.committee(), TestChains.VERIFIER)
                 .orElseThrow()
                 .culprits())
         .hasSize(4);
@@ -742,7 +742,7 @@ class DishonestStatePeerTest {
       liar = withholding("liar " + key, higher);
     }
 
-    assertThat(files().begin(PAIR.id())).hasValue(lower);
+    assertThat(files().readDownloaded(PAIR.id())).hasValue(lower);
   }
 
   /** Returns a peer that offers a snapshot whose Alpha accounts nobody serves. */
@@ -760,7 +760,7 @@ class DishonestStatePeerTest {
     search();
 
     assertBeginsWith(snapshot);
-    assertThat(files().trees().chunk(part)).hasValue(chunkOf(part));
+    assertThat(files().trees().readChunk(part)).hasValue(chunkOf(part));
   }
 
   @Test
@@ -844,7 +844,7 @@ class DishonestStatePeerTest {
     new Server("pushy")
         .says(new ChunkResponse(right.root(), part.hash(), chunkOf(part).canonical()));
 
-    assertThat(files().trees().missing(right)).containsExactly(part);
+    assertThat(files().trees().findMissingParts(right)).containsExactly(part);
   }
 
   @Test
@@ -938,7 +938,8 @@ class DishonestStatePeerTest {
         trees.stream()
             .map(
                 tree ->
-                    StateTree.stored(new StateNode.Stored(1, tree), node -> new StateNode.Empty()))
+                    StateTree.ofStored(
+                        new StateNode.Stored(1, tree), node -> new StateNode.Empty()))
             .toList();
     Hash root = ChainState.lazy(NetworkId.TESTNET, ChainKind.ALPHA, stored).root();
     CertifiedBlock certified =

@@ -30,7 +30,7 @@ public final class FetcherJournal {
   }
 
   private void persist(GenesisBootstrap.Step step) {
-    step.events().forEach(event -> state = state.after(event));
+    step.events().forEach(event -> state = state.withEvent(event));
     step.then().accept(state);
   }
 }

@@ -56,8 +56,8 @@ class GatewayRequestsTest {
     for (int i = 0; i < ticks; i++) {
       hang(1);
       for (Cid cid : running) {
-        requests.receive(new GatewayRequests.Failed(new Gateways.Failure(GATEWAY, cid, fault)));
-        requests.receive(new GatewayRequests.Ended(cid, Optional.empty()));
+        requests.onReport(new GatewayRequests.Failed(new Gateways.Failure(GATEWAY, cid, fault)));
+        requests.onReport(new GatewayRequests.Ended(cid, Optional.empty()));
       }
       running.clear();
     }

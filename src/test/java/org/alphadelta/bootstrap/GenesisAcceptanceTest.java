@@ -21,7 +21,7 @@ class GenesisAcceptanceTest {
   private static final GenesisPair PAIR = Pairs.testnet(Actors.committee(4, 1), 1000);
   private static final GenesisPair OTHER = Pairs.testnet(Actors.committee(4, 1), 999);
   private static final GenesisState ACCEPTED =
-      GenesisState.EMPTY.after(new GenesisEvent.GenesisImported(PAIR.id()));
+      GenesisState.EMPTY.withEvent(new GenesisEvent.GenesisImported(PAIR.id()));
   private static final Optional<Signer> GOVERNOR = Optional.of(Actors.pair(2));
 
   @TempDir private Path home;

@@ -301,13 +301,13 @@ class GenesisFetcherTest extends RestartedActorTest {
   void aMachineThatFollowsLeavesItsValidatorTheFirstGenesis() {
     HomeLayout layout = new HomeLayout(home);
     GenesisCache validators = cache(layout);
-    GenesisCache followers = cache(layout.follower());
+    GenesisCache followers = cache(layout.machineLayout());
     CachedGenesis first = new CachedGenesis(RIGHT, List.of());
     CachedGenesis later = new CachedGenesis(Pairs.successor(RIGHT, 7, 1000), List.of());
     followers.write(first);
     followers.write(later);
-    assertThat(validators.read()).isEqualTo(new GenesisCache.Valid(first));
-    assertThat(followers.read()).isEqualTo(new GenesisCache.Valid(later));
+    assertThat(validators.readOrQuarantine()).isEqualTo(new GenesisCache.Valid(first));
+    assertThat(followers.readOrQuarantine()).isEqualTo(new GenesisCache.Valid(later));
     live();
     assertThat(news(GenesisFetcher.Verified.class).pair()).isEqualTo(RIGHT);
   }

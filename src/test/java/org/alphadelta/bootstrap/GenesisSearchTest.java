@@ -42,7 +42,7 @@ class GenesisSearchTest {
     PeerConnection peer =
         FakePeer.connection(TestInbox.<Peer.Command>create().getRef(), "peer", PeerClass.UNTRUSTED);
     GenesisSearch search = new GenesisSearch(Pairs.pins(RIGHT));
-    search.news(peer, Pairs.attestations(RIGHT, 1, 1));
+    search.admitNewAttestations(peer, Pairs.attestations(RIGHT, 1, 1));
     assertThat(search.progress().unpinned()).isEmpty();
 
     SignedAttestation pinned = Pairs.attestations(RIGHT, 1, 1).getFirst();
@@ -50,7 +50,7 @@ class GenesisSearchTest {
       byte[] key = new byte[32];
       key[0] = (byte) i;
       Object other = Records.with(pinned.attestation(), "governor", new PublicKey(Bytes.of(key)));
-      search.news(peer, List.of(Records.with(pinned, "attestation", other)));
+      search.admitNewAttestations(peer, List.of(Records.with(pinned, "attestation", other)));
     }
     assertThat(search.progress().unpinned()).hasSize(Committee.MAX_MEMBERS);
   }
@@ -59,7 +59,7 @@ class GenesisSearchTest {
   void keepsAskingAPeerWithoutAttestationsButNotOften() {
     TestInbox<Peer.Command> heard = TestInbox.create();
     GenesisSearch search = new GenesisSearch(Pairs.pins(RIGHT));
-    search.opened(FakePeer.connection(heard.getRef(), "peer", PeerClass.UNTRUSTED));
+    search.onPeerConnected(FakePeer.connection(heard.getRef(), "peer", PeerClass.UNTRUSTED));
     for (long passed = 0; passed < 60_000; passed += ParameterRequests.TICK_MILLIS) {
       search.tick();
     }

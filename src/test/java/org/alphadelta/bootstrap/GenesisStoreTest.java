@@ -82,7 +82,7 @@ class GenesisStoreTest extends RestartedActorTest {
   @Override
   protected void live() {
     environment = Pairs.observer(home, HELD);
-    new ChainDirectory(environment.disk(), environment.home(), HELD.id()).ensure(HELD);
+    new ChainDirectory(environment.disk(), environment.home(), HELD.id()).createIfAbsent(HELD);
     life = new ActorSystemRun(home);
     node = life.probe();
     peers = life.probe();

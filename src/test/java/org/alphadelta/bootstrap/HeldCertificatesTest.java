@@ -74,8 +74,8 @@ class HeldCertificatesTest {
 
   /** Returns "new", "ignored", or the code of the rejection. */
   private String offer(UpgradeCertificate certificate) {
-    Trust.Verdict verdict = held.keep(certificate);
-    held.write();
+    Trust.Verdict verdict = held.verifyAndAdd(certificate);
+    held.writePending();
     return switch (verdict) {
       case Trust.Verdict.New kept -> "new";
       case Trust.Verdict.Ignored ignored -> "ignored";
@@ -85,7 +85,7 @@ class HeldCertificatesTest {
   }
 
   private void runs(GenesisPair pair) {
-    trust.update(known -> known.running(pair.id().chain(ChainKind.ALPHA)));
+    trust.update(known -> known.withRunningChain(pair.id().chain(ChainKind.ALPHA)));
   }
 
   private CertificateStore store() {
@@ -93,22 +93,22 @@ class HeldCertificatesTest {
   }
 
   private List<UpgradeCertificate> evidence() {
-    return CertificateStore.ofEvidence(new FileDisk(), new HomeLayout(home)).all();
+    return CertificateStore.ofEvidence(new FileDisk(), new HomeLayout(home)).readAll();
   }
 
   @Test
   void aNodeThatExecutedAChangeIgnoresTheOldCommitteeAlsoAfterARestart() {
     start(Pins.of(ChangedUpgrade.SOURCE));
     assertThat(offer(ChangedUpgrade.FORGED)).as("it cannot know yet").isEqualTo("new");
-    trust.update(known -> known.executed(CHANGED));
-    assertThat(held.all()).isEmpty();
+    trust.update(known -> known.withOwnHistory(CHANGED));
+    assertThat(held.storedCertificates()).isEmpty();
 
     restart();
 
     assertThat(offer(ChangedUpgrade.FORGED)).isEqualTo(Trust.OWN_CONTRADICTED);
     assertThat(offer(ChangedUpgrade.CERTIFICATE)).isEqualTo("new");
-    assertThat(held.all()).containsExactly(ChangedUpgrade.CERTIFICATE);
-    assertThat(held.contradiction()).isEmpty();
+    assertThat(held.storedCertificates()).containsExactly(ChangedUpgrade.CERTIFICATE);
+    assertThat(held.describeContradiction()).isEmpty();
   }
 
   @Test
@@ -121,26 +121,26 @@ class HeldCertificatesTest {
 
     assertThat(offer(RIVAL)).isEqualTo(Trust.OWN_CONTRADICTED);
 
-    assertThat(held.all()).containsExactly(ONE, TWO);
-    assertThat(held.contradiction()).isEmpty();
-    assertThat(held.contested()).isPresent();
+    assertThat(held.storedCertificates()).containsExactly(ONE, TWO);
+    assertThat(held.describeContradiction()).isEmpty();
+    assertThat(held.contestedReason()).isPresent();
   }
 
   @Test
   void aCertificateThatAnotherPeersChangesContradictIsNotFollowedUntilAPinDecides() {
     start(Pins.of(ChangedUpgrade.SOURCE));
     offer(ChangedUpgrade.FORGED);
-    trust.update(known -> known.shown(CHANGED));
+    trust.update(known -> known.withShownHistory(CHANGED));
     restart();
-    assertThat(trust.get().dispute()).isPresent();
-    assertThat(trust.get().line().certificates()).isEmpty();
+    assertThat(trust.get().findDispute()).isPresent();
+    assertThat(trust.get().succession().certificates()).isEmpty();
 
     start(recentPins());
 
-    assertThat(trust.get().dispute()).isEmpty();
+    assertThat(trust.get().findDispute()).isEmpty();
     assertThat(offer(ChangedUpgrade.FORGED)).isEqualTo(BlockPin.CONTRADICTED);
     assertThat(offer(ChangedUpgrade.CERTIFICATE)).isEqualTo("new");
-    assertThat(trust.get().line().certificates()).containsExactly(ChangedUpgrade.CERTIFICATE);
+    assertThat(trust.get().succession().certificates()).containsExactly(ChangedUpgrade.CERTIFICATE);
   }
 
   private static Pins recentPins() {
@@ -149,7 +149,7 @@ class HeldCertificatesTest {
             (int) ChangedUpgrade.CERTIFICATE.activation().height() - 1);
     ChainTrust followed =
         new ChainTrust(head.chain(), ChangedUpgrade.SOURCE.committee(), TestChains.VERIFIER)
-            .follow(ChangedUpgrade.CERTIFICATE.changes())
+            .verifyChanges(ChangedUpgrade.CERTIFICATE.changes())
             .orThrow(why -> new IllegalStateException(why.sentence()));
     BlockPin block = BlockPin.of(followed.history(Optional.empty()), head.height(), head.hash());
     return Records.with(Pins.of(ChangedUpgrade.SOURCE), "blocks", Map.of(ChainKind.ALPHA, block));
@@ -162,8 +162,8 @@ class HeldCertificatesTest {
 
     assertThat(offer(ChangedUpgrade.CERTIFICATE)).isEqualTo("new");
 
-    assertThat(held.contradiction()).isPresent();
-    assertThat(held.proven()).isEmpty();
+    assertThat(held.describeContradiction()).isPresent();
+    assertThat(held.trustedCertificates()).isEmpty();
   }
 
   @Test
@@ -171,7 +171,7 @@ class HeldCertificatesTest {
     start(Pins.of(FIRST));
     assertThat(Stream.of(TWO, ONE, TWO).map(this::offer)).containsExactly("ignored", "new", "new");
     restart();
-    assertThat(held.all()).containsExactly(ONE, TWO);
+    assertThat(held.storedCertificates()).containsExactly(ONE, TWO);
   }
 
   @Test
@@ -193,18 +193,18 @@ class HeldCertificatesTest {
     assertThat(offer(FOREIGN)).isEqualTo(BlockPin.CONTRADICTED);
 
     start(governorsOf(FIRST));
-    trust.update(known -> known.executed(History.of(ONE.source().chain())));
+    trust.update(known -> known.withOwnHistory(History.of(ONE.source().chain())));
     assertThat(offer(FOREIGN)).isEqualTo(Trust.OWN_CONTRADICTED);
-    assertThat(held.proven()).isEmpty();
+    assertThat(held.trustedCertificates()).isEmpty();
   }
 
   @Test
   void twoSourcesThatTheSameGovernorsAttestedAreAContradiction() {
     start(governorsOf(FIRST));
     offer(ONE);
-    assertThat(held.contradiction()).isEmpty();
+    assertThat(held.describeContradiction()).isEmpty();
     assertThat(offer(FOREIGN)).isEqualTo("new");
-    assertThat(held.contradiction()).isPresent();
+    assertThat(held.describeContradiction()).isPresent();
   }
 
   /** Starts a node that has carried out the first upgrade and pinned it. */
@@ -221,13 +221,13 @@ class HeldCertificatesTest {
     assertThat(offer(Records.with(RIVAL, "sequence", 9L))).isEqualTo("certificate-part-differs");
     assertThat(offer(RIVAL)).isEqualTo(Trust.OWN_CONTRADICTED);
     assertThat(evidence()).containsExactly(RIVAL);
-    assertThat(store().all()).containsExactly(ONE);
+    assertThat(store().readAll()).containsExactly(ONE);
 
-    store().keep(RIVAL);
+    store().save(RIVAL);
     start(Pins.of(FIRST));
 
-    assertThat(held.contradiction()).isEmpty();
-    assertThat(held.all()).containsExactly(ONE);
+    assertThat(held.describeContradiction()).isEmpty();
+    assertThat(held.storedCertificates()).containsExactly(ONE);
   }
 
   @Test
@@ -238,13 +238,13 @@ class HeldCertificatesTest {
     }
 
     assertThat(evidence()).hasSize(HeldCertificates.MAX_EVIDENCE);
-    assertThat(held.all()).containsExactly(ONE);
+    assertThat(held.storedCertificates()).containsExactly(ONE);
   }
 
   @Test
   void retiredKeysCannotUpgradeAnOldChainOnWhichThisNodeIsBehind() {
     start(Pins.of(SECOND));
-    trust.update(known -> known.executed(History.of(ONE.source().chain())));
+    trust.update(known -> known.withOwnHistory(History.of(ONE.source().chain())));
 
     assertThat(offer(RIVAL)).isEqualTo("ignored");
   }
@@ -255,7 +255,7 @@ class HeldCertificatesTest {
     offer(TWO);
     offer(Generations.resigned(TWO, 1));
 
-    assertThat(held.contradiction()).isPresent();
+    assertThat(held.describeContradiction()).isPresent();
     assertThat(offer(Generations.resigned(TWO, 2))).as("a third adds nothing").isEqualTo("ignored");
   }
 
@@ -267,8 +267,8 @@ class HeldCertificatesTest {
         .isEqualTo("certificate-part-differs");
     assertThat(offer(RIVAL)).isEqualTo("new");
 
-    assertThat(store().all()).containsExactlyInAnyOrder(ONE, RIVAL);
-    assertThat(held.contradiction().orElseThrow())
+    assertThat(store().readAll()).containsExactlyInAnyOrder(ONE, RIVAL);
+    assertThat(held.describeContradiction().orElseThrow())
         .contains(store().path(ONE).toString(), store().path(RIVAL).toString());
   }
 }

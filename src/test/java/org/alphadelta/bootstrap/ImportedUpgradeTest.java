@@ -56,7 +56,7 @@ class ImportedUpgradeTest {
 
   private Optional<String> offer(int validator, UpgradeCertificate certificate) {
     return search
-        .offered(
+        .onCertificates(
             FakePeer.ofMember(TestInbox.<Peer.Command>create().getRef(), validator, TARGET),
             List.of(certificate))
         .map(Rejection::code);
@@ -78,7 +78,7 @@ class ImportedUpgradeTest {
         .doesNotContain(address(1));
     assertThat(offer(2, foreign)).isEmpty();
     assertThat(isProven()).isTrue();
-    assertThat(search.vouched()).hasValue(foreign);
+    assertThat(search.vouchedCertificate()).hasValue(foreign);
   }
 
   private static String address(int validator) {
@@ -89,7 +89,7 @@ class ImportedUpgradeTest {
   void signaturesOfTheNewCommitteeProveNothing() {
     assertThat(offer(9, signedBy(1, 12))).hasValue("certificate-unsupported");
     assertThat(isProven()).isFalse();
-    assertThat(search.vouched()).isEmpty();
+    assertThat(search.vouchedCertificate()).isEmpty();
   }
 
   @Test

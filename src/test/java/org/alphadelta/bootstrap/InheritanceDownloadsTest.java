@@ -188,7 +188,7 @@ class InheritanceDownloadsTest {
   private void startMemberWithCertificate() {
     pins = Pairs.pins(InheritingUpgrade.SOURCE);
     startMember();
-    environment.trust().update(known -> known.certified(CERTIFICATE));
+    environment.trust().update(known -> known.withVerifiedCertificate(CERTIFICATE));
   }
 
   private void find(ChainKind kind) {
@@ -229,11 +229,11 @@ class InheritanceDownloadsTest {
   private void assertFetched(Inheritance proof) {
     assertThat(runUntil(results::hasMessages)).as("finished").isTrue();
     assertThat(results.receiveMessage()).isEqualTo(new InheritanceFound(TARGET.id(), proof));
-    assertThat(files().proof(TARGET.id().chain(proof.kind()))).hasValue(proof);
-    assertThat(files().trees().outline(proof.root()).orElseThrow().parts())
+    assertThat(files().readProof(TARGET.id().chain(proof.kind()))).hasValue(proof);
+    assertThat(files().trees().readOutline(proof.root()).orElseThrow().parts())
         .allSatisfy(
             part ->
-                assertThat(part.check(files().trees().chunk(part).orElseThrow()).node())
+                assertThat(part.check(files().trees().readChunk(part).orElseThrow()).node())
                     .isPresent());
   }
 
@@ -259,8 +259,8 @@ class InheritanceDownloadsTest {
     assertFetched(FIRST);
     assertThat(peer.dropped).isFalse();
     new SnapshotFiles(new FileDisk(), new HomeLayout(home))
-        .giveUp(TARGET.id(), List.of(FIRST.root()));
-    assertThat(files().trees().holds(FIRST.root())).isTrue();
+        .deleteUnfinishedTrees(TARGET.id(), List.of(FIRST.root()));
+    assertThat(files().trees().hasCompleteTree(FIRST.root())).isTrue();
   }
 
   @Test
@@ -378,11 +378,11 @@ class InheritanceDownloadsTest {
   @Test
   void aMemberDropsAPeerThatContradictsItsOwnHistory() {
     startMember();
-    Trust trust = environment.trust().update(known -> known.executed(CERTIFICATE.history()));
+    Trust trust = environment.trust().update(known -> known.withOwnHistory(CERTIFICATE.history()));
     Server liar = new Server(1).offering(FROM_RIVAL, STOLEN);
     assertDropped(liar);
     assertThat(liar.goodbye)
-        .isEqualTo(trust.rulesOut(RIVAL.fromSource(ALPHA).history()).orElseThrow().sentence());
+        .isEqualTo(trust.findExclusion(RIVAL.fromSource(ALPHA).history()).orElseThrow().sentence());
   }
 
   /** Makes block 3 of the true chain a known validator change, and returns the blocks up to it. */
@@ -392,7 +392,7 @@ class InheritanceDownloadsTest {
     History history =
         new History(
             chains.alpha.chain(), List.of(new BlockId(3, chains.alpha.hash())), Optional.empty());
-    environment.trust().update(known -> known.shown(history));
+    environment.trust().update(known -> known.withShownHistory(history));
     return chains.inMemory(ALPHA);
   }
 
@@ -475,7 +475,7 @@ class InheritanceDownloadsTest {
     startJoiner();
     assertFetched(FIRST);
 
-    StatePart part = files().trees().outline(FIRST.root()).orElseThrow().parts().getFirst();
+    StatePart part = files().trees().readOutline(FIRST.root()).orElseThrow().parts().getFirst();
     files().trees().write(part, chunk(STOLEN));
     startJoiner();
     assertWaits();

@@ -45,7 +45,7 @@ class OldFounderSearchTest {
     Server(String name, GenesisPair held) {
       this.held = held;
       this.connection = FakePeer.connection(inbox.getRef(), name, PeerClass.UNTRUSTED);
-      search.opened(connection);
+      search.onPeerConnected(connection);
     }
 
     /** Returns how many of the attestations the search has verified. */
@@ -54,9 +54,10 @@ class OldFounderSearchTest {
     }
 
     int sends(GenesisMessage.Attestations message) {
-      List<SignedAttestation> news = search.news(connection, message.attestations());
-      search.count(connection, news, TestChains.VERIFIER);
-      search.take(message.headers());
+      List<SignedAttestation> news =
+          search.admitNewAttestations(connection, message.attestations());
+      search.tallyAttestations(connection, news, TestChains.VERIFIER);
+      search.onHeaders(message.headers());
       return news.size();
     }
 
@@ -74,7 +75,7 @@ class OldFounderSearchTest {
     /** Answers all requests for files, and returns their number. */
     int serves() {
       List<ParametersRequest> asked = heard(ParametersRequest.class);
-      asked.forEach(ask -> search.take(connection, Pairs.file(held, ask)));
+      asked.forEach(ask -> search.onParametersResponse(connection, Pairs.file(held, ask)));
       return asked.size();
     }
   }
@@ -100,7 +101,7 @@ class OldFounderSearchTest {
   private void finishesWith(Server honest) {
     honest.offers(TRUTH);
     honest.serves();
-    assertThat(search.found())
+    assertThat(search.verifiedGenesis())
         .hasValue(new GenesisFetcher.Verified(TRUE, List.of(TRUTH), GenesisSource.PEERS));
     honest.heard(ParametersRequest.class);
   }
@@ -131,9 +132,9 @@ class OldFounderSearchTest {
   void aFileThatIsNotMissingIsIgnored() {
     Server honest = honest();
     var unasked = new GenesisMessage.ParametersResponse(OTHER.alpha().parameters().cid(), GARBAGE);
-    search.take(honest.connection, unasked);
+    search.onParametersResponse(honest.connection, unasked);
     honest.offers(TRUTH);
-    search.take(honest.connection, unasked);
+    search.onParametersResponse(honest.connection, unasked);
     finishesWith(honest);
   }
 
@@ -148,11 +149,11 @@ class OldFounderSearchTest {
             List.of(Pairs.attestation(id, Actors.pair(1))),
             List.of(header, TRUE.delta().header())));
 
-    search.take(
+    search.onParametersResponse(
         peer.connection, new GenesisMessage.ParametersResponse(Cid.ofContent(GARBAGE), GARBAGE));
     peer.serves();
 
-    assertThat(search.found()).isEmpty();
+    assertThat(search.verifiedGenesis()).isEmpty();
     assertThat(search.progress().sentence()).startsWith("cannot use");
   }
 
@@ -161,17 +162,17 @@ class OldFounderSearchTest {
     OfferedAttestations offered = new OfferedAttestations(Pins.of(TRUE));
     for (int peer = 0; peer < 10; peer++) {
       Server liar = new Server("liar " + peer, OTHER);
-      offered.ask(liar.connection);
+      offered.requestAttestations(liar.connection);
       int verified = 0;
       for (int i = 0; i < 10; i++) {
         SignedAttestation variant = lie(peer + " " + i);
         verified += liar.offers(variant);
-        offered.count(liar.connection, variant, TestChains.VERIFIER);
+        offered.verifyAndTally(liar.connection, variant, TestChains.VERIFIER);
       }
-      offered.closed(liar.connection);
+      offered.onPeerDisconnected(liar.connection);
       assertThat(verified).isEqualTo(OfferedAttestations.PER_GOVERNOR);
     }
-    assertThat(offered.tally().counted()).hasSize(OfferedAttestations.PER_GOVERNOR);
+    assertThat(offered.tally().validAttestations()).hasSize(OfferedAttestations.PER_GOVERNOR);
     finishesWith(honest());
   }
 
@@ -182,7 +183,7 @@ class OldFounderSearchTest {
     assertThat(liar.serves()).isZero();
     assertThat(search.progress().sentence()).contains("not the trusted genesis");
     finishesWith(honest());
-    assertThat(search.attested()).containsExactly(TRUE.id());
+    assertThat(search.attestedPairs()).containsExactly(TRUE.id());
   }
 
   @Test
@@ -191,8 +192,8 @@ class OldFounderSearchTest {
     finishesWith(honest());
     Server liar = new Server("liar", OTHER);
     liar.offers(Pairs.attestation(OTHER, 1));
-    search.closed(liar.connection);
-    assertThat(search.found()).isEmpty();
+    search.onPeerDisconnected(liar.connection);
+    assertThat(search.verifiedGenesis()).isEmpty();
     assertThat(liar.serves()).isZero();
     assertThat(search.progress().sentence())
         .contains(TRUE.id().toString(), OTHER.id().toString(), "pin file");
@@ -204,8 +205,8 @@ class OldFounderSearchTest {
     new Server("liar", OTHER).offers(Pairs.attestation(OTHER, 1));
     UpgradeCertificate forged =
         Pairs.certificate(OTHER, Pairs.successor(OTHER, 1, 1), 40, List.of(1));
-    search.begin(new Succession(Pairs.pins(TRUE), List.of(forged)));
+    search.startSearch(new Succession(Pairs.pins(TRUE), List.of(forged)));
     honest().offers(TRUTH);
-    assertThat(search.attested()).containsExactly(OTHER.id(), TRUE.id());
+    assertThat(search.attestedPairs()).containsExactly(OTHER.id(), TRUE.id());
   }
 }

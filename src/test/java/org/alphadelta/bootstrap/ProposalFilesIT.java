@@ -216,7 +216,7 @@ class ProposalFilesIT extends RestartedActorTest {
   }
 
   private boolean has(Hash root, long count) {
-    return state().has(new AccountsRoot(root, count));
+    return state().hasValidatedAccounts(new AccountsRoot(root, count));
   }
 
   @Test
@@ -424,7 +424,7 @@ class ProposalFilesIT extends RestartedActorTest {
     outlines.clear();
     open(proposal);
     awaitStored(proposal);
-    StatePart part = state().outline(root).orElseThrow().parts().getFirst();
+    StatePart part = state().readOutline(root).orElseThrow().parts().getFirst();
     environment.disk().create(state().directory().resolve(part.hash().hex() + ".new")).close();
     restart();
 
@@ -453,7 +453,7 @@ class ProposalFilesIT extends RestartedActorTest {
                     new GenesisStore.Pin(
                         files.get(cid), RequestDeadline.NEVER, operator.getRef())));
     operator.receiveSeveralMessages(2);
-    state().keep(roots.get(2));
+    state().markPermanent(roots.get(2));
     OpenProposal lying = proposal(roots.get(2), 2);
     open(approved, shared, withdrawn, sharing, lying);
     awaitObstacle(lying, "proposal-unusable");
@@ -466,7 +466,9 @@ class ProposalFilesIT extends RestartedActorTest {
 
     ParameterStore parameters = new ParameterStore(environment.disk(), environment.home());
     until(
-        () -> state().fetched().equals(List.of(roots.get(1))) && parameters.fetched().size() == 2);
+        () ->
+            state().listFetched().equals(List.of(roots.get(1)))
+                && parameters.listFetched().size() == 2);
     assertThat(roots.stream().map(root -> has(root, 3))).containsExactly(true, true, true, false);
     assertThat(parameters.list())
         .hasSameElementsAs(

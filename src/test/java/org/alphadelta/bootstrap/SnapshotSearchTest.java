@@ -54,7 +54,7 @@ class SnapshotSearchTest {
   private boolean endsWithoutPeers(GenesisPair pair, boolean dials) {
     GenesisFetcher.Joiner joiner = joiner(pair, dials);
     HistorySearch search = new HistorySearch(joiner.environment(), Set.of());
-    search.begin(joiner.poll(pair, true));
+    search.startJoinPoll(joiner.historyPollFor(pair, true));
     return IntStream.range(0, 1_000).anyMatch(tick -> search.tick());
   }
 
@@ -68,7 +68,7 @@ class SnapshotSearchTest {
   @Test
   void droppedChainsAreNotSearchedFor() {
     ChainDirectory directory = new ChainDirectory(new FileDisk(), new HomeLayout(home), FIRST.id());
-    directory.ensure(FIRST);
+    directory.createIfAbsent(FIRST);
     directory.markDropped();
 
     assertThat(minBlocks(Start.SNAPSHOT, FIRST)).isEmpty();
@@ -81,10 +81,10 @@ class SnapshotSearchTest {
 
     for (GenesisPair pair : List.of(FIRST, SECOND)) {
 
-      assertThat(state.missing(pair, GenesisSource.PEERS))
+      assertThat(state.planDownloads(pair, GenesisSource.PEERS))
           .singleElement()
           .isInstanceOf(StateFetcher.Search.class);
-      assertThat(state.missing(pair, GenesisSource.PEERS)).isEmpty();
+      assertThat(state.planDownloads(pair, GenesisSource.PEERS)).isEmpty();
     }
   }
 
@@ -95,8 +95,8 @@ class SnapshotSearchTest {
     AwaitedState state =
         new AwaitedState(
             joiner(FIRST, start, true), TestInbox.<StateFetcher.Fetched>create().getRef());
-    assertThat(state.poll(pair)).isInstanceOf(StateFetcher.Search.class);
-    return state.missing(pair, GenesisSource.PEERS).stream()
+    assertThat(state.prepareHistoryPoll(pair)).isInstanceOf(StateFetcher.Search.class);
+    return state.planDownloads(pair, GenesisSource.PEERS).stream()
         .flatMapToLong(search -> ((StateFetcher.Search) search).minBlocks().stream())
         .findFirst();
   }
@@ -104,7 +104,7 @@ class SnapshotSearchTest {
   @Test
   void onlyANewHomeTakesASnapshotByChoice() {
     assertThat(minBlocks(Start.QUICKEST, SECOND)).hasValue(SnapshotSearch.WORTHWHILE_BLOCKS);
-    new ChainDirectory(new FileDisk(), new HomeLayout(home), FIRST.id()).ensure(FIRST);
+    new ChainDirectory(new FileDisk(), new HomeLayout(home), FIRST.id()).createIfAbsent(FIRST);
     assertThat(minBlocks(Start.QUICKEST, SECOND)).hasValue(SnapshotSearch.NEVER);
   }
 
@@ -114,7 +114,7 @@ class SnapshotSearchTest {
     chains.alphaTo(10);
     chains.deltaBlock();
     SnapshotFiles files = new SnapshotFiles(new FileDisk(), new HomeLayout(home));
-    files.beginWith(
+    files.saveDownloaded(
         FIRST.id(),
         new PairSnapshot(
             StateSnapshot.of(
@@ -128,6 +128,6 @@ class SnapshotSearchTest {
                 Optional.empty(),
                 chains.delta.ancestors())));
     assertThat(minBlocks(Start.GENESIS, FIRST)).isEmpty();
-    assertThat(files.begin(FIRST.id())).isEmpty();
+    assertThat(files.readDownloaded(FIRST.id())).isEmpty();
   }
 }

@@ -70,10 +70,10 @@ class StateDownloadTest {
           answer =
               new StateAnswer.Chunk(
                   ask.part(),
-                  served().encodedChunk(ask.part()).orElse(Bytes.EMPTY),
+                  served().readEncodedChunk(ask.part()).orElse(Bytes.EMPTY),
                   Optional.empty());
         }
-        assertThat(download.take(connection, answer)).as("a reason to drop it").isEmpty();
+        assertThat(download.onResponse(connection, answer)).as("a reason to drop it").isEmpty();
       }
     }
   }
@@ -102,16 +102,16 @@ class StateDownloadTest {
   }
 
   private boolean completes(StateDownload download, int ticks) {
-    for (int i = 0; i < ticks && !download.verify(); i++) {
+    for (int i = 0; i < ticks && !download.advanceVerification(); i++) {
       download.tick();
       servers.forEach(server -> server.serve(download));
     }
-    return download.verify();
+    return download.advanceVerification();
   }
 
   private void assertCompletes(StateDownload download) {
     assertThat(completes(download, 500)).isTrue();
-    assertThat(fetched().holds(outline.root())).isTrue();
+    assertThat(fetched().hasCompleteTree(outline.root())).isTrue();
   }
 
   @Test
@@ -120,15 +120,15 @@ class StateDownloadTest {
     assertCompletes(download());
 
     assertThat(fetched().removeUnlistedChunks()).isTrue();
-    assertThat(fetched().holds(outline.root())).isTrue();
+    assertThat(fetched().hasCompleteTree(outline.root())).isTrue();
   }
 
   @Test
   void aRestartFetchesOnlyWhatIsWrongInAnEarlierSection() {
     Server peer = new Server(outline);
     assertCompletes(download());
-    List<StatePart> chunks = fetched().section(section).orElseThrow().parts();
-    fetched().write(chunks.getFirst(), served().chunk(chunks.getLast()).orElseThrow());
+    List<StatePart> chunks = fetched().readSection(section).orElseThrow().parts();
+    fetched().write(chunks.getFirst(), served().readChunk(chunks.getLast()).orElseThrow());
     peer.asked.clear();
 
     assertCompletes(download());
@@ -147,11 +147,11 @@ class StateDownloadTest {
     Server liar = new Server(new StateOutline(parts));
     StateDownload download = download();
     assertThat(completes(download, 40)).isFalse();
-    assertThat(liar.asked).contains(other.file());
+    assertThat(liar.asked).contains(other.fileHash());
 
     new Server(outline);
     assertCompletes(download);
-    assertThat(fetched().outline(outline.root())).hasValue(outline);
+    assertThat(fetched().readOutline(outline.root())).hasValue(outline);
   }
 
   /** A count of one section's accounts would make the genesis look invalid. */

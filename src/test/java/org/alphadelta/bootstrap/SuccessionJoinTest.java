@@ -135,7 +135,7 @@ class SuccessionJoinTest extends RestartedActorTest {
   }
 
   private List<UpgradeCertificate> kept() {
-    return new CertificateStore(environment.disk(), environment.home()).all();
+    return new CertificateStore(environment.disk(), environment.home()).readAll();
   }
 
   @Test
@@ -163,14 +163,15 @@ class SuccessionJoinTest extends RestartedActorTest {
     tells(honest, SECOND);
     serve(honest, SECOND);
     next(GenesisFetcher.Verified.class);
-    new ChainDirectory(environment.disk(), environment.home(), SECOND.id()).ensure(SECOND);
+    new ChainDirectory(environment.disk(), environment.home(), SECOND.id()).createIfAbsent(SECOND);
 
     validator = Optional.of(Actors.pair(1));
     var origin =
         new SigningOrigin(
             environment.disk(), environment.home(), new ValidatorId(Actors.pair(1).publicKey()));
     origin.declareNew();
-    assertThat(origin.start(FIRST.id()) && origin.start(SECOND.id())).isTrue();
+    assertThat(origin.tryInitializeState(FIRST.id()) && origin.tryInitializeState(SECOND.id()))
+        .isTrue();
     restart();
 
     assertThat(next(GenesisFetcher.Verified.class).pair()).isEqualTo(SECOND);
@@ -277,7 +278,7 @@ class SuccessionJoinTest extends RestartedActorTest {
 
   @Test
   void findsAContradictionToTheCertificateThatItHasFollowed() {
-    new CertificateStore(new FileDisk(), new HomeLayout(home)).keep(RIVAL);
+    new CertificateStore(new FileDisk(), new HomeLayout(home)).save(RIVAL);
     searches();
     tells(peer("honest"), FIRST, ONE);
     assertThat(alarm()).isInstanceOf(GenesisStore.CertificatesContradict.class);

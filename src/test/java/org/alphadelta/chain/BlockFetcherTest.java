@@ -235,7 +235,7 @@ class BlockFetcherTest extends ActorSystemTest {
   })
   void aPunctualChainPairSendsOneHeartbeatBetweenBlocks(
       ChainKind kind, long interval, long age, boolean waits) {
-    assertThat(StatusPace.awaitsBlock(kind, interval, age)).isEqualTo(waits);
+    assertThat(StatusPace.canWaitForNextBlock(kind, interval, age)).isEqualTo(waits);
   }
 
   @Test
@@ -349,7 +349,7 @@ class BlockFetcherTest extends ActorSystemTest {
     liar.says(
         answer(
             CommittedBlock.of(block(1)),
-            CommittedBlock.linked(block(2).block()),
+            CommittedBlock.withoutCertificate(block(2).block()),
             new CommittedBlock(block(3).block(), Optional.of(junk)),
             CommittedBlock.of(block(4))));
     assertThat(liar.isClosed(GoodbyeReason.MISBEHAVED)).contains("signature");
@@ -360,11 +360,11 @@ class BlockFetcherTest extends ActorSystemTest {
     assertThat(honest.hears(BlocksRequest.class).from()).isEqualTo(2);
     honest.says(
         answer(
-            CommittedBlock.linked(block(2).block()),
-            CommittedBlock.linked(block(3).block()),
+            CommittedBlock.withoutCertificate(block(2).block()),
+            CommittedBlock.withoutCertificate(block(3).block()),
             CommittedBlock.of(block(4))));
     assertThat(pair.expectMessageClass(ChainLedger.Advanced.class).view().height()).isEqualTo(4);
-    assertThat(store.block(3)).contains(CommittedBlock.linked(block(3).block()));
+    assertThat(store.block(3)).contains(CommittedBlock.withoutCertificate(block(3).block()));
   }
 
   private static ChainLedger.Take nextTake(TestProbe<ChainLedger.Command> ledger) {

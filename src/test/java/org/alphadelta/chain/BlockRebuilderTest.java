@@ -30,15 +30,15 @@ class BlockRebuilderTest {
 
   @BeforeEach
   void begin() {
-    rebuilder.start(1);
+    rebuilder.startHeight(1);
   }
 
   @Test
   void searchesTheMempoolOnlyOnceAndOnlyForANeededBlock() {
-    rebuilder.offered(keys(1), compact(block));
+    rebuilder.onCompactBlock(keys(1), compact(block));
     assertThat(matching).isEmpty();
-    rebuilder.request(block.hash(), Actors.v(1));
-    rebuilder.offered(keys(1), compact(block));
+    rebuilder.requestBody(block.hash(), Actors.v(1));
+    rebuilder.onCompactBlock(keys(1), compact(block));
     mempoolHas(all);
     assertThat(effects).containsExactly("MEMPOOL", "rebuilt");
   }
@@ -46,9 +46,9 @@ class BlockRebuilderTest {
   @Test
   void asksEachHolderForWhatIsMissingAndLaterForTheWholeBlock() {
     lackTheLast();
-    rebuilder.request(block.hash(), Actors.v(2));
-    rebuilder.request(block.hash(), Actors.v(1));
-    rebuilder.supplied(keys(2), block.hash(), all.subList(2, 3));
+    rebuilder.requestBody(block.hash(), Actors.v(2));
+    rebuilder.requestBody(block.hash(), Actors.v(1));
+    rebuilder.onMissingTransactions(keys(2), block.hash(), all.subList(2, 3));
     assertThat(effects)
         .containsExactly("{2} from 1", "{2} from 2", "whole from 1", "FETCHED", "rebuilt");
   }
@@ -56,26 +56,26 @@ class BlockRebuilderTest {
   @Test
   void onlyAMemberThatWasAskedCanEndTheRebuild() {
     lackTheLast();
-    rebuilder.supplied(keys(3), block.hash(), List.of());
+    rebuilder.onMissingTransactions(keys(3), block.hash(), List.of());
     assertThat(effects).containsExactly("{2} from 1");
-    rebuilder.supplied(keys(1), block.hash(), List.of());
-    rebuilder.supplied(keys(1), block.hash(), List.of());
+    rebuilder.onMissingTransactions(keys(1), block.hash(), List.of());
+    rebuilder.onMissingTransactions(keys(1), block.hash(), List.of());
     assertThat(effects).containsExactly("{2} from 1", "FAILED", "whole from 1");
   }
 
   @Test
   void aWrongRebuildFallsBackToTheWholeBlock() {
-    rebuilder.offered(keys(1), compact(new Block(block.header(), all.reversed())));
-    rebuilder.request(block.hash(), Actors.v(1));
+    rebuilder.onCompactBlock(keys(1), compact(new Block(block.header(), all.reversed())));
+    rebuilder.requestBody(block.hash(), Actors.v(1));
     mempoolHas(all);
     assertThat(effects).containsExactly("FAILED", "whole from 1");
   }
 
   @Test
   void anotherMemberCannotSpoilTheRebuild() {
-    rebuilder.offered(keys(3), compact(new Block(block.header(), all.reversed())));
-    rebuilder.request(block.hash(), Actors.v(2));
-    rebuilder.offered(keys(1), compact(block));
+    rebuilder.onCompactBlock(keys(3), compact(new Block(block.header(), all.reversed())));
+    rebuilder.requestBody(block.hash(), Actors.v(2));
+    rebuilder.onCompactBlock(keys(1), compact(block));
     mempoolHas(all);
     assertThat(effects).containsExactly("whole from 2", "MEMPOOL", "rebuilt");
   }
@@ -86,10 +86,10 @@ class BlockRebuilderTest {
     Block next = block(2, Actors.v(1), all);
     Block far = block(3, Actors.v(1), all);
     List<Block> early = List.of(replaced, next, far);
-    early.forEach(one -> rebuilder.offered(keys(1), compact(one)));
+    early.forEach(one -> rebuilder.onCompactBlock(keys(1), compact(one)));
     for (Block one : early) {
-      rebuilder.start(one.height());
-      rebuilder.request(one.hash(), Actors.v(1));
+      rebuilder.startHeight(one.height());
+      rebuilder.requestBody(one.hash(), Actors.v(1));
     }
     assertThat(matching).containsExactly(compact(next));
   }
@@ -102,9 +102,9 @@ class BlockRebuilderTest {
     CompactBlock many = new CompactBlock(block.header(), salt, ids, List.of());
     for (int member : List.of(2, 1)) {
       for (CompactBlock offer : List.of(attached, many)) {
-        rebuilder.start(1);
-        rebuilder.offered(keys(member), offer);
-        rebuilder.request(block.hash(), Actors.v(member));
+        rebuilder.startHeight(1);
+        rebuilder.onCompactBlock(keys(member), offer);
+        rebuilder.requestBody(block.hash(), Actors.v(member));
       }
     }
     assertThat(matching)
@@ -115,20 +115,20 @@ class BlockRebuilderTest {
   void forgetsAPartialBlockThatTheEngineHasGivenUp() {
     lackTheLast();
     givenUp.add(block.hash());
-    rebuilder.request(block(1, Actors.v(2), all).hash(), Actors.v(2));
-    rebuilder.supplied(keys(1), block.hash(), all);
+    rebuilder.requestBody(block(1, Actors.v(2), all).hash(), Actors.v(2));
+    rebuilder.onMissingTransactions(keys(1), block.hash(), all);
     assertThat(effects).containsExactly("{2} from 1", "whole from 2");
   }
 
   private void lackTheLast() {
-    rebuilder.offered(keys(1), compact(block));
-    rebuilder.request(block.hash(), Actors.v(1));
+    rebuilder.onCompactBlock(keys(1), compact(block));
+    rebuilder.requestBody(block.hash(), Actors.v(1));
     mempoolHas(all.subList(0, 2));
   }
 
   private void mempoolHas(List<SignedTransaction> pending) {
     assertThat(matching).hasSize(1);
-    rebuilder.matched(PartialBlock.of(matching.getFirst(), pending));
+    rebuilder.onMempoolMatched(PartialBlock.of(matching.getFirst(), pending));
   }
 
   private static List<PublicKey> keys(int validator) {
@@ -146,33 +146,33 @@ class BlockRebuilderTest {
     }
 
     @Override
-    public boolean lacks(Hash value) {
+    public boolean lacksBody(Hash value) {
       return !givenUp.contains(value);
     }
 
     @Override
-    public void match(CompactBlock compact) {
+    public void matchAgainstMempool(CompactBlock compact) {
       matching.add(compact);
     }
 
     @Override
-    public void askMissing(PublicKey holder, PartialBlock partial) {
-      effects.add(partial.missing() + " from " + number(holder));
+    public void requestMissingTransactions(PublicKey holder, PartialBlock partial) {
+      effects.add(partial.missingPositions() + " from " + number(holder));
     }
 
     @Override
-    public void askWhole(PublicKey holder, Hash value) {
+    public void requestFullBlock(PublicKey holder, Hash value) {
       effects.add("whole from " + number(holder));
     }
 
     @Override
-    public void rebuilt(Block result) {
+    public void onBlockRebuilt(Block result) {
       assertThat(result).isEqualTo(block);
       effects.add("rebuilt");
     }
 
     @Override
-    public void count(ChainMetrics.Rebuild result) {
+    public void recordRebuildMetric(ChainMetrics.Rebuild result) {
       effects.add(result.name());
     }
   }

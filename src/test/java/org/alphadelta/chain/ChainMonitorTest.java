@@ -41,7 +41,7 @@ class ChainMonitorTest {
     Liveness liveness = sample(1_000 + idle, 7, FOUR, 0, heard);
     assertThat(liveness.stalled()).isEqualTo(stalled);
     assertThat(liveness.missing()).hasSize(missing);
-    assertThat(liveness.online()).isEqualTo(4 - missing);
+    assertThat(liveness.countOnline()).isEqualTo(4 - missing);
     assertThat(liveness.idleMillis()).isEqualTo(idle);
   }
 
@@ -141,7 +141,7 @@ class ChainMonitorTest {
   })
   void theActivityShowsWhatTheChainDoes(
       Activity role, boolean stalled, boolean behind, Activity shown) {
-    assertThat(role.given(stalled, behind)).isEqualTo(shown);
+    assertThat(role.adjustForProgress(stalled, behind)).isEqualTo(shown);
   }
 
   @ParameterizedTest(name = "this node votes: {0}, {1} heard, {2} blocks in {3} ms")
@@ -157,11 +157,11 @@ class ChainMonitorTest {
       boolean voting, int heard, long blocks, long millis, int absent) {
     votes = voting;
     sample(0, 1, FOUR, 0, heard);
-    watch.signed(FOUR.keys().subList(0, 3), 1 + blocks, millis);
+    watch.recordSigners(FOUR.keys().subList(0, 3), 1 + blocks, millis);
     assertThat(sample(millis, 1 + blocks, FOUR, 0, heard).notSigning())
         .isEqualTo(FOUR.keys().subList(4 - absent, 4));
 
-    watch.signed(FOUR.keys(), 2 + blocks, millis);
+    watch.recordSigners(FOUR.keys(), 2 + blocks, millis);
     assertThat(sample(millis, 2 + blocks, FOUR, 0, heard).notSigning()).isEmpty();
   }
 
@@ -171,7 +171,7 @@ class ChainMonitorTest {
     if (committee.equals(TWO)) {
       speaking = new LinkedHashSet<>(TWO.keys().subList(0, heard));
     }
-    return watch.take(
+    return watch.updateLiveness(
         new ChainMonitor.Sample(
             millis, height, committee, round, speaking, unvoted, votes ? height : 0));
   }

@@ -113,7 +113,7 @@ class ChainPairTest extends ActorSystemTest {
     assertThat(relays.view(view.chain())).contains(view);
     assertThat(relays.view(PAIR.id().chain(ChainKind.DELTA))).isEmpty();
 
-    relays.publish(view, () -> assertThat(relays.view(view.chain())).isEmpty());
+    relays.publishViewAfter(view, () -> assertThat(relays.view(view.chain())).isEmpty());
     assertThat(relays.view(view.chain())).contains(view);
   }
 
@@ -139,14 +139,19 @@ class ChainPairTest extends ActorSystemTest {
     HomeLayout layout = new HomeLayout(home);
     new StateFiles(new FileDisk(), layout.state()).write(InheritingChains.ALPHA_ACCOUNTS, () -> {});
     new InheritedStores(new FileDisk(), layout)
-        .fromChunks(InheritingChains.TARGET, InheritingChains.ALPHA_PROOF);
+        .createFromChunks(InheritingChains.TARGET, InheritingChains.ALPHA_PROOF);
     pair.tell(new ChainPair.AccountsReady());
     ChainPair.Inherited inherited = node.expectMessageClass(ChainPair.Inherited.class);
     assertThat(inherited.proof()).isEqualTo(InheritingChains.ALPHA_PROOF);
     node.expectNoMessage(ActorSystemRun.SILENCE);
 
     inherited.replyTo().tell(new ChainPair.Run(inherited.proof().kind()));
-    assertThat(node.expectMessageClass(ChainPair.Advanced.class).view().head().origin().inherited())
+    assertThat(
+            node.expectMessageClass(ChainPair.Advanced.class)
+                .view()
+                .head()
+                .origin()
+                .inheritedRoot())
         .contains(inherited.proof().root());
     assertThat(look(ChainKind.DELTA)).isEmpty();
   }

@@ -10,20 +10,20 @@ class ChainSummaryTest {
 
   @Test
   void eachMinuteIsSummedUpOnceEvenWithoutBlocks() {
-    summary.included(3);
-    assertThat(summary.update(EVERY_MILLIS - 1, 150, 2, Activity.VALIDATING)).isEmpty();
-    summary.included(4);
+    summary.addTransactions(3);
+    assertThat(summary.summarizeIfDue(EVERY_MILLIS - 1, 150, 2, Activity.VALIDATING)).isEmpty();
+    summary.addTransactions(4);
 
-    assertThat(summary.update(EVERY_MILLIS, 151, 0, Activity.VALIDATING))
+    assertThat(summary.summarizeIfDue(EVERY_MILLIS, 151, 0, Activity.VALIDATING))
         .contains(new ChainSummary.Minute(151, 51, 7, 2));
-    assertThat(summary.update(EVERY_MILLIS + 1, 151, 0, Activity.VALIDATING)).isEmpty();
-    assertThat(summary.update(2 * EVERY_MILLIS, 151, 0, Activity.VALIDATING))
+    assertThat(summary.summarizeIfDue(EVERY_MILLIS + 1, 151, 0, Activity.VALIDATING)).isEmpty();
+    assertThat(summary.summarizeIfDue(2 * EVERY_MILLIS, 151, 0, Activity.VALIDATING))
         .contains(new ChainSummary.Minute(151, 0, 0, 0));
   }
 
   @Test
   void anArchivedChainFallsSilentAfterItsLastBlocks() {
-    assertThat(summary.update(EVERY_MILLIS, 101, 0, Activity.ARCHIVED)).isPresent();
-    assertThat(summary.update(2 * EVERY_MILLIS, 101, 0, Activity.ARCHIVED)).isEmpty();
+    assertThat(summary.summarizeIfDue(EVERY_MILLIS, 101, 0, Activity.ARCHIVED)).isPresent();
+    assertThat(summary.summarizeIfDue(2 * EVERY_MILLIS, 101, 0, Activity.ARCHIVED)).isEmpty();
   }
 }

@@ -110,7 +110,10 @@ class CheckpointSyncTest extends ActorSystemTest {
 
   private void show(TestChains chains) {
     node.trust()
-        .update(trust -> trust.shown(History.of(chains.alpha.chain()).with(header(chains, SPLIT))));
+        .update(
+            trust ->
+                trust.withShownHistory(
+                    History.of(chains.alpha.chain()).with(header(chains, SPLIT))));
   }
 
   /** Sends the blocks from the requested height up to {@code last} as one batch. */
@@ -126,7 +129,8 @@ class CheckpointSyncTest extends ActorSystemTest {
     BlockBatch batch = batchFrom.apply((int) peer.hears(PeerMessage.BlocksRequest.class).from());
     return peer.says(
         new PeerMessage.BlocksResponse(
-            ChainKind.ALPHA, batch.committed().stream().map(CommittedBlock::canonical).toList()));
+            ChainKind.ALPHA,
+            batch.toCommittedBlocks().stream().map(CommittedBlock::canonical).toList()));
   }
 
   /** Answers the peer's next request for a proof from the true chain. */
@@ -176,11 +180,11 @@ class CheckpointSyncTest extends ActorSystemTest {
   @Test
   void asksForNoBlockUntilThePeersHaveShownTheirChanges() {
     start(Pairs.pins(PAIR), REAL, SHARED);
-    node.trust().awaitPoll(PAIR.id());
+    node.trust().markPollPending(PAIR.id());
     FakePeer early = claimsMoreBlocks();
     early.hearsNothing();
 
-    node.trust().polled(PAIR.id());
+    node.trust().markPolled(PAIR.id());
     early.says(CLAIM).hears(PeerMessage.BlocksRequest.class);
   }
 

@@ -17,13 +17,13 @@ class CompactSenderTest {
 
   @Test
   void eachProposalHasOtherIds() {
-    CompactBlock first = sender.abbreviate(block, 7).orElseThrow();
-    assertThat(sender.abbreviate(block, 7).orElseThrow().ids()).isNotEqualTo(first.ids());
+    CompactBlock first = sender.compactIfWorthwhile(block, 7).orElseThrow();
+    assertThat(sender.compactIfWorthwhile(block, 7).orElseThrow().ids()).isNotEqualTo(first.ids());
   }
 
   @Test
   void aSmallBlockIsSentWhole() {
-    assertThat(sender.abbreviate(block(1, Actors.v(1), transfers(2)), 7)).isEmpty();
+    assertThat(sender.compactIfWorthwhile(block(1, Actors.v(1), transfers(2)), 7)).isEmpty();
   }
 
   @Test
@@ -31,13 +31,13 @@ class CompactSenderTest {
     RecentEntries recent = new RecentEntries();
     recent.add(block.transactions().subList(0, 49), Duration.ofMillis(250), 0);
     recent.add(block.transactions().subList(49, 50), Duration.ofMillis(250), 200);
-    sender.attach(recent.ids(400));
-    assertThat(sender.abbreviate(block, 7).orElseThrow().attached())
+    sender.setAttachedTransactions(recent.ids(400));
+    assertThat(sender.compactIfWorthwhile(block, 7).orElseThrow().attached())
         .containsExactly(block.transactions().getLast());
   }
 
   @Test
   void fourValidatorsGetShortIdsToo() {
-    assertThat(sender.abbreviate(block, 4)).isPresent();
+    assertThat(sender.compactIfWorthwhile(block, 4)).isPresent();
   }
 }

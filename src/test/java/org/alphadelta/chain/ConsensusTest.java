@@ -95,7 +95,7 @@ class ConsensusTest extends ActorSystemTest {
     HomeLayout layout = new HomeLayout(folder);
     KeyPair self = Actors.pair(1);
     FileSignState signState = Pairs.signState(folder, PAIR.id().chain(ChainKind.ALPHA));
-    signState.ensure();
+    signState.createIfAbsent();
     Engine engine =
         new Engine(
             new EngineConfig(
@@ -168,7 +168,7 @@ class ConsensusTest extends ActorSystemTest {
     Duration pause = Duration.ofMinutes(30);
     AtomicLong nanos = new AtomicLong();
     MemberHeights standby = new MemberHeights(nanos::get);
-    standby.stored(PAIR.id().chain(ChainKind.ALPHA), FOUR, 6);
+    standby.recordStoredBlock(PAIR.id().chain(ChainKind.ALPHA), FOUR, 6);
     nanos.addAndGet(pause.toNanos());
     var timeouts = new Timeouts(2 * pause.toMillis(), 500, 500, 2_000, 500, pause.toMillis());
     spawn(home.resolve("holder"), timeouts, standby);
@@ -187,7 +187,7 @@ class ConsensusTest extends ActorSystemTest {
       standing();
       PublicKey proposer = Proposers.ROTATING.proposer(height, 0, FOUR);
       assertThat(members)
-          .allMatch(peer -> peer.standing().isAwaited() == peer.keys().contains(proposer));
+          .allMatch(peer -> peer.standing().isBlockAwaited() == peer.keys().contains(proposer));
     }
   }
 
@@ -366,7 +366,7 @@ class ConsensusTest extends ActorSystemTest {
             Optional.empty());
     member(2)
         .says(
-            PeerMessage.ConsensusFrame.fitting(
+            PeerMessage.ConsensusFrame.truncatedToFrame(
                 ChainKind.ALPHA,
                 new ConsensusMessage.ProposalMessage(signed, Optional.of(block.canonical()))));
     ledger
@@ -410,7 +410,7 @@ class ConsensusTest extends ActorSystemTest {
   }
 
   private static PeerMessage frame(SignedVote vote) {
-    return PeerMessage.ConsensusFrame.fitting(
+    return PeerMessage.ConsensusFrame.truncatedToFrame(
         ChainKind.ALPHA, new ConsensusMessage.VoteMessage(vote));
   }
 

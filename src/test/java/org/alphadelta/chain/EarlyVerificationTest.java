@@ -55,7 +55,7 @@ class EarlyVerificationTest {
     assertThat(tasks).hasSize(EarlyVerification.MAX_RESPONSES);
 
     tasks.removeFirst().run();
-    early.finished();
+    early.onTaskFinished();
     early.start(genesis, response);
     assertThat(tasks).hasSize(EarlyVerification.MAX_RESPONSES);
   }

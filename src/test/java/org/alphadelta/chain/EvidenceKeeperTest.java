@@ -246,8 +246,9 @@ class EvidenceKeeperTest extends RestartedActorTest {
     List<Evidence> held = Collections.nCopies(EvidenceKeeper.State.MAX_TOTAL - 1, unsigned(0));
     var almostFull = new EvidenceKeeper.State(held, new TreeSet<>(), Map.of());
 
-    assertThat(almostFull.wants(unsigned(1), false)).isTrue();
-    assertThat(almostFull.after(new Offence(ALPHA, unsigned(1))).wants(unsigned(2), false))
+    assertThat(almostFull.shouldStore(unsigned(1), false)).isTrue();
+    assertThat(
+            almostFull.withEvent(new Offence(ALPHA, unsigned(1))).shouldStore(unsigned(2), false))
         .isFalse();
   }
 

@@ -28,15 +28,15 @@ class FreshnessCheckTest {
   void judgesTheNewestBlock(
       String story, long first, long earlier, long height, long ageMillis, State expected) {
     FreshnessCheck check = new FreshnessCheck(() -> 9_000, first);
-    check.sample(earlier);
-    check.sample(height);
-    assertThat(check.of(height, ageMillis).state()).as(story).isEqualTo(expected);
+    check.recordHeight(earlier);
+    check.recordHeight(height);
+    assertThat(check.evaluate(height, ageMillis).state()).as(story).isEqualTo(expected);
   }
 
   @Test
   void anEndedChainIsCurrentOnlyInAnArchive() {
     assertThat(Freshness.of(State.ENDED).isCurrent()).isFalse();
-    assertThat(Freshness.of(State.ENDED).inArchive().isCurrent()).isTrue();
-    assertThat(Freshness.of(State.OLD).inArchive().isCurrent()).isFalse();
+    assertThat(Freshness.of(State.ENDED).forArchiveNode().isCurrent()).isTrue();
+    assertThat(Freshness.of(State.OLD).forArchiveNode().isCurrent()).isFalse();
   }
 }

@@ -48,7 +48,7 @@ class GossipRoutesTest {
   }
 
   private List<PeerConnection> entries() {
-    return TRANSFERS.stream().map(observer.fresh(Mempool.PORT)).flatMap(List::stream).toList();
+    return TRANSFERS.stream().map(observer.routeNew(Mempool.PORT)).flatMap(List::stream).toList();
   }
 
   @Test
@@ -58,15 +58,15 @@ class GossipRoutesTest {
     assertThat(entries).hasSameSizeAs(TRANSFERS).hasSameElementsAs(members);
     Collections.reverse(peers);
     assertThat(entries()).isEqualTo(entries);
-    observer.proposers(Actors.committee(2, 0));
+    observer.setProposers(Actors.committee(2, 0));
     assertThat(entries()).hasSameElementsAs(members.subList(0, 2));
   }
 
   @Test
   void anOverdueSenderTriesEveryMemberAndItsNewTransfersFollow() {
-    List<PeerConnection> tried = new ArrayList<>(observer.fresh(Mempool.PORT).apply(transfer));
+    List<PeerConnection> tried = new ArrayList<>(observer.routeNew(Mempool.PORT).apply(transfer));
     for (int i = 1; i < members.size(); i++) {
-      tried.addAll(observer.overdue(Mempool.PORT, List.of(transfer)));
+      tried.addAll(observer.rerouteOverdue(Mempool.PORT, List.of(transfer)));
       assertThat(entries().getFirst()).isEqualTo(tried.getLast());
     }
     assertThat(tried).containsExactlyInAnyOrderElementsOf(members);
@@ -75,7 +75,9 @@ class GossipRoutesTest {
   @Test
   void configuredObserversAreTheWayWhenMembersFailOrAreMissing() {
     PeerConnection configured = connect("configured", PeerClass.PINNED);
-    assertThat(observer.overdue(Mempool.PORT, List.of(transfer))).hasSize(2).contains(configured);
+    assertThat(observer.rerouteOverdue(Mempool.PORT, List.of(transfer)))
+        .hasSize(2)
+        .contains(configured);
     peers.removeAll(members);
     assertThat(entries()).containsOnly(configured);
   }
@@ -88,8 +90,8 @@ class GossipRoutesTest {
             members.getFirst().name(),
             true,
             new Share(Share.Kind.VALIDATOR, members.getFirst().name()));
-    assertThat(observer.fresh(member).apply(transfer)).isEmpty();
-    assertThat(observer.overdue(member, List.of(transfer)))
+    assertThat(observer.routeNew(member).apply(transfer)).isEmpty();
+    assertThat(observer.rerouteOverdue(member, List.of(transfer)))
         .hasSize(2)
         .containsAnyElementsOf(members)
         .doesNotContain(members.getFirst());
@@ -99,15 +101,17 @@ class GossipRoutesTest {
   void anObserverTakesOverWhatAMemberDeliveredBeforeItLeftTheCommittee() {
     Source leaver = TransactionBatch.sourceOf(members.getLast());
 
-    observer.proposers(Actors.committee(2, 0));
-    assertThat(observer.overdue(leaver, List.of(transfer)))
+    observer.setProposers(Actors.committee(2, 0));
+    assertThat(observer.rerouteOverdue(leaver, List.of(transfer)))
         .hasSize(1)
         .isSubsetOf(members.subList(0, 2));
 
     GossipRoutes validator = new GossipRoutes(peers);
-    validator.signs(true);
-    validator.proposers(Actors.committee(2, 0));
-    assertThat(validator.overdue(leaver, List.of(transfer))).as("it can propose them").isEmpty();
+    validator.setSigning(true);
+    validator.setProposers(Actors.committee(2, 0));
+    assertThat(validator.rerouteOverdue(leaver, List.of(transfer)))
+        .as("it can propose them")
+        .isEmpty();
   }
 
   @Test
@@ -116,7 +120,9 @@ class GossipRoutesTest {
         new Payload.SubmitProposal(
             TermsBuilder.from(ALPHA, Actors.committee(4, 0)).activation(40).build());
     assertThat(
-            observer.fresh(Mempool.PORT).apply(TestChains.sign(ALPHA, Actors.pair(1), 0, proposal)))
+            observer
+                .routeNew(Mempool.PORT)
+                .apply(TestChains.sign(ALPHA, Actors.pair(1), 0, proposal)))
         .isEqualTo(members);
   }
 
@@ -136,10 +142,10 @@ class GossipRoutesTest {
   @Test
   void aValidatorSendsToAllUnlessNobodyCountsItAsAMember() {
     GossipRoutes validator = new GossipRoutes(peers);
-    validator.signs(true);
+    validator.setSigning(true);
     PeerRoles.says(Verdict.NO_MEMBER, members.getFirst());
-    assertThat(validator.fresh(Mempool.PORT).apply(transfer)).isEqualTo(members);
+    assertThat(validator.routeNew(Mempool.PORT).apply(transfer)).isEqualTo(members);
     members.forEach(peer -> PeerRoles.says(Verdict.NO_MEMBER, peer));
-    assertThat(validator.fresh(Mempool.PORT).apply(transfer)).hasSize(1);
+    assertThat(validator.routeNew(Mempool.PORT).apply(transfer)).hasSize(1);
   }
 }

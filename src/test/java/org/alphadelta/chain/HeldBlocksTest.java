@@ -17,34 +17,34 @@ class HeldBlocksTest {
   @Test
   void refusesAWrongBodyWhetherOrNotItHoldsTheBlock() {
     Bytes wrong = new Block(block.header(), List.of()).canonical();
-    assertThat(held.names(block.hash(), wrong)).isFalse();
-    assertThat(held.names(block.hash(), block.canonical())).isTrue();
-    assertThat(held.names(block.hash(), wrong)).isFalse();
+    assertThat(held.matches(block.hash(), wrong)).isFalse();
+    assertThat(held.matches(block.hash(), block.canonical())).isTrue();
+    assertThat(held.matches(block.hash(), wrong)).isFalse();
   }
 
   @Test
   void servesEachMemberOnce() {
-    held.keep(block, block.canonical());
-    assertThat(held.serve(block.hash(), Actors.v(2))).hasSize(2);
-    assertThat(held.serve(block.hash(), Actors.v(2))).isEmpty();
-    assertThat(held.serve(block.hash(), Actors.v(3))).hasSize(2);
+    held.add(block, block.canonical());
+    assertThat(held.serveTransactionsOnce(block.hash(), Actors.v(2))).hasSize(2);
+    assertThat(held.serveTransactionsOnce(block.hash(), Actors.v(2))).isEmpty();
+    assertThat(held.serveTransactionsOnce(block.hash(), Actors.v(3))).hasSize(2);
   }
 
   @Test
   void keepsABlockForOneMoreHeight() {
-    held.keep(block, block.canonical());
-    held.start(2);
+    held.add(block, block.canonical());
+    held.startHeight(2);
     assertThat(held.get(block.hash())).isPresent();
-    held.start(3);
+    held.startHeight(3);
     assertThat(held.get(block.hash())).isEmpty();
   }
 
   @Test
   void forgetsTheOldestBlock() {
-    held.keep(block, block.canonical());
+    held.add(block, block.canonical());
     for (int i = 0; i < HeldBlocks.MAX_BLOCKS; i++) {
       Block later = block(2L + i, Actors.v(1), List.of());
-      held.keep(later, later.canonical());
+      held.add(later, later.canonical());
     }
     assertThat(held.get(block.hash())).isEmpty();
   }

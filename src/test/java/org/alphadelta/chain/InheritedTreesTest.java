@@ -70,7 +70,7 @@ class InheritedTreesTest {
   private ChainLedger.View executed(
       GenesisPair pair, ChainKind kind, TestChains chains, LevelBlockStore store) {
     SnapshotFiles files = new SnapshotFiles(disk, new HomeLayout(home));
-    ChainOrigin origin = new ChainStart(store, files).open(pair.id(), pair.of(kind));
+    ChainOrigin origin = new ChainStart(store, files).openOrInitialize(pair.id(), pair.of(kind));
     ChainHead head = ChainHead.genesis(origin);
     for (CertifiedBlock block : kind == ALPHA ? chains.alphaBlocks : chains.deltaBlocks) {
       LedgerStep step = Ledger.apply(head, block, chains.view, TestChains.VERIFIER);
@@ -95,7 +95,7 @@ class InheritedTreesTest {
                 .trees()
                 .getFirst(),
             source);
-    new InheritedStores(disk, new HomeLayout(home)).fromSource(TARGET, own);
+    new InheritedStores(disk, new HomeLayout(home)).createFromSource(TARGET, own);
     return open(TARGET, ALPHA);
   }
 
@@ -122,28 +122,30 @@ class InheritedTreesTest {
   @Test
   void theSourceChainsOfferBothTreesOnce() {
     InheritedTrees trees = new InheritedTrees();
-    assertThat(trees.advanced(DELTA, source(DELTA, REAL.source))).isEmpty();
+    assertThat(trees.collectNewTrees(DELTA, source(DELTA, REAL.source))).isEmpty();
     ChainLedger.View alpha = source(ALPHA, REAL.source);
 
-    assertOffers(trees.advanced(ALPHA, alpha), REAL.fromSource(ALPHA), REAL.fromSource(DELTA));
+    assertOffers(
+        trees.collectNewTrees(ALPHA, alpha), REAL.fromSource(ALPHA), REAL.fromSource(DELTA));
 
-    assertThat(trees.advanced(ALPHA, alpha)).isEmpty();
+    assertThat(trees.collectNewTrees(ALPHA, alpha)).isEmpty();
   }
 
   @Test
   void requestsForATreeCauseItsWorkOnlyOnce() {
     OpenStores open = new OpenStores();
     List<String> work = new ArrayList<>();
-    open.onRequest(FIRST.root(), () -> work.add("cut"));
+    open.addTreeRequestListener(FIRST.root(), () -> work.add("cut"));
 
-    Stream.of(TARGET.id().alpha(), FIRST.root(), FIRST.root()).forEach(open::requested);
+    Stream.of(TARGET.id().alpha(), FIRST.root(), FIRST.root()).forEach(open::onTreeRequested);
 
     assertThat(work).hasSize(1);
   }
 
   @Test
   void anUpgradeToListedAccountsOffersNothing() {
-    assertThat(new InheritedTrees().advanced(ALPHA, source(ALPHA, SplitChains.CHAINS))).isEmpty();
+    assertThat(new InheritedTrees().collectNewTrees(ALPHA, source(ALPHA, SplitChains.CHAINS)))
+        .isEmpty();
   }
 
   @Test
@@ -151,9 +153,9 @@ class InheritedTreesTest {
     InheritedTrees trees = new InheritedTrees();
     LevelBlockStore store = targetStore();
 
-    assertOffers(trees.advanced(ALPHA, target(store, 0)), REAL.fromSource(ALPHA));
+    assertOffers(trees.collectNewTrees(ALPHA, target(store, 0)), REAL.fromSource(ALPHA));
 
-    assertOffers(trees.advanced(ALPHA, target(store, 1)), FIRST);
+    assertOffers(trees.collectNewTrees(ALPHA, target(store, 1)), FIRST);
   }
 
   /** A kill leaves the same gaps as the loss of a chunk. */
@@ -166,15 +168,15 @@ class InheritedTreesTest {
     assertThat(pruned.block(2)).isEmpty();
     try (ActorSystemRun life = new ActorSystemRun(home)) {
       runWriter(life, pruned, files);
-      trees.remove(trees.outline(FIRST.root()).orElseThrow().parts().getFirst());
+      trees.deleteChunk(trees.readOutline(FIRST.root()).orElseThrow().parts().getFirst());
       runWriter(life, pruned, files);
     }
 
-    files.offer(TARGET.id().chain(ALPHA), REAL.fromSource(ALPHA));
-    new SnapshotFiles(disk, layout).giveUp(TARGET.id(), List.of(FIRST.root()));
+    files.saveProof(TARGET.id().chain(ALPHA), REAL.fromSource(ALPHA));
+    new SnapshotFiles(disk, layout).deleteUnfinishedTrees(TARGET.id(), List.of(FIRST.root()));
     SnapshotFiles archive = new SnapshotFiles(disk, layout.archive());
     new SnapshotFiles(disk, layout).copy(TARGET, archive);
-    archive.giveUp(TARGET.id(), List.of(FIRST.root()));
+    archive.deleteUnfinishedTrees(TARGET.id(), List.of(FIRST.root()));
 
     assertThat(isStored(files)).isTrue();
     assertThat(isStored(new InheritanceFiles(disk, layout.archive()))).isTrue();
@@ -194,7 +196,7 @@ class InheritedTreesTest {
     await()
         .pollInterval(Duration.ofMillis(10))
         .atMost(ActorSystemRun.PATIENCE)
-        .until(() -> files.offered(TARGET.id().chain(ALPHA)).isPresent());
+        .until(() -> files.readEncodedProof(TARGET.id().chain(ALPHA)).isPresent());
     await()
         .pollInterval(Duration.ofMillis(10))
         .during(ActorSystemRun.SILENCE)
@@ -205,14 +207,14 @@ class InheritedTreesTest {
         .atMost(ActorSystemRun.PATIENCE)
         .until(
             () -> {
-              environment.node().stores().requested(FIRST.root());
+              environment.node().stores().onTreeRequested(FIRST.root());
               return isStored(files);
             });
     life.kit.stop(writer, ActorSystemRun.PATIENCE);
   }
 
   private static boolean isStored(InheritanceFiles files) {
-    return files.proof(TARGET.id().chain(ALPHA)).equals(Optional.of(FIRST))
-        && files.trees().holds(FIRST.root());
+    return files.readProof(TARGET.id().chain(ALPHA)).equals(Optional.of(FIRST))
+        && files.trees().hasCompleteTree(FIRST.root());
   }
 }

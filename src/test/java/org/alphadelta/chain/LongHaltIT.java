@@ -97,9 +97,10 @@ class LongHaltIT {
             .withOptions(JvmOptionsFile.options(Runtime.version().feature(), "node"))
             .withOptions(List.of("-XX:TieredStopAtLevel=4"));
     Launch sound =
-        fixed.withFirst(
+        fixed.withClassPathPrefix(
             EditedProduct.of(List.of(NO_GROWTH, OPEN_POOL)).writeTo(folder.resolve("sound")));
-    Launch faulty = fixed.withFirst(EditedProduct.of(OTHER_ROOT).writeTo(folder.resolve("faulty")));
+    Launch faulty =
+        fixed.withClassPathPrefix(EditedProduct.of(OTHER_ROOT).writeTo(folder.resolve("faulty")));
     try (LiveNetwork network =
         LiveNetwork.found(
             folder.resolve("network"), 2, 200, senders.stream().map(KeyPair::publicKey).toList())) {

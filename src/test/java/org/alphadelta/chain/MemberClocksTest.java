@@ -15,7 +15,7 @@ class MemberClocksTest {
   private final MemberClocks clocks = new MemberClocks();
 
   private void announce(PublicKey member, long aheadMillis) {
-    clocks.announced(member, NOON - aheadMillis, NOON, 0);
+    clocks.recordClock(member, NOON - aheadMillis, NOON, 0);
   }
 
   @ParameterizedTest(name = "{3}")
@@ -31,9 +31,9 @@ class MemberClocksTest {
   void tellsDelaysFromJumps(long announced, long wall, long expected, String why) {
     Committee committee = Actors.committee(2, 0);
     PublicKey member = committee.keys().getFirst();
-    clocks.announced(member, NOON, NOON, 0);
-    clocks.announced(member, NOON + announced, NOON + wall, 13_000);
-    assertThat(clocks.aheadMillis(committee)).as(why).contains(expected);
+    clocks.recordClock(member, NOON, NOON, 0);
+    clocks.recordClock(member, NOON + announced, NOON + wall, 13_000);
+    assertThat(clocks.localClockAheadMillis(committee)).as(why).contains(expected);
   }
 
   @ParameterizedTest(name = "{3}")
@@ -57,7 +57,7 @@ class MemberClocksTest {
     for (int i = 0; i < samples.length; i++) {
       announce(committee.keys().get(i), Long.parseLong(samples[i]));
     }
-    assertThat(clocks.aheadMillis(committee)).as(why).contains(expected);
+    assertThat(clocks.localClockAheadMillis(committee)).as(why).contains(expected);
   }
 
   @Test
@@ -65,7 +65,7 @@ class MemberClocksTest {
     Committee committee = Actors.committee(4, 0);
     committee.keys().subList(0, 3).forEach(member -> announce(member, -86_400_000));
     announce(committee.keys().get(0), 0);
-    clocks.left(committee.keys().get(1));
-    assertThat(clocks.aheadMillis(committee)).contains(0L);
+    clocks.removeMember(committee.keys().get(1));
+    assertThat(clocks.localClockAheadMillis(committee)).contains(0L);
   }
 }

@@ -40,7 +40,7 @@ class MemberHeightsTest {
   private final MemberHeights heights = new MemberHeights(() -> nanos);
 
   private void told(int member, long height) {
-    heights.heard(CHAIN, KEYS.get(member), height);
+    heights.recordAnnouncedHeight(CHAIN, KEYS.get(member), height);
   }
 
   /** The machine holds only the first key, or only the key that replaced it. */
@@ -49,14 +49,14 @@ class MemberHeightsTest {
   void findsAValidatorThatHasANewKey(int held) {
     ValidatorKeys self = ValidatorKeys.of(Actors.pair(held));
     Committee rotated = Actors.rotated(Actors.committee(4, 0), 1, 5);
-    heights.stored(CHAIN, rotated, 10);
-    assertThat(heights.hears(self)).as("cut off").hasValue(0);
+    heights.recordStoredBlock(CHAIN, rotated, 10);
+    assertThat(heights.countActiveValidators(self)).as("cut off").hasValue(0);
     assertThat(heights.whyNotReady(self, Map.of())).isPresent();
 
-    rotated.keys().forEach(key -> heights.heard(CHAIN, key, 10));
-    heights.stored(CHAIN, rotated, 12);
+    rotated.keys().forEach(key -> heights.recordAnnouncedHeight(CHAIN, key, 10));
+    heights.recordStoredBlock(CHAIN, rotated, 12);
 
-    assertThat(heights.hears(self)).hasValue(3);
+    assertThat(heights.countActiveValidators(self)).hasValue(3);
     assertThat(heights.whyNotReady(self, Map.of())).isEmpty();
   }
 
@@ -66,61 +66,62 @@ class MemberHeightsTest {
     ValidatorKeys destroyed =
         new ValidatorKeys(List.of(new MissingKey(Actors.v(1)), Actors.pair(5)));
     Committee rotated = Actors.rotated(Actors.committee(4, 0), 1, 5);
-    heights.stored(DELTA, Actors.committee(4, 0), 10);
-    assertThat(old.obstacle(heights.committees())).isEmpty();
+    heights.recordStoredBlock(DELTA, Actors.committee(4, 0), 10);
+    assertThat(old.findSigningObstacle(heights.committees())).isEmpty();
 
-    heights.stored(CHAIN, rotated, 10);
-    assertThat(old.obstacle(heights.committees())).isPresent();
-    assertThat(destroyed.obstacle(heights.committees())).isPresent();
+    heights.recordStoredBlock(CHAIN, rotated, 10);
+    assertThat(old.findSigningObstacle(heights.committees())).isPresent();
+    assertThat(destroyed.findSigningObstacle(heights.committees())).isPresent();
 
-    heights.stored(DELTA, rotated, 11);
-    assertThat(destroyed.obstacle(heights.committees())).isEmpty();
-    assertThat(ValidatorKeys.of(new MissingKey(Actors.v(9))).obstacle(heights.committees()))
+    heights.recordStoredBlock(DELTA, rotated, 11);
+    assertThat(destroyed.findSigningObstacle(heights.committees())).isEmpty();
+    assertThat(
+            ValidatorKeys.of(new MissingKey(Actors.v(9))).findSigningObstacle(heights.committees()))
         .as("no member")
         .isEmpty();
   }
 
   @Test
   void countsAPeerOnceWhileDeltaHasItsOldKey() {
-    heights.stored(CHAIN, Actors.rotated(Actors.committee(4, 0), 2, 5), 10);
-    heights.stored(DELTA, Actors.committee(4, 0), 10);
-    heights.heard(CHAIN, Actors.v(5), 10);
-    heights.heard(DELTA, Actors.v(2), 10);
+    heights.recordStoredBlock(CHAIN, Actors.rotated(Actors.committee(4, 0), 2, 5), 10);
+    heights.recordStoredBlock(DELTA, Actors.committee(4, 0), 10);
+    heights.recordAnnouncedHeight(CHAIN, Actors.v(5), 10);
+    heights.recordAnnouncedHeight(DELTA, Actors.v(2), 10);
 
-    assertThat(heights.hears(ValidatorKeys.of(Actors.pair(1)))).hasValue(1);
+    assertThat(heights.countActiveValidators(ValidatorKeys.of(Actors.pair(1)))).hasValue(1);
   }
 
   /** Time counted for any other block would shorten the minimum block interval. */
   @Test
   void knowsTheAgeOfTheNewestBlockOnly() {
-    heights.stored(CHAIN, COMMITTEE, 10);
+    heights.recordStoredBlock(CHAIN, COMMITTEE, 10);
     nanos += 700_000_000;
 
-    assertThat(heights.ageMillis(CHAIN, 10)).isEqualTo(700);
-    assertThat(heights.ageMillis(CHAIN, 11)).isZero();
-    assertThat(heights.ageMillis(DELTA, 10)).isZero();
+    assertThat(heights.headAgeMillis(CHAIN, 10)).isEqualTo(700);
+    assertThat(heights.headAgeMillis(CHAIN, 11)).isZero();
+    assertThat(heights.headAgeMillis(DELTA, 10)).isZero();
   }
 
   @Test
   void aNewTermHasNoVotesOrDuties() {
-    heights.stored(CHAIN, COMMITTEE, 10);
-    heights.voted(CHAIN, new Position(11, 0, SigningStep.PRECOMMIT));
-    heights.owes(CHAIN, 0, 1_000);
-    heights.newTerm();
-    assertThat(heights.votes()).isEmpty();
+    heights.recordStoredBlock(CHAIN, COMMITTEE, 10);
+    heights.recordOwnVote(CHAIN, new Position(11, 0, SigningStep.PRECOMMIT));
+    heights.setVotingDuty(CHAIN, 0, 1_000);
+    heights.resetForNewTerm();
+    assertThat(heights.votedHeightRanges()).isEmpty();
     assertThat(heights.duties()).isEmpty();
     assertThat(heights.pollNewVote()).isFalse();
   }
 
   @Test
   void countsOtherMembersUntilTheyFallSilent() {
-    assertThat(heights.hears(SELF)).isEmpty();
-    heights.stored(CHAIN, COMMITTEE, 9);
+    assertThat(heights.countActiveValidators(SELF)).isEmpty();
+    heights.recordStoredBlock(CHAIN, COMMITTEE, 9);
     List.of(0, 1, 2).forEach(member -> told(member, 9));
-    assertThat(heights.hears(SELF)).hasValue(2);
+    assertThat(heights.countActiveValidators(SELF)).hasValue(2);
     nanos += Duration.ofSeconds(4).toNanos();
     told(1, 9);
-    assertThat(heights.hears(SELF)).hasValue(1);
+    assertThat(heights.countActiveValidators(SELF)).hasValue(1);
   }
 
   /** Both chains have 2 s blocks. The first validator proposes the heights 4, 8 and so on. */
@@ -135,7 +136,7 @@ class MemberHeightsTest {
     assertThat(lullAfter(2000 - deltaLagMillis, CHAIN, 5)).isEqualTo(afterAlpha);
     assertThat(lullAfter(deltaLagMillis, DELTA, 5)).isEqualTo(afterDelta);
     pass(200);
-    assertThat(heights.isLull(SELF)).as("too late").isFalse();
+    assertThat(heights.isGoodTimeForHandover(SELF)).as("too late").isFalse();
     lullAfter(1800 - deltaLagMillis, CHAIN, 6);
     lullAfter(deltaLagMillis, DELTA, 6);
     assertThat(lullAfter(2000 - deltaLagMillis, CHAIN, 7)).isFalse();
@@ -151,15 +152,15 @@ class MemberHeightsTest {
     assertThat(lullAfter(2000, CHAIN, 4)).isFalse();
     assertThat(lullAfter(2000, CHAIN, 5)).isTrue();
     pass(1000);
-    assertThat(heights.isLull(SELF)).isFalse();
+    assertThat(heights.isGoodTimeForHandover(SELF)).isFalse();
     pass(4000);
-    assertThat(heights.isLull(SELF)).isTrue();
+    assertThat(heights.isGoodTimeForHandover(SELF)).isTrue();
   }
 
   @Test
   void aStandbyIsReadyWithTheNewestBlocksAndAQuorumOfPeers() {
     assertThat(isReadyWhenSignerAt(0)).as("no chain is open").isFalse();
-    heights.stored(CHAIN, COMMITTEE, 9);
+    heights.recordStoredBlock(CHAIN, COMMITTEE, 9);
     told(0, 9);
     told(1, 9);
     assertThat(isReadyWhenSignerAt(9)).isFalse();
@@ -173,18 +174,18 @@ class MemberHeightsTest {
   @Test
   void chainsThatAnUpgradeHasReplacedDoNotCount() {
     ChainId next = new ChainId(NetworkId.TESTNET, 0, ChainKind.ALPHA, DELTA.genesis());
-    heights.stored(next, COMMITTEE, 1);
-    heights.stored(CHAIN, COMMITTEE, 3);
-    List.of(1, 2).forEach(member -> heights.heard(next, KEYS.get(member), 1));
+    heights.recordStoredBlock(next, COMMITTEE, 1);
+    heights.recordStoredBlock(CHAIN, COMMITTEE, 3);
+    List.of(1, 2).forEach(member -> heights.recordAnnouncedHeight(next, KEYS.get(member), 1));
     assertThat(isReadyWhenSignerAt(50)).isTrue();
-    assertThat(heights.isLull(SELF)).isTrue();
+    assertThat(heights.isGoodTimeForHandover(SELF)).isTrue();
   }
 
   @Test
   void aMachineThatLacksTheAccountsOfTheSignersChainIsNotReady() {
-    heights.stored(CHAIN, Committee.EMPTY, 5);
+    heights.recordStoredBlock(CHAIN, Committee.EMPTY, 5);
     ChainId heir = InheritingChains.TARGET.id().chain(ChainKind.ALPHA);
-    heights.awaits(heir);
+    heights.markWaitingForAccounts(heir);
     assertThat(isReadyWhenSignerAt(5)).isTrue();
     assertThat(heights.whyNotReady(SELF, Map.of(heir.genesis(), 0L))).isPresent();
   }
@@ -195,8 +196,8 @@ class MemberHeightsTest {
 
   private boolean lullAfter(long millis, ChainId chain, long height) {
     pass(millis);
-    heights.stored(chain, COMMITTEE, height);
-    return heights.isLull(SELF);
+    heights.recordStoredBlock(chain, COMMITTEE, height);
+    return heights.isGoodTimeForHandover(SELF);
   }
 
   private void pass(long millis) {

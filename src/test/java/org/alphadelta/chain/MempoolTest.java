@@ -98,7 +98,9 @@ class MempoolTest extends ActorSystemTest {
   private void advance(SignedTransaction... included) {
     mempool.tell(
         new Mempool.Advanced(
-            chains.alpha.state(), chains.alpha.next(Optional.empty()), List.of(included)));
+            chains.alpha.state(),
+            chains.alpha.nextBlockContext(Optional.empty()),
+            List.of(included)));
   }
 
   private void block(SignedTransaction... included) {
@@ -219,7 +221,7 @@ class MempoolTest extends ActorSystemTest {
     mempool.tell(new Mempool.Retire(waiting.transaction().chain(), relays));
     sender.expectTerminated(mempool);
 
-    assertThat(relays.dropped(ChainKind.ALPHA, waiting.id()))
+    assertThat(relays.findRetiredDrop(ChainKind.ALPHA, waiting.id()))
         .contains(new TransactionFate.Dropped(waiting.id(), DropReasons.CHAIN_LEFT));
   }
 
@@ -248,7 +250,7 @@ class MempoolTest extends ActorSystemTest {
     block(pay(2, 1));
     assertThat(hasEnded(both)).isTrue();
     assertThat(both.ids())
-        .map(id -> both.exit(id).orElseThrow().height().orElseThrow())
+        .map(id -> both.findExit(id).orElseThrow().height().orElseThrow())
         .containsExactly(chains.alpha.height() - 1, chains.alpha.height());
     assertThat(hasEnded(abandoned)).as("the mempool has forgotten it").isFalse();
   }
@@ -262,7 +264,7 @@ class MempoolTest extends ActorSystemTest {
     advance(pay(2, 0));
     for (TransactionWatch watch : List.of(early, watch(pay(2, 0)))) {
       assertThat(hasEnded(watch)).isTrue();
-      assertThat(watch.exit(pay(2, 0).id())).contains(TransactionWatch.Exit.UNKNOWN);
+      assertThat(watch.findExit(pay(2, 0).id())).contains(TransactionWatch.Exit.UNKNOWN);
     }
   }
 
@@ -273,7 +275,8 @@ class MempoolTest extends ActorSystemTest {
     mempool.tell(new Mempool.Leave());
     for (TransactionWatch watch : List.of(early, watch(pay(2, 0)))) {
       assertThat(hasEnded(watch)).isTrue();
-      assertThat(watch.exit(pay(2, 0).id()).orElseThrow().drop()).contains(DropReasons.CHAIN_LEFT);
+      assertThat(watch.findExit(pay(2, 0).id()).orElseThrow().drop())
+          .contains(DropReasons.CHAIN_LEFT);
     }
   }
 
@@ -284,7 +287,7 @@ class MempoolTest extends ActorSystemTest {
     assertThat(hasEnded(watch)).isFalse();
     life.kit.stop(mempool);
     assertThat(watch.await(Duration.ofSeconds(20).toNanos())).isTrue();
-    assertThat(watch.exit(pay(2, 0).id())).isEmpty();
+    assertThat(watch.findExit(pay(2, 0).id())).isEmpty();
   }
 
   @Test
@@ -333,7 +336,8 @@ class MempoolTest extends ActorSystemTest {
     mempool.tell(new Mempool.StopSigning(() -> {}));
     gathered(1);
     NodeEnvironment validator = environment.node();
-    NodeEnvironment own = validator.at(validator.disk(), new HomeLayout(home.resolve(machine)));
+    NodeEnvironment own =
+        validator.withHome(validator.disk(), new HomeLayout(home.resolve(machine)));
     ChainEnvironment other = new ChainEnvironment(own, environment.settings());
     mempool = life.kit.spawn(Mempool.create(other, INTERVAL, life.kit.system().ignoreRef()));
     advance();
@@ -399,11 +403,11 @@ class MempoolTest extends ActorSystemTest {
     var paid = new TransactionFate.Pending(pay(1, 1).id(), pay(1, 1), 60_000);
     List<TransactionFate> local = List.of(waiting, ofAClient);
     try (Outbox outbox = new Outbox(term, chain, environment.clock(), () -> local)) {
-      outbox.store(waiting);
-      outbox.store(paid);
-      outbox.update(Collections.nCopies(1_000, new TransactionFate.Included(paid.id())));
-      outbox.store(paid);
-      outbox.update(List.of(new TransactionFate.Included(paid.id())));
+      outbox.tryStore(waiting);
+      outbox.tryStore(paid);
+      outbox.recordFinalFates(Collections.nCopies(1_000, new TransactionFate.Included(paid.id())));
+      outbox.tryStore(paid);
+      outbox.recordFinalFates(List.of(new TransactionFate.Included(paid.id())));
 
       assertThat(outbox.read()).containsExactly(waiting);
     }
@@ -424,7 +428,8 @@ class MempoolTest extends ActorSystemTest {
     TestProbe<Stop> failures = life.probe();
     mempool.tell(
         new Mempool.SignFor(
-            Terms.of(node.at(fenced, node.home()), Optional.empty(), failures.getRef()::tell)));
+            Terms.of(
+                node.withHome(fenced, node.home()), Optional.empty(), failures.getRef()::tell)));
 
     order(RequestDeadline.NEVER);
 
@@ -506,7 +511,8 @@ class MempoolTest extends ActorSystemTest {
   void aClusteredProposerFollowsAnAlphaBlockUnlessTheChainsAreInStep(
       boolean clustered, int percentOfInterval, boolean proposes) {
     Duration interval =
-        Duration.ofMillis(chains.alpha.next(Optional.empty()).parameters().blockIntervalMillis());
+        Duration.ofMillis(
+            chains.alpha.nextBlockContext(Optional.empty()).parameters().blockIntervalMillis());
     mempool = life.kit.spawn(Mempool.create(environment, interval, life.kit.system().ignoreRef()));
     Optional<SharedBlocks> shared = clustered ? Optional.of(SharedBlocks.NONE) : Optional.empty();
     advance();
@@ -603,7 +609,7 @@ class MempoolTest extends ActorSystemTest {
   @CsvSource({"true, PINNED", "false, UNTRUSTED"})
   void onlyRemoteClientsShareTheBudgetOfUntrustedPeers(boolean isLocal, PeerClass budget) {
     var batch = new TransactionBatch.Submitted(List.of(pay(2, 0)), isLocal, results -> {});
-    assertThat(batch.from()).isEqualTo(budget);
+    assertThat(batch.senderClass()).isEqualTo(budget);
     assertThat(batch.mayUseAllCores()).isEqualTo(isLocal);
     assertThat(batch.source()).isEqualTo(isLocal ? TransactionPool.Source.LOCAL : Mempool.PORT);
   }
@@ -675,7 +681,7 @@ class MempoolTest extends ActorSystemTest {
     List<SignedTransaction> heard = new ArrayList<>();
     while (heard.size() < proposals.size()) {
       TransactionGossip part = newcomer.hears(TransactionGossip.class);
-      assertThat(part.canonical().length()).isLessThan(part.frameKind().cap());
+      assertThat(part.canonical().length()).isLessThan(part.frameKind().maxBytes());
       heard.addAll(part.transactions());
     }
     assertThat(heard).isEqualTo(proposals);
@@ -718,7 +724,7 @@ class MempoolTest extends ActorSystemTest {
 
   private void blockWithPause(SignedTransaction... included) {
     chains.alphaBlock(included);
-    BlockContext next = chains.alpha.next(Optional.empty());
+    BlockContext next = chains.alpha.nextBlockContext(Optional.empty());
     ChainParameters slow = new ChainParameters(2_000, 5, 20, 2, 100, 3, 1, 1_900, 0, 0);
     BlockContext paused =
         new BlockContext(

@@ -56,7 +56,7 @@ class PairLifecycleTest {
   @Test
   void memberStartsConsensusOnTheNextHeight() {
     chains.alphaTo(4);
-    assertThat(of(v(1)).next(ChainKind.ALPHA))
+    assertThat(of(v(1)).nextConsensusCommand(ChainKind.ALPHA))
         .contains(new Consensus.Start(5, chains.alpha.committee()));
     assertThat(of(v(1)).activity(ChainKind.ALPHA)).isEqualTo(Activity.VALIDATING);
   }
@@ -64,41 +64,45 @@ class PairLifecycleTest {
   @Test
   void nonMembersAndObserversOnlySync() {
     chains.alphaTo(2);
-    assertThat(of(v(9)).next(ChainKind.ALPHA)).isEmpty();
+    assertThat(of(v(9)).nextConsensusCommand(ChainKind.ALPHA)).isEmpty();
     assertThat(of(v(9)).activity(ChainKind.ALPHA)).isEqualTo(Activity.FOLLOWING);
     PairLifecycle keyless =
         new PairLifecycle(
             Optional.empty(), Optional.of(chains.alpha), Optional.of(chains.delta), false, false);
-    assertThat(keyless.next(ChainKind.ALPHA)).isEmpty();
+    assertThat(keyless.nextConsensusCommand(ChainKind.ALPHA)).isEmpty();
     assertThat(keyless.activity(ChainKind.DELTA)).isEqualTo(Activity.FOLLOWING);
   }
 
   @Test
   void noBlockIsAwaitedOfAChainThatHasNotBegunOrThatThisValidatorHasLeft() {
     chains.alphaTo(1);
-    assertThat(of(v(1)).awaited(ChainKind.ALPHA)).isEqualTo(chains.alpha.committee());
-    assertThat(of(v(9)).awaited(ChainKind.ALPHA).size()).as("an observer waits too").isEqualTo(5);
-    assertThat(of(v(1)).awaited(ChainKind.DELTA).isEmpty()).isTrue();
+    assertThat(of(v(1)).expectedCommittee(ChainKind.ALPHA)).isEqualTo(chains.alpha.committee());
+    assertThat(of(v(9)).expectedCommittee(ChainKind.ALPHA).size())
+        .as("an observer waits too")
+        .isEqualTo(5);
+    assertThat(of(v(1)).expectedCommittee(ChainKind.DELTA).isEmpty()).isTrue();
     chains.alphaTo(4);
     split();
     chains.alphaTo(30);
-    assertThat(of(v(1)).awaited(ChainKind.ALPHA).isEmpty()).as("a leaver").isTrue();
-    assertThat(of(v(4)).awaited(ChainKind.ALPHA).size()).as("who stays").isEqualTo(1);
-    assertThat(archived(v(4)).awaited(ChainKind.ALPHA).isEmpty()).as("an archived pair").isTrue();
+    assertThat(of(v(1)).expectedCommittee(ChainKind.ALPHA).isEmpty()).as("a leaver").isTrue();
+    assertThat(of(v(4)).expectedCommittee(ChainKind.ALPHA).size()).as("who stays").isEqualTo(1);
+    assertThat(archived(v(4)).expectedCommittee(ChainKind.ALPHA).isEmpty())
+        .as("an archived pair")
+        .isTrue();
   }
 
   @Test
   void deltasFirstBlockWaitsForAlphaAtTheLeastHeight() {
     chains.alphaTo(1);
-    assertThat(of(v(1)).next(ChainKind.DELTA)).isEmpty();
+    assertThat(of(v(1)).nextConsensusCommand(ChainKind.DELTA)).isEmpty();
     assertThat(of(v(1)).activity(ChainKind.DELTA)).isEqualTo(Activity.WAITING);
     assertThat(
             new PairLifecycle(
                     holding(v(1)), Optional.empty(), Optional.of(chains.delta), false, false)
-                .next(ChainKind.DELTA))
+                .nextConsensusCommand(ChainKind.DELTA))
         .isEmpty();
     chains.alphaTo(2);
-    assertThat(of(v(1)).next(ChainKind.DELTA))
+    assertThat(of(v(1)).nextConsensusCommand(ChainKind.DELTA))
         .contains(new Consensus.Start(1, chains.delta.committee()));
     assertThat(of(v(1)).activity(ChainKind.DELTA)).isEqualTo(Activity.VALIDATING);
   }
@@ -108,16 +112,17 @@ class PairLifecycleTest {
     chains.alphaTo(2);
     chains.deltaBlock();
     split();
-    assertThat(of(v(1)).next(ChainKind.ALPHA)).contains(new Consensus.StopAfter(30));
+    assertThat(of(v(1)).nextConsensusCommand(ChainKind.ALPHA))
+        .contains(new Consensus.StopAfter(30));
     assertThat(of(v(1)).activity(ChainKind.ALPHA)).isEqualTo(Activity.STOPPED);
-    assertThat(of(v(1)).next(ChainKind.DELTA))
+    assertThat(of(v(1)).nextConsensusCommand(ChainKind.DELTA))
         .contains(new Consensus.Start(2, chains.delta.committee()));
     assertThat(of(v(1)).activity(ChainKind.DELTA)).isEqualTo(Activity.CLOSING);
-    assertThat(of(v(1)).over()).isFalse();
+    assertThat(of(v(1)).hasLeftBothChains()).isFalse();
 
     chains.deltaBlock();
-    assertThat(of(v(1)).next(ChainKind.DELTA)).contains(new Consensus.StopAfter(2));
-    assertThat(of(v(1)).over()).isTrue();
+    assertThat(of(v(1)).nextConsensusCommand(ChainKind.DELTA)).contains(new Consensus.StopAfter(2));
+    assertThat(of(v(1)).hasLeftBothChains()).isTrue();
     assertThat(archived(v(1)).activity(ChainKind.DELTA)).isEqualTo(Activity.ARCHIVED);
   }
 
@@ -126,14 +131,16 @@ class PairLifecycleTest {
     chains.alphaTo(2);
     chains.deltaBlock();
     split();
-    assertThat(following().next(ChainKind.ALPHA)).contains(new Consensus.StopAfter(30));
-    assertThat(following().next(ChainKind.DELTA))
+    assertThat(following().nextConsensusCommand(ChainKind.ALPHA))
+        .contains(new Consensus.StopAfter(30));
+    assertThat(following().nextConsensusCommand(ChainKind.DELTA))
         .contains(new Consensus.Start(2, chains.delta.committee()));
-    assertThat(following().over()).isFalse();
+    assertThat(following().hasLeftBothChains()).isFalse();
 
     chains.deltaBlock();
-    assertThat(following().next(ChainKind.DELTA)).contains(new Consensus.StopAfter(2));
-    assertThat(following().over()).isTrue();
+    assertThat(following().nextConsensusCommand(ChainKind.DELTA))
+        .contains(new Consensus.StopAfter(2));
+    assertThat(following().hasLeftBothChains()).isTrue();
   }
 
   private PairLifecycle following() {
@@ -160,10 +167,10 @@ class PairLifecycleTest {
   void remainingValidatorContinuesWithTheReducedCommittee() {
     chains.alphaTo(2);
     split();
-    assertThat(of(v(4)).next(ChainKind.ALPHA))
+    assertThat(of(v(4)).nextConsensusCommand(ChainKind.ALPHA))
         .contains(new Consensus.Start(31, committee(List.of(4), List.of())));
     assertThat(of(v(4)).activity(ChainKind.DELTA)).isEqualTo(Activity.VALIDATING);
-    assertThat(of(v(4)).over()).isFalse();
+    assertThat(of(v(4)).hasLeftBothChains()).isFalse();
   }
 
   private PairLifecycle with(PublicKey... keys) {
@@ -176,7 +183,7 @@ class PairLifecycleTest {
   }
 
   private ChangeProposal open() {
-    return chains.alpha.state().governance().changes().open().getFirst();
+    return chains.alpha.state().governance().changes().openChanges().getFirst();
   }
 
   /** Starts Delta, and runs Alpha up to the last block before a change takes effect. */
@@ -203,36 +210,42 @@ class PairLifecycleTest {
   void aNewcomerSignsOnAlphaAtOnceAndOnDeltaAfterItsPromptClosingBlock() {
     change(
         1, new ValidatorChange.Add(application(Optional.empty()), Role.PUBLIC, Optional.empty()));
-    assertThat(of(v(6)).next(ChainKind.ALPHA)).containsInstanceOf(Consensus.Start.class);
-    assertThat(of(v(6)).next(ChainKind.DELTA)).isEmpty();
+    assertThat(of(v(6)).nextConsensusCommand(ChainKind.ALPHA))
+        .containsInstanceOf(Consensus.Start.class);
+    assertThat(of(v(6)).nextConsensusCommand(ChainKind.DELTA)).isEmpty();
     assertThat(of(v(1)).deltaEmptyBlockInterval()).contains(Duration.ZERO);
     assertThat(of(v(1)).membership(ChainKind.DELTA).orElseThrow().joining()).contains(v(6));
 
     chains.deltaBlock();
 
-    assertThat(of(v(6)).next(ChainKind.DELTA)).containsInstanceOf(Consensus.Start.class);
+    assertThat(of(v(6)).nextConsensusCommand(ChainKind.DELTA))
+        .containsInstanceOf(Consensus.Start.class);
     assertThat(of(v(1)).deltaEmptyBlockInterval().orElseThrow()).isPositive();
   }
 
   @Test
   void aRemovedValidatorSignsDeltasClosingBlockAndThenFollows() {
     change(1, new ValidatorChange.Remove(v(5), Optional.empty()));
-    assertThat(of(v(5)).next(ChainKind.ALPHA))
+    assertThat(of(v(5)).nextConsensusCommand(ChainKind.ALPHA))
         .contains(new Consensus.StopAfter(chains.alpha.height()));
-    assertThat(of(v(5)).next(ChainKind.DELTA)).containsInstanceOf(Consensus.Start.class);
+    assertThat(of(v(5)).nextConsensusCommand(ChainKind.DELTA))
+        .containsInstanceOf(Consensus.Start.class);
 
     chains.deltaBlock();
 
-    assertThat(of(v(5)).next(ChainKind.DELTA)).contains(new Consensus.StopAfter(2));
-    assertThat(of(v(5)).over()).isFalse();
+    assertThat(of(v(5)).nextConsensusCommand(ChainKind.DELTA)).contains(new Consensus.StopAfter(2));
+    assertThat(of(v(5)).hasLeftBothChains()).isFalse();
     assertThat(of(v(5)).activity(ChainKind.DELTA)).isEqualTo(Activity.FOLLOWING);
-    assertThat(with(v(5), v(6)).next(ChainKind.ALPHA)).as("a key that can still join").isEmpty();
+    assertThat(with(v(5), v(6)).nextConsensusCommand(ChainKind.ALPHA))
+        .as("a key that can still join")
+        .isEmpty();
   }
 
   @Test
   void aRotationSetsNoTerminalMarkEvenIfTheNodeLacksTheNewKey() {
     change(5, new ValidatorChange.Rotate(v(5), application(Optional.of(v(5)))));
-    assertThat(with(v(5), v(6)).next(ChainKind.ALPHA)).containsInstanceOf(Consensus.Start.class);
-    assertThat(of(v(5)).next(ChainKind.ALPHA)).isEmpty();
+    assertThat(with(v(5), v(6)).nextConsensusCommand(ChainKind.ALPHA))
+        .containsInstanceOf(Consensus.Start.class);
+    assertThat(of(v(5)).nextConsensusCommand(ChainKind.ALPHA)).isEmpty();
   }
 }

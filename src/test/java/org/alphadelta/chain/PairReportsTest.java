@@ -50,12 +50,12 @@ class PairReportsTest extends ActorSystemTest {
 
   @Test
   void repeatsTheStateOfAnIdleChainToGovernance() {
-    reports.alphaAdvanced(view(ChainKind.ALPHA));
+    reports.reportGovernanceState(view(ChainKind.ALPHA));
     for (int look = 1; look < PairReports.REPEAT_POLLS; look++) {
-      reports.alphaPolled(view(ChainKind.ALPHA));
+      reports.repeatGovernanceIfDue(view(ChainKind.ALPHA));
     }
     assertThat(governance).hasSize(1);
-    reports.alphaPolled(view(ChainKind.ALPHA));
+    reports.repeatGovernanceIfDue(view(ChainKind.ALPHA));
     assertThat(governance).hasSize(2);
     assertThat(governance.get(1)).isEqualTo(governance.get(0));
   }
@@ -66,12 +66,12 @@ class PairReportsTest extends ActorSystemTest {
     UpgradeProtocol.Command advanced =
         new UpgradeProtocol.ChainAdvanced(
             PAIR.id(), ChainKind.DELTA, delta.height(), delta.headHash());
-    reports.progress(ChainKind.DELTA, delta, false);
+    reports.reportHead(ChainKind.DELTA, delta, false);
     upgrade.expectMessage(advanced);
     for (int again = 0; again < 2; again++) {
-      reports.progress(ChainKind.ALPHA, view(ChainKind.ALPHA), true);
+      reports.reportHead(ChainKind.ALPHA, view(ChainKind.ALPHA), true);
       upgrade.expectMessageClass(UpgradeProtocol.ChainAdvanced.class);
-      reports.progress(ChainKind.DELTA, delta, true);
+      reports.reportHead(ChainKind.DELTA, delta, true);
       upgrade.expectMessage(advanced);
       upgrade.expectMessage(
           new UpgradeProtocol.DeltaClosed(PAIR.id(), delta.height(), delta.headHash()));

@@ -19,16 +19,16 @@ class PairStateTest {
 
   /** Words in capitals are facts, which hold from then on. */
   private static PairState after(String story) {
-    PairState state = PairState.OPENED.attached();
+    PairState state = PairState.OPENED.withTermAttached();
     Set<Fact> facts = EnumSet.noneOf(Fact.class);
     for (String word : Splitter.on(' ').split(story)) {
       switch (word) {
-        case "attach" -> state = state.attached();
-        case "detach" -> state = state.detached();
-        case "leave" -> state = state.leaveAlpha(SplitChains.ACTIVATION);
-        case "elsewhere" -> state = state.closedElsewhere();
-        case "alpha" -> state = state.marked(ChainKind.ALPHA);
-        case "delta" -> state = state.marked(ChainKind.DELTA);
+        case "attach" -> state = state.withTermAttached();
+        case "detach" -> state = state.withTermDetached();
+        case "leave" -> state = state.withLastAlphaHeight(SplitChains.ACTIVATION);
+        case "elsewhere" -> state = state.withClosedElsewhere();
+        case "alpha" -> state = state.withTerminalMark(ChainKind.ALPHA);
+        case "delta" -> state = state.withTerminalMark(ChainKind.DELTA);
         case "second" -> state = state.restIfQuiet(facts, Duration.ofSeconds(1));
         case "minute" -> state = state.restIfQuiet(facts, Duration.ofMinutes(1));
         case "hour" -> state = state.restIfQuiet(facts, Duration.ofHours(1));
@@ -73,13 +73,14 @@ class PairStateTest {
 
   @Test
   void aValidatorOwesItsDeltaVotesUntilTheClosingBlockIsProven() {
-    assertThat(after("leave alpha").deltaLimit(BEHIND)).isEmpty();
-    assertThat(after("leave elsewhere").deltaLimit(BEHIND)).contains(new Consensus.StopAfter(1));
+    assertThat(after("leave alpha").deltaTerminalMark(BEHIND)).isEmpty();
+    assertThat(after("leave elsewhere").deltaTerminalMark(BEHIND))
+        .contains(new Consensus.StopAfter(1));
   }
 
   @Test
   void aValidatorThatStaysIsNeverLimited() {
-    assertThat(after("elsewhere").deltaLimit(BEHIND)).isEmpty();
-    assertThat(after("elsewhere").alphaLimit()).isEmpty();
+    assertThat(after("elsewhere").deltaTerminalMark(BEHIND)).isEmpty();
+    assertThat(after("elsewhere").alphaTerminalMark()).isEmpty();
   }
 }

@@ -90,7 +90,7 @@ class PairTermTest extends ActorSystemTest {
       if (isLost) {
         throw new IllegalStateException("the seat is lost");
       }
-      batch.committed().forEach(one -> blocks.put(chain + " " + one.block().height(), one));
+      batch.toCommittedBlocks().forEach(one -> blocks.put(chain + " " + one.block().height(), one));
     }
 
     @Override
@@ -102,7 +102,7 @@ class PairTermTest extends ActorSystemTest {
   private void open(GenesisPair genesis) throws IOException {
     life = new ActorSystemRun(home);
     for (ChainKind kind : ChainKind.values()) {
-      Pairs.signState(home, genesis.id().chain(kind)).ensure();
+      Pairs.signState(home, genesis.id().chain(kind)).createIfAbsent();
     }
     Optional<Signer> key = Optional.of(Actors.pair(1));
     machine =
@@ -283,7 +283,7 @@ class PairTermTest extends ActorSystemTest {
       for (long height = 1; height <= split(kind); height++) {
         shared.share(
             SplitChains.PAIR.id().chain(kind),
-            BlockBatch.of(blocks.certified(height).orElseThrow()));
+            BlockBatch.of(blocks.certifiedBlock(height).orElseThrow()));
       }
     }
   }
@@ -321,7 +321,7 @@ class PairTermTest extends ActorSystemTest {
     detach();
     for (ChainKind kind : ChainKind.values()) {
       assertThat(stateOf(kind).load().orElseThrow().lastHeight()).isEmpty();
-      stateOf(kind).change(record -> record.covering(split(kind)));
+      stateOf(kind).update(record -> record.covering(split(kind)));
     }
 
     hold(true);

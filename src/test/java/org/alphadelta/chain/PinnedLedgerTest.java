@@ -90,7 +90,7 @@ class PinnedLedgerTest {
   @Test
   void makesNoBlockAndIsNotReadyBelowThePin(@TempDir Path empty) throws Exception {
     Pins pins = pinning(HEIGHT, OTHER).node().pins();
-    Pairs.signState(empty, chains.alpha.chain()).ensure();
+    Pairs.signState(empty, chains.alpha.chain()).createIfAbsent();
     start(
         new ChainEnvironment(
             Pairs.machine(empty, pins, Optional.of(Actors.pair(1))), Pairs.settings(Actors.v(1))));

@@ -18,7 +18,10 @@ class RoutineBlocksTest {
   private final RoutineBlocks routine = new RoutineBlocks();
 
   private List<Long> routineHeights() {
-    return chains.alphaHeads.stream().filter(routine::advanced).map(ChainHead::height).toList();
+    return chains.alphaHeads.stream()
+        .filter(routine::recordAndCheckRoutine)
+        .map(ChainHead::height)
+        .toList();
   }
 
   @Test
@@ -26,7 +29,7 @@ class RoutineBlocksTest {
     chains.alphaTo(16);
 
     assertThat(routineHeights()).containsExactly(5L, 6L, 7L, 8L, 9L, 15L, 16L);
-    assertThat(routine.advanced(chains.alpha)).isFalse();
+    assertThat(routine.recordAndCheckRoutine(chains.alpha)).isFalse();
   }
 
   @Test
@@ -42,7 +45,7 @@ class RoutineBlocksTest {
     chains.alphaTo(16);
     do {
       chains.deltaBlock();
-    } while (!routine.advanced(chains.delta));
+    } while (!routine.recordAndCheckRoutine(chains.delta));
     Application next =
         Application.sign(chains.alpha.chain(), Actors.pair(9), Optional.of(Actors.v(4)));
     Payload rotate = new Payload.ProposeChange(new ValidatorChange.Rotate(Actors.v(4), next));
@@ -51,8 +54,8 @@ class RoutineBlocksTest {
     chains.deltaBlock();
 
     assertThat(routineHeights())
-        .doesNotContain(17L, chains.alpha.committees().lastChange())
+        .doesNotContain(17L, chains.alpha.committees().lastChangeHeight())
         .endsWith(50L);
-    assertThat(routine.advanced(chains.delta)).isFalse();
+    assertThat(routine.recordAndCheckRoutine(chains.delta)).isFalse();
   }
 }

@@ -175,7 +175,7 @@ class SnapshotWriterTest extends ActorSystemTest {
     SimStore holding =
         new SimStore() {
           @Override
-          public Optional<Hold> hold(long height) {
+          public Optional<Hold> holdState(long height) {
             return Optional.of(
                 () -> offeredAtRelease.complete(files.offered(PAIR.id()).isPresent()));
           }
@@ -193,7 +193,7 @@ class SnapshotWriterTest extends ActorSystemTest {
     SimStore pruning =
         new SimStore() {
           @Override
-          public long pruned() {
+          public long prunedHeight() {
             return 11;
           }
         };
@@ -228,7 +228,7 @@ class SnapshotWriterTest extends ActorSystemTest {
     deltaAdvances(1);
     pay(); // or Delta would have the same accounts
     StateTree accounts = chains.alpha.state().trees().getFirst();
-    files.prepare(
+    files.markUnfinished(
         PAIR.id(),
         new PairSnapshot(
             StateSnapshot.of(
@@ -248,6 +248,6 @@ class SnapshotWriterTest extends ActorSystemTest {
     alphaAdvanced();
     deltaAdvances(1);
     await().atMost(ActorSystemRun.PATIENCE).until(() -> files.offered(PAIR.id()).isPresent());
-    assertThat(files.trees().outline(accounts.root().hash())).isEmpty();
+    assertThat(files.trees().readOutline(accounts.root().hash())).isEmpty();
   }
 }

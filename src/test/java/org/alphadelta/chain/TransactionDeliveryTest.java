@@ -100,7 +100,9 @@ class TransactionDeliveryTest extends ActorSystemTest {
   private void advance(SignedTransaction... included) {
     mempool.tell(
         new Mempool.Advanced(
-            chains.alpha.state(), chains.alpha.next(Optional.empty()), List.of(included)));
+            chains.alpha.state(),
+            chains.alpha.nextBlockContext(Optional.empty()),
+            List.of(included)));
   }
 
   private void block(SignedTransaction... included) {
@@ -194,7 +196,7 @@ class TransactionDeliveryTest extends ActorSystemTest {
     TestProbe<Mempool.Matched> consensus = life.probe();
     mempool.tell(new Mempool.Match(CompactBlock.of(block, salt, any -> false), consensus.getRef()));
 
-    assertThat(consensus.receiveMessage().block().missing().stream()).containsExactly(2);
+    assertThat(consensus.receiveMessage().block().missingPositions().stream()).containsExactly(2);
   }
 
   @Test
@@ -422,7 +424,7 @@ class TransactionDeliveryTest extends ActorSystemTest {
     SignedTransaction[] included =
         LongStream.range(0, 44).mapToObj(i -> pay(2, i)).toArray(SignedTransaction[]::new);
     chains.alphaBlock(included);
-    BlockContext next = chains.alpha.next(Optional.empty());
+    BlockContext next = chains.alpha.nextBlockContext(Optional.empty());
     ChainParameters small =
         Records.with(next.parameters(), "maxBlockBytes", ChainParameters.MIN_BLOCK_BYTES);
 
@@ -576,7 +578,7 @@ class TransactionDeliveryTest extends ActorSystemTest {
   void nothingIsStuckBeforeASlowChainCouldHaveTakenIt() {
     fillClientsShare();
     chains.alphaBlock();
-    BlockContext next = chains.alpha.next(Optional.empty());
+    BlockContext next = chains.alpha.nextBlockContext(Optional.empty());
     ChainParameters slow =
         Records.with(
             Records.with(next.parameters(), "blockIntervalMillis", 10_000L),
@@ -595,7 +597,7 @@ class TransactionDeliveryTest extends ActorSystemTest {
   /** Returns the time after which a sender's first transfer is stuck. */
   private Duration untilStuck() {
     return FIRST_PAUSE.plusMillis(
-        chains.alpha.next(Optional.empty()).parameters().minBlockIntervalMillis());
+        chains.alpha.nextBlockContext(Optional.empty()).parameters().minBlockIntervalMillis());
   }
 
   @Test
@@ -621,7 +623,7 @@ class TransactionDeliveryTest extends ActorSystemTest {
     SignedTransaction[] included =
         LongStream.range(0, 500).mapToObj(i -> pay(3, i)).toArray(SignedTransaction[]::new);
     chains.alphaBlock(included);
-    BlockContext next = chains.alpha.next(Optional.empty());
+    BlockContext next = chains.alpha.nextBlockContext(Optional.empty());
     ChainParameters small =
         Records.with(next.parameters(), "maxBlockBytes", ChainParameters.MIN_BLOCK_BYTES);
     mempool.tell(

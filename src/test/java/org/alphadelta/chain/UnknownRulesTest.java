@@ -63,7 +63,7 @@ class UnknownRulesTest extends ActorSystemTest {
     TestChains chains = Pairs.chains(PAIR);
     Pairs.include(
         chains, 1, new Payload.ProposeChange(Pairs.toUnknownRules(chains.alpha.parameters())));
-    Hash id = chains.alpha.state().governance().changes().open().getFirst().id();
+    Hash id = chains.alpha.state().governance().changes().openChanges().getFirst().id();
     Pairs.include(chains, 1, new Payload.VoteOnChange(id, Ballot.YES));
     chains.alphaTo(change(chains, id).noticeEndsHeight() + 1);
     Pairs.include(
@@ -127,7 +127,7 @@ class UnknownRulesTest extends ActorSystemTest {
   @Test
   void aLaterStartStopsTheNodeBeforeItSigns() throws IOException {
     storeBlocks();
-    Pairs.signState(home, CHAINS.alpha.chain()).ensure();
+    Pairs.signState(home, CHAINS.alpha.chain()).createIfAbsent();
 
     TestProbe<ChainPair.Notification> node = start(PAIR, Pairs.staying(PAIR));
 

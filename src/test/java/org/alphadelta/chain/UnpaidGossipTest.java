@@ -19,7 +19,7 @@ class UnpaidGossipTest {
 
   @Test
   void onlyTheFirstTransfersOfASenderThatPaysHaveCredit() {
-    unpaid.dropped(PEER, sender(1), 0);
+    unpaid.chargeUnpaidTransfer(PEER, sender(1), 0);
 
     assertThat(unpaid.hasCredit(sender(1), 0, LATER - 1)).isFalse();
     assertThat(unpaid.hasCredit(sender(1), 0, LATER)).isTrue();
@@ -30,7 +30,7 @@ class UnpaidGossipTest {
   @Test
   void anAttackerRegainsNoCreditByUsingMoreAccountsThanAreRemembered() {
     for (int i = 0; i <= UnpaidGossip.MAX_DEFAULTERS; i++) {
-      unpaid.dropped(PEER, sender(i), 0);
+      unpaid.chargeUnpaidTransfer(PEER, sender(i), 0);
     }
 
     assertThat(unpaid.hasCredit(sender(0), 0, LATER - 1)).isFalse();

@@ -77,7 +77,7 @@ class ValidatorPairTest {
     peers = kit.createTestProbe();
 
     for (ChainKind kind : ChainKind.values()) {
-      Pairs.signState(home, PAIR.id().chain(kind)).ensure();
+      Pairs.signState(home, PAIR.id().chain(kind)).createIfAbsent();
     }
     start();
   }
@@ -247,7 +247,7 @@ class ValidatorPairTest {
 
     headWhen(ChainKind.DELTA, head -> head.committee().contains(next.publicKey()));
 
-    headWhen(ChainKind.DELTA, head -> head.height() > head.committees().lastChange());
+    headWhen(ChainKind.DELTA, head -> head.height() > head.committees().lastChangeHeight());
     headWhen(ChainKind.ALPHA, head -> head.height() > effective + 1);
     assertThat(environment.validator()).contains(next);
     kit.stop(pair);

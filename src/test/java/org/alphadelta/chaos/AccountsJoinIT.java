@@ -91,9 +91,9 @@ class AccountsJoinIT {
             .toList();
     StateOutline outline = StatePartitioner.divide(leaves.iterator(), served()::write);
     served().write(outline);
-    AccountsRoot accounts = new AccountsRoot(outline.root(), outline.entries());
+    AccountsRoot accounts = new AccountsRoot(outline.root(), outline.countEntries());
     GenesisPair small = Pairs.testnet(Actors.committee(4, 0), 1_000);
-    return GenesisGenerator.pair(
+    return GenesisGenerator.generatePair(
         small.alpha().parameters().with(accounts),
         small.delta().parameters().with(accounts),
         Optional.empty());
@@ -112,10 +112,10 @@ class AccountsJoinIT {
   private GenesisPeer.Conduct honest() {
     return (message, joiner) -> {
       if (message instanceof StateMessage.OutlineRequest ask) {
-        Bytes content = served().encodedOutline(ask.tree()).orElseThrow();
+        Bytes content = served().readEncodedOutline(ask.tree()).orElseThrow();
         joiner.send(new StateMessage.OutlineResponse(ask.tree(), content));
       } else if (message instanceof StateMessage.ChunkRequest ask) {
-        Bytes content = served().encodedChunk(ask.part()).orElse(Bytes.EMPTY);
+        Bytes content = served().readEncodedChunk(ask.part()).orElse(Bytes.EMPTY);
         joiner.send(new StateMessage.ChunkResponse(ask.tree(), ask.part(), content));
       }
     };
@@ -147,7 +147,8 @@ class AccountsJoinIT {
             (message, joiner) -> {
               if (message instanceof StateMessage.ChunkRequest ask) {
                 liedTo.add(joiner);
-                Bytes forged = withOneRichAccount(served().encodedChunk(ask.part()).orElseThrow());
+                Bytes forged =
+                    withOneRichAccount(served().readEncodedChunk(ask.part()).orElseThrow());
                 joiner.send(new StateMessage.ChunkResponse(ask.tree(), ask.part(), forged));
               } else {
                 right.answer(message, joiner);
@@ -160,9 +161,10 @@ class AccountsJoinIT {
 
     assertThat(liar.accusation()).contains("entries with hash");
     assertThat(liedTo).as("connections on which the liar was asked").hasSize(1);
-    assertThat(joined().has(accounts(pair))).isTrue();
-    for (StatePart part : served().outline(accounts(pair).root()).orElseThrow().parts()) {
-      assertThat(joined().encodedChunk(part.hash())).isEqualTo(served().encodedChunk(part.hash()));
+    assertThat(joined().hasValidatedAccounts(accounts(pair))).isTrue();
+    for (StatePart part : served().readOutline(accounts(pair).root()).orElseThrow().parts()) {
+      assertThat(joined().readEncodedChunk(part.hash()))
+          .isEqualTo(served().readEncodedChunk(part.hash()));
     }
   }
 
@@ -178,7 +180,7 @@ class AccountsJoinIT {
   @Test
   void aJoinerThatWasStoppedAsksOnlyForTheChunksThatAreMissing() throws IOException {
     GenesisPair pair = pair();
-    StateOutline outline = served().outline(accounts(pair).root()).orElseThrow();
+    StateOutline outline = served().readOutline(accounts(pair).root()).orElseThrow();
     int half = outline.parts().size() / 2;
     Set<Hash> given = ConcurrentHashMap.newKeySet();
     GenesisPeer.Conduct right = honest();
@@ -195,12 +197,12 @@ class AccountsJoinIT {
     try (SocketJoiner joiner = joiner(pair)) {
       await()
           .atMost(PATIENCE)
-          .until(() -> joined().missing(outline).size() == outline.parts().size() - half);
+          .until(() -> joined().findMissingParts(outline).size() == outline.parts().size() - half);
       assertThat(joiner.staysUnverified(Duration.ofMillis(100))).isTrue();
     }
     stalling.close();
     peers.remove(stalling);
-    List<Hash> missing = joined().missing(outline).stream().map(StatePart::hash).toList();
+    List<Hash> missing = joined().findMissingParts(outline).stream().map(StatePart::hash).toList();
     GenesisPeer honest = peer(pair, honest());
     join(pair);
     // A peer that is late is asked again.
@@ -217,9 +219,11 @@ class AccountsJoinIT {
   void whoeverGaveAnOutlineOfItsOwnDoesNotSetThePace() throws IOException {
     GenesisPair pair = pair();
     Map<StatePart, StateChunk> small = new LinkedHashMap<>();
-    for (StatePart part : served().outline(accounts(pair).root()).orElseThrow().parts()) {
+    for (StatePart part : served().readOutline(accounts(pair).root()).orElseThrow().parts()) {
       halve(
-          part.check(served().chunk(part).orElseThrow()).node().orElseThrow(), part.depth(), small);
+          part.check(served().readChunk(part).orElseThrow()).node().orElseThrow(),
+          part.depth(),
+          small);
     }
     joined().write(new StateOutline(List.copyOf(small.keySet())));
     GenesisPeer slow =
@@ -257,7 +261,7 @@ class AccountsJoinIT {
       return;
     }
     List<StateChunk.Entry> entries = new ArrayList<>();
-    StateTree.stored(node, stored -> node)
+    StateTree.ofStored(node, stored -> node)
         .leaves()
         .forEachRemaining(leaf -> entries.add(new StateChunk.Entry(leaf.key(), leaf.value())));
     byte[] prefix = new byte[Hash.LENGTH];
@@ -276,22 +280,22 @@ class AccountsJoinIT {
       assertThat(joiner.awaits(GenesisFetcher.Contradicted.class, PATIENCE).reason())
           .contains("genesis-impossible-accounts");
     }
-    assertThat(joined().has(accounts(pair))).isFalse();
+    assertThat(joined().hasValidatedAccounts(accounts(pair))).isFalse();
   }
 
   @Test
   void aChunkThatWasDamagedAfterItsCheckIsFetchedAgain() throws IOException {
     GenesisPair pair = pair();
-    StateOutline outline = served().outline(accounts(pair).root()).orElseThrow();
-    outline.parts().forEach(part -> joined().write(part, served().chunk(part).orElseThrow()));
+    StateOutline outline = served().readOutline(accounts(pair).root()).orElseThrow();
+    outline.parts().forEach(part -> joined().write(part, served().readChunk(part).orElseThrow()));
     joined().write(outline);
-    joined().checked(accounts(pair));
+    joined().markValidated(accounts(pair));
     Files.writeString(
         joined().directory().resolve(outline.parts().getFirst().hash().hex()), "damaged");
     peer(pair, honest());
 
     join(pair);
 
-    assertThat(joined().unreadable(outline)).isEmpty();
+    assertThat(joined().findUnreadableParts(outline)).isEmpty();
   }
 }

@@ -49,7 +49,7 @@ class CatchUpIT {
       Directories.delete(lost.home());
       Directories.copy(fresh, lost.home());
       HomeLayout home = new HomeLayout(lost.home());
-      SignStates.of(home)
+      SignStates.readAll(home)
           .values()
           .forEach(
               state -> FileSignState.overwrite(new FileDisk(), home, state.covering(NEVER_SIGNED)));

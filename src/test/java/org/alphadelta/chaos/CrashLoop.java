@@ -144,7 +144,7 @@ final class CrashLoop {
     } catch (AssertionError | RuntimeException e) {
 
       throw new AssertionError(
-          one + ": " + e.getMessage() + "\n" + Processes.exitReason(network.log(node)), e);
+          one + ": " + e.getMessage() + "\n" + Processes.readExitReason(network.log(node)), e);
     }
   }
 

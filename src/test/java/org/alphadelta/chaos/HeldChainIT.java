@@ -102,7 +102,7 @@ class HeldChainIT {
       assertThat(metrics.sum("adn_governors")).isEqualTo(4);
       assertThat(metrics.sum("adn_signatures_missed_total")).isZero();
 
-      assertThat(member.events("governor").map(event -> EventCodecs.kind(event.manifest())))
+      assertThat(member.events("governor").map(event -> EventCodecs.kindOf(event.manifest())))
           .containsOnlyOnce("proposal-recorded", "readiness-recorded");
     }
   }
@@ -115,7 +115,8 @@ class HeldChainIT {
     Hash unknown = Sha256.tagged("unknown");
     Payload ready = new Payload.AttestReadiness(id, unknown, unknown);
 
-    assertRefused(Roster.keysOf("outsider"), new Payload.CastVote(id, Ballot.YES), "not-a-member");
+    assertRefused(
+        Roster.deriveKeys("outsider"), new Payload.CastVote(id, Ballot.YES), "not-a-member");
     assertRefused(voter, new Payload.CastVote(id, Ballot.NO), "yes-is-final");
     assertRefused(voter, ready, "already-attested");
     assertRefused(silent, ready, "readiness-without-yes");

@@ -71,7 +71,7 @@ class InheritingJoinersIT {
       LiveMember follower = network.proposer(1);
       List<LiveMember> punctual = List.of(network.proposer(2), network.proposer(3));
       LiveMember first = punctual.getFirst();
-      LiveMember newMember = network.newcomer("new-member");
+      LiveMember newMember = network.createNewcomer("new-member");
       punctual.forEach(member -> network.start(member, PRUNES));
       List.of(late, follower).forEach(member -> network.start(member, KEEPS_BLOCKS));
       ProposedUpgrade upgrade =
@@ -95,7 +95,7 @@ class InheritingJoinersIT {
       assertThat(attestation(newMember, upgrade.target()).map(own -> own.attestation().pair()))
           .hasValue(upgrade.target());
       assertThat(newMember.has("genesis", "genesis.attested")).isTrue();
-      assertThat(new CertificateStore(new FileDisk(), new HomeLayout(newMember.home())).all())
+      assertThat(new CertificateStore(new FileDisk(), new HomeLayout(newMember.home())).readAll())
           .hasSize(1);
       assertThat(first.ask("/network/alpha/block/2")).isEmpty();
       network.kill(newMember);
@@ -130,7 +130,7 @@ class InheritingJoinersIT {
             "--out",
             lapsed.toString()));
     Files.delete(new HomeLayout(member.home()).pins());
-    HomeSetup.pin(lapsed, member.home());
+    HomeSetup.copyPins(lapsed, member.home());
     HomeSetup.QUIET.importGenesis(lapsed, member.home());
     network.start(member, KEEPS_BLOCKS);
     awaitsTheUpgrade(member);
@@ -157,7 +157,11 @@ class InheritingJoinersIT {
       LiveNetwork network, List<LiveMember> committee, LiveMember leftOut) {
     ProposedUpgrade upgrade =
         ProposedUpgrade.submit(
-            network, network.pair(), TIMING, committee, ChainTiming.running(100).inheriting());
+            network,
+            network.pair(),
+            TIMING,
+            committee,
+            ChainTiming.running(100).inheritingOptions());
     upgrade.vote(leftOut, "yes");
     upgrade.approve(network.members().stream().filter(committee::contains).toList());
     String tally = "/v1/proposals/" + upgrade.id() + "/tally";
@@ -207,12 +211,12 @@ class InheritingJoinersIT {
 
   private void pinTarget(LiveMember node) throws IOException {
     Files.delete(new HomeLayout(node.home()).pins());
-    HomeSetup.pin(directory.resolve("successor"), node.home());
+    HomeSetup.copyPins(directory.resolve("successor"), node.home());
   }
 
   private static Optional<Inheritance> proof(LiveMember node, GenesisPairId pair, ChainKind kind) {
     return new InheritanceFiles(new FileDisk(), new HomeLayout(node.home()))
-        .proof(pair.chain(kind));
+        .readProof(pair.chain(kind));
   }
 
   private static boolean isAt(LiveMember node, long height) {

@@ -65,7 +65,7 @@ class JoinIT {
       PublicKey owner = new PublicKey(Sha256.plain(Bytes.utf8("account " + i)).bytes());
       all.add(new GenesisAccount(owner, 1_000));
     }
-    return GenesisGenerator.pair(
+    return GenesisGenerator.generatePair(
         parameters(ChainKind.ALPHA, all), parameters(ChainKind.DELTA, all), Optional.empty());
   }
 

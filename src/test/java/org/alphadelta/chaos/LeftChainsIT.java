@@ -52,7 +52,7 @@ class LeftChainsIT {
               network.pair(),
               TIMING,
               network.members(),
-              ChainTiming.running(2000).inheriting());
+              ChainTiming.running(2000).inheritingOptions());
       upgrade.approve(network.members());
       assertThat(openFiles(validator, network.pair())).isPositive();
       upgrade.activate();

@@ -32,7 +32,7 @@ class MinBlockIntervalIT {
         List.of(
             "--block-interval-ms", String.valueOf(Duration.ofDays(1).toMillis()),
             "--min-block-interval-ms", String.valueOf(MINIMUM.toMillis()),
-            "--account", BlockTrigger.account(NetworkId.DEVNET));
+            "--account", BlockTrigger.fundingArgument(NetworkId.DEVNET));
     try (LiveNetwork network = LiveNetwork.found(directory, 1, List.of(), parameters)) {
       LiveMember validator = network.members().getFirst();
       network.start(validator);

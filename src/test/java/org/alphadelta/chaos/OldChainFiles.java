@@ -57,7 +57,7 @@ record OldChainFiles(Path directory, SortedMap<Path, Hash> hashes) {
     while (reserves && end > 0 && content[end - 1] == 0) {
       end--;
     }
-    return Bytes.between(content, 0, end);
+    return Bytes.copyOfRange(content, 0, end);
   }
 
   /** Returns the files that were changed, added or removed since this snapshot. */

@@ -99,7 +99,8 @@ class SeededCheckBugsTest {
     for (ScenarioSource life : orderLives(bug)) {
       SourceEdit.switchOn(bug);
       Result result = runLife(life);
-      List<String> violated = result.violated().stream().map(Result.PropertyResult::name).toList();
+      List<String> violated =
+          result.violatedProperties().stream().map(Result.PropertyResult::name).toList();
       System.out.printf("%s | %s | %s %s%n", bug, life.name(), result.verdict().label(), violated);
       if (result.verdict() == Verdict.INVALID) {
         requireValidWithoutBugs(life);

@@ -320,7 +320,7 @@ class SeededNodeBugsTest {
               .run(scenario, Mode.SIM, RunDirectory.create(directory))
               .result();
       assertThat(result.verdict()).as(result.summary()).isIn(Verdict.VALID, Verdict.INVALID);
-      assertThat(result.violated()).allMatch(one -> finder.test(one.name()));
+      assertThat(result.violatedProperties()).allMatch(one -> finder.test(one.name()));
       return result.verdict() == Verdict.VALID ? List.of() : List.of(result.summary());
     };
   }

@@ -135,11 +135,12 @@ class SnapshotJoinIT {
                 case StateMessage.SnapshotRequest ask ->
                     joiner.send(new StateMessage.SnapshotResponse(offered.canonical()));
                 case StateMessage.OutlineRequest ask -> {
-                  Bytes content = served().trees().encodedOutline(ask.tree()).orElse(Bytes.EMPTY);
+                  Bytes content =
+                      served().trees().readEncodedOutline(ask.tree()).orElse(Bytes.EMPTY);
                   joiner.send(new StateMessage.OutlineResponse(ask.tree(), content));
                 }
                 case StateMessage.ChunkRequest ask -> {
-                  Bytes content = served().trees().encodedChunk(ask.part()).orElse(Bytes.EMPTY);
+                  Bytes content = served().trees().readEncodedChunk(ask.part()).orElse(Bytes.EMPTY);
                   joiner.send(new StateMessage.ChunkResponse(ask.tree(), ask.part(), content));
                 }
                 default -> genesis.answer(message, joiner);
@@ -173,7 +174,7 @@ class SnapshotJoinIT {
 
   private ChainHead begin(LevelBlockStore store, ChainKind kind) {
     SnapshotFiles files = new SnapshotFiles(new FileDisk(), home());
-    ChainOrigin origin = new ChainStart(store, files).open(PAIR.id(), PAIR.of(kind));
+    ChainOrigin origin = new ChainStart(store, files).openOrInitialize(PAIR.id(), PAIR.of(kind));
     return ChainHead.restore(origin, store);
   }
 
@@ -242,7 +243,8 @@ class SnapshotJoinIT {
         noVotes.stream()
             .map(
                 root ->
-                    StateTree.stored(new StateNode.Stored(1, root), node -> new StateNode.Empty()))
+                    StateTree.ofStored(
+                        new StateNode.Stored(1, root), node -> new StateNode.Empty()))
             .toList();
     Hash noVotesRoot = ChainState.lazy(PAIR.id().network(), ChainKind.ALPHA, trees).root();
     Header ofOther =
@@ -323,22 +325,22 @@ class SnapshotJoinIT {
   @Test
   void aSnapshotThatChainsBeganWithIsForgottenWhenTheyHaveOneOfTheirOwn() {
     more(5);
-    served().beginWith(PAIR.id(), snapshot());
+    served().saveDownloaded(PAIR.id(), snapshot());
     more(5);
-    served().offer(PAIR.id(), snapshot());
-    assertThat(served().begin(PAIR.id())).isEmpty();
+    served().replaceServed(PAIR.id(), snapshot());
+    assertThat(served().readDownloaded(PAIR.id())).isEmpty();
   }
 
   @Test
   void nothingStaysOfASnapshotThatWasNotFinished() {
     more(5);
-    served().offer(PAIR.id(), snapshot());
+    served().replaceServed(PAIR.id(), snapshot());
     List<String> before = new FileDisk().list(served().trees().directory());
     more(5);
     StateTree accounts = chains.alpha.state().trees().getFirst();
     StatePartitioner.divide(accounts.leaves(), served().trees()::write);
     assertThat(new FileDisk().list(served().trees().directory())).isNotEqualTo(before);
-    served().giveUp(PAIR.id(), List.of(accounts.root().hash()));
+    served().deleteUnfinishedTrees(PAIR.id(), List.of(accounts.root().hash()));
     assertThat(new FileDisk().list(served().trees().directory())).isEqualTo(before);
   }
 
@@ -358,7 +360,7 @@ class SnapshotJoinIT {
     PairSnapshot snapshot = snapshot();
     peer(snapshot);
     Hash accounts = snapshot.alpha().trees().getFirst();
-    StatePart part = served().trees().outline(accounts).orElseThrow().parts().getFirst();
+    StatePart part = served().trees().readOutline(accounts).orElseThrow().parts().getFirst();
     Files.writeString(
         Files.createDirectories(home().state()).resolve(part.hash().hex()), "damaged");
 

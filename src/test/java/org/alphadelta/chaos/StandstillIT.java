@@ -51,7 +51,7 @@ class StandstillIT {
 
   /** A limit that no disk meets. */
   private static final Map<String, String> LOW_DISK =
-      Map.of(ConfigKeys.DISK_WARN.variable(), "100000000");
+      Map.of(ConfigKeys.DISK_WARN.environmentVariable(), "100000000");
 
   private final HttpClient http = HttpClient.newHttpClient();
 
@@ -101,7 +101,7 @@ class StandstillIT {
   private static LiveMember startWithWrongPins(LiveNetwork network) throws IOException {
     LiveMember joiner = network.newcomer("joiner", List.of("--observer"));
     Pins other = new Pins(network.pair().network(), 0, new TreeSet<>(List.of(Actors.v(1))));
-    Files.writeString(new HomeLayout(joiner.home()).pins(), PinFile.text(other));
+    Files.writeString(new HomeLayout(joiner.home()).pins(), PinFile.format(other));
     network.start(joiner);
     return joiner;
   }

@@ -33,8 +33,8 @@ class UnattestedGenesisIT {
   @Test
   void theFoundersAndAJoinerNameTheMissingGovernorUntilItStarts() throws IOException {
     List<LiveMember> members =
-        LiveNetwork.homes(
-            directory, NetworkId.DEVNET, LiveNetwork.ports(4), SlowLinks.none(), List.of());
+        LiveNetwork.createHomes(
+            directory, NetworkId.DEVNET, LiveNetwork.reservePorts(4), SlowLinks.none(), List.of());
     LiveMember absent = members.get(2);
     List<String> options = new ArrayList<>(ChainTiming.running(2000).options(NetworkId.DEVNET));
     for (LiveMember member : members) {
@@ -43,13 +43,13 @@ class UnattestedGenesisIT {
     }
     options.addAll(List.of("--account", absent.address() + "=1000"));
     Path genesis = directory.resolve("genesis");
-    HomeSetup.QUIET.genesis(
+    HomeSetup.QUIET.createGenesis(
         genesis, new Generation(NetworkId.DEVNET, 0), Optional.empty(), options);
-    LiveNetwork.install(genesis, members, HomeSetup.QUIET);
+    LiveNetwork.installGenesis(genesis, members, HomeSetup.QUIET);
 
     try (LiveNetwork network = LiveNetwork.open(directory)) {
       LiveMember founder = members.getFirst();
-      LiveMember joiner = network.newcomer("joiner");
+      LiveMember joiner = network.createNewcomer("joiner");
       members.stream().filter(member -> !member.equals(absent)).forEach(network::start);
       network.start(joiner);
 

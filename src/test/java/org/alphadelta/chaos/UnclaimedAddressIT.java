@@ -139,7 +139,7 @@ class UnclaimedAddressIT {
       await(
           "the proxy's offers",
           () ->
-              scene.proxy.forwarded() >= 2 * (70 - seconds) / 5
+              scene.proxy.forwardedCount() >= 2 * (70 - seconds) / 5
                   || scene.linkedBy(at(scene.proxy.port())) == 2);
       long captured = scene.linkedBy(at(scene.proxy.port()));
       long attacked = scene.stutter(seconds);
@@ -159,18 +159,20 @@ class UnclaimedAddressIT {
       scene.proxy.redirect(scene.hidden.p2pPort());
       scene.awaitBlocks();
       assertThat(scene.linkedBy(at(scene.proxy.port()))).isEqualTo(2);
-      int dials = scene.proxy.forwarded();
+      int dials = scene.proxy.forwardedCount();
 
       scene.stutter(24);
       assertThat(scene.slowLinks()).singleElement().asString().contains(scene.hidden.address());
-      assertThat(scene.proxy.forwarded() - scene.tunnelsSeen)
+      assertThat(scene.proxy.forwardedCount() - scene.tunnelsSeen)
           .as("no link was given up without a replacement")
           .isLessThanOrEqualTo(dials);
       for (int i = 0; i < 3; i++) {
         scene.proxy.redirect(scene.hidden.p2pPort()); // closes the links
         await(
             "new links",
-            () -> scene.proxy.forwarded() > dials && scene.linkedBy(at(scene.proxy.port())) == 2);
+            () ->
+                scene.proxy.forwardedCount() > dials
+                    && scene.linkedBy(at(scene.proxy.port())) == 2);
         scene.stutter(8);
       }
       assertThat(scene.slowLinks()).as("although the proxy reconnects").hasSize(1);

@@ -81,7 +81,7 @@ class UndisturbedLifeIT {
             .dropWhile(entry -> !entry.event().equals(new Event.OperationStarted(2)))
             .takeWhile(entry -> !(entry.event() instanceof Event.OperationEnded))
             .toList();
-    log = MergedLog.of(directory);
+    log = MergedLog.readAll(directory);
   }
 
   @Test

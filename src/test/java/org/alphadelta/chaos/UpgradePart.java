@@ -95,7 +95,7 @@ record UpgradePart(LiveNetwork network, LiveMember node, BooleanSupplier pursue,
     network.members().forEach(network::start);
     ProposedUpgrade upgrade =
         ProposedUpgrade.submit(
-            network, network.pair(), ON_DEMAND, network.members(), ON_DEMAND.inheriting());
+            network, network.pair(), ON_DEMAND, network.members(), ON_DEMAND.inheritingOptions());
     // This makes the accounts that Delta passes on differ from those of its genesis.
     network.trigger(network.pair().chain(ChainKind.DELTA)).advanceTo(2);
     killBeforeActivation(network, upgrade, node);
@@ -134,7 +134,7 @@ record UpgradePart(LiveNetwork network, LiveMember node, BooleanSupplier pursue,
     InheritedBalances balances = new InheritedBalances(network.genesis(), upgrade);
     Runnable check =
         () -> {
-          assertThat(MainnetHandover.handedOver(new FileDisk(), new HomeLayout(node.home())))
+          assertThat(MainnetHandover.findMainnetPair(new FileDisk(), new HomeLayout(node.home())))
               .contains(upgrade.target());
           for (ChainKind kind : ChainKind.values()) {
             try (LevelBlockStore store = openCopy(network, node, kind)) {
@@ -179,7 +179,7 @@ record UpgradePart(LiveNetwork network, LiveMember node, BooleanSupplier pursue,
           new HomeLayout(node.home()).blocks(network.pair(), kind).resolve("CURRENT"))) {
         try (LevelBlockStore store = openCopy(network, node, kind)) {
           LongStream.rangeClosed(1, store.height())
-              .forEach(height -> blocks.add(store.encodedAsLinked(height).orElseThrow()));
+              .forEach(height -> blocks.add(store.encodedWithoutCertificate(height).orElseThrow()));
         }
       }
     }

@@ -42,7 +42,7 @@ final class WithholdingNode implements PeerInterceptor {
   }
 
   @Override
-  public boolean takesOutgoing(PeerConnection to, PeerMessage message, Runnable written) {
+  public boolean interceptOutgoing(PeerConnection to, PeerMessage message, Runnable written) {
     if (message instanceof GenesisMessage.Certificates) {
       written.run();
       return true;

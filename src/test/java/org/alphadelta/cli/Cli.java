@@ -83,7 +83,7 @@ public final class Cli {
   }
 
   public CommandLine root(PrintWriter out, PrintWriter err) {
-    return Commands.root(context(out, err), List.of());
+    return Commands.buildFullTree(context(out, err), List.of());
   }
 
   private CliContext context(PrintWriter out, PrintWriter err) {
@@ -99,7 +99,7 @@ public final class Cli {
         shell,
         info,
         List.of(),
-        () -> new CliContext.JournalTypes(codecs, List.of(), JournaledActors.start()));
+        () -> new CliContext.JournalTypes(codecs, List.of(), JournaledActors.initialStates()));
   }
 
   public Outcome run(Object... arguments) {
@@ -109,8 +109,8 @@ public final class Cli {
     CliContext context = context(new PrintWriter(out, true), new PrintWriter(err, true));
     // As in Main, because building all commands takes longer than most of them run.
     int exitCode =
-        Commands.named(context, texts)
-            .orElseGet(() -> Commands.root(context, List.of()))
+        Commands.buildTreeFor(context, texts)
+            .orElseGet(() -> Commands.buildFullTree(context, List.of()))
             .execute(texts);
     return new Outcome(exitCode, out.toString(), err.toString());
   }

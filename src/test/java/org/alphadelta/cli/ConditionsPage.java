@@ -79,7 +79,7 @@ final class ConditionsPage {
                   code.startsAfter().toSeconds(),
                   code.endsAfter().toSeconds(),
                   code.nextStep().replaceAll("(?<![a-z])'([^']+)'", "`$1`"),
-                  code.page().substring("docs/".length())));
+                  code.runbookPath().substring("docs/".length())));
     }
     return page.toString();
   }

@@ -238,7 +238,9 @@ class GenesisCommandsTest {
                 .attestation()
                 .pair())
         .isEqualTo(read.id());
-    assertThat(new GenesisCache(new FileDisk(), layout, c -> java.util.Optional.empty()).read())
+    assertThat(
+            new GenesisCache(new FileDisk(), layout, c -> java.util.Optional.empty())
+                .readOrQuarantine())
         .isEqualTo(new GenesisCache.Valid(new CachedGenesis(read, List.of())));
     assertThat(layout.pair(read.id())).doesNotExist();
   }
@@ -279,7 +281,7 @@ class GenesisCommandsTest {
     imports(directory.resolve("second/genesis.pair")).isRefused(3, "genesis-not-pinned");
     Files.writeString(
         new HomeLayout(home).pins(),
-        PinFile.text(Pairs.pins(InputFile.read(pair, GenesisPair.CODEC))));
+        PinFile.format(Pairs.pins(InputFile.read(pair, GenesisPair.CODEC))));
     Map<String, Hash> before = content(home);
 
     imports(directory.resolve("second/genesis.pair"))
@@ -354,7 +356,7 @@ class GenesisCommandsTest {
     GenesisPair newer =
         Pairs.underUnknownRules(
             GenesisPair.CODEC.decode(Bytes.of(Files.readAllBytes(pair))).orThrow());
-    Files.writeString(home.resolve("config/pins.json"), PinFile.text(Pins.of(newer)));
+    Files.writeString(home.resolve("config/pins.json"), PinFile.format(Pins.of(newer)));
 
     imports(Files.write(directory.resolve("newer.pair"), newer.canonical().toArray()))
         .isRefused(11, "new-rules.md");
@@ -412,7 +414,7 @@ class GenesisCommandsTest {
 
   @Test
   void aHomeInUseIsASafetyStop() {
-    try (HomeLock lock = ((HomeLock.Taken) HomeLock.take(new HomeLayout(home))).lock()) {
+    try (HomeLock lock = ((HomeLock.Taken) HomeLock.tryAcquire(new HomeLayout(home))).lock()) {
       assertThat(lock).isNotNull();
       imports(pair).isRefused(10, "home-in-use");
     }

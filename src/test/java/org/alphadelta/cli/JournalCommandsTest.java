@@ -279,9 +279,9 @@ class JournalCommandsTest {
     HashChain at = HashChain.start("governor");
     for (long time : List.of(1_000L, 3_000L, 1_500L)) {
       HashLinked<?> next =
-          at.next(Histories.governor().get(records.size()), Histories.CODECS, time);
+          at.linkEvent(Histories.governor().get(records.size()), Histories.CODECS, time);
       records.add(next.record());
-      at = at.after(next);
+      at = at.withRecord(next);
     }
     Path other = JournalHome.of(directory.resolve("node2"), records);
     assertThat(typed(OK, "replay --to 1970-01-01T00:00:02Z --home " + other).out())

@@ -23,7 +23,7 @@ public final class JournalHome {
     Files.createDirectories(home.resolve("signing"));
     Files.createDirectories(home.resolve("journal"));
     HomeLayout layout = new HomeLayout(home);
-    new FormatFile(layout).write(new FileDisk());
+    new FormatFile(layout).writeIfAbsent(new FileDisk());
     JournalAnchorFile.create(new FileDisk(), layout, JournalAnchor.EMPTY.canonical()).close();
     Forgery.write(layout.journal(), records);
     return home;

@@ -75,7 +75,7 @@ class JournalServeTest {
 
   @Test
   void readsTheFilesOfALockedHomeWhoseNodeDoesNotRespond() throws IOException {
-    HomeLock lock = HomeLock.require(new HomeLayout(home));
+    HomeLock lock = HomeLock.acquire(new HomeLayout(home));
     try (lock) {
       serve();
 

@@ -56,7 +56,7 @@ class JournalViewsTest {
             .findFirst()
             .map(last -> new HashChain("node", last.sequence(), last.link()))
             .orElse(HashChain.start("node"));
-    records.add(end.next(event, Histories.CODECS, 1_000 * second).record());
+    records.add(end.linkEvent(event, Histories.CODECS, 1_000 * second).record());
   }
 
   @BeforeEach
@@ -72,7 +72,7 @@ class JournalViewsTest {
     "node 3, 90, stop"
   })
   void everyViewGivesAnEventTheSameTime(String id, long second, String topic) {
-    String time = Timeline.time(1_000 * second);
+    String time = Timeline.formatTime(1_000 * second);
     String show = "show --since " + time + " --until " + time;
 
     assertThat(run(show)).hasLineCount(1).startsWith(time + "  " + id);
@@ -107,7 +107,8 @@ class JournalViewsTest {
 
   @Test
   void streamsAndReplayUseThatTimeToo() {
-    assertThat(run("streams")).contains(Timeline.time(10_000) + " to " + Timeline.time(90_000));
+    assertThat(run("streams"))
+        .contains(Timeline.formatTime(10_000) + " to " + Timeline.formatTime(90_000));
     assertThat(run("replay --to @10")).startsWith("node 1,");
   }
 

@@ -162,11 +162,11 @@ class NodeCommandsTest {
     Address own = Address.ofAnyNetwork(address).orElseThrow();
     String names =
         "{\"names\":[{\"address\":\"" + address + "\",\"name\":\"alice\",\"earlier_key\":false}]}";
-    assertThat(NameLookup.ofRunning(layout)).isEqualTo(NameLookup.stored(layout));
+    assertThat(NameLookup.readFromRunningHome(layout)).isEqualTo(NameLookup.readFromHome(layout));
     node.on("GET /v1/validators/names", 200, names);
-    assertThat(NameLookup.ofRunning(layout).of(own)).contains("alice", "this node");
+    assertThat(NameLookup.readFromRunningHome(layout).format(own)).contains("alice", "this node");
     node.on("GET /v1/validators/names", 200, names.replace("false", "true"));
-    assertThat(NameLookup.ofRunning(layout)).isEqualTo(NameLookup.stored(layout));
+    assertThat(NameLookup.readFromRunningHome(layout)).isEqualTo(NameLookup.readFromHome(layout));
   }
 
   @Test
@@ -363,7 +363,7 @@ class NodeCommandsTest {
     GenesisPair pair = Pairs.testnet(4);
     ChainIdJson chain = ChainIdJson.of(pair.id().chain(ChainKind.ALPHA));
     List<UpgradeCertificateJson> upgrades =
-        Json.list(
+        Json.mapList(
             List.of(ids),
             id ->
                 new UpgradeCertificateJson(
@@ -556,7 +556,7 @@ class NodeCommandsTest {
   void theJournalOfARunningNodeIsVerifiedThroughItsAdminPort() throws Exception {
     serveJournal(journal(genesis()));
 
-    try (HomeLock lock = ((HomeLock.Taken) HomeLock.take(new HomeLayout(home))).lock()) {
+    try (HomeLock lock = ((HomeLock.Taken) HomeLock.tryAcquire(new HomeLayout(home))).lock()) {
       assertThat(lock).isNotNull();
       Cli.Outcome verified = cli.run("journal", "verify", "--home", home).exitsWith(0);
       assertThat(verified.out()).contains("ok: 2 events in 1 streams");
@@ -572,7 +572,7 @@ class NodeCommandsTest {
     List<String> records = journal(genesis());
     serveJournal(records.subList(1, 2));
 
-    try (HomeLock lock = ((HomeLock.Taken) HomeLock.take(new HomeLayout(home))).lock()) {
+    try (HomeLock lock = ((HomeLock.Taken) HomeLock.tryAcquire(new HomeLayout(home))).lock()) {
       assertThat(lock).isNotNull();
       Cli.Outcome wrong = cli.run("journal", "verify", "--home", home, "-o", "json").exitsWith(3);
       assertThat(JSON.readTree(wrong.out()).path("verdict").asText()).isEqualTo("wrong");
@@ -604,7 +604,7 @@ class NodeCommandsTest {
   private void serveRecords(int from, List<String> records) {
     node.on(
         "GET /v1/admin/journal/streams/genesis/records?from=" + from + "&limit=500",
-        new RecordsJson("genesis", from + records.size(), Json.list(records, Bytes::ofHex)));
+        new RecordsJson("genesis", from + records.size(), Json.mapList(records, Bytes::ofHex)));
   }
 
   private static List<String> journal(GenesisPair pair) {
@@ -659,7 +659,7 @@ class NodeCommandsTest {
   @Test
   void aRevokedTokenIsRefused() {
     node.on("GET /v1/admin/status", 401, "");
-    NodeHttpClient client = NodeHttpClient.admin(node.port(), "adn_revoked");
+    NodeHttpClient client = NodeHttpClient.forAdminPort(node.port(), "adn_revoked");
     assertThatThrownBy(() -> client.get("/v1/admin/status"))
         .isInstanceOfSatisfying(OperatorError.class, e -> assertThat(e.exitCode()).isEqualTo(3));
     client.shutdown();

@@ -48,7 +48,7 @@ class ReferencePagesTest {
                   setting.key(),
                   setting.standard().map(s -> "`" + s + "`").orElse("none: must be set"),
                   setting.format().expected().replace("|", "\\|").replace("<", "&lt;"),
-                  setting.variable(),
+                  setting.environmentVariable(),
                   setting.meaning().replace("<", "&lt;")));
     }
     same("configuration.md", page.toString());

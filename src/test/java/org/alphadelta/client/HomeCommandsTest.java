@@ -221,7 +221,7 @@ class HomeCommandsTest {
     Path home = home();
 
     assertThat(cli.run("status", "--home", home).out()).contains("stopped", "none yet");
-    try (HomeLock lock = ((HomeLock.Taken) HomeLock.take(new HomeLayout(home))).lock()) {
+    try (HomeLock lock = ((HomeLock.Taken) HomeLock.tryAcquire(new HomeLayout(home))).lock()) {
       assertThat(lock).isNotNull();
       assertThat(cli.run("status", "--home", home).out()).contains("starting or offline work");
     }

@@ -55,7 +55,7 @@ class LightClientTest {
   @MethodSource("org.alphadelta.client.ProofCase#all")
   void everythingThatWasShownCounts(ProofCase one) throws IOException, ConfigException {
     LightClient client =
-        RemoteGenesis.verified(one.nodes().getFirst().serve(server), write(one.pins()));
+        RemoteGenesis.verifyFromPins(one.nodes().getFirst().serve(server), write(one.pins()));
     List<String> verdicts = new ArrayList<>();
     for (Node node : one.nodes()) {
       verdicts.add(
@@ -70,7 +70,7 @@ class LightClientTest {
     Stream.of(ChainKind.values())
         .map(kind -> proofs.proveEvenIfBehind(kind, PAIR.committee().keys().getFirst()))
         .toList()
-        .forEach(entry -> LightClient.require(entry.checkCurrent(proofs.client()), "node"));
+        .forEach(entry -> LightClient.throwIfRejected(entry.checkCurrent(proofs.client()), "node"));
   }
 
   @Test
@@ -130,7 +130,7 @@ class LightClientTest {
   }
 
   private Path write(Pins pins) throws IOException {
-    return Files.writeString(directory.resolve("pins.json"), PinFile.text(pins));
+    return Files.writeString(directory.resolve("pins.json"), PinFile.format(pins));
   }
 
   private Cli.Outcome pin() {

@@ -75,7 +75,7 @@ public record ProofCase(String name, Pins pins, String verdict, List<Node> nodes
           (int) changes.stream().filter(one -> one.header().height() <= header.height()).count();
       return new StateApi.Version(
               header.chain(), header.height(), header.hash(), header.stateRoot(), split, stated)
-          .entry(state(kind).prove(key(kind)).orElseThrow(), true);
+          .toEntryJson(state(kind).prove(key(kind)).orElseThrow(), true);
     }
 
     public Record page(int from) {
@@ -111,8 +111,8 @@ public record ProofCase(String name, Pins pins, String verdict, List<Node> nodes
       var certificates =
           new GenesisCertificateJson(
               PairJson.of(PAIR.id()),
-              Json.list(Pairs.attestations(PAIR, 1, 3), AttestationJson::of),
-              Json.list(upgrades, UpgradeCertificateJson::of));
+              Json.mapList(Pairs.attestations(PAIR, 1, 3), AttestationJson::of),
+              Json.mapList(upgrades, UpgradeCertificateJson::of));
       Map<String, String> responses = new HashMap<>();
       responses.put("/network/genesis", Json.write(GenesisPairJson.of(PAIR)).utf8());
       responses.put("/network/genesis/certificate", Json.write(certificates).utf8());

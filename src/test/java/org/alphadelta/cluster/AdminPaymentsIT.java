@@ -74,7 +74,7 @@ class AdminPaymentsIT extends OnSimulatedCluster {
     ProposedUpgrade upgrade = ProposedUpgrade.submit(network, timing);
     upgrade.vote(m1, "no");
     awaitSigning(PATIENCE_SECONDS);
-    database.save();
+    database.saveBaseBackup();
     upgrade.vote(m1, "abstain");
     awaitSigning(PATIENCE_SECONDS);
     long transactions = signedTransactions();

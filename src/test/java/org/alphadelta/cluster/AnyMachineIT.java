@@ -80,7 +80,7 @@ class AnyMachineIT extends OnSimulatedCluster {
   @Tag("full")
   void aRecoveryAndBothMovesAreJournaledOnce() throws IOException {
     start(1);
-    database.save();
+    database.saveBaseBackup();
     awaitSigning(PATIENCE_SECONDS);
     database.restore();
     awaitSigning(2 * PATIENCE_SECONDS);

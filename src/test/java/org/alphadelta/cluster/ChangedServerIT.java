@@ -52,7 +52,8 @@ class ChangedServerIT extends OnPostgres {
       try (Connection open = new Machine(directory, name, database.port()).watch()) {
         MachineSession session = new MachineSession(open, name, name);
         SeatWatch.Seen seen =
-            watch.look(session, synchronousFailover, poll -> heartbeats.vacancy(poll, name));
+            watch.pollAndDecide(
+                session, synchronousFailover, poll -> heartbeats.observeAndFindVacancy(poll, name));
         Machine.beat(session, Map.of());
         return seen;
       }
@@ -69,7 +70,7 @@ class ChangedServerIT extends OnPostgres {
 
   @BeforeEach
   void empty() throws Exception {
-    server().renew();
+    server().recreateSchema();
     one = new Machine(directory, "m1", server().port());
     two = new Machine(directory, "m2", server().port());
     one.fill();
@@ -80,7 +81,7 @@ class ChangedServerIT extends OnPostgres {
   private void signs(long height) throws Exception {
     try (HeldSeat seat = one.take()) {
       sign(height == 1 ? one.firstSigns(seat) : one.signs(seat), height);
-      seat.giveUp();
+      seat.release();
     }
   }
 
@@ -89,7 +90,7 @@ class ChangedServerIT extends OnPostgres {
   void aStaleMachineThatStartsFirstWaitsForTheOthers(String backup) throws Exception {
     new Run(two, false).poll(server());
     boolean dump = backup.equals("dump");
-    (dump ? (Runnable) server()::saveDump : (Runnable) server()::save).run();
+    (dump ? (Runnable) server()::saveDump : (Runnable) server()::saveBaseBackup).run();
     signs(2);
     (dump ? (Runnable) server()::restoreDump : (Runnable) server()::restore).run();
 
@@ -98,7 +99,7 @@ class ChangedServerIT extends OnPostgres {
 
     assertThat(new Run(one, false).nextCall(server())).isInstanceOf(SeatWatch.Remind.class);
     stale.poll(server());
-    one.beside(one.take()).remind();
+    one.beside(one.take()).restoreLostSignatures();
     assertThat(stale.nextCall(server())).isInstanceOf(SeatWatch.Free.class);
     assertThat(two.watermark()).isEqualTo(position(2));
   }
@@ -108,7 +109,7 @@ class ChangedServerIT extends OnPostgres {
     Run running = new Run(two, false);
     running.poll(server());
     server().kill();
-    server().begin();
+    server().startServer();
     assertThat(running.nextCall(server())).isInstanceOf(SeatWatch.Free.class);
   }
 
@@ -116,7 +117,8 @@ class ChangedServerIT extends OnPostgres {
   void aRunningMachineThatWasCutOffBeforeTheBackupWaitsForTheOthers() throws Exception {
     Run cutOff = new Run(two, true);
     cutOff.poll(server());
-    server().sql("adn", "-c", "UPDATE adn.machine SET checked_millis = 60000 WHERE name = 'm1'");
+    server()
+        .runPsql("adn", "-c", "UPDATE adn.machine SET checked_millis = 60000 WHERE name = 'm1'");
     server().saveDump();
     signs(2);
     server().restoreDump();
@@ -128,7 +130,7 @@ class ChangedServerIT extends OnPostgres {
     Run declared = new Run(two, true);
     Run undeclared = new Run(two, false);
     undeclared.poll(server());
-    try (Postgres standby = server().standby(server().port())) {
+    try (Postgres standby = server().startStandby(server().port())) {
       pollWhileSynchronous(declared, undeclared);
       standby.promote();
       Machine there = new Machine(directory, "m2", standby.port());
@@ -145,7 +147,7 @@ class ChangedServerIT extends OnPostgres {
       undo(standby, token);
       log.clear();
       assertThat(declared.nextCall(standby)).isInstanceOf(SeatWatch.Free.class);
-      there.take().giveUp();
+      there.take().release();
       assertThat(new Run(one, true).nextCall(standby))
           .as("the missing machine returns")
           .isInstanceOf(SeatWatch.Free.class);
@@ -154,18 +156,18 @@ class ChangedServerIT extends OnPostgres {
   }
 
   private static void pollWhileSynchronous(Run... runs) {
-    server().waitFor("*");
+    server().setSynchronousStandby("*");
     for (Run run : runs) {
       await().pollInSameThread().until(() -> run.poll(server()).look().synchronous());
     }
-    server().waitFor("");
+    server().setSynchronousStandby("");
   }
 
   @Test
   void aDeclarationIsNotBelievedIfCommitsWaitedForNoStandby() throws Exception {
     Run declared = new Run(two, true);
     declared.poll(server());
-    try (Postgres standby = server().standby(server().port())) {
+    try (Postgres standby = server().startStandby(server().port())) {
       standby.promote();
       signs(2); // neither the standby nor m2 has seen this signature
 
@@ -178,7 +180,7 @@ class ChangedServerIT extends OnPostgres {
 
   /** Returns a promoted standby to its state before any machine polled it. */
   private static void undo(Postgres standby, String token) {
-    standby.sql(
+    standby.runPsql(
         "adn",
         "-c",
         "UPDATE adn.seat SET epoch = epoch + 1, doubt = '', token = '"
@@ -190,8 +192,8 @@ class ChangedServerIT extends OnPostgres {
   void aDeclarationDoesNotHideASignatureThatIsKnownToBeLost() throws Exception {
     Run running = new Run(two, true);
     running.poll(server());
-    try (Postgres standby = server().standby(server().port());
-        Postgres synchronous = server().standby(server().port())) {
+    try (Postgres standby = server().startStandby(server().port());
+        Postgres synchronous = server().startStandby(server().port())) {
       standby.promote();
       signs(2);
       pollWhileSynchronous(running);
@@ -204,10 +206,10 @@ class ChangedServerIT extends OnPostgres {
   @Test
   void aConfirmationInABackupDoesNotCountAfterARestore() throws Exception {
     new Run(two, false).poll(server());
-    two.database().complete(two.database().pause(two.home(), "restored").seat());
-    assertThat(two.database().recollection().isComplete()).isTrue();
+    two.database().waiveMissingReports(two.database().pauseSigning(two.home(), "restored").seat());
+    assertThat(two.database().readRecovery().hasEnoughReports()).isTrue();
     server().saveDump();
     server().restoreDump();
-    assertThat(two.database().recollection().isComplete()).isFalse();
+    assertThat(two.database().readRecovery().hasEnoughReports()).isFalse();
   }
 }

@@ -32,7 +32,7 @@ class DatabaseStatesIT extends OnPostgres {
 
   @BeforeEach
   void fill() throws SQLException {
-    server().renew();
+    server().recreateSchema();
     machine = new Machine(directory, "m1", server().port());
     machine.fill();
   }
@@ -41,8 +41,8 @@ class DatabaseStatesIT extends OnPostgres {
     static State of(String name, String database, String enter, String leave) {
       return new State(
           name,
-          () -> server().sql(database, "-c", enter),
-          () -> server().sql(database, "-c", leave));
+          () -> server().runPsql(database, "-c", enter),
+          () -> server().runPsql(database, "-c", leave));
     }
 
     @Override
@@ -56,7 +56,7 @@ class DatabaseStatesIT extends OnPostgres {
     String access =
         "COPY (SELECT WHERE false) TO PROGRAM 'sed -i \"%s\" pg_hba.conf'; SELECT pg_reload_conf()";
     return List.of(
-        new State("down", () -> server().kill(), () -> server().begin()),
+        new State("down", () -> server().kill(), () -> server().startServer()),
         State.of(
             "read-only",
             "postgres",
@@ -75,13 +75,13 @@ class DatabaseStatesIT extends OnPostgres {
         new State(
             "no database",
             () -> {
-              server().sql("postgres", "-c", "ALTER DATABASE adn ALLOW_CONNECTIONS false");
+              server().runPsql("postgres", "-c", "ALTER DATABASE adn ALLOW_CONNECTIONS false");
               endSessions();
-              server().sql("postgres", "-c", "ALTER DATABASE adn RENAME TO gone");
+              server().runPsql("postgres", "-c", "ALTER DATABASE adn RENAME TO gone");
             },
             () ->
                 server()
-                    .sql(
+                    .runPsql(
                         "postgres",
                         "-c",
                         "ALTER DATABASE gone ALLOW_CONNECTIONS true; ALTER DATABASE gone RENAME TO adn")),
@@ -139,7 +139,7 @@ class DatabaseStatesIT extends OnPostgres {
   @MethodSource("typicalStates")
   void waitsAndSaysEachReasonOnce(State state) throws Exception {
     try (MachinePoller poller = machine.looks("01", log::add)) {
-      poller.await();
+      poller.awaitCall();
       state.enter().run();
       try {
         if (!state.name().equals("down")) {
@@ -152,7 +152,7 @@ class DatabaseStatesIT extends OnPostgres {
                 log.stream()
                     .anyMatch(
                         line -> !line.contains("unreachable") || state.name().equals("down")));
-        assertThat(poller.status().inOrder()).isFalse();
+        assertThat(poller.status().hasWorkingHolder()).isFalse();
         assertThat(log).doesNotHaveDuplicates();
       } finally {
         state.leave().run();
@@ -164,16 +164,16 @@ class DatabaseStatesIT extends OnPostgres {
   @Test
   void namesTheSynchronousStandbyThatCommitsWaitFor() throws Exception {
     try (MachinePoller poller = machine.looks("01", log::add)) {
-      poller.await();
-      server().waitFor("ANY 1 (east, west)");
+      poller.awaitCall();
+      server().setSynchronousStandby("ANY 1 (east, west)");
       try {
         until(poller, () -> log.stream().anyMatch(line -> line.contains("east, west")));
-        Overview overview = machine.database().overview();
-        assertThat(overview.replication().missing()).containsExactly("east", "west");
+        Overview overview = machine.database().readOverview();
+        assertThat(overview.replication().missingStandbys()).containsExactly("east", "west");
         assertThat(overview.whyNotSigning().orElseThrow()).contains("east, west");
         assertThat(log).doesNotHaveDuplicates();
       } finally {
-        server().waitFor("");
+        server().setSynchronousStandby("");
       }
       signsWhenFree(poller);
     }
@@ -188,14 +188,15 @@ class DatabaseStatesIT extends OnPostgres {
           $$BEGIN RAISE WARNING 'audit'; RAISE INFO 'audit'; RETURN NULL; END$$;
         CREATE TRIGGER chatter AFTER INSERT OR UPDATE ON adn.file EXECUTE FUNCTION adn.chatter()
         """);
-    server().sql("postgres", "-c", version.formatted("'0.1'"));
+    server().runPsql("postgres", "-c", version.formatted("'0.1'"));
     try {
-      assertThat(machine.database().overview().warnings()).hasSize(1);
+      assertThat(machine.database().readOverview().warnings()).hasSize(1);
       sign(machine.firstSigns(machine.take()), 1);
       assertThat(machine.watermark()).isEqualTo(position(1));
     } finally {
       server()
-          .sql("postgres", "-c", version.formatted("pg_database_collation_actual_version(oid)"));
+          .runPsql(
+              "postgres", "-c", version.formatted("pg_database_collation_actual_version(oid)"));
     }
   }
 
@@ -206,22 +207,22 @@ class DatabaseStatesIT extends OnPostgres {
 
     assertThatThrownBy(machine::take).isInstanceOf(SQLException.class);
     assertThat(machine.epoch()).isEqualTo(epoch);
-    assertThat(machine.database().overview().whyNotSigning().orElseThrow())
+    assertThat(machine.database().readOverview().whyNotSigning().orElseThrow())
         .contains("INSERT ON adn.event_journal");
   }
 
   @Test
   void reportsALossOfTheSeatOnceUntilSomethingIsSigned() throws Exception {
     try (MachinePoller poller = machine.looks("01")) {
-      poller.await();
-      assertThat(poller.lost("disk full")).isTrue();
-      assertThat(poller.lost("disk full")).isFalse();
+      poller.awaitCall();
+      assertThat(poller.recordSeatLoss("disk full")).isTrue();
+      assertThat(poller.recordSeatLoss("disk full")).isFalse();
       until(poller, () -> signing().obstacles().contains("disk full"));
 
       sign(machine.firstSigns(machine.take()), 1);
 
       until(poller, () -> !signing().obstacles().contains("disk full"));
-      assertThat(poller.lost("disk full")).isTrue();
+      assertThat(poller.recordSeatLoss("disk full")).isTrue();
     }
   }
 
@@ -233,7 +234,7 @@ class DatabaseStatesIT extends OnPostgres {
 
     sql(SEAT + "doubt = ''");
     FileSignState signer = machine.signs(machine.take());
-    signer.change(record -> record.stoppedAfter(5));
+    signer.update(record -> record.withTerminalMark(5));
     assertThat(signing().secondsAgo()).as("another change of the file").isEmpty();
 
     sign(signer, 2);
@@ -244,18 +245,19 @@ class DatabaseStatesIT extends OnPostgres {
   void endsOnlyWhenTheValidatorHasLeftTheDatabase() throws Exception {
     sql(SEAT + "halted = 'gone'");
     try (MachinePoller poller = machine.looks("01")) {
-      assertThatThrownBy(poller::await)
+      assertThatThrownBy(poller::awaitCall)
           .isInstanceOfSatisfying(
               OperatorError.class, e -> assertThat(e.exitCode()).isEqualTo(ExitCode.SAFETY_STOP));
     }
   }
 
   private Signing signing() throws SQLException {
-    return machine.database().overview().signing();
+    return machine.database().readOverview().signing();
   }
 
   private void signsWhenFree(MachinePoller poller) throws Exception {
-    try (HeldSeat seat = machine.database().take(Machine.VALIDATOR, poller.await().look())) {
+    try (HeldSeat seat =
+        machine.database().takeSeat(Machine.VALIDATOR, poller.awaitCall().look())) {
       sign(machine.firstSigns(seat), 1);
     }
     assertThat(signing().secondsAgo()).isPresent();
@@ -266,20 +268,20 @@ class DatabaseStatesIT extends OnPostgres {
         .atMost(Duration.ofSeconds(60))
         .until(
             () -> {
-              poller.requireFit();
+              poller.rethrowPollFailure();
               return condition.call();
             });
   }
 
   private static void endSessions() {
     server()
-        .sql(
+        .runPsql(
             "postgres",
             "-c",
             "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = 'adn'");
   }
 
   private static void sql(String command) {
-    server().sql("adn", "-c", command);
+    server().runPsql("adn", "-c", command);
   }
 }

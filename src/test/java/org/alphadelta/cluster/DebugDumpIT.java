@@ -52,7 +52,8 @@ class DebugDumpIT extends OnSimulatedCluster {
   void aDumpOfARunningFrozenOrDeadNodeHasItsJournalAndNoSecret() throws Exception {
     start(1, "adn.ipfs.gateways = [\"http://user:" + URL_SECRET + "@127.0.0.1:1\"]");
     HomeLayout home = new HomeLayout(m1.home());
-    HomeFiles.write(home.keys().resolve("database-password"), "the-password-of-the-database", true);
+    HomeFiles.createFile(
+        home.keys().resolve("database-password"), "the-password-of-the-database", true);
     List<String> secrets = secrets(home);
     String token =
         OperatorCommands.run(Terminal.words("token create alice --home %s", m1.home())).strip();
@@ -94,7 +95,7 @@ class DebugDumpIT extends OnSimulatedCluster {
     }
 
     String verify = "verify --file %s --node-key %s";
-    String nodeKey = KeyFile.publicKey(home.nodeKey()).orElseThrow().hex();
+    String nodeKey = KeyFile.readPublicKey(home.nodeKey()).orElseThrow().hex();
     journal(verify, running, nodeKey);
     assertThatThrownBy(() -> journal(verify, running, m1.key().hex()))
         .hasMessageContaining("not signed by");
@@ -114,11 +115,13 @@ class DebugDumpIT extends OnSimulatedCluster {
   private List<String> secrets(HomeLayout home) throws Exception {
     List<String> secrets =
         new ArrayList<>(
-            List.of(URL_SECRET, STRAY_SECRET, AdminFile.of(home).orElseThrow().token()));
+            List.of(URL_SECRET, STRAY_SECRET, AdminFile.readIfPresent(home).orElseThrow().token()));
     for (String name : new FileDisk().list(home.keys())) {
       Path file = home.keys().resolve(name);
       Optional<String> open =
-          name.endsWith(".key") ? KeyFile.publicKey(file).map(PublicKey::hex) : Optional.empty();
+          name.endsWith(".key")
+              ? KeyFile.readPublicKey(file).map(PublicKey::hex)
+              : Optional.empty();
       Pattern.compile("[\\w+/=-]{20,}")
           .matcher(Files.readString(file))
           .results()

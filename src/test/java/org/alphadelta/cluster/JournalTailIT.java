@@ -45,7 +45,7 @@ class JournalTailIT extends OnPostgres {
 
   @BeforeEach
   void empty() throws SQLException {
-    server().renew();
+    server().recreateSchema();
     machine().fill();
   }
 
@@ -55,12 +55,12 @@ class JournalTailIT extends OnPostgres {
 
   private JournalTail tail() {
     return new JournalTail(
-        machine().database(), Machine.VALIDATOR, Histories.CODECS, JournaledActors.start());
+        machine().database(), Machine.VALIDATOR, Histories.CODECS, JournaledActors.initialStates());
   }
 
   private void write(List<JournalRecord> records) throws SQLException {
     try (HeldSeat seat = machine().take()) {
-      SharedJournal.copy(RecordSource.of(records), seat);
+      SharedJournal.copyIntoDatabase(RecordSource.of(records), seat);
     }
   }
 
@@ -122,7 +122,7 @@ class JournalTailIT extends OnPostgres {
 
       tail.poll();
 
-      assertThat(tail.forgery().orElseThrow()).contains("stray");
+      assertThat(tail.describeForgery().orElseThrow()).contains("stray");
       assertThat(noticed).isTrue();
     }
   }
@@ -142,12 +142,12 @@ class JournalTailIT extends OnPostgres {
       sql("SELECT pg_terminate_backend(pid, 5000) FROM pg_stat_activity WHERE usename = 'adn'");
       one.poll();
       assertThat(read(one)).as("an outage is no gap").isEmpty();
-      assertThat(one.unreadable()).isEmpty();
-      assertThatThrownBy(one.streams().toCompletableFuture()::join)
+      assertThat(one.whyUnreadable()).isEmpty();
+      assertThatThrownBy(one.readStreams().toCompletableFuture()::join)
           .hasCauseInstanceOf(JournalUnavailable.class);
 
       server().restoreDump();
-      write(List.of(Records.with(DECISIONS.get(1), "timeMillis", 5L).linked()));
+      write(List.of(Records.with(DECISIONS.get(1), "timeMillis", 5L).withComputedLink()));
       one.poll();
       assertThat(read(one)).containsExactly("gap", "ratifier 1", "ratifier 2");
       lastId = "ratifier=2";
@@ -179,7 +179,7 @@ class JournalTailIT extends OnPostgres {
       assertThat(read(tail)).hasSameSizeAs(genesis).allMatch(id -> id.startsWith("genesis@m1 "));
 
       List<JournalRecord> other =
-          List.of(Records.with(genesis.getFirst(), "timeMillis", 5L).linked());
+          List.of(Records.with(genesis.getFirst(), "timeMillis", 5L).withComputedLink());
       copy(tail, "m1", other, JournalCopier.POLLS_BEFORE_REPLACING - 1);
       assertThat(read(tail)).isEmpty();
       copy(tail, "m1", other, JournalCopier.POLLS_BEFORE_REPLACING);
@@ -187,7 +187,7 @@ class JournalTailIT extends OnPostgres {
 
       sql("UPDATE adn.machine_journal SET record = 'damaged'");
       tail.poll();
-      assertThat(tail.unreadable()).isEmpty();
+      assertThat(tail.whyUnreadable()).isEmpty();
     }
   }
 
@@ -196,9 +196,9 @@ class JournalTailIT extends OnPostgres {
     Path journal = Files.createTempDirectory(directory, machine).resolve("journal");
     Forgery.write(journal, records);
     JournalCopier copier = new JournalCopier(tail, machine);
-    copier.finish(journal);
+    copier.copyFromFiles(journal);
     for (int i = 0; i < polls; i++) {
-      copier.poll();
+      copier.copyNewRecords();
     }
   }
 
@@ -207,10 +207,10 @@ class JournalTailIT extends OnPostgres {
     try (JournalTail tail = tail()) {
       sql("REVOKE SELECT ON adn.event_journal FROM adn");
       tail.poll();
-      assertThat(tail.unreadable()).isPresent();
+      assertThat(tail.whyUnreadable()).isPresent();
       sql("GRANT SELECT ON adn.event_journal TO adn");
       tail.poll();
-      assertThat(tail.unreadable()).isEmpty();
+      assertThat(tail.whyUnreadable()).isEmpty();
 
       write(Histories.withUnknown(DECISIONS, "ratifier.veto.1"));
       try (HeldSeat seat = machine().take()) {
@@ -218,12 +218,12 @@ class JournalTailIT extends OnPostgres {
       }
       assertThat(sql("SELECT holder FROM adn.seat")).isEmpty();
       tail.poll();
-      assertThat(tail.unreadable().orElseThrow()).contains("ratifier 4", "ratifier.veto.1");
+      assertThat(tail.whyUnreadable().orElseThrow()).contains("ratifier 4", "ratifier.veto.1");
       assertThat(read(tail)).endsWith("ratifier 4");
     }
   }
 
   private static String sql(String statement) {
-    return server().sql("adn", "-c", statement);
+    return server().runPsql("adn", "-c", statement);
   }
 }

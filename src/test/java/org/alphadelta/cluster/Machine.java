@@ -61,7 +61,7 @@ final class Machine {
 
   /** Migrates a validator that has signed nothing into the database. */
   void fill() throws SQLException {
-    database.fill(VALIDATOR, seat -> {});
+    database.importValidator(VALIDATOR, seat -> {});
     try (Connection session = watch()) {
       session
           .createStatement()
@@ -75,7 +75,7 @@ final class Machine {
       database.requireEmpty();
       return ExitCode.DONE;
     } catch (SQLException e) {
-      return database.failure(e).exitCode();
+      return database.toOperatorError(e).exitCode();
     } catch (OperatorError e) {
       return e.exitCode();
     }
@@ -83,29 +83,29 @@ final class Machine {
 
   /** Opens a session without the seat. */
   Connection watch() throws SQLException {
-    return database.watch();
+    return database.openSession();
   }
 
   HeldSeat take() throws SQLException {
-    return database.take(VALIDATOR, look());
+    return database.takeSeat(VALIDATOR, look());
   }
 
   SeatPoll look() throws SQLException {
     try (Connection session = watch()) {
-      return SeatPoll.at(session);
+      return SeatPoll.read(session);
     }
   }
 
   long epoch() throws SQLException {
-    try (Connection session = database.watch()) {
-      return Database.seat(session).epoch();
+    try (Connection session = database.openSession()) {
+      return Database.readSeat(session).epoch();
     }
   }
 
   /** Returns the shared files after copying them from the database. */
   SharedHome shares(HeldSeat seat) {
     SharedHome shared = beside(seat);
-    shared.copyHere();
+    shared.syncFromDatabase();
     return shared;
   }
 
@@ -139,7 +139,7 @@ final class Machine {
 
   /** Writes a heartbeat of a machine that has stored, and voted at, these heights. */
   static void beat(MachineSession session, Map<ChainId, Long> heights) throws SQLException {
-    session.beat(
+    session.tryWriteHeartbeat(
         new MachineSession.Heartbeat(
             VALIDATOR.firstKey(), Optional.empty(), heights, "", heights, MachineRow.Progress.NONE),
         1,
@@ -156,7 +156,7 @@ final class Machine {
 
   /** Records a signature at a height. */
   static void sign(FileSignState signer, long height) throws IOException {
-    signer.change(record -> record.raisedTo(position(height)));
+    signer.update(record -> record.withRaisedWatermark(position(height)));
   }
 
   static Position position(long height) {

@@ -51,7 +51,7 @@ public abstract class OnPostgres {
     String beat = "UPDATE adn.machine SET beat = beat + 1 WHERE " + condition;
     var unused =
         timer.scheduleWithFixedDelay(
-            () -> database.sql("adn", "-c", beat), 0, 200, TimeUnit.MILLISECONDS);
+            () -> database.runPsql("adn", "-c", beat), 0, 200, TimeUnit.MILLISECONDS);
     return timer;
   }
 

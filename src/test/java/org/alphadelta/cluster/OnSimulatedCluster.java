@@ -149,7 +149,7 @@ abstract class OnSimulatedCluster {
 
   /** Disturbs these requests to the database, until the result is run. */
   Runnable disturb(Mishap mishap, long millis, Predicate<Request> which) {
-    return database.disturb(
+    return database.addFault(
         request ->
             which.test(request)
                 ? Optional.of(new Fate(mishap, Duration.ofMillis(millis)))

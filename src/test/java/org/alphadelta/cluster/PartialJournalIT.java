@@ -34,7 +34,7 @@ class PartialJournalIT extends OnSimulatedCluster {
     operator.readsHomeExportAndDump();
     OutageReading.readPartly("verify --checkpoint=" + checkpoint, "--home=" + m1.home());
 
-    database.begin();
+    database.startServer();
     String losses = "journal show --stream node@m1 --type seat-lost --home %s";
     assertThat(type(ExitCode.DONE, losses, m2.home()).out()).as("never copied").isEmpty();
     assertThat(type(ExitCode.DONE, losses, m1.home()).out()).contains("node@m1");

@@ -28,7 +28,8 @@ class ReplicationTest {
           *                       | any  | ''
           """)
   void namesTheStandbysThatAreNotConnected(String setting, String connected, String missing) {
-    List<String> names = new Replication(setting, connected.lines().toList(), false).missing();
+    List<String> names =
+        new Replication(setting, connected.lines().toList(), false).missingStandbys();
 
     assertThat(String.join(";", names)).isEqualTo(missing);
   }

@@ -59,7 +59,7 @@ class RestoredDatabaseIT extends OnPostgres {
 
   @BeforeEach
   void empty() throws Exception {
-    server().renew();
+    server().recreateSchema();
     machine("m0").fill();
     one = machine("m1");
     two = machine("m2");
@@ -69,7 +69,7 @@ class RestoredDatabaseIT extends OnPostgres {
   void noMachineTakesTheSeatAfterTheDatabaseLostASignature() throws Exception {
     FileSignState signer = one.firstSigns(one.take());
     sign(signer, 1);
-    server().save();
+    server().saveBaseBackup();
     sign(one.signs(one.take()), 2);
     server().restore();
     assertThatThrownBy(() -> one.signs(one.take()))
@@ -79,15 +79,15 @@ class RestoredDatabaseIT extends OnPostgres {
         .as("the public status quotes it")
         .contains(": signing/");
     try (MachinePoller second = two.looks("02")) {
-      assertThat(second.await()).isInstanceOf(SeatWatch.Doubted.class);
+      assertThat(second.awaitCall()).isInstanceOf(SeatWatch.Doubted.class);
     }
   }
 
   @Test
   void aLostTerminalMarkReturnsToTheDatabase() throws Exception {
     sign(one.firstSigns(one.take()), 2);
-    server().save();
-    one.signs(one.take()).change(state -> state.stoppedAfter(1));
+    server().saveBaseBackup();
+    one.signs(one.take()).update(state -> state.withTerminalMark(1));
     server().restore();
 
     one.shares(one.take());
@@ -100,7 +100,7 @@ class RestoredDatabaseIT extends OnPostgres {
   void resumingWithASignerKeepsTheNewerLog() throws Exception {
     one.signs(one.take()).create();
     beginHeight(one, 1);
-    server().save();
+    server().saveBaseBackup();
     beginHeight(one, 2);
     server().restore();
     assertThat(SharedHome.hasUndecidedHeight(new FileDisk(), one.home())).isTrue();
@@ -121,7 +121,7 @@ class RestoredDatabaseIT extends OnPostgres {
     var lock = Map.of(Machine.CHAIN, new PolkaCertificate(1, 0, Sha256.plain(block), List.of()));
     one.signs(one.take()).create();
     beginHeight(one, 1);
-    server().save();
+    server().saveBaseBackup();
     FileConsensusLog log = one.log(one.shares(one.take()));
     log.append(new LogEntry.Built(0, Sha256.plain(block), block));
     log.sync();
@@ -149,7 +149,7 @@ class RestoredDatabaseIT extends OnPostgres {
   @Test
   void theMachineThatSignedLastRestoresTheLostSignature() throws Exception {
     one.signs(one.take()).create();
-    server().save();
+    server().saveBaseBackup();
     try (MachinePoller first = one.looks("01");
         MachinePoller second = two.looks("02")) {
       seen(first, one);
@@ -159,9 +159,9 @@ class RestoredDatabaseIT extends OnPostgres {
       seen(second, one);
       server().restore();
       SeatWatch.Remind call = (SeatWatch.Remind) until(first, SeatWatch.Remind.class);
-      one.beside(one.database().take(Machine.VALIDATOR, call.look())).remind();
+      one.beside(one.database().takeSeat(Machine.VALIDATOR, call.look())).restoreLostSignatures();
       SeatWatch.Free free = (SeatWatch.Free) until(second, SeatWatch.Free.class);
-      HeldSeat seat = two.database().take(Machine.VALIDATOR, free.look());
+      HeldSeat seat = two.database().takeSeat(Machine.VALIDATOR, free.look());
       assertThat(two.signs(seat).load().orElseThrow().watermark()).isEqualTo(position(2));
     }
   }
@@ -170,7 +170,7 @@ class RestoredDatabaseIT extends OnPostgres {
   @Test
   void recoveryWithALostMachineNeedsTheOperatorsConfirmation() throws Exception {
     one.signs(one.take()).create();
-    server().save();
+    server().saveBaseBackup();
     try (MachinePoller second = two.looks("02")) {
       seen(second, one);
       try (MachinePoller first = one.looks("01")) {
@@ -182,13 +182,15 @@ class RestoredDatabaseIT extends OnPostgres {
       }
       server().restore();
       until(second, SeatWatch.Doubted.class);
-      SigningRecovery known = two.database().recollection();
+      SigningRecovery known = two.database().readRecovery();
       assertThat(known.silent()).contains("m1");
-      assertThat(known.unaccounted(RollbackDetector.seen(new FileDisk(), two.home())))
+      assertThat(
+              known.unaccountedPositions(
+                  RollbackDetector.readSeenPositions(new FileDisk(), two.home())))
           .containsValue(PositionText.of(position(2)));
-      two.database().complete(known.seat());
+      two.database().waiveMissingReports(known.seat());
       until(second, SeatWatch.Remind.class);
-      two.beside(two.take()).remind();
+      two.beside(two.take()).restoreLostSignatures();
       assertThat(two.look().seat().doubt().exists()).isFalse();
       assertThat(two.watermark()).as("what it has seen outweighs that word").isEqualTo(position(2));
     }
@@ -198,7 +200,7 @@ class RestoredDatabaseIT extends OnPostgres {
   @Test
   void aForgedPositionRaisesNoWatermarkAndHidesNoGenuineOne() throws Exception {
     FileSignState signer = one.firstSigns(one.take());
-    one.database().register("m1");
+    one.database().registerMachine("m1");
     server().saveDump();
     sign(signer, 2);
     String forged = PositionText.of(position(1_000_000));
@@ -211,8 +213,8 @@ class RestoredDatabaseIT extends OnPostgres {
     assertThat(two.look().now().signed()).singleElement().asString().endsWith(forged);
     server().restoreDump();
 
-    two.database().complete(two.database().look(two.home()).seat());
-    two.beside(two.take()).remind();
+    two.database().waiveMissingReports(two.database().pollAndDetectRollback(two.home()).seat());
+    two.beside(two.take()).restoreLostSignatures();
 
     assertThat(two.watermark()).isEqualTo(position(2));
   }
@@ -222,7 +224,7 @@ class RestoredDatabaseIT extends OnPostgres {
   @ValueSource(longs = {Long.MAX_VALUE, Long.MAX_VALUE - 2})
   void aForgedEpochDoesNotOutliveARestore(long forged) throws Exception {
     FileSignState signer = one.firstSigns(one.take());
-    one.database().register("m1");
+    one.database().registerMachine("m1");
     server().saveDump();
     sign(signer, 2);
     one.take().execute("UPDATE seat SET epoch = ?", forged);
@@ -231,13 +233,13 @@ class RestoredDatabaseIT extends OnPostgres {
     }
     server().restoreDump();
 
-    two.database().complete(two.database().look(two.home()).seat());
+    two.database().waiveMissingReports(two.database().pollAndDetectRollback(two.home()).seat());
     try (MachinePoller second = two.looks("02")) {
       until(second, SeatWatch.Remind.class);
     }
-    two.beside(two.take()).remind();
+    two.beside(two.take()).restoreLostSignatures();
 
-    assertThat(two.database().look(two.home()).seat().doubt().exists()).isFalse();
+    assertThat(two.database().pollAndDetectRollback(two.home()).seat().doubt().exists()).isFalse();
     assertThat(two.watermark()).as("the positions are still remembered").isEqualTo(position(2));
   }
 
@@ -245,11 +247,11 @@ class RestoredDatabaseIT extends OnPostgres {
   @Test
   void aTableFullOfForgedMachinesDoesNotOutliveARestore() throws Exception {
     FileSignState signer = one.firstSigns(one.take());
-    one.database().register("m1");
+    one.database().registerMachine("m1");
     server().saveDump();
     sign(signer, 2);
     server()
-        .sql(
+        .runPsql(
             "adn",
             "-c",
             "DELETE FROM adn.machine; INSERT INTO adn.machine (name) SELECT 'forged' || generate_series(1, 999)");
@@ -258,8 +260,8 @@ class RestoredDatabaseIT extends OnPostgres {
     }
     server().restoreDump();
 
-    assertThat(two.database().look(two.home()).seat().doubt().exists()).isTrue();
-    assertThat(two.database().recollection().silent()).containsExactly("m1");
+    assertThat(two.database().pollAndDetectRollback(two.home()).seat().doubt().exists()).isTrue();
+    assertThat(two.database().readRecovery().silent()).containsExactly("m1");
   }
 
   /** Without its prevote, a sole validator can never finish the round. */
@@ -271,25 +273,26 @@ class RestoredDatabaseIT extends OnPostgres {
                 new Vote(VoteType.PREVOTE, 2, 0, Optional.empty(), Machine.VALIDATOR.firstKey()),
                 Signature.of(new byte[Signature.LENGTH])));
     one.signs(one.take()).create();
-    one.database().register("m1");
+    one.database().registerMachine("m1");
     server().saveDump();
-    one.signs(one.take()).change(record -> record.signed(prevote));
+    one.signs(one.take()).update(record -> record.withSigned(prevote));
     try (MachinePoller second = two.looks("02")) {
       seen(second, one);
     }
     server().restoreDump();
-    two.database().complete(two.database().look(two.home()).seat());
-    two.beside(two.take()).remind();
+    two.database().waiveMissingReports(two.database().pollAndDetectRollback(two.home()).seat());
+    two.beside(two.take()).restoreLostSignatures();
     assertThat(two.watermark()).isEqualTo(prevote.position());
 
-    assertThat(one.database().look(one.home()).seat().doubt().exists()).isTrue();
-    two.database().look(two.home());
-    one.beside(one.take()).remind();
+    assertThat(one.database().pollAndDetectRollback(one.home()).seat().doubt().exists()).isTrue();
+    two.database().pollAndDetectRollback(two.home());
+    one.beside(one.take()).restoreLostSignatures();
 
-    assertThat(two.database().look(two.home()).seat().doubt().exists()).isFalse();
+    assertThat(two.database().pollAndDetectRollback(two.home()).seat().doubt().exists()).isFalse();
     SignRecord recovered = two.signs(two.take()).load().orElseThrow();
     assertThat(recovered.watermark()).isEqualTo(prevote.position());
-    assertThat(recovered.judge(prevote)).isEqualTo(new SigningVerdict.Repeat(prevote.signature()));
+    assertThat(recovered.checkSigning(prevote))
+        .isEqualTo(new SigningVerdict.Repeat(prevote.signature()));
   }
 
   @Test
@@ -297,10 +300,10 @@ class RestoredDatabaseIT extends OnPostgres {
     FileSignState signer = one.firstSigns(one.take());
     sign(signer, 1);
     one.beside(one.take())
-        .recover(Machine.VALIDATOR, Recovery.beforeAnyUpgrade(Map.of(Machine.CHAIN, SEVEN)));
+        .applyRecovery(Machine.VALIDATOR, Recovery.beforeAnyUpgrade(Map.of(Machine.CHAIN, SEVEN)));
     assertThat(one.watermark().height()).isEqualTo(7);
     one.beside(one.take())
-        .recover(
+        .applyRecovery(
             Machine.VALIDATOR,
             Recovery.beforeAnyUpgrade(
                 Map.of(
@@ -315,35 +318,35 @@ class RestoredDatabaseIT extends OnPostgres {
   @Test
   void forbidsSigningOnAChainThatTheDatabaseDoesNotKnow() throws Exception {
     one.beside(one.take())
-        .recover(Machine.VALIDATOR, Recovery.beforeAnyUpgrade(Map.of(Machine.CHAIN, SEVEN)));
+        .applyRecovery(Machine.VALIDATOR, Recovery.beforeAnyUpgrade(Map.of(Machine.CHAIN, SEVEN)));
     assertThat(two.watermark().height()).isEqualTo(7);
   }
 
   @Test
   void ignoresReportsAndPollsFromAnotherServer() throws Exception {
-    one.take().doubt("restored");
+    one.take().markRolledBack("restored");
     try (Connection open = one.watch()) {
       assertThat(
               new MachineSession(open, "m1", "a second start")
-                  .tell(one.epoch(), List.of(), List.of()))
+                  .tryReportPositions(one.epoch(), List.of(), List.of()))
           .isFalse();
-      new MachineSession(open, "m1", "").tell(one.epoch(), List.of(), List.of());
+      new MachineSession(open, "m1", "").tryReportPositions(one.epoch(), List.of(), List.of());
     }
-    assertThat(one.database().recollection().silent()).isEmpty();
+    assertThat(one.database().readRecovery().silent()).isEmpty();
     SeatPoll before = one.look();
     server().kill();
-    server().begin();
-    assertThatThrownBy(() -> one.database().take(Machine.VALIDATOR, before))
+    server().startServer();
+    assertThatThrownBy(() -> one.database().takeSeat(Machine.VALIDATOR, before))
         .hasMessageContaining("server has changed");
-    assertThat(one.database().recollection().silent()).containsExactly("m1");
+    assertThat(one.database().readRecovery().silent()).containsExactly("m1");
   }
 
   @Test
   void aMachineWithAFreshHomeCannotReportOrFinishARecovery() throws Exception {
-    one.take().doubt("restored");
-    one.database().look(one.home());
-    one.beside(one.take()).remind();
-    assertThat(one.database().recollection().silent()).containsExactly("m1");
+    one.take().markRolledBack("restored");
+    one.database().pollAndDetectRollback(one.home());
+    one.beside(one.take()).restoreLostSignatures();
+    assertThat(one.database().readRecovery().silent()).containsExactly("m1");
     assertThat(one.look().seat().doubt().exists()).isTrue();
   }
 
@@ -351,15 +354,15 @@ class RestoredDatabaseIT extends OnPostgres {
   void repeatsAnUpgradeThatTheDatabaseLost() throws Exception {
     GenesisPair followed = Pairs.pair(0, Actors.committee(4, 0), 1000, Optional.empty());
     PublicKey governor = Actors.pair(1).publicKey();
-    new ChainDirectory(new FileDisk(), one.home(), followed.id()).ensure(followed);
+    new ChainDirectory(new FileDisk(), one.home(), followed.id()).createIfAbsent(followed);
     one.beside(one.take())
-        .recover(
+        .applyRecovery(
             new ValidatorId(governor),
             Recovery.beforeAnyUpgrade(
                 Map.of(
                     followed.id().chain(ChainKind.ALPHA), SEVEN,
                     followed.id().chain(ChainKind.DELTA), SEVEN)));
-    one.shares(one.take()).putFollowedAside(new ValidatorId(governor));
+    one.shares(one.take()).quarantineUnsignedPairs(new ValidatorId(governor));
     assertThat(one.home().pair(followed.id())).doesNotExist();
   }
 
@@ -370,6 +373,6 @@ class RestoredDatabaseIT extends OnPostgres {
 
   private static SeatWatch.Call until(
       MachinePoller looking, Class<? extends SeatWatch.Call> wanted) {
-    return await().atMost(PATIENCE).until(looking::await, wanted::isInstance);
+    return await().atMost(PATIENCE).until(looking::awaitCall, wanted::isInstance);
   }
 }

@@ -32,21 +32,21 @@ class RollbackDetectorTest {
   @ParameterizedTest
   @MethodSource("forgetful")
   void detectsLessDataOrADifferentHistory(RollbackDetector now) {
-    assertThat(LAST.forgotten(now, false)).isPresent();
+    assertThat(LAST.detectRollback(now, false)).isPresent();
   }
 
   @Test
   void acceptsADatabaseThatHasAdvanced() {
-    assertThat(LAST.forgotten(LAST, false)).isEmpty();
+    assertThat(LAST.detectRollback(LAST, false)).isEmpty();
     assertThat(
-            LAST.forgotten(
+            LAST.detectRollback(
                 now("71", "00000001", 6, 200, "a.state 10", "b.state 07", "c.state 01"), false))
         .isEmpty();
   }
 
   @Test
   void aSynchronousFailoverExcusesOnlyALaterTimelineAndItsWalPosition() {
-    assertThat(LAST.forgotten(now("71", "00000002", 5, 99, "a.state 09", "b.state 07"), true))
+    assertThat(LAST.detectRollback(now("71", "00000002", 5, 99, "a.state 09", "b.state 07"), true))
         .isEmpty();
     assertThat(
             List.of(
@@ -55,7 +55,7 @@ class RollbackDetectorTest {
                 now("71", "00000001", 5, 99, "a.state 09", "b.state 07"),
                 now("71", "00000002", 4, 100, "a.state 09", "b.state 07"),
                 now("71", "00000002", 5, 100, "a.state 08", "b.state 07")))
-        .allMatch(now -> LAST.forgotten(now, true).isPresent());
+        .allMatch(now -> LAST.detectRollback(now, true).isPresent());
   }
 
   @Test
@@ -75,7 +75,9 @@ class RollbackDetectorTest {
             "signing/retired " + position,
             "../a.state " + position);
 
-    assertThat(RollbackDetector.lines(String.join("\n", Iterables.concat(invalid, valid))))
+    assertThat(
+            RollbackDetector.parsePositionLines(
+                String.join("\n", Iterables.concat(invalid, valid))))
         .isEqualTo(valid);
   }
 

@@ -48,7 +48,7 @@ class SchemaMigrationIT extends OnPostgres {
     migrate("filesystem:" + released);
     Machine next = new Machine(directory, "m2", server().port());
     Sessions sessions = next.database().sessions();
-    try (Connection old = DriverManager.getConnection(sessions.url(), sessions.login())) {
+    try (Connection old = DriverManager.getConnection(sessions.url(), sessions.loginProperties())) {
       Sql.execute(
           old,
           "UPDATE seat SET epoch = 1, token = 't', holder = 'm1', timeline = '00000001',"
@@ -60,11 +60,12 @@ class SchemaMigrationIT extends OnPostgres {
       FileSignState signer =
           new FileSignState(new FileDisk(), home, Machine.CHAIN, Machine.VALIDATOR);
       signer.create();
-      signer.change(record -> record.signed(prevote(Optional.empty())));
+      signer.update(record -> record.withSigned(prevote(Optional.empty())));
       Path state = home.signState(Machine.CHAIN, Machine.VALIDATOR);
       LocalCopies copies = new LocalCopies(new FileDisk(), home);
       var change =
-          SharedStore.Change.whole(Bytes.of(Files.readAllBytes(state)), copies.position(state));
+          SharedStore.Change.ofWholeFile(
+              Bytes.of(Files.readAllBytes(state)), copies.readPosition(state));
       var pieces = change.blocks().headMap(change.blocks().lastKey());
       Sql.execute(
           old,
@@ -72,7 +73,7 @@ class SchemaMigrationIT extends OnPostgres {
           change.size(),
           change.position().orElseThrow(),
           change.blocks().lastEntry().getValue().toArray(),
-          copies.name(state),
+          copies.databaseNameOf(state),
           pieces.keySet().stream().mapToInt(number -> number).toArray(),
           pieces.values().stream().map(Bytes::toArray).toArray(byte[][]::new));
       assertThatThrownBy(next::look).hasMessageContaining("adn cluster schema");
@@ -95,13 +96,14 @@ class SchemaMigrationIT extends OnPostgres {
             () ->
                 next.signs(new HeldSeat(next.watch(), next.look().seat(), next.database().macs())))
         .hasMessageContaining("no valid MAC");
-    assertThat(new OldRecords(next.database(), next.home()).trust(Machine.VALIDATOR).files())
+    assertThat(
+            new OldRecords(next.database(), next.home()).addMissingMacs(Machine.VALIDATOR).files())
         .isOne();
     assertThat(next.look().seat().doubt().exists())
         .as("trust blesses no restore")
         .isEqualTo(restored);
     SignRecord kept = next.signs(next.take()).load().orElseThrow();
-    assertThat(kept.judge(prevote(Optional.of(Sha256.tagged("rival")))))
+    assertThat(kept.checkSigning(prevote(Optional.of(Sha256.tagged("rival")))))
         .isInstanceOf(SigningVerdict.Refused.class);
   }
 }

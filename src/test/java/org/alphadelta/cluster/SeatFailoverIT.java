@@ -300,9 +300,9 @@ class SeatFailoverIT extends OnSimulatedCluster {
     network.kill(v2);
     List<SignRecord> states =
         new SigningFolder(new HomeLayout(v2.home()))
-            .states().stream().map(state -> state.record()).toList();
+            .readStates().stream().map(state -> state.record()).toList();
     Position far = new Position(1_000_000, 0, SigningStep.PRECOMMIT);
-    startWith(v2, states.stream().map(state -> state.raisedTo(far)).toList());
+    startWith(v2, states.stream().map(state -> state.withRaisedWatermark(far)).toList());
     String takers = "SELECT machine FROM adn.takeover ORDER BY epoch OFFSET 1";
     for (long second = 0; second < length.toSeconds(); second += 5) {
       pass(5_000);

@@ -19,54 +19,55 @@ class SeatHandoffTest {
 
   @Test
   void aMoveWaitsForALullAndForTheRequestedMachine() {
-    assertThat(handoff.successor(MOVE, List.of(READY, ASKED), false)).isEmpty();
+    assertThat(handoff.chooseSuccessor(MOVE, List.of(READY, ASKED), false)).isEmpty();
     nanos += SeatHandoff.TIMEOUT.toNanos() / 2;
-    assertThat(handoff.successor(MOVE, List.of(READY, ASKED), false)).isEmpty();
-    assertThat(handoff.successor(MOVE, List.of(READY, ASKED_COLD), true)).isEmpty();
-    assertThat(handoff.successor(MOVE, List.of(READY, ASKED), true)).hasValue("asked");
+    assertThat(handoff.chooseSuccessor(MOVE, List.of(READY, ASKED), false)).isEmpty();
+    assertThat(handoff.chooseSuccessor(MOVE, List.of(READY, ASKED_COLD), true)).isEmpty();
+    assertThat(handoff.chooseSuccessor(MOVE, List.of(READY, ASKED), true)).hasValue("asked");
   }
 
   @Test
   void aStopWaitsForALullAndChoosesAReadyMachine() {
-    assertThat(handoff.successor(STOP, List.of(COLD), true)).isEmpty();
-    assertThat(handoff.successor(STOP, List.of(COLD, READY), false)).isEmpty();
-    assertThat(handoff.successor(STOP, List.of(COLD, READY, ASKED_COLD), true)).hasValue("ready");
-    assertThat(handoff.successor(STOP, List.of(READY, ASKED), true)).hasValue("asked");
+    assertThat(handoff.chooseSuccessor(STOP, List.of(COLD), true)).isEmpty();
+    assertThat(handoff.chooseSuccessor(STOP, List.of(COLD, READY), false)).isEmpty();
+    assertThat(handoff.chooseSuccessor(STOP, List.of(COLD, READY, ASKED_COLD), true))
+        .hasValue("ready");
+    assertThat(handoff.chooseSuccessor(STOP, List.of(READY, ASKED), true)).hasValue("asked");
   }
 
   @Test
   void aHolderWithoutItsSignerYieldsOnlyToAMachineThatHasBeenReadyForAWhile() {
     long patience = SeatHandoff.PATIENCE.toNanos();
-    assertThat(handoff.rescuer(true, List.of(COLD))).isEmpty();
+    assertThat(handoff.chooseRescuer(true, List.of(COLD))).isEmpty();
     nanos += patience;
-    assertThat(handoff.rescuer(true, List.of(COLD))).as("away for all").isEmpty();
-    assertThat(handoff.rescuer(true, List.of(READY))).as("back there first").isEmpty();
+    assertThat(handoff.chooseRescuer(true, List.of(COLD))).as("away for all").isEmpty();
+    assertThat(handoff.chooseRescuer(true, List.of(READY))).as("back there first").isEmpty();
     nanos += patience;
-    assertThat(handoff.rescuer(false, List.of(READY))).as("back here too").isEmpty();
-    assertThat(handoff.rescuer(true, List.of(READY))).as("a new wait").isEmpty();
+    assertThat(handoff.chooseRescuer(false, List.of(READY))).as("back here too").isEmpty();
+    assertThat(handoff.chooseRescuer(true, List.of(READY))).as("a new wait").isEmpty();
     nanos += patience;
-    assertThat(handoff.rescuer(true, List.of(COLD, READY))).hasValue("ready");
+    assertThat(handoff.chooseRescuer(true, List.of(COLD, READY))).hasValue("ready");
   }
 
   @Test
   void theLastRunningMachineStopsAtOnce() {
-    assertThat(handoff.successor(STOP, List.of(), false)).hasValue(SeatHandoff.ANY);
+    assertThat(handoff.chooseSuccessor(STOP, List.of(), false)).hasValue(SeatHandoff.ANY);
   }
 
   @Test
   void noWaitOutlastsTheTimeout() {
-    assertThat(handoff.successor(STOP, List.of(COLD), false)).isEmpty();
+    assertThat(handoff.chooseSuccessor(STOP, List.of(COLD), false)).isEmpty();
     nanos += SeatHandoff.TIMEOUT.toNanos();
-    assertThat(handoff.successor(STOP, List.of(COLD), false)).hasValue(SeatHandoff.ANY);
-    assertThat(handoff.successor(STOP, List.of(COLD, READY), false)).hasValue("ready");
-    assertThat(handoff.successor(MOVE, List.of(ASKED_COLD), false)).hasValue("asked");
+    assertThat(handoff.chooseSuccessor(STOP, List.of(COLD), false)).hasValue(SeatHandoff.ANY);
+    assertThat(handoff.chooseSuccessor(STOP, List.of(COLD, READY), false)).hasValue("ready");
+    assertThat(handoff.chooseSuccessor(MOVE, List.of(ASKED_COLD), false)).hasValue("asked");
   }
 
   @Test
   void aMoveToAMachineThatHasDiedLapses() {
-    assertThat(handoff.successor(MOVE, List.of(READY, ASKED), false)).isEmpty();
+    assertThat(handoff.chooseSuccessor(MOVE, List.of(READY, ASKED), false)).isEmpty();
     nanos += SeatHandoff.TIMEOUT.toNanos();
-    assertThat(handoff.successor(MOVE, List.of(READY), true)).isEmpty();
-    assertThat(handoff.successor(MOVE, List.of(ASKED), false)).as("a new wait").isEmpty();
+    assertThat(handoff.chooseSuccessor(MOVE, List.of(READY), true)).isEmpty();
+    assertThat(handoff.chooseSuccessor(MOVE, List.of(ASKED), false)).as("a new wait").isEmpty();
   }
 }

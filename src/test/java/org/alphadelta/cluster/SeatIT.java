@@ -71,7 +71,7 @@ class SeatIT extends OnPostgres {
 
   @BeforeEach
   void empty() throws Exception {
-    server().renew();
+    server().recreateSchema();
     machine("m0").fill();
     useMachinesIn(directory);
   }
@@ -100,7 +100,7 @@ class SeatIT extends OnPostgres {
     for (int round = 0; round < ROUNDS; round++) {
       HeldSeat seat = one.take();
       FileSignState signer = one.signs(seat);
-      signer.ensure();
+      signer.createIfAbsent();
       long from = signer.load().orElseThrow().watermark().height();
       AtomicLong confirmed = new AtomicLong(from);
       Thread signing = Thread.ofPlatform().start(() -> signAll(signer, confirmed));
@@ -162,12 +162,12 @@ class SeatIT extends OnPostgres {
   @Test
   void refusesTwoMachinesWithTheSameNodeKey() throws Exception {
     try (MachinePoller first = machine("m1").looks("01")) {
-      first.await();
+      first.awaitCall();
       try (MachinePoller second = machine("m2").looks("01")) {
-        assertThatThrownBy(second::await)
+        assertThatThrownBy(second::awaitCall)
             .isInstanceOf(OperatorError.class)
             .hasMessageContaining("key of machine m1");
-        assertThat(first.await()).isInstanceOf(SeatWatch.Free.class);
+        assertThat(first.awaitCall()).isInstanceOf(SeatWatch.Free.class);
       }
     }
   }
@@ -176,13 +176,13 @@ class SeatIT extends OnPostgres {
   void anUnsuitableDatabaseIsAUsageError() throws Exception {
     Postgres running = server();
     assertThat(one.mayFill()).as("another validator").isEqualTo(ExitCode.USAGE);
-    running.renew();
+    running.recreateSchema();
     assertThat(one.mayFill()).isEqualTo(ExitCode.DONE);
-    running.sql("postgres", "-c", "ALTER ROLE adn NOLOGIN");
+    running.runPsql("postgres", "-c", "ALTER ROLE adn NOLOGIN");
     try {
       assertThat(one.mayFill()).as("a refused role").isEqualTo(ExitCode.USAGE);
     } finally {
-      running.sql("postgres", "-c", "ALTER ROLE adn LOGIN");
+      running.runPsql("postgres", "-c", "ALTER ROLE adn LOGIN");
     }
   }
 
@@ -247,9 +247,9 @@ class SeatIT extends OnPostgres {
   @Test
   void aFormerHolderCannotHaltTheSeat() throws Exception {
     HeldSeat former = one.take();
-    one.database().offer(one.epoch(), "m2");
+    one.database().offerSeat(one.epoch(), "m2");
     sign(two.firstSigns(two.take()), 1);
-    assertThatThrownBy(() -> former.halt("moved")).isInstanceOf(SeatLost.class);
+    assertThatThrownBy(() -> former.haltPermanently("moved")).isInstanceOf(SeatLost.class);
     assertThat(two.look().seat().halted()).isEmpty();
   }
 
@@ -268,7 +268,7 @@ class SeatIT extends OnPostgres {
   private boolean doubts(SeatWatch watch) throws SQLException {
     try (Connection open = two.watch()) {
       return watch
-          .look(new MachineSession(open, "m2", "m2"), false, poll -> Optional.empty())
+          .pollAndDecide(new MachineSession(open, "m2", "m2"), false, poll -> Optional.empty())
           .look()
           .seat()
           .doubt()
@@ -293,7 +293,7 @@ class SeatIT extends OnPostgres {
     log.startHeight(5);
     log.sync();
     FileSignState signer = one.firstSigns(one.take());
-    signer.change(record -> record.stoppedAfter(5));
+    signer.update(record -> record.withTerminalMark(5));
     assertThat(two.shares(two.take()).hasBlocks(Map.of())).isTrue();
     assertThat(two.home().chains()).doesNotExist();
   }
@@ -311,11 +311,11 @@ class SeatIT extends OnPostgres {
             Sha256.tagged("alpha"),
             Sha256.tagged("delta"));
     new ChainPointer(new FileDisk(), two.home()).pointAt(next);
-    assertThat(two.beside(two.take()).copyUnlessTooLate()).isFalse();
+    assertThat(two.beside(two.take()).trySyncFromDatabase()).isFalse();
 
-    one.signs(one.take()).change(record -> record.stoppedAfter(5));
+    one.signs(one.take()).update(record -> record.withTerminalMark(5));
     SharedHome later = two.beside(two.take());
-    assertThat(later.copyUnlessTooLate()).isTrue();
+    assertThat(later.trySyncFromDatabase()).isTrue();
     assertThat(later.hasBlocks(Map.of())).isTrue();
   }
 
@@ -332,14 +332,16 @@ class SeatIT extends OnPostgres {
             Machine.CHAIN.generation() + 1,
             Sha256.tagged("alpha"),
             Sha256.tagged("delta"));
-    ValidatorId validator = new SigningFolder(one.home()).states().getFirst().record().validator();
+    ValidatorId validator =
+        new SigningFolder(one.home()).readStates().getFirst().record().validator();
 
     one.shares(one.take())
-        .recover(validator, new Recovery(Map.of(next.chain(ChainKind.ALPHA), Position.NONE), 0));
+        .applyRecovery(
+            validator, new Recovery(Map.of(next.chain(ChainKind.ALPHA), Position.NONE), 0));
 
     assertThat(one.shares(one.take()).hasBlocks(Map.of())).isTrue();
     new ChainPointer(new FileDisk(), two.home()).pointAt(next);
-    assertThat(two.beside(two.take()).copyUnlessTooLate()).isTrue();
+    assertThat(two.beside(two.take()).trySyncFromDatabase()).isTrue();
   }
 
   /**
@@ -369,7 +371,7 @@ class SeatIT extends OnPostgres {
       awaitWaiting(watching);
     }
     execute(seat, "COMMIT");
-    assertThat(new SharedStore(taking.get()).entries().values())
+    assertThat(new SharedStore(taking.get()).loadEntries().values())
         .extracting(SharedStore.Entry::position)
         .containsExactly(Optional.of("late"));
   }
@@ -387,30 +389,30 @@ class SeatIT extends OnPostgres {
   void afterOneFailureNothingIsTriedInThatEpoch() throws Exception {
     HeldSeat seat = machine("m1").take();
     assertThatThrownBy(() -> execute(seat, "SELECT 1 / 0")).isInstanceOf(SeatLost.class);
-    assertThatThrownBy(new SharedStore(seat)::entries).isInstanceOf(SeatLost.class);
+    assertThatThrownBy(new SharedStore(seat)::loadEntries).isInstanceOf(SeatLost.class);
   }
 
   /** PostgreSQL reports such a commit as a success, although no standby has it. */
   @Test
   void aCommitThatWasCancelledReleasesNoSignatureAndIsKnownAfterwards() throws Exception {
     // This setting would hide the warning.
-    server().sql("adn", "-c", "ALTER ROLE adn SET client_min_messages = error");
+    server().runPsql("adn", "-c", "ALTER ROLE adn SET client_min_messages = error");
     FileSignState signer = one.firstSigns(one.take());
-    server().sql("adn", "-c", "ALTER ROLE adn RESET client_min_messages");
+    server().runPsql("adn", "-c", "ALTER ROLE adn RESET client_min_messages");
     AtomicLong confirmed = new AtomicLong();
     Thread signing = Thread.ofPlatform().daemon().start(() -> signAll(signer, confirmed));
     String waiting = " FROM pg_stat_activity WHERE wait_event = 'SyncRep' AND usename = 'adn'";
     long before;
     try {
-      server().waitFor("lost");
+      server().setSynchronousStandby("lost");
       await()
           .atMost(PATIENCE)
-          .until(() -> server().sql("adn", "-c", "SELECT count(*)" + waiting).equals("1"));
+          .until(() -> server().runPsql("adn", "-c", "SELECT count(*)" + waiting).equals("1"));
       before = confirmed.get();
-      server().sql("adn", "-c", "SELECT pg_cancel_backend(pid)" + waiting);
+      server().runPsql("adn", "-c", "SELECT pg_cancel_backend(pid)" + waiting);
       await().atMost(PATIENCE).until(() -> !signing.isAlive() || confirmed.get() > before);
     } finally {
-      server().waitFor("");
+      server().setSynchronousStandby("");
     }
     Position known = two.watermark();
     signing.join();
@@ -422,15 +424,15 @@ class SeatIT extends OnPostgres {
   void aHolderThatMerelyReconnectsToAPromotedStandbyWritesNothing() throws Exception {
     HeldSeat seat = one.take();
     one.signs(seat).create();
-    try (Postgres standby = server().standby(server().port())) {
+    try (Postgres standby = server().startStandby(server().port())) {
       // With something to write, the checkpoint after a promotion takes its time.
-      server().sql("adn", "-c", "CREATE TABLE adn.busy AS SELECT generate_series(1, 50000)");
+      server().runPsql("adn", "-c", "CREATE TABLE adn.busy AS SELECT generate_series(1, 50000)");
       await()
           .atMost(PATIENCE)
-          .until(() -> !standby.sql("adn", "-c", "SELECT to_regclass('adn.busy')").isEmpty());
+          .until(() -> !standby.runPsql("adn", "-c", "SELECT to_regclass('adn.busy')").isEmpty());
       standby.promote();
       try (Connection again = new Machine(directory, "m1", standby.port()).watch()) {
-        Sessions.prove(again, seat.seat());
+        Sessions.bindToSeat(again, seat.seat());
         assertThatThrownBy(() -> again.createStatement().execute("UPDATE file SET version = 9"))
             .hasMessageContaining("another timeline");
       }
@@ -454,19 +456,19 @@ class SeatIT extends OnPostgres {
       assertThat(store.hasBlocks(Machine.CHAIN, 3, 5)).isTrue();
       assertThat(store.hasBlocks(Machine.CHAIN, 2, 5)).isFalse();
     }
-    assertThat(one.database().overview().machines())
+    assertThat(one.database().readOverview().machines())
         .extracting(Overview.Machine::lag)
         .containsExactly(0L, 2L);
     try (Connection open = one.watch()) {
       assertThat(one.look().machines())
           .extracting(row -> row.name() + " " + row.blocksBehind(Map.of(Tables.CHAIN, 5L)))
           .containsExactly("m1 0", "m2 2");
-      new MachineSession(open, "m1", "m1").forgetStoredBlocks(List.of("m2"));
+      new MachineSession(open, "m1", "m1").pruneSharedBlocks(List.of("m2"));
       assertThat(store.hasBlocks(Machine.CHAIN, 4, 5)).as("m2 is absent").isFalse();
       stores(open, "m2", Map.of(Machine.CHAIN, 5L));
       stores(open, "m3", Map.of());
     }
-    assertThat(one.database().overview().machines())
+    assertThat(one.database().readOverview().machines())
         .as("of a chain that ended before m3 came")
         .allMatch(machine -> machine.lag() == 0);
   }
@@ -485,8 +487,8 @@ class SeatIT extends OnPostgres {
       throws SQLException {
     MachineSession session = new MachineSession(open, machine, machine);
     Machine.beat(session, heights);
-    session.leave();
-    session.forgetStoredBlocks(List.of());
+    session.releaseMachineName();
+    session.pruneSharedBlocks(List.of());
   }
 
   @Test
@@ -494,7 +496,7 @@ class SeatIT extends OnPostgres {
     SharedHome first = one.shares(one.take());
     UpgradeCertificate upgrade = new Samples(SEED).of(UpgradeCertificate.class);
     GenesisPairId pair = UpgradeCertificates.successor(upgrade.terms());
-    new CertificateStore(first.disk(), one.home()).keep(upgrade);
+    new CertificateStore(first.disk(), one.home()).save(upgrade);
     assertThat(first.hasGenesis(Machine.VALIDATOR)).as("of a validator that stays").isTrue();
     new FileSignState(first.disk(), one.home(), pair.chain(ChainKind.ALPHA), Machine.VALIDATOR)
         .create();
@@ -508,7 +510,7 @@ class SeatIT extends OnPostgres {
   private static String spareOf(Machine machine) {
     String query =
         "SELECT pid FROM pg_stat_activity WHERE usename = 'adn' AND state = 'idle' AND query LIKE '%event_journal%'";
-    machine.database().prepare();
+    machine.database().prepareSpareSession();
     await().atMost(PATIENCE).until(() -> !server().query(query).isEmpty());
     return server().query(query);
   }
@@ -517,11 +519,11 @@ class SeatIT extends OnPostgres {
   void aClaimUsesTheSpareSessionOnceAndReplacesADeadOne() throws Exception {
     String spare = spareOf(one);
     HeldSeat first = one.take();
-    assertThat(first.rows("SELECT pg_backend_pid()", row -> row.getString(1)))
+    assertThat(first.queryRows("SELECT pg_backend_pid()", row -> row.getString(1)))
         .containsExactly(spare);
     server().query("SELECT pg_terminate_backend(" + spareOf(one) + ", 5000)");
     sign(one.firstSigns(one.take()), 1);
-    assertThatThrownBy(first::check).isInstanceOf(SeatLost.class);
+    assertThatThrownBy(first::pollMoveRequest).isInstanceOf(SeatLost.class);
   }
 
   @Test
@@ -529,7 +531,7 @@ class SeatIT extends OnPostgres {
     SeatPoll seen = one.look();
     spareOf(one);
     server().query("UPDATE adn.flyway_schema_history SET version = '99'");
-    assertThatThrownBy(() -> one.database().take(Machine.VALIDATOR, seen))
+    assertThatThrownBy(() -> one.database().takeSeat(Machine.VALIDATOR, seen))
         .hasMessageContaining("version 99");
   }
 
@@ -553,9 +555,9 @@ class SeatIT extends OnPostgres {
     try (HeldSeat seat = one.take();
         Connection open = two.watch()) {
       MachineSession session = new MachineSession(open, "m2", "m2");
-      assertThat(session.hasGoneToOther(seat.seat().epoch())).isFalse();
-      seat.giveUpTo(offered);
-      assertThat(session.hasGoneToOther(seat.seat().epoch())).isEqualTo(isBystander);
+      assertThat(session.hasSeatGoneToOther(seat.seat().epoch())).isFalse();
+      seat.releaseTo(offered);
+      assertThat(session.hasSeatGoneToOther(seat.seat().epoch())).isEqualTo(isBystander);
     }
   }
 
@@ -573,7 +575,9 @@ class SeatIT extends OnPostgres {
         .forEach(
             key ->
                 store.write(
-                    key, SharedStore.Change.whole(content, Optional.empty()), () -> Bytes.EMPTY));
+                    key,
+                    SharedStore.Change.ofWholeFile(content, Optional.empty()),
+                    () -> Bytes.EMPTY));
     assertThat(
             store.readDiffering(
                 Map.of(
@@ -587,10 +591,10 @@ class SeatIT extends OnPostgres {
     FileKey key = new FileKey.SigningFile("origin");
     Bytes first = Bytes.utf8("a".repeat(SharedStore.BLOCK + 1));
     SharedStore store = new SharedStore(seat);
-    store.write(key, SharedStore.Change.whole(first, Optional.empty()), () -> Bytes.EMPTY);
+    store.write(key, SharedStore.Change.ofWholeFile(first, Optional.empty()), () -> Bytes.EMPTY);
     execute(seat, "UPDATE block SET content = overlay(content PLACING 'b' FROM 1)");
 
-    store.entries();
+    store.loadEntries();
     var append =
         new SharedStore.Change(
             first.length() + 1,
@@ -614,7 +618,7 @@ class SeatIT extends OnPostgres {
     try (Connection open = one.watch()) {
       stores(open, "m2", Map.of(Machine.CHAIN, 3L));
       stores(open, "m1", Map.of(Machine.CHAIN, 300L));
-      assertThat(Sql.texts(open, "SELECT min(height) || ' to ' || max(height) FROM decided"))
+      assertThat(Sql.queryStrings(open, "SELECT min(height) || ' to ' || max(height) FROM decided"))
           .containsExactly("201 to 300");
     }
   }

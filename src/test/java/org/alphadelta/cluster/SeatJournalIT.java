@@ -39,13 +39,13 @@ class SeatJournalIT extends OnPostgres {
   private final class Counter extends JournaledBehavior<Integer, NodeEvent, Integer> {
     Counter(Journaling.Place place) {
       super(
-          Journaled.start(Streams.NODE, 0, (count, event) -> count + 1),
+          Journaled.initialState(Streams.NODE, 0, (count, event) -> count + 1),
           new Journaling(
                   ActorSystemRun.CODECS,
                   InstantSource.system(),
                   end -> {},
                   new StreamStates(JournalAnchor.EMPTY))
-              .at(place));
+              .withPlace(place));
     }
 
     @Override
@@ -54,23 +54,23 @@ class SeatJournalIT extends OnPostgres {
       return persist(
           journal,
           Collections.nCopies(events, new NodeEvent.SeatTaken("m1", 1, "test")),
-          this::recovered);
+          this::onRecovered);
     }
 
     @Override
-    protected void recovered(Integer count) {
+    protected void onRecovered(Integer count) {
       counts.ref().tell(count);
     }
   }
 
   @BeforeEach
   void start() throws Exception {
-    server().renew();
+    server().recreateSchema();
     machine = new Machine(directory, "m1", server().port());
     machine.fill();
     run = new ActorSystemRun(directory);
     counts = run.probe();
-    SeatJournal.load(run.kit.system());
+    SeatJournal.startPlugin(run.kit.system());
   }
 
   @AfterEach
@@ -130,11 +130,11 @@ class SeatJournalIT extends OnPostgres {
     replies.expectTerminated(old);
     next.tell(append);
     replies.expectMessage(true);
-    assertThat(new SharedJournal(machine.take()).last(Streams.AUDIT)).isEqualTo(2);
+    assertThat(new SharedJournal(machine.take()).readLastSequence(Streams.AUDIT)).isEqualTo(2);
   }
 
   private ActorRef<AuditWriter.Command> auditWriter() throws SQLException {
-    return run.kit.spawn(AuditWriter.create(ActorSystemRun.journaling().at(term().place())));
+    return run.kit.spawn(AuditWriter.create(ActorSystemRun.journaling().withPlace(term().place())));
   }
 
   @Test
@@ -168,7 +168,7 @@ class SeatJournalIT extends OnPostgres {
     ActorRef<Integer> actor = recovers(SeatJournal.bind(run.kit.system(), seat).place(), 0);
     actor.tell(2);
     counts.expectTerminated(actor);
-    assertThatThrownBy(seat::check).isInstanceOf(SeatLost.class);
+    assertThatThrownBy(seat::pollMoveRequest).isInstanceOf(SeatLost.class);
     recovers(term().place(), 0);
   }
 }

@@ -45,13 +45,13 @@ class SeatSafetyIT extends OnSimulatedCluster {
     start(1, NO_LINK);
     Runnable late = holdBack("m1", sql -> writesFile(sql) && storesSignature(m1));
     LocalCopies copies = new LocalCopies(new FileDisk(), new HomeLayout(m1.home()));
-    List<String> before = copies.signed();
+    List<String> before = copies.readSignedPositions();
     adn(m2, "cluster seat release");
     Runnable successor = holdBack("m2", SeatSafetyIT::writesFile);
 
     isRefused(late, FILES);
 
-    assertThat(copies.signed()).as(UNSIGNED).isEqualTo(before);
+    assertThat(copies.readSignedPositions()).as(UNSIGNED).isEqualTo(before);
     successor.run();
     awaitSigning(PATIENCE_SECONDS);
   }
@@ -167,7 +167,7 @@ class SeatSafetyIT extends OnSimulatedCluster {
   /** Lets m1 sign after a backup, freezes it, and restores the backup. */
   private void loseSignatures() {
     pass(100);
-    database.save();
+    database.saveBaseBackup();
     awaitSigning(PATIENCE_SECONDS);
     freeze(m1, true);
     database.restore();
@@ -190,7 +190,7 @@ class SeatSafetyIT extends OnSimulatedCluster {
     CountDownLatch sent = new CountDownLatch(1);
     CountDownLatch arrives = new CountDownLatch(1);
     Runnable end =
-        database.disturb(
+        database.addFault(
             request -> {
               if (request.hasSeat()
                   && request.machine().equals(machine)

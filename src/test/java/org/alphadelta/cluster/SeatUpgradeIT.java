@@ -81,7 +81,7 @@ class SeatUpgradeIT extends OnSimulatedCluster {
         Terminal.words(
             "genesis create --from %s --yes --network %s --inherit-accounts --out %s",
             holder.home(), target, next));
-    adn(holder, Typed.DRAFT, terms, next, timing.activation(holder.newestHeight()));
+    adn(holder, Typed.DRAFT, terms, next, timing.activationHeight(holder.newestHeight()));
     String id =
         adn(holder, "proposal submit %s --yes --params %s --wait", terms, next)
             .path("proposal_id")

@@ -35,14 +35,14 @@ class TakeoverIT extends OnPostgres {
 
   @BeforeEach
   void empty() throws SQLException {
-    server().renew();
+    server().recreateSchema();
     one = new Machine(directory, "m1", server().port());
     two = new Machine(directory, "m2", server().port());
     one.fill();
   }
 
   private static HeldSeat claim(Machine machine, MachinePoller poller) throws Exception {
-    return machine.database().take(Machine.VALIDATOR, (SeatWatch.Free) poller.await());
+    return machine.database().takeSeat(Machine.VALIDATOR, (SeatWatch.Free) poller.awaitCall());
   }
 
   @Test
@@ -74,8 +74,8 @@ class TakeoverIT extends OnPostgres {
       Machine.beat(second, Map.of());
       SeatWatch.Free claim = new SeatWatch.Free(one.look(), "idle", 2);
 
-      two.database().take(Machine.VALIDATOR, claim);
-      assertThatThrownBy(() -> one.database().take(Machine.VALIDATOR, claim))
+      two.database().takeSeat(Machine.VALIDATOR, claim);
+      assertThatThrownBy(() -> one.database().takeSeat(Machine.VALIDATOR, claim))
           .isInstanceOf(SQLException.class);
       second.reportFirstVote(Machine.CHAIN, 10);
       one.take(); // as a command does
@@ -84,7 +84,7 @@ class TakeoverIT extends OnPostgres {
       assertThat(one.look().machines())
           .map(MachineRow::tried)
           .isEqualTo(List.of(Map.of(), Map.of(Tables.CHAIN, 7L)));
-      assertThat(second.roster(List.of()).takeovers())
+      assertThat(second.readRoster(List.of()).takeovers())
           .singleElement()
           .returns(Optional.of(2L), SeatStatus.Takeover::missedHeights);
     }
@@ -96,7 +96,7 @@ class TakeoverIT extends OnPostgres {
     server().saveDump();
     server().restoreDump();
     try (Connection again = one.watch()) {
-      Sessions.prove(again, seat.seat());
+      Sessions.bindToSeat(again, seat.seat());
       assertThatThrownBy(() -> Sql.execute(again, "UPDATE file SET version = 9"))
           .hasMessageContaining("restored");
       Machine.beat(new MachineSession(again, "m1", "m1"), Map.of());
@@ -109,7 +109,7 @@ class TakeoverIT extends OnPostgres {
   @Tag("full")
   void aKilledHolderIsReplacedAndReturnsAfterTheDatabasesClockHasJumped(int hours)
       throws Exception {
-    assumeTrue(SettableClock.installed().isPresent(), "faketime is not installed");
+    assumeTrue(SettableClock.findLibrary().isPresent(), "faketime is not installed");
     server().restartWithSettableClock();
     HeldSeat killed = one.take();
     Machine.sign(one.firstSigns(killed), 1);
@@ -117,7 +117,7 @@ class TakeoverIT extends OnPostgres {
       Machine.beat(new MachineSession(open, "m1", "killed"), Map.of());
     }
     server().setClock(Duration.ofHours(hours));
-    assertThat(one.database().overview().machines())
+    assertThat(one.database().readOverview().machines())
         .singleElement()
         .matches(row -> !row.runs() && row.secondsAgo() > 3_000);
 
@@ -126,9 +126,9 @@ class TakeoverIT extends OnPostgres {
       killed.close();
       Machine.sign(two.signs(claim(two, second)), 2);
       await().atMost(PATIENCE).until(() -> restarted.status().holder().equals(Optional.of("m2")));
-      two.database().offer(two.epoch(), SeatHandoff.ANY);
+      two.database().offerSeat(two.epoch(), SeatHandoff.ANY);
       Machine.sign(one.signs(claim(one, restarted)), 3);
-      assertThat(one.database().overview().signing().secondsAgo().orElseThrow())
+      assertThat(one.database().readOverview().signing().secondsAgo().orElseThrow())
           .isBetween(0.0, 60.0);
     }
   }
@@ -139,7 +139,7 @@ class TakeoverIT extends OnPostgres {
     try (MachinePoller poller = one.looks("01")) {
       await()
           .atMost(PATIENCE)
-          .until(() -> one.database().overview().whyNotSigning().orElse("").contains("node 7"));
+          .until(() -> one.database().readOverview().whyNotSigning().orElse("").contains("node 7"));
       assertThat(poller.status().obstacle().orElseThrow()).contains("node 7");
     }
   }

@@ -45,7 +45,7 @@ class TakeoverRuleTest {
         if (claim.isPresent() && tables.epoch == poll.seat().epoch()) {
           tables.seat(name);
           tables.strikes = claim.get().strikes();
-          tables.tried.put(name, poll.highest(MachineRow::heights));
+          tables.tried.put(name, poll.highestPerChain(MachineRow::heights));
           holders.add(name);
           times.add(second);
         }
@@ -63,7 +63,7 @@ class TakeoverRuleTest {
         new TakeoverRule.Standby(readiness, othersReady, Map.of(Machine.CHAIN, tables.height));
     return rules
         .computeIfAbsent(name, TakeoverRule::new)
-        .claim(new SeatWatch.Seen(poll, vacant), own, millis);
+        .decideClaim(new SeatWatch.Seen(poll, vacant), own, millis);
   }
 
   private List<Integer> halted(int seconds) {

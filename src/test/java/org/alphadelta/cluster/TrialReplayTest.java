@@ -16,11 +16,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class TrialReplayTest {
-  private final TrialReplay replay = new TrialReplay(NodeEvents.codecs(), JournaledActors.start());
+  private final TrialReplay replay =
+      new TrialReplay(NodeEvents.codecs(), JournaledActors.initialStates());
 
   private Optional<String> advance(List<JournalRecord> records) {
     RecordSource source = RecordSource.of(records);
-    return replay.advance(source, source.streams(), List.of());
+    return replay.replayNewRecords(source, source.streams(), List.of());
   }
 
   @ParameterizedTest
@@ -48,9 +49,9 @@ class TrialReplayTest {
   void readsOnlyTheEndOfTheAudit() {
     List<JournalRecord> audit = Histories.audit(5_000);
     AtomicInteger read = new AtomicInteger();
-    RecordSource source = RecordSource.of(audit).onEach(read::incrementAndGet);
+    RecordSource source = RecordSource.of(audit).withEntryCallback(read::incrementAndGet);
 
-    assertThat(replay.advance(source, source.streams(), List.of())).isEmpty();
+    assertThat(replay.replayNewRecords(source, source.streams(), List.of())).isEmpty();
     assertThat(read).hasValueLessThan(1_100);
     assertThat(advance(Histories.withUnknown(audit, "node.info.weather.1"))).isEmpty();
     assertThat(advance(Histories.withUnknown(audit, "node.weather.1")).orElseThrow())

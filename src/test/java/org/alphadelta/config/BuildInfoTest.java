@@ -21,7 +21,7 @@ class BuildInfoTest {
     "DEV, DEVNET, true"
   })
   void aBuildRunsItsNetworksOnly(Kind build, NetworkId network, boolean runs) {
-    assertThat(build.runs(network)).isEqualTo(runs);
-    assertThat(build.networks().contains(network.label())).isEqualTo(runs);
+    assertThat(build.canRun(network)).isEqualTo(runs);
+    assertThat(build.describeNetworks().contains(network.label())).isEqualTo(runs);
   }
 }

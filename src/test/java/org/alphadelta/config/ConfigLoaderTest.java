@@ -65,7 +65,7 @@ class ConfigLoaderTest {
     assertThat(config.p2p().peers()).hasSize(2);
     assertThat(config.p2p().peers().get(0).nodeKey().orElseThrow().hex()).isEqualTo(HEX);
     assertThat(config.p2p().peers().get(1)).hasToString("peer.example:4131");
-    assertThat(config.p2p().advertised(5000)).map(String::valueOf).contains("me:443");
+    assertThat(config.p2p().advertisedAddress(5000)).map(String::valueOf).contains("me:443");
     assertThat(config.settings().get(ConfigKeys.PROPOSE_TIMEOUT))
         .isEqualTo(Duration.ofMillis(1500));
     assertThat(config.rest().port()).isZero();
@@ -327,7 +327,7 @@ class ConfigLoaderTest {
   void theReferenceFileListsExactlyTheKnownKeys() throws Exception {
     Path file = Path.of(System.getProperty("adn.basedir", "."), "conf", "adn.conf");
 
-    assertThat(Files.readString(file)).isEqualTo(ReferenceConf.text());
+    assertThat(Files.readString(file)).isEqualTo(ReferenceConf.render());
     assertThat(Files.readString(file).lines().filter(l -> l.matches("#?adn\\.[^ ]* =.*")))
         .extracting(l -> l.replaceAll("^#|\\s*=.*$", ""))
         .containsExactlyElementsOf(ConfigKeys.ALL.stream().map(Setting::key).toList());
@@ -335,7 +335,7 @@ class ConfigLoaderTest {
 
   @Test
   void theReferenceFileWithItsDefaultsSwitchedOnIsTheDefault() throws Exception {
-    String on = ReferenceConf.text().replaceAll("(?m)^#adn\\.", "adn.");
+    String on = ReferenceConf.render().replaceAll("(?m)^#adn\\.", "adn.");
     NodeConfig switchedOn = load(on.replace("adn.network =", "adn.network = testnet"));
     NodeConfig standard = load("adn.network = testnet");
 
@@ -377,7 +377,7 @@ class ConfigLoaderTest {
     HomeLayout pod = new HomeLayout(Path.of("/var/lib/adn"));
     String text = "adn.network = devnet\nadn.keys.node-key-file = keys/adn-1.key";
 
-    assertThat(ConfigLoader.check(pod, text, List.of()).nodeKeyFile())
+    assertThat(ConfigLoader.loadFromText(pod, text, List.of()).nodeKeyFile())
         .isEqualTo(pod.keys().resolve("adn-1.key"));
   }
 }

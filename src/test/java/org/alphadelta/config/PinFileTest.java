@@ -39,7 +39,7 @@ class PinFileTest {
   void whatIsWrittenIsRead() throws Exception {
     Pins pins = new Pins(NetworkId.TESTNET, 1, new TreeSet<>(List.of(ONE, TWO)));
 
-    assertThat(PinFile.read(file(PinFile.text(pins)))).isEqualTo(pins);
+    assertThat(PinFile.read(file(PinFile.format(pins)))).isEqualTo(pins);
   }
 
   @Test
@@ -59,13 +59,13 @@ class PinFileTest {
                     Hash.ofHex("a1".repeat(32)),
                     Hash.ofHex("d1".repeat(32)))),
             both);
-    String text = PinFile.text(pins);
+    String text = PinFile.format(pins);
 
     assertThat(PinFile.read(file(text))).isEqualTo(pins);
     for (String wrong :
         List.of(
-            PinFile.text(Records.with(pins, "genesis", Optional.empty())),
-            PinFile.text(Records.with(pins, "blocks", Map.of(ChainKind.ALPHA, plain))),
+            PinFile.format(Records.with(pins, "genesis", Optional.empty())),
+            PinFile.format(Records.with(pins, "blocks", Map.of(ChainKind.ALPHA, plain))),
             text.replace("split", "splat"),
             text.replace(" 7,", " -7,"),
             text.replace(plain.history().hex(), "00"))) {

@@ -119,7 +119,8 @@ final class ConsoleScene {
 
   void beginVoting() {
     proposal =
-        ProposedUpgrade.submit(network, network.pair(), TIMING, movers(), TIMING.inheriting());
+        ProposedUpgrade.submit(
+            network, network.pair(), TIMING, movers(), TIMING.inheritingOptions());
     proposal().vote(stayer(), "no");
     proposal().approve(movers().subList(0, 2));
     String tally = "/v1/proposals/" + proposal().id() + "/tally";

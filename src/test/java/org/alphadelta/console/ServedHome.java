@@ -23,7 +23,7 @@ final class ServedHome implements AutoCloseable {
     this.log = log;
     List<String> command =
         Launch.ofBuiltJar().adn(List.of("journal", "serve", "--home", home.toString()), false);
-    process = Launch.start(command, OperatorCommands.environment(System.getenv()), log);
+    process = Launch.start(command, OperatorCommands.withoutNodeVariables(System.getenv()), log);
   }
 
   /** Waits for the address that the command prints. */

@@ -90,7 +90,7 @@ class VerifierVerdictsIT {
 
   @BeforeAll
   void openSavedFile(@TempDir Path directory) throws IOException {
-    Path file = Files.writeString(directory.resolve("saved.html"), VerifierFiles.savedPage());
+    Path file = Files.writeString(directory.resolve("saved.html"), VerifierFiles.buildSavedPage());
     browser.add(new Chromium(false));
     browser.getFirst().sharedTab().page().navigate(file.toUri().toString());
   }
@@ -229,7 +229,7 @@ class VerifierVerdictsIT {
     ChainTrust trust = new ChainTrust(chain, PAIR.committee(), TestChains.VERIFIER);
     assertThat(found)
         .isEqualTo(
-            trust.follow(changes) instanceof ChainTrust.Followed.Refused(Rejection why)
+            trust.verifyChanges(changes) instanceof ChainTrust.Followed.Refused(Rejection why)
                 ? why.code()
                 : OK);
     return found;
@@ -244,13 +244,13 @@ class VerifierVerdictsIT {
     return call(
         "(v, pins, all) =>"
             + " [...v.succession(new v.Trust(v.parsePins(pins)), all.map(v.UpgradeCertificate.decode))].length",
-        PinFile.text(pins),
+        PinFile.format(pins),
         List.of(certificates));
   }
 
   @Test
   void onPinFiles() {
-    String good = PinFile.text(PINS);
+    String good = PinFile.format(PINS);
     String first = good.split("\"")[9];
     String parse = "(v, text) => v.parsePins(text).governors";
     assertThat(call(parse, good).split(","))
@@ -334,7 +334,7 @@ class VerifierVerdictsIT {
               }
               return (result.refusal ?? result.alpha.refusal ?? result.delta.refusal)?.code ?? 'ok';
             }""",
-            PinFile.text(one.pins()),
+            PinFile.format(one.pins()),
             ProofCase.ADDRESS,
             one.nodes().stream().map(ProofCase.Node::responses).toList());
 
@@ -346,7 +346,7 @@ class VerifierVerdictsIT {
     return MerkleTree.root(
         IntStream.range(0, names.size())
             .mapToObj(i -> Bytes.join(List.of(Bytes.utf8(names.get(i)), trees.get(i).bytes())))
-            .map(MerkleTree::leaf)
+            .map(MerkleTree::leafHash)
             .toList());
   }
 
@@ -400,7 +400,7 @@ class VerifierVerdictsIT {
     Header forged = with(old, "timeMillis", 7L);
     AncestorProof real = TestChains.prove(blocks, 5, 20);
     List<Hash> path = real.path();
-    Header claiming = with(header(2), "ancestorRoot", MerkleTree.leaf(forged.hash().bytes()));
+    Header claiming = with(header(2), "ancestorRoot", MerkleTree.leafHash(forged.hash().bytes()));
 
     assertThat(judge(forged, known, real)).isEqualTo(AncestorProof.NOT_ANCESTOR);
     assertThat(judge(header(6), known, real)).isEqualTo(AncestorProof.NOT_ANCESTOR);
@@ -476,7 +476,7 @@ class VerifierVerdictsIT {
     String certificate = ChangedUpgrade.CERTIFICATE.canonical().hex();
     assertThat(upgrades(right, certificate)).isEqualTo("1");
     assertThat(upgrades(other, certificate)).as("followed upgrades").isEqualTo("0");
-    assertThat(Trust.of(other).judge(ChangedUpgrade.CERTIFICATE, TestChains.VERIFIER))
+    assertThat(Trust.of(other).evaluateCertificate(ChangedUpgrade.CERTIFICATE, TestChains.VERIFIER))
         .isInstanceOf(Trust.Verdict.RuledOut.class);
     assertThat(UpgradeCertificates.verify(ChangedUpgrade.CERTIFICATE, other, TestChains.VERIFIER))
         .isInstanceOf(UpgradeVerdict.Refused.class);

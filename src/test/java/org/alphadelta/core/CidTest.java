@@ -42,7 +42,7 @@ class CidTest {
               } else {
                 String raw = RAW + name.substring(RAW.length());
                 assertThat(cid.toString()).as(path).isEqualTo(raw);
-                assertThat(Cid.parse(raw).names(Bytes.of(content))).as(path).isTrue();
+                assertThat(Cid.parse(raw).matches(Bytes.of(content))).as(path).isTrue();
               }
               assertThatThrownBy(() -> Cid.parse(name))
                   .as(path)
@@ -70,7 +70,7 @@ class CidTest {
   void namesTheEmptyContent() {
     assertThat(Cid.ofContent(Bytes.EMPTY)).hasToString(EMPTY);
     assertThat(Cid.parse(EMPTY)).isEqualTo(Cid.ofContent(Bytes.EMPTY));
-    assertThat(Cid.parse(EMPTY).names(Bytes.of((byte) 0))).isFalse();
+    assertThat(Cid.parse(EMPTY).matches(Bytes.of((byte) 0))).isFalse();
   }
 
   @ParameterizedTest

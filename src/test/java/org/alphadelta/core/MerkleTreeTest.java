@@ -26,7 +26,7 @@ class MerkleTreeTest {
                 "40414243",
                 "5051525354555657",
                 "606162636465666768696a6b6c6d6e6f")
-            .map(hex -> MerkleTree.leaf(Bytes.ofHex(hex)))
+            .map(hex -> MerkleTree.leafHash(Bytes.ofHex(hex)))
             .toList();
     List<JsonNode> vectors =
         Vectors.archive(FILE).entrySet().stream()
@@ -45,7 +45,7 @@ class MerkleTreeTest {
   void hasTheRootsOfRfc6962ForNoLeafAndOneLeaf() {
     assertThat(MerkleTree.root(List.of()).hex())
         .isEqualTo("e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855");
-    assertThat(MerkleTree.root(List.of(MerkleTree.leaf(Bytes.EMPTY))).hex())
+    assertThat(MerkleTree.root(List.of(MerkleTree.leafHash(Bytes.EMPTY))).hex())
         .isEqualTo("6e340b9cffb37a989ca544e6bb780a2c78901d3fb33738768511a30617afa01d");
   }
 
@@ -65,7 +65,7 @@ class MerkleTreeTest {
     for (int i = 0; i < size; i++) {
       byte[] content = new byte[random.nextInt(40)];
       random.nextBytes(content);
-      leaves.add(MerkleTree.leaf(Bytes.of(content)));
+      leaves.add(MerkleTree.leafHash(Bytes.of(content)));
     }
     return leaves;
   }

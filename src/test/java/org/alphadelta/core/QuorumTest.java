@@ -27,13 +27,13 @@ class QuorumTest {
   })
   void smallestQuorumsMatchTheTable(long total, long agreement, long oneHonest, long governance) {
     assertThat(Quorum.agreementNeeded(total)).isEqualTo(agreement);
-    assertThat(Quorum.governanceNeeded(total)).isEqualTo(governance);
-    assertThat(Quorum.agreement(agreement, total)).isTrue();
-    assertThat(Quorum.agreement(agreement - 1, total)).isFalse();
-    assertThat(Quorum.oneHonest(oneHonest, total)).isTrue();
-    assertThat(Quorum.oneHonest(oneHonest - 1, total)).isFalse();
-    assertThat(Quorum.governance(governance, total)).isTrue();
-    assertThat(Quorum.governance(governance - 1, total)).isFalse();
+    assertThat(Quorum.governanceThreshold(total)).isEqualTo(governance);
+    assertThat(Quorum.isConsensusQuorum(agreement, total)).isTrue();
+    assertThat(Quorum.isConsensusQuorum(agreement - 1, total)).isFalse();
+    assertThat(Quorum.exceedsOneThird(oneHonest, total)).isTrue();
+    assertThat(Quorum.exceedsOneThird(oneHonest - 1, total)).isFalse();
+    assertThat(Quorum.isGovernanceQuorum(governance, total)).isTrue();
+    assertThat(Quorum.isGovernanceQuorum(governance - 1, total)).isFalse();
   }
 
   /** Checks the thresholds against exact fractions, for every possible committee size. */
@@ -48,10 +48,10 @@ class QuorumTest {
             counted.multiply(BigDecimal.valueOf(3)).compareTo(members.add(members)) > 0;
         boolean governed = counted.compareTo(members.multiply(share)) >= 0;
         assertThat(
-                Quorum.agreement(count, total) == agreed
+                Quorum.isConsensusQuorum(count, total) == agreed
                     && count >= Quorum.agreementNeeded(total) == agreed
-                    && Quorum.governance(count, total) == governed
-                    && count >= Quorum.governanceNeeded(total) == governed)
+                    && Quorum.isGovernanceQuorum(count, total) == governed
+                    && count >= Quorum.governanceThreshold(total) == governed)
             .as("%d of %d", count, total)
             .isTrue();
       }
@@ -62,8 +62,8 @@ class QuorumTest {
   void governanceQuorumImpliesConsensusQuorum() {
     for (long total = 1; total <= 1000; total++) {
       for (long yes = 0; yes <= total; yes++) {
-        if (Quorum.governance(yes, total)) {
-          assertThat(Quorum.agreement(yes, total)).as("%d of %d", yes, total).isTrue();
+        if (Quorum.isGovernanceQuorum(yes, total)) {
+          assertThat(Quorum.isConsensusQuorum(yes, total)).as("%d of %d", yes, total).isTrue();
         }
       }
     }
@@ -74,23 +74,23 @@ class QuorumTest {
     for (long total = 1; total <= 1000; total++) {
       long faulty = (total - 1) / 3;
       assertThat(2 * Quorum.agreementNeeded(total) - total).isGreaterThan(faulty);
-      assertThat(Quorum.agreement(total - faulty, total)).isTrue();
+      assertThat(Quorum.isConsensusQuorum(total - faulty, total)).isTrue();
     }
   }
 
   @Test
   void anEmptyCommitteeHasNoQuorum() {
-    assertThat(Quorum.agreement(0, 0)).isFalse();
-    assertThat(Quorum.oneHonest(0, 0)).isFalse();
-    assertThat(Quorum.governance(0, 0)).isFalse();
-    assertThat(Quorum.governance(1, 0)).isFalse();
+    assertThat(Quorum.isConsensusQuorum(0, 0)).isFalse();
+    assertThat(Quorum.exceedsOneThird(0, 0)).isFalse();
+    assertThat(Quorum.isGovernanceQuorum(0, 0)).isFalse();
+    assertThat(Quorum.isGovernanceQuorum(1, 0)).isFalse();
   }
 
   @Test
   void overflowThrows() {
-    assertThatThrownBy(() -> Quorum.agreement(Long.MAX_VALUE, 1))
+    assertThatThrownBy(() -> Quorum.isConsensusQuorum(Long.MAX_VALUE, 1))
         .isInstanceOf(ArithmeticException.class);
-    assertThatThrownBy(() -> Quorum.governance(Long.MAX_VALUE, 1))
+    assertThatThrownBy(() -> Quorum.isGovernanceQuorum(Long.MAX_VALUE, 1))
         .isInstanceOf(ArithmeticException.class);
   }
 }

@@ -113,7 +113,8 @@ class KeyFileTest {
    */
   @Test
   void everyWrongPassphraseIsNamedAsSuchWhateverThePaddingSays() throws Exception {
-    byte[] content = Pkcs8Encryption.encrypt(Pkcs8Encryption.plain(PAIR), PASSPHRASE, 1, RANDOM);
+    byte[] content =
+        Pkcs8Encryption.encrypt(Pkcs8Encryption.encodeUnencrypted(PAIR), PASSPHRASE, 1, RANDOM);
     Path file = directory.resolve("quick.key");
     for (int i = 0; i < 3000; i++) {
       Passphrase wrong = Passphrase.of("wrong " + i);
@@ -126,7 +127,8 @@ class KeyFileTest {
   @Test
   void everyFlippedBitIsARefusalOrTheSameKey() throws Exception {
     String header = "Ed25519 public key: " + PAIR.publicKey().hex() + "\n";
-    byte[] content = Pkcs8Encryption.encrypt(Pkcs8Encryption.plain(PAIR), PASSPHRASE, 1, RANDOM);
+    byte[] content =
+        Pkcs8Encryption.encrypt(Pkcs8Encryption.encodeUnencrypted(PAIR), PASSPHRASE, 1, RANDOM);
     Path file = directory.resolve("damaged.key");
     int otherKeys = 0;
     for (int bit = 0; bit < 8 * content.length; bit++) {
@@ -201,7 +203,7 @@ class KeyFileTest {
   @Test
   void anUnencryptedKeyIsRefused() throws Exception {
     Path file = directory.resolve("node.key");
-    secret(file, pem("PRIVATE KEY", Pkcs8Encryption.plain(PAIR)));
+    secret(file, pem("PRIVATE KEY", Pkcs8Encryption.encodeUnencrypted(PAIR)));
     assertThat(assertProblem("key-file-not-pem", () -> KeyFile.read(file, PASSPHRASE)))
         .hasMessageContaining("'PRIVATE KEY'");
   }

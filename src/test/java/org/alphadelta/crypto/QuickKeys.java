@@ -42,7 +42,8 @@ public final class QuickKeys {
   /** Writes a key file, replacing any existing one. */
   public static void write(Path file, KeyPair key, Passphrase passphrase) {
     byte[] content =
-        Pkcs8Encryption.encrypt(Pkcs8Encryption.plain(key), passphrase, 1, new SecureRandom());
+        Pkcs8Encryption.encrypt(
+            Pkcs8Encryption.encodeUnencrypted(key), passphrase, 1, new SecureRandom());
     String text =
         "Ed25519 public key: "
             + key.publicKey().hex()

@@ -86,7 +86,8 @@ class RecoveryPhraseTest {
   private static String key(String phrase, String passphrase, String path) {
     Optional<Passphrase> extra =
         Optional.of(passphrase).filter(text -> !text.isEmpty()).map(Passphrase::of);
-    return Bytes.of(RecoveryPhrase.parse(phrase).key(extra, DerivationPath.parse(path)).seed())
+    return Bytes.of(
+            RecoveryPhrase.parse(phrase).deriveKey(extra, DerivationPath.parse(path)).seed())
         .hex();
   }
 }

@@ -31,10 +31,10 @@ public final class TokenHost {
 
   /** Skips the test if SoftHSM is not installed. */
   public TokenHost(Path directory) throws IOException {
-    assumeTrue(SignerSetup.softHsm().isPresent(), "SoftHSM is not installed");
+    assumeTrue(SignerSetup.findSoftHsm().isPresent(), "SoftHSM is not installed");
     this.directory = directory;
     Files.createDirectories(tokens());
-    HomeFiles.write(pin(), PIN + "\n", true);
+    HomeFiles.createFile(pin(), PIN + "\n", true);
     Path config =
         Files.writeString(
             directory.resolve("softhsm2.conf"), "directories.tokendir = " + tokens() + "\n");
@@ -65,7 +65,7 @@ public final class TokenHost {
         softhsm2-util --import "$1" --file-pin passphrase --token "$2" --label validator --id 01 --pin "$0"
         """;
     run(List.of("sh", "-ec", script, PIN, file.toString(), token)).exitsWith(0);
-    return uri("token=" + token + ";object=validator", SignerSetup.softHsm().orElseThrow());
+    return uri("token=" + token + ";object=validator", SignerSetup.findSoftHsm().orElseThrow());
   }
 
   /**
@@ -104,7 +104,7 @@ public final class TokenHost {
    */
   public String proxiedUri(String token) throws IOException {
     Path proxy =
-        SignerSetup.softHsm().orElseThrow().toRealPath().resolveSibling("../libp11-kit.so.0");
+        SignerSetup.findSoftHsm().orElseThrow().toRealPath().resolveSibling("../libp11-kit.so.0");
     assumeTrue(
         Files.exists(proxy) && Files.exists(Path.of("/usr/share/p11-kit/modules/softhsm2.module")),
         "SoftHSM is not registered with p11-kit");
@@ -123,7 +123,7 @@ public final class TokenHost {
             "-cp",
             System.getProperty("java.class.path"),
             Relabel.class.getName(),
-            SignerSetup.softHsm().orElseThrow().toString()))
+            SignerSetup.findSoftHsm().orElseThrow().toString()))
         .exitsWith(0);
   }
 

@@ -23,11 +23,11 @@ class TokenUriTest {
             BASE);
     assertThat(uri.get("id")).contains(Bytes.of(new byte[] {0, -1, ';'}));
     assertThat(uri.get("object")).contains(Bytes.utf8("café+"));
-    assertThat(uri.allows("token", "YubiKey PIV #1   ")).isTrue();
-    assertThat(uri.allows("token", "YubiKey PIV #12")).isFalse();
-    assertThat(uri.allows("serial", "any")).isTrue();
+    assertThat(uri.matchesAttribute("token", "YubiKey PIV #1   ")).isTrue();
+    assertThat(uri.matchesAttribute("token", "YubiKey PIV #12")).isFalse();
+    assertThat(uri.matchesAttribute("serial", "any")).isTrue();
     assertThat(uri.module()).isEqualTo(BASE.resolve("a&b.so"));
-    assertThat(TokenUri.parse(uri.text(), Path.of(""))).isEqualTo(uri);
+    assertThat(TokenUri.parse(uri.formatFull(), Path.of(""))).isEqualTo(uri);
   }
 
   @ParameterizedTest

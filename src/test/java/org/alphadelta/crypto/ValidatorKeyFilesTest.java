@@ -47,28 +47,28 @@ class ValidatorKeyFilesTest {
 
   @Test
   void aPreparedKeySurvivesARestartAndIsOfferedUntilTheChainNamesIt() throws Exception {
-    PublicKey next = load(true).rotation().prepare().publicKey();
+    PublicKey next = load(true).rotation().prepareNextKey().publicKey();
     assertThat(Files.getPosixFilePermissions(home.resolve("keys").resolve(SECOND)))
         .isEqualTo(PosixFilePermissions.fromString("rw-------"));
 
     ValidatorKeys restarted = load(true);
-    assertThat(restarted.rotation().prepare().publicKey()).isEqualTo(next);
-    restarted.follow(Committee.of(List.of(new Member(next, Role.GOVERNOR))));
-    PublicKey third = restarted.rotation().prepare().publicKey();
+    assertThat(restarted.rotation().prepareNextKey().publicKey()).isEqualTo(next);
+    restarted.updateCurrentKey(Committee.of(List.of(new Member(next, Role.GOVERNOR))));
+    PublicKey third = restarted.rotation().prepareNextKey().publicKey();
 
-    assertThat(files.publicKeys()).containsExactly(Actors.v(1), next, third);
+    assertThat(files.readPublicKeys()).containsExactly(Actors.v(1), next, third);
   }
 
   @Test
   void aClusteredValidatorRotatesOnlyToAKeyFromItsOperator() throws Exception {
     ValidatorKeys keys = load(false);
-    assertThatThrownBy(() -> keys.rotation().prepare())
+    assertThatThrownBy(() -> keys.rotation().prepareNextKey())
         .isInstanceOf(SignerRefused.class)
         .hasMessageContaining(SECOND);
 
     QuickKeys.write(home.resolve("keys").resolve(SECOND), Actors.pair(2), PASSPHRASE);
 
-    assertThat(keys.rotation().prepare().publicKey()).isEqualTo(Actors.v(2));
+    assertThat(keys.rotation().prepareNextKey().publicKey()).isEqualTo(Actors.v(2));
   }
 
   @Test
@@ -81,15 +81,15 @@ class ValidatorKeyFilesTest {
 
     QuickKeys.write(files.first(), Actors.pair(3), PASSPHRASE);
 
-    assertThat(files.publicKeys()).containsExactly(Actors.v(3));
+    assertThat(files.readPublicKeys()).containsExactly(Actors.v(3));
   }
 
   @Test
   void writesNoKeyUnderAPassphraseThatDoesNotOpenTheFirstKey() throws Exception {
     ValidatorKeys keys = load(true);
     Files.writeString(home.resolve("keys/passphrase"), "another passphrase\n");
-    assertThatThrownBy(() -> keys.rotation().prepare()).isInstanceOf(SignerRefused.class);
-    assertThat(files.rotated()).isEmpty();
+    assertThatThrownBy(() -> keys.rotation().prepareNextKey()).isInstanceOf(SignerRefused.class);
+    assertThat(files.listRotatedFiles()).isEmpty();
   }
 
   private void rotateAndDestroyTheFirstKey() throws Exception {
@@ -103,11 +103,11 @@ class ValidatorKeyFilesTest {
   void aDestroyedFirstKeyStillNamesTheSigningStates(String listDirectory) throws Exception {
     rotateAndDestroyTheFirstKey();
     Files.move(
-        files.listFile(),
+        files.keyListFile(),
         Files.createDirectories(home.resolve(listDirectory)).resolve("validator.pub"));
 
     assertThat(load(false).all()).hasSize(2).first().isEqualTo(new MissingKey(Actors.v(1)));
-    assertThat(KeyFile.publicKey(files.first())).contains(Actors.v(1));
+    assertThat(KeyFile.readPublicKey(files.first())).contains(Actors.v(1));
   }
 
   @Test
@@ -119,7 +119,7 @@ class ValidatorKeyFilesTest {
         .hasMessageContaining(SECOND);
 
     Files.move(files.first(), home.resolve("keys").resolve(SECOND));
-    Files.delete(files.listFile());
+    Files.delete(files.keyListFile());
     assertThatThrownBy(() -> load(false)).isInstanceOf(KeyFileException.class);
   }
 }

@@ -55,11 +55,12 @@ class VerifiedSignaturesTest {
   @Test
   void expectedSignaturesAreCheckedAheadUntilOneIsForged() {
     List<Integer> numbers = IntStream.range(0, 1_000).boxed().toList();
-    verifier.expect(numbers.subList(0, 10), (number, by) -> verify(number));
+    verifier.preverify(numbers.subList(0, 10), (number, by) -> verify(number));
     assertThat(checked).hasValue(10);
 
     Signature forged = PAIR.sign(message(-1));
-    verifier.expect(numbers, (number, by) -> by.verify(PAIR.publicKey(), message(number), forged));
+    verifier.preverify(
+        numbers, (number, by) -> by.verify(PAIR.publicKey(), message(number), forged));
     assertThat(checked).hasValueBetween(11, numbers.size() / 2);
   }
 
@@ -125,7 +126,7 @@ class VerifiedSignaturesTest {
   @Test
   void manyExpectedSignaturesAreCheckedSideBySide() {
     Set<Thread> threads = ConcurrentHashMap.newKeySet();
-    verifier.expect(
+    verifier.preverify(
         IntStream.range(0, 16).boxed().toList(),
         (number, by) -> {
           threads.add(Thread.currentThread());

@@ -53,7 +53,7 @@ class DumpedJournalTest {
 
     assertThatThrownBy(() -> DumpedJournal.open(file, 99_999))
         .hasMessageContaining("unpacks to more");
-    assertThat(DumpedJournal.open(file, 100_000).orElseThrow().journal().findings())
+    assertThat(DumpedJournal.open(file, 100_000).orElseThrow().toJournal().findings())
         .anyMatch(finding -> finding.what().contains("reading ended"));
   }
 }

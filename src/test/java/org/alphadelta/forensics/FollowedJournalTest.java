@@ -44,7 +44,8 @@ class FollowedJournalTest {
           new RecordsJson("ratifier", record.sequence() + 1, List.of(record.canonical()));
       node.on(RECORDS + "?from=" + record.sequence() + "&limit=500", page);
     }
-    AdminFile.write(home.admin(), node.port(), "token", URI.create(node.url()), Optional.empty());
+    AdminFile.write(
+        home.adminFile(), node.port(), "token", URI.create(node.url()), Optional.empty());
     return node;
   }
 
@@ -53,12 +54,12 @@ class FollowedJournalTest {
     List<JournalRecord> ratifier = Histories.decisions(3);
     Path stopped = JournalHome.of(directory.resolve("one"), ratifier.subList(0, 1));
     HomeLayout late = new HomeLayout(JournalHome.of(directory.resolve("two"), List.of()));
-    Files.createDirectories(late.admin().getParent());
+    Files.createDirectories(late.adminFile().getParent());
     Typed cli = new Typed();
     String[] follow = {
       "journal", "show", "-fn1", "--limit=4", "--home=" + stopped, "--home=" + late.root()
     };
-    try (HomeLock lock = HomeLock.require(late)) {
+    try (HomeLock lock = HomeLock.acquire(late)) {
       Thread tail =
           Thread.startVirtualThread(
               () -> new Cli().root(cli.shell().out(), cli.shell().err()).execute(follow));
@@ -76,17 +77,17 @@ class FollowedJournalTest {
     List<JournalRecord> ratifier = Histories.decisions(3);
     HomeLayout home =
         new HomeLayout(JournalHome.of(directory.resolve("node1"), ratifier.subList(0, 1)));
-    Files.createDirectories(home.admin().getParent());
+    Files.createDirectories(home.adminFile().getParent());
     Typed cli = new Typed();
     String[] follow = {"journal", "show", "-f", "--home", home.root().toString()};
     Thread tail =
         Thread.startVirtualThread(
             () -> new Cli().root(cli.shell().out(), cli.shell().err()).execute(follow));
     await().atMost(PATIENCE).until(() -> cli.out().lines().count() == 1);
-    try (HomeLock lock = ((HomeLock.Taken) HomeLock.take(home)).lock()) {
+    try (HomeLock lock = ((HomeLock.Taken) HomeLock.tryAcquire(home)).lock()) {
       try (StubServer first = node(home, ratifier.subList(0, 2))) {
         await().atMost(PATIENCE).until(() -> cli.out().lines().count() == 2);
-        Files.delete(home.admin());
+        Files.delete(home.adminFile());
         await().atMost(PATIENCE).until(() -> cli.err().contains("incomplete: "));
       }
       try (StubServer second = node(home, ratifier)) {

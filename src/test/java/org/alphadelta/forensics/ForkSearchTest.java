@@ -180,9 +180,10 @@ class ForkSearchTest {
   void aStopReportIsComparedWithAHome() throws IOException {
     CertifiedBlock last = history(OTHER_SIDE, FORK, height -> 0).alphaBlocks.getLast();
     List<SignedVote> votes =
-        Json.list(
+        Json.mapList(
             last.certificate().signatures(),
-            one -> new SignedVote(last.certificate().vote(one.validator()), one.signature()));
+            one ->
+                new SignedVote(last.certificate().precommitOf(one.validator()), one.signature()));
     var end =
         StopReport.ChainEnd.of(
             last.block().header().chain(), List.of(last.block()), votes, List.of());

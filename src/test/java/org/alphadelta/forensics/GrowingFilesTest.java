@@ -21,17 +21,17 @@ class GrowingFilesTest {
           }
 
           @Override
-          public OptionalLong highest(String stream) {
+          public OptionalLong storedSequenceCounter(String stream) {
             return OptionalLong.of(3);
           }
 
           @Override
           public void read(String stream, long from, Visitor visitor) {
-            five.read(stream, from, entry -> visitor.take(entry) && entry.sequence() != 2);
+            five.read(stream, from, entry -> visitor.visit(entry) && entry.sequence() != 2);
           }
         };
 
-    assertThat(new GrowingFiles(cutAfterTwo).page("audit", 1, 10))
+    assertThat(new GrowingFiles(cutAfterTwo).readPage("audit", 1, 10))
         .extracting(StoredEntry::sequence)
         .containsExactly(1L, 2L, 3L);
   }

@@ -68,7 +68,9 @@ class RemoteRecordsTest {
           new FollowedJournal(source, Histories.CODECS, /* isAlone= */ false, notes::add, slow);
       journal.open();
 
-      assertThat(journal.attempt(() -> journal.journal().orElseThrow().source().last("governor")))
+      assertThat(
+              journal.tryRead(
+                  () -> journal.journal().orElseThrow().source().readLastSequence("governor")))
           .isEmpty();
       assertThat(notes).singleElement().asString().contains("liar: ", "within 60 s");
       client.shutdown();
@@ -78,9 +80,10 @@ class RemoteRecordsTest {
   @Test
   void eventsFromTheFutureDisplaceNoOthers(@TempDir Path directory) throws IOException {
     Path honest =
-        Files.writeString(directory.resolve("honest"), RecordJson.exported(vote(5)) + "\n");
+        Files.writeString(directory.resolve("honest"), RecordJson.toExportJson(vote(5)) + "\n");
     Path liar =
-        Files.writeString(directory.resolve("liar"), RecordJson.exported(vote(1L << 45)) + "\n");
+        Files.writeString(
+            directory.resolve("liar"), RecordJson.toExportJson(vote(1L << 45)) + "\n");
     Typed cli = new Typed();
 
     assertThat(show(cli, "--file=" + honest, "--file=" + liar, "-n1")).isZero();

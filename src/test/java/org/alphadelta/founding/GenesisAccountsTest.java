@@ -79,7 +79,7 @@ class GenesisAccountsTest {
         .isEqualTo(Files.readAllBytes(directory.resolve("other/genesis.pair")))
         .hasSizeLessThan(1_000);
     assertThat(cli.type("genesis show %s", directory.resolve("one/genesis.pair")).out())
-        .containsPattern("accounts +" + Quantities.number(ACCOUNTS));
+        .containsPattern("accounts +" + Quantities.formatNumber(ACCOUNTS));
   }
 
   @Test

@@ -34,7 +34,7 @@ class AttestationTallyTest {
   void fourOfSevenAreShortAndSayWhatIsNeeded() {
     receive(1, 2, 3, 4);
     Result.Short few = (Result.Short) agreement.result();
-    assertThat(few.words()).isEqualTo("4 of 5 needed");
+    assertThat(few.describe()).isEqualTo("4 of 5 needed");
     receive(5);
     Result.Agreed agreed = (Result.Agreed) agreement.result();
     assertThat(agreed.pair()).isEqualTo(PAIR.id());
@@ -69,7 +69,7 @@ class AttestationTallyTest {
   @Test
   void aHundredSybilsGetNowhereAndCostNoSignatureCheck() {
     for (int i = 8; i <= 24; i++) {
-      assertThat(agreement.isNews(Pairs.attestation(PAIR, i))).isFalse();
+      assertThat(agreement.isWorthVerifying(Pairs.attestation(PAIR, i))).isFalse();
       AttestationTally.Added heard =
           agreement.with(
               Pairs.attestation(PAIR, i),
@@ -99,7 +99,7 @@ class AttestationTallyTest {
     assertThat(code(forged)).isEqualTo("attestation-bad-signature");
     receive(1, 2, 3, 4, 5);
     agreement = agreement.with(forged, VERIFIER).tally();
-    assertThat(agreement.counted()).hasSize(5);
+    assertThat(agreement.validAttestations()).hasSize(5);
     assertThat(agreement.result()).isInstanceOf(Result.Agreed.class);
   }
 
@@ -125,7 +125,7 @@ class AttestationTallyTest {
   void theOrderOfConflictingAttestationsDoesNotMatter() {
     agreement = agreement.with(Pairs.attestation(OTHER, 5), VERIFIER).tally();
     receive(1, 2, 3, 4, 5);
-    assertThat(agreement.agreed()).extracting(Result.Agreed::pair).containsExactly(PAIR.id());
+    assertThat(agreement.agreedPairs()).extracting(Result.Agreed::pair).containsExactly(PAIR.id());
   }
 
   @Test

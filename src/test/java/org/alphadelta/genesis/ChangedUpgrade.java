@@ -74,7 +74,8 @@ public final class ChangedUpgrade {
       CHAINS.deltaBlock();
     }
     CERTIFICATE =
-        UpgradeCertificates.ofChain(CHAINS.alpha, alpha, id, Pairs.attestations(SOURCE, 1, 1))
+        UpgradeCertificates.assembleFromChain(
+                CHAINS.alpha, alpha, id, Pairs.attestations(SOURCE, 1, 1))
             .orElseThrow();
   }
 
@@ -101,9 +102,9 @@ public final class ChangedUpgrade {
 
   private static GenesisPair target(Committee committee) {
     GenesisPair listed = Pairs.pair(1, committee, 1, Optional.of(SOURCE.alpha().hash()));
-    return GenesisGenerator.pair(
-        listed.alpha().parameters().inheriting(),
-        listed.delta().parameters().inheriting(),
+    return GenesisGenerator.generatePair(
+        listed.alpha().parameters().withInheritedAccounts(),
+        listed.delta().parameters().withInheritedAccounts(),
         listed.alpha().header().predecessor());
   }
 
@@ -120,17 +121,17 @@ public final class ChangedUpgrade {
         new ValidatorChange.Add(
             application(newcomer, Optional.empty()), Role.GOVERNOR, Optional.empty());
     Pairs.include(CHAINS, 1, new Payload.ProposeChange(add));
-    Hash id = changes().open().getFirst().id();
+    Hash id = changes().openChanges().getFirst().id();
     IntStream.range(1, newcomer)
         .forEach(i -> Pairs.include(CHAINS, i, new Payload.VoteOnChange(id, Ballot.YES)));
-    BlockId challenge = changes().open().getFirst().challenges().getLast();
+    BlockId challenge = changes().openChanges().getFirst().challenges().getLast();
     Pairs.include(CHAINS, newcomer, new Payload.ConfirmSync(id, challenge));
     settle(id);
   }
 
   private static void request(int sender, ValidatorChange change) {
     Pairs.include(CHAINS, sender, new Payload.ProposeChange(change));
-    settle(changes().open().getFirst().id());
+    settle(changes().openChanges().getFirst().id());
   }
 
   /** Opens an upgrade proposal, and returns its id. */

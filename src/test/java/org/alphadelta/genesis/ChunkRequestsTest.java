@@ -60,7 +60,7 @@ class ChunkRequestsTest {
       for (String peer : peers()) {
         serve(peer);
       }
-      if (download.complete()) {
+      if (download.isComplete()) {
         return tick;
       }
     }
@@ -75,10 +75,10 @@ class ChunkRequestsTest {
     }
     busy.put(peer, 0);
     int piece = requests.remove();
-    if (download.expects(peer, piece) && download.delivered(peer, piece)) {
+    if (download.expects(peer, piece) && download.recordDelivery(peer, piece)) {
       assertThat(kept.add(piece)).isTrue();
     }
-    send(download.request(peers()));
+    send(download.scheduleRequests(peers()));
   }
 
   @Test
@@ -113,7 +113,7 @@ class ChunkRequestsTest {
       send(download.tick(peers()));
     }
     ticksPerChunk.put("honest", 1);
-    for (int tick = 0; !download.complete(); tick++) {
+    for (int tick = 0; !download.isComplete(); tick++) {
       assertThat(tick * ChunkRequests.TICK_MILLIS).isLessThan(10_000);
       peer("new-" + tick, SILENT);
       send(download.tick(peers()));
@@ -169,8 +169,8 @@ class ChunkRequestsTest {
   void aPeerThatLacksAChunkIsAskedAgainAfterAWhile() {
     peer("late", SILENT);
     send(download.tick(peers()));
-    download.lacks("late", waiting.get("late").remove());
-    assertThat(download.request(peers())).isEmpty();
+    download.onChunkUnavailable("late", waiting.get("late").remove());
+    assertThat(download.scheduleRequests(peers())).isEmpty();
     ticksPerChunk.put("late", 1);
     assertThat(run()).isGreaterThan(ChunkRequests.PATIENCE_TICKS);
   }
@@ -186,7 +186,7 @@ class ChunkRequestsTest {
     assertThat(download.expects("stranger", piece)).isFalse();
     assertThat(download.expects("late", CHUNKS - 1)).isFalse();
     assertThat(download.expects("late", piece)).isTrue();
-    assertThat(download.delivered("late", piece)).isTrue();
+    assertThat(download.recordDelivery("late", piece)).isTrue();
     assertThat(download.expects("late", piece)).isFalse();
   }
 }

@@ -14,18 +14,19 @@ import org.junit.jupiter.api.Test;
 class DisputedAnchorTest {
   @Test
   void rivalDeltaHistoriesAreNamedUntilTheNodeLeavesTheSourceChains() {
-    Trust trust = Trust.of(Pins.of(ChangedUpgrade.SOURCE)).confirmed(ChangedUpgrade.CERTIFICATE);
+    Trust trust =
+        Trust.of(Pins.of(ChangedUpgrade.SOURCE)).withConfirmedUpgrade(ChangedUpgrade.CERTIFICATE);
     for (String block : List.of("true", "forged")) {
       trust =
-          trust.shown(
+          trust.withShownHistory(
               new History(
                   ChangedUpgrade.CHAINS.delta.chain(),
                   List.of(new BlockId(1, Hashes.hash(block))),
                   Optional.empty()));
     }
 
-    assertThat(trust.dispute()).isPresent();
-    assertThat(trust.accepted(ChangedUpgrade.TARGET.id()).dispute()).isEmpty();
+    assertThat(trust.findDispute()).isPresent();
+    assertThat(trust.withAcceptedGenesis(ChangedUpgrade.TARGET.id()).findDispute()).isEmpty();
   }
 
   /** Any other refusal would make a joiner drop the honest peer that sent the block. */
@@ -38,10 +39,10 @@ class DisputedAnchorTest {
             List.of(new BlockId(1, Hashes.hash("one")), new BlockId(2, Hashes.hash("two"))),
             Optional.empty());
     Header delta = ChangedUpgrade.CHAINS.deltaBlocks.getFirst().block().header();
-    Trust trust = Trust.of(Pins.of(ChangedUpgrade.SOURCE)).shown(real);
+    Trust trust = Trust.of(Pins.of(ChangedUpgrade.SOURCE)).withShownHistory(real);
 
     assertThat(trust.check(History.of(delta.chain()), delta)).isEmpty();
-    assertThat(trust.shown(forged).check(History.of(delta.chain()), delta))
+    assertThat(trust.withShownHistory(forged).check(History.of(delta.chain()), delta))
         .map(Rejection::code)
         .hasValue(Dispute.CODE);
   }

@@ -65,9 +65,9 @@ class FollowPolicyTest {
             false);
     assertThat(
             followPolicy(rule, key, Optional.empty())
-                .joined(LINE, pair -> signedIn.equals(String.valueOf(pair.generation()))))
+                .upgradesToJoin(LINE, pair -> signedIn.equals(String.valueOf(pair.generation()))))
         .as(promise)
-        .isEqualTo(LINE.first(joined));
+        .isEqualTo(LINE.prefix(joined));
   }
 
   @Test
@@ -75,8 +75,8 @@ class FollowPolicyTest {
     for (boolean isReplaced : List.of(false, true)) {
       FollowRule rule =
           Records.with(following(4), "cluster", Optional.of(new Line(isReplaced, List.of())));
-      assertThat(followPolicy(rule, 9, Optional.empty()).joined(LINE, any -> false))
-          .isEqualTo(isReplaced ? LINE : LINE.first(0));
+      assertThat(followPolicy(rule, 9, Optional.empty()).upgradesToJoin(LINE, any -> false))
+          .isEqualTo(isReplaced ? LINE : LINE.prefix(0));
     }
   }
 
@@ -91,8 +91,8 @@ class FollowPolicyTest {
             false);
     FollowPolicy machine = followPolicy(rule, 1, Optional.of(SOURCE.id()));
 
-    assertThat(machine.joined(LINE, SOURCE.id()::equals)).isEqualTo(LINE.first(0));
-    assertThat(machine.joined(LINE, FIRST.target().id()::equals)).isEqualTo(LINE.first(1));
+    assertThat(machine.upgradesToJoin(LINE, SOURCE.id()::equals)).isEqualTo(LINE.prefix(0));
+    assertThat(machine.upgradesToJoin(LINE, FIRST.target().id()::equals)).isEqualTo(LINE.prefix(1));
   }
 
   private record Line(boolean isReplaced, List<UpgradeCertificate> certificates)
@@ -125,7 +125,9 @@ class FollowPolicyTest {
   void pairsBeforeTheCurrentOneAreLeftAndAllOthersAwaited() {
     FollowPolicy moved = followPolicy(following(1), 1, Optional.of(FIRST.target().id()));
 
-    assertThat(Stream.of(SOURCE, FIRST.target(), SECOND.target()).map(pair -> moved.of(pair.id())))
+    assertThat(
+            Stream.of(SOURCE, FIRST.target(), SECOND.target())
+                .map(pair -> moved.statusOf(pair.id())))
         .containsExactly(PairStatus.LEFT, PairStatus.CURRENT, PairStatus.AWAITED);
     assertThat(PairStatus.of(SOURCE.id(), Optional.empty())).isEqualTo(PairStatus.AWAITED);
   }
@@ -155,13 +157,13 @@ class FollowPolicyTest {
 
   @Test
   void aStandbyGoesByItsIdentityAndAReplacedValidatorByItsKey() {
-    assertThat(followPolicy(following(4), 0, Optional.empty()).joined(LINE, pair -> false))
+    assertThat(followPolicy(following(4), 0, Optional.empty()).upgradesToJoin(LINE, pair -> false))
         .as("the standby of a stayer")
-        .isEqualTo(LINE.first(0));
+        .isEqualTo(LINE.prefix(0));
     for (int identity : List.of(1, 4)) {
       assertThat(
               followPolicy(following(identity), 9, Optional.empty())
-                  .joined(LINE, SOURCE.id()::equals))
+                  .upgradesToJoin(LINE, SOURCE.id()::equals))
           .as("replaced by a Yes voter or a stayer")
           .isEqualTo(LINE);
     }
@@ -169,11 +171,13 @@ class FollowPolicyTest {
 
   @Test
   void aStayerGoesOnOnlyIfItHasMoved() {
-    assertThat(followPolicy(following(4), 4, Optional.of(SOURCE.id())).joined(LINE, pair -> true))
-        .isEqualTo(LINE.first(0));
+    assertThat(
+            followPolicy(following(4), 4, Optional.of(SOURCE.id()))
+                .upgradesToJoin(LINE, pair -> true))
+        .isEqualTo(LINE.prefix(0));
     assertThat(
             followPolicy(following(4), 4, Optional.of(FIRST.target().id()))
-                .joined(LINE, pair -> pair.network() == NetworkId.TESTNET))
+                .upgradesToJoin(LINE, pair -> pair.network() == NetworkId.TESTNET))
         .isEqualTo(LINE);
   }
 
@@ -187,13 +191,13 @@ class FollowPolicyTest {
         new Succession(Pairs.pins(SOURCE), List.of(out.certificate(), later.certificate()));
     FollowPolicy rule = followPolicy(following(4), 4, Optional.empty());
 
-    assertThat(rule.joined(line, pair -> pair.generation() == 0))
+    assertThat(rule.upgradesToJoin(line, pair -> pair.generation() == 0))
         .as("before it")
-        .isEqualTo(line.first(0));
-    assertThat(rule.joined(line.first(1), pair -> true))
+        .isEqualTo(line.prefix(0));
+    assertThat(rule.upgradesToJoin(line.prefix(1), pair -> true))
         .as("its own step")
-        .isEqualTo(line.first(0));
-    assertThat(rule.joined(line, pair -> pair.generation() < 2)).isEqualTo(line);
+        .isEqualTo(line.prefix(0));
+    assertThat(rule.upgradesToJoin(line, pair -> pair.generation() < 2)).isEqualTo(line);
   }
 
   @ParameterizedTest(name = "validator {0} with {1}")

@@ -59,7 +59,7 @@ class GenesisGeneratorTest {
             alpha.deltaMinAlphaBlocks(),
             Committee.of(members),
             accounts);
-    assertThat(GenesisGenerator.alpha(shuffled, Optional.empty())).isEqualTo(PAIR.alpha());
+    assertThat(GenesisGenerator.generateAlpha(shuffled, Optional.empty())).isEqualTo(PAIR.alpha());
   }
 
   @Test
@@ -75,8 +75,8 @@ class GenesisGeneratorTest {
             with(p, "accounts", p.accounts().subList(1, 5)));
     List<Hash> hashes = new ArrayList<>();
     hashes.add(PAIR.alpha().hash());
-    hashes.add(GenesisGenerator.alpha(p, Optional.of(OTHER)).hash());
-    others.forEach(o -> hashes.add(GenesisGenerator.alpha(o, Optional.empty()).hash()));
+    hashes.add(GenesisGenerator.generateAlpha(p, Optional.of(OTHER)).hash());
+    others.forEach(o -> hashes.add(GenesisGenerator.generateAlpha(o, Optional.empty()).hash()));
     assertThat(hashes).doesNotHaveDuplicates();
   }
 
@@ -155,7 +155,7 @@ class GenesisGeneratorTest {
     GenesisParameters overflowing =
         GenesisParameters.of(p.network(), 0, p.kind(), p.chain(), 3, C, rich);
     GenesisPair pair =
-        GenesisGenerator.pair(overflowing, PAIR.delta().parameters(), Optional.empty());
+        GenesisGenerator.generatePair(overflowing, PAIR.delta().parameters(), Optional.empty());
     assertThat(GenesisGenerator.check(pair).orElseThrow().found()).contains("overflows");
   }
 
@@ -169,12 +169,13 @@ class GenesisGeneratorTest {
   }
 
   private static GenesisPair pairOf(Genesis alpha, GenesisParameters delta) {
-    return new GenesisPair(alpha, GenesisGenerator.delta(delta, Optional.empty(), alpha.hash()));
+    return new GenesisPair(
+        alpha, GenesisGenerator.generateDelta(delta, Optional.empty(), alpha.hash()));
   }
 
   /** Generates the pair again with one parameter changed on both chains. */
   private static GenesisPair withBoth(String parameter, Object value) {
-    return GenesisGenerator.pair(
+    return GenesisGenerator.generatePair(
         with(PAIR.alpha().parameters(), parameter, value),
         with(PAIR.delta().parameters(), parameter, value),
         Optional.empty());

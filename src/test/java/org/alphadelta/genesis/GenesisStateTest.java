@@ -19,23 +19,25 @@ class GenesisStateTest {
 
   @Test
   void anImportIsRecordedOnceAndRulesOutEveryOtherPairOfItsGeneration() {
-    assertThat(take(state.accept(PAIR, List.of(), Optional.empty())))
+    assertThat(take(state.acceptanceEvents(PAIR, List.of(), Optional.empty())))
         .containsExactly(new GenesisEvent.GenesisImported(PAIR.id()));
-    assertThat(state.accept(PAIR, TestGenesis.attestations(PAIR), Optional.empty())).isEmpty();
-    assertThat(state.accepted(NetworkId.TESTNET, 1)).isEmpty();
-    assertThat(state.conflict(PAIR.id())).isEmpty();
-    assertThat(state.conflict(OTHER.id()).orElseThrow().code()).isEqualTo("genesis-contradiction");
+    assertThat(state.acceptanceEvents(PAIR, TestGenesis.attestations(PAIR), Optional.empty()))
+        .isEmpty();
+    assertThat(state.findAcceptance(NetworkId.TESTNET, 1)).isEmpty();
+    assertThat(state.findConflict(PAIR.id())).isEmpty();
+    assertThat(state.findConflict(OTHER.id()).orElseThrow().code())
+        .isEqualTo("genesis-contradiction");
   }
 
   @Test
   void recordsTheCountedAttestationsAndTheOwnOneOnce() {
     List<SignedAttestation> counted = Pairs.attestations(PAIR, 2, 4);
     SignedAttestation own = Pairs.attestation(PAIR, 1);
-    assertThat(take(state.accept(PAIR, counted, Optional.of(own))))
+    assertThat(take(state.acceptanceEvents(PAIR, counted, Optional.of(own))))
         .containsExactly(
             new GenesisEvent.GenesisAccepted(PAIR.id(), 4, counted),
             new GenesisEvent.GenesisAttested(PAIR.id(), own));
-    assertThat(state.accept(PAIR, counted, Optional.of(own))).isEmpty();
+    assertThat(state.acceptanceEvents(PAIR, counted, Optional.of(own))).isEmpty();
   }
 
   @Test
@@ -78,7 +80,7 @@ class GenesisStateTest {
   }
 
   private static boolean proven(SignedAttestation one, SignedAttestation other) {
-    return new DoubleAttestation(one, other).proves(Ed25519.verifier());
+    return new DoubleAttestation(one, other).verify(Ed25519.verifier());
   }
 
   private static DoubleAttestation twice(int governor, GenesisPair one, GenesisPair other) {
@@ -87,20 +89,20 @@ class GenesisStateTest {
   }
 
   private List<GenesisEvent> accuse(DoubleAttestation... found) {
-    return take(state.accuse(List.of(found)));
+    return take(state.evidenceEvents(List.of(found)));
   }
 
   @Test
   void aDamagedCacheDoesNotUndoTheAcceptance() {
-    take(state.accept(PAIR, List.of(), Optional.empty()));
-    List<GenesisEvent> events = state.quarantine(PINS, "one bit");
+    take(state.acceptanceEvents(PAIR, List.of(), Optional.empty()));
+    List<GenesisEvent> events = state.quarantineEvents(PINS, "one bit");
     assertThat(events).containsExactly(new GenesisEvent.CacheQuarantined(PAIR.id(), "one bit"));
-    events.forEach(e -> state = state.after(e));
-    assertThat(state.accepted(NetworkId.TESTNET, 0)).isPresent();
+    events.forEach(e -> state = state.withEvent(e));
+    assertThat(state.findAcceptance(NetworkId.TESTNET, 0)).isPresent();
   }
 
   private List<GenesisEvent> take(List<GenesisEvent> events) {
-    events.forEach(e -> state = state.after(e));
+    events.forEach(e -> state = state.withEvent(e));
     return events;
   }
 }

@@ -123,7 +123,7 @@ class GoldenGenesisTest {
   void theGoldenPairFitsItself() {
     GenesisPair pair = pair(new Random(0));
     GenesisPair again =
-        GenesisGenerator.pair(
+        GenesisGenerator.generatePair(
             pair.alpha().parameters(),
             pair.delta().parameters(),
             pair.alpha().header().predecessor());
@@ -142,7 +142,7 @@ class GoldenGenesisTest {
     }
     Collections.shuffle(members, order);
     Hash predecessor = Sha256.plain(Bytes.utf8("predecessor"));
-    return GenesisGenerator.pair(
+    return GenesisGenerator.generatePair(
         parameters(ChainKind.ALPHA, Committee.of(members), order),
         parameters(ChainKind.DELTA, Committee.of(members), order),
         Optional.of(predecessor));

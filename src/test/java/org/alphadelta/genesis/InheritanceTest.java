@@ -63,10 +63,10 @@ class InheritanceTest {
   private static GenesisPair inheriting(NetworkId network, int generation, Optional<Hash> source) {
     List<GenesisParameters> both =
         Stream.of(LISTED.alpha(), LISTED.delta())
-            .map(genesis -> with(genesis.parameters().inheriting(), "network", network))
+            .map(genesis -> with(genesis.parameters().withInheritedAccounts(), "network", network))
             .map(parameters -> with(parameters, "generation", generation))
             .toList();
-    return GenesisGenerator.pair(both.getFirst(), both.getLast(), source);
+    return GenesisGenerator.generatePair(both.getFirst(), both.getLast(), source);
   }
 
   private static TestChains heirs(GenesisPair target) {
@@ -115,7 +115,8 @@ class InheritanceTest {
     assertThat(TARGET.alpha().header().inherits()).isTrue();
     assertThat(LISTED.alpha().header().inherits()).isFalse();
     GenesisParameters empty = with(TARGET.alpha().parameters(), "inherits", false);
-    assertThat(GenesisGenerator.alpha(empty, SOURCE).hash()).isNotEqualTo(TARGET.alpha().hash());
+    assertThat(GenesisGenerator.generateAlpha(empty, SOURCE).hash())
+        .isNotEqualTo(TARGET.alpha().hash());
   }
 
   @Test
@@ -138,8 +139,9 @@ class InheritanceTest {
   void bothChainsInheritOrNeitherDoes() {
     for (GenesisPair mixed :
         List.of(
-            GenesisGenerator.pair(TARGET.alpha().parameters(), LISTED.delta().parameters(), SOURCE),
-            GenesisGenerator.pair(
+            GenesisGenerator.generatePair(
+                TARGET.alpha().parameters(), LISTED.delta().parameters(), SOURCE),
+            GenesisGenerator.generatePair(
                 LISTED.alpha().parameters(), TARGET.delta().parameters(), SOURCE))) {
       assertThat(GenesisGenerator.check(mixed))
           .get()
@@ -158,19 +160,23 @@ class InheritanceTest {
   @Test
   void aChainStartsNeitherWithoutItsAccountsNorWithTheOldProposals() {
     assertThatIllegalArgumentException().isThrownBy(() -> GenesisGenerator.origin(TARGET.alpha()));
-    assertThatIllegalArgumentException().isThrownBy(() -> heirs.alpha.origin().in(ACTIVATED));
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> heirs.alpha.origin().withStoredState(ACTIVATED));
     assertThat(heirs.alpha.state().governance()).isEqualTo(GovernanceState.EMPTY);
   }
 
   @Test
   void aNodeThatBeganFromASnapshotKnowsNoInheritedRoot() {
     List<StateTree> placeholders =
-        GenesisGenerator.roots(TARGET.delta().parameters()).stream()
-            .map(root -> StateTree.stored(root, node -> fail("read " + node)))
+        GenesisGenerator.initialTreeRoots(TARGET.delta().parameters()).stream()
+            .map(root -> StateTree.ofStored(root, node -> fail("read " + node)))
             .toList();
     ChainOrigin origin =
-        heirs.delta.origin().in(ChainState.of(NetworkId.TESTNET, ChainKind.DELTA, placeholders));
-    assertThat(origin.inherited()).isEmpty();
+        heirs
+            .delta
+            .origin()
+            .withStoredState(ChainState.of(NetworkId.TESTNET, ChainKind.DELTA, placeholders));
+    assertThat(origin.inheritedRoot()).isEmpty();
   }
 
   @Test

@@ -28,7 +28,7 @@ public final class RepricedUpgrade {
     ChainParameters after = with(with(before, "transferFee", 2L), "maxBlockBytes", 100_000);
     var set = new ValidatorChange.SetParameters(before, after, Optional.empty());
     Pairs.include(chains, 1, new Payload.ProposeChange(set));
-    Hash change = chains.alpha.state().governance().changes().open().getFirst().id();
+    Hash change = chains.alpha.state().governance().changes().openChanges().getFirst().id();
     List.of(1, 2, 3)
         .forEach(i -> Pairs.include(chains, i, new Payload.VoteOnChange(change, Ballot.YES)));
     chains.alphaTo(chains.alpha.height() + before.notice() + ChangeRules.DELAY_BLOCKS + 1);
@@ -41,7 +41,8 @@ public final class RepricedUpgrade {
     chains.alphaTo(terms.activationHeight());
     SimStore alpha = new SimStore();
     chains.storeAlpha(alpha);
-    return UpgradeCertificates.ofChain(chains.alpha, alpha, id, Pairs.attestations(SOURCE, 1, 4))
+    return UpgradeCertificates.assembleFromChain(
+            chains.alpha, alpha, id, Pairs.attestations(SOURCE, 1, 4))
         .orElseThrow();
   }
 }

@@ -32,8 +32,8 @@ class SuccessionTest {
   @Test
   void aListLeadsFromOldPinsToTheNewestGovernors() {
     Succession line = line(FIRST, SECOND, THIRD);
-    assertThat(line.newest()).contains(THIRD.target().id());
-    assertThat(line.pins()).isEqualTo(Pins.of(THIRD.target()));
+    assertThat(line.newestPair()).contains(THIRD.target().id());
+    assertThat(line.newestPins()).isEqualTo(Pins.of(THIRD.target()));
   }
 
   @Test
@@ -58,14 +58,14 @@ class SuccessionTest {
   }
 
   private static Succession line(GenesisPair pinned, List<UpgradeCertificate> certificates) {
-    return Trust.of(Pairs.pins(pinned)).withCertificates(certificates, VERIFIER).line();
+    return Trust.of(Pairs.pins(pinned)).withCertificates(certificates, VERIFIER).succession();
   }
 
   @Test
   void findsTheLongestSeriesAmongUnorderedCertificates() {
     assertThat(line(THIRD, FIRST, SECOND, FIRST).certificates())
         .isEqualTo(certificates(FIRST, SECOND, THIRD));
-    assertThat(line(SECOND, FIRST).newest()).contains(SECOND.target().id());
+    assertThat(line(SECOND, FIRST).newestPair()).contains(SECOND.target().id());
   }
 
   @Test
@@ -76,8 +76,8 @@ class SuccessionTest {
     TestGenesis.Upgrade mainnet =
         TestGenesis.upgrade(testnet.target(), NetworkId.MAINNET, 0, C, List.of(1, 2, 3, 4));
     Succession line = line(devnet, certificates(mainnet, testnet));
-    assertThat(line.newest()).contains(mainnet.target().id());
-    assertThat(line.until(testnet.target().id())).contains(line.first(1));
+    assertThat(line.newestPair()).contains(mainnet.target().id());
+    assertThat(line.findPrefixTo(testnet.target().id())).contains(line.prefix(1));
   }
 
   /**
@@ -103,8 +103,8 @@ class SuccessionTest {
   void withoutACertificateThePinsStay() {
     Succession line = line(SECOND);
     assertThat(line.certificates()).isEmpty();
-    assertThat(line.newest()).isEmpty();
-    assertThat(line.pins()).isEqualTo(PINS);
+    assertThat(line.newestPair()).isEmpty();
+    assertThat(line.newestPins()).isEqualTo(PINS);
   }
 
   @Test
@@ -114,7 +114,7 @@ class SuccessionTest {
     for (List<UpgradeCertificate> heap :
         List.of(certificates(FIRST, rival, SECOND), certificates(rival, SECOND, FIRST))) {
       Succession.Contradiction both =
-          Trust.of(PINS).withCertificates(heap, VERIFIER).contradiction().orElseThrow();
+          Trust.of(PINS).withCertificates(heap, VERIFIER).findContradiction().orElseThrow();
       assertThat(line(G0, heap).certificates()).isEmpty();
       assertThat(List.of(both.one(), both.other()))
           .containsExactlyInAnyOrder(FIRST.certificate(), rival.certificate());

@@ -44,7 +44,7 @@ final class TestGenesis {
 
   static GenesisPair pair(
       NetworkId network, int generation, Committee committee, Optional<Hash> predecessor) {
-    return GenesisGenerator.pair(
+    return GenesisGenerator.generatePair(
         parameters(network, generation, ChainKind.ALPHA, committee),
         parameters(network, generation, ChainKind.DELTA, committee),
         predecessor);

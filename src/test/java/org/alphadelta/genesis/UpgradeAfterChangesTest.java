@@ -73,9 +73,9 @@ class UpgradeAfterChangesTest {
     BlockPin pin = BlockPin.of(ChangedUpgrade.CERTIFICATE.history(), last.height(), last.hash());
     Pins pins = Records.with(Pairs.pins(SOURCE), "blocks", Map.of(ChainKind.ALPHA, pin));
 
-    assertThat(Trust.of(pins).judge(ChangedUpgrade.CERTIFICATE, VERIFIER))
+    assertThat(Trust.of(pins).evaluateCertificate(ChangedUpgrade.CERTIFICATE, VERIFIER))
         .isInstanceOf(Trust.Verdict.New.class);
-    assertThat(Trust.of(pins).judge(ChangedUpgrade.FORGED, VERIFIER))
+    assertThat(Trust.of(pins).evaluateCertificate(ChangedUpgrade.FORGED, VERIFIER))
         .isInstanceOf(Trust.Verdict.RuledOut.class);
   }
 
@@ -157,7 +157,7 @@ class UpgradeAfterChangesTest {
 
     var observed = (GovernorDecision.Decided) GovernorState.EMPTY.decide(observe);
     List<RatifierEvent> decided =
-        RatifierState.EMPTY.decide(
+        RatifierState.EMPTY.newOutcomeEvents(
             chain.chain(),
             chain.state(),
             GovernanceState.EMPTY,
@@ -189,8 +189,8 @@ class UpgradeAfterChangesTest {
         new FollowPolicy(
             rule, Optional.of(ValidatorKeys.of(Actors.pair(1))), line.pinned(), Optional.empty());
 
-    assertThat(rotated.joined(line, SOURCE.id()::equals)).isEqualTo(line.first(0));
-    assertThat(founder.joined(line, SOURCE.id()::equals)).isEqualTo(line);
+    assertThat(rotated.upgradesToJoin(line, SOURCE.id()::equals)).isEqualTo(line.prefix(0));
+    assertThat(founder.upgradesToJoin(line, SOURCE.id()::equals)).isEqualTo(line);
   }
 
   @Test

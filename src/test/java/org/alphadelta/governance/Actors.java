@@ -74,7 +74,7 @@ public final class Actors {
             .map(
                 one ->
                     one.key().equals(v(validator))
-                        ? one.named(Optional.of(new DisplayName(name)))
+                        ? one.withName(Optional.of(new DisplayName(name)))
                         : one)
             .toList());
   }

@@ -70,7 +70,7 @@ class GovernanceTest {
   void outsidersAndUnknownOrClosedProposalsGetNoVote() {
     assertThat(polls.tryVote(v(6), id, Ballot.YES)).isEqualTo("not-a-member");
     assertThat(polls.tryVote(v(2), OTHER, Ballot.YES)).isEqualTo("unknown-proposal");
-    polls.state = polls.state.closed(polls.proposal(id), ProposalStatus.WITHDRAWN, 11);
+    polls.state = polls.state.withClosure(polls.proposal(id), ProposalStatus.WITHDRAWN, 11);
     assertThat(polls.tryVote(v(2), id, Ballot.YES)).isEqualTo("proposal-not-open");
   }
 

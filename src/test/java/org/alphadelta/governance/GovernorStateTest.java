@@ -56,9 +56,9 @@ class GovernorStateTest {
     polls.at(100).close();
     assertThat(observe()).hasSize(6);
     assertThat(observe()).isEmpty();
-    assertThat(state.journaled(CHAIN))
+    assertThat(state.journaledState(CHAIN))
         .as("nothing follows from the votes on a rejected proposal")
-        .isEqualTo(polls.state.forgotten(id, 100));
+        .isEqualTo(polls.state.withOnlyClosingHeight(id, 100));
   }
 
   @Test
@@ -80,11 +80,11 @@ class GovernorStateTest {
     observe();
     GovernorState replayed = GovernorState.EMPTY;
     for (GovernorEvent event : journal) {
-      replayed = replayed.after(event);
+      replayed = replayed.withEvent(event);
     }
-    assertThat(replayed.journaled(CHAIN)).isEqualTo(polls.state);
+    assertThat(replayed.journaledState(CHAIN)).isEqualTo(polls.state);
     assertThat(replayed.ownVote(id)).isEqualTo(state.ownVote(id));
-    assertThat(replayed.pinned()).hasSize(2);
+    assertThat(replayed.pinnedFiles()).hasSize(2);
     assertThat(
             replayed.decide(
                 new GovernorCommand.Observe(
@@ -222,7 +222,7 @@ class GovernorStateTest {
     List<Ballot> sent = new ArrayList<>();
     GovernorState copy = GovernorState.EMPTY;
     for (GovernorEvent event : journal) {
-      copy = copy.after(event);
+      copy = copy.withEvent(event);
       copy.yesVotesToSend(CHAIN, polls.state, v(2), 11).forEach(vote -> sent.add(vote.ballot()));
     }
     return sent;
@@ -269,10 +269,10 @@ class GovernorStateTest {
     polls.at(100).close();
     observe();
 
-    assertThat(state.pinned()).isEmpty();
-    assertThat(state.rebuilt(id)).isEmpty();
-    assertThat(state.journaled(CHAIN).proposals()).isEmpty();
-    assertThat(state.journaled(CHAIN).closure(id)).isPresent();
+    assertThat(state.pinnedFiles()).isEmpty();
+    assertThat(state.findRebuiltGenesis(id)).isEmpty();
+    assertThat(state.journaledState(CHAIN).proposals()).isEmpty();
+    assertThat(state.journaledState(CHAIN).closure(id)).isPresent();
     assertThat(observe()).isEmpty();
     assertThat(
             state.decide(new GovernorCommand.Observe(CHAIN, 11, whileOpen, CommitteeHistory.of(C))))
@@ -356,7 +356,7 @@ class GovernorStateTest {
     assertThat(decision).isInstanceOf(GovernorDecision.Decided.class);
     List<GovernorEvent> events = ((GovernorDecision.Decided) decision).events();
     journal.addAll(events);
-    events.forEach(e -> state = state.after(e));
+    events.forEach(e -> state = state.withEvent(e));
     return events;
   }
 

@@ -53,7 +53,7 @@ class HeightsTest {
 
     assertThat(polls.status(id)).isEqualTo(status);
     assertThat(code(Governance.vote(at, state, v(4), id, Ballot.NO, id))).isEqualTo(vote);
-    assertThat(code(Governance.attest(at, state, v(2), id, id, id))).isEqualTo(readiness);
+    assertThat(code(Governance.attestReadiness(at, state, v(2), id, id, id))).isEqualTo(readiness);
     assertThat(code(Governance.withdraw(at, state, v(1), id))).isEqualTo(withdrawal);
     assertThat(code(Governance.submit(at, state, v(2), 0, terms))).isEqualTo(submission);
   }

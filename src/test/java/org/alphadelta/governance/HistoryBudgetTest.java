@@ -35,7 +35,7 @@ class HistoryBudgetTest {
           state.with(
               new ChangeProposal(
                       id, ROLE, v(1), i, i, List.of(), List.of(), 0, ChangeStatus.OPEN, 0)
-                  .closed(ChangeStatus.EFFECTIVE, i));
+                  .withClosure(ChangeStatus.EFFECTIVE, i));
     }
     return state;
   }

@@ -93,7 +93,7 @@ final class Polls {
   }
 
   String tryAttest(PublicKey voter, Hash proposal, Hash alpha, Hash delta) {
-    return apply(Governance.attest(context(), state, voter, proposal, alpha, delta));
+    return apply(Governance.attestReadiness(context(), state, voter, proposal, alpha, delta));
   }
 
   String tryWithdraw(PublicKey sender, Hash proposal) {
@@ -101,7 +101,7 @@ final class Polls {
   }
 
   Governance.Closed close() {
-    Governance.Closed closed = Governance.closeAt(context(), state);
+    Governance.Closed closed = Governance.closeDueProposals(context(), state);
     state = closed.state();
     return closed;
   }

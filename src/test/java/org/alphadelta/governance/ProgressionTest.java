@@ -57,8 +57,8 @@ class ProgressionTest {
 
   @Test
   void saysWhatWouldHaveBeenAllowed() {
-    assertThat(Progression.allowed(NetworkId.MAINNET, 0)).contains("none");
-    assertThat(Progression.allowed(NetworkId.DEVNET, 1))
+    assertThat(Progression.describeAllowedTargets(NetworkId.MAINNET, 0)).contains("none");
+    assertThat(Progression.describeAllowedTargets(NetworkId.DEVNET, 1))
         .isEqualTo("mainnet g0, testnet g0 or devnet g2");
   }
 }

@@ -193,7 +193,7 @@ class ProposalRulesTest {
     for (ProposalStatus status : ProposalStatus.values()) {
       if (status != ProposalStatus.OPEN && status != ProposalStatus.APPROVED) {
         Polls later = new Polls(C).at(60);
-        later.state = polls.state.closed(polls.proposal(id), status, 12);
+        later.state = polls.state.withClosure(polls.proposal(id), status, 12);
         assertThat(later.trySubmit(v(1), 0, terms)).isEqualTo("proposal-exists");
       }
     }

@@ -47,7 +47,7 @@ class RatifierStateTest {
   private static RatifierState replay(List<RatifierEvent> journal) {
     RatifierState ratifier = RatifierState.EMPTY;
     for (RatifierEvent event : journal) {
-      ratifier = ratifier.after(event);
+      ratifier = ratifier.withEvent(event);
     }
     return ratifier;
   }
@@ -55,7 +55,7 @@ class RatifierStateTest {
   /** Returns the events that a node with this journal adds when it sees the state. */
   private static List<RatifierEvent> decide(List<RatifierEvent> journal, GovernanceState state) {
     return replay(journal)
-        .decide(
+        .newOutcomeEvents(
             CHAIN,
             state,
             GovernanceState.EMPTY,
@@ -69,12 +69,12 @@ class RatifierStateTest {
     story().forEach(state -> journal.addAll(decide(journal, state)));
     RatifierState ratifier = replay(journal);
     assertThat(journal).hasSize(3);
-    RatifierEvent.ProposalApproved approved = ratifier.approved(CHAIN).orElseThrow();
+    RatifierEvent.ProposalApproved approved = ratifier.findApproval(CHAIN).orElseThrow();
     assertThat(approved.height()).isEqualTo(100);
     assertThat(blockAt(100)).contains(approved.block());
     assertThat(approved.stayers()).isEqualTo(committee(List.of(4), List.of()));
     assertThat(approved.governors()).isEqualTo(new BallotCount(3, 0, 0));
-    assertThat(ratifier.approved(blockAt(1).orElseThrow())).isEmpty();
+    assertThat(ratifier.findApproval(blockAt(1).orElseThrow())).isEmpty();
   }
 
   @Test
@@ -88,7 +88,7 @@ class RatifierStateTest {
   @Test
   void aNodeThatBeganWithASnapshotSaysNothingOfProposalsThatWereClosedBelowIt() {
     List<RatifierEvent> decided =
-        RatifierState.EMPTY.decide(
+        RatifierState.EMPTY.newOutcomeEvents(
             CHAIN,
             story().getLast(),
             GovernanceState.EMPTY,

@@ -77,7 +77,7 @@ class StoredProposalsTest {
         assertThat(open && proposal.terms().activationHeight() <= height)
             .as("seed %d height %d: %s", seed, height, proposal)
             .isFalse();
-        assertThat(open && begun.approved().isPresent()).as("seed %d", seed).isFalse();
+        assertThat(open && begun.approvedProposal().isPresent()).as("seed %d", seed).isFalse();
         assertThat(begun.closure(proposal.id()).isEmpty()).as("seed %d", seed).isEqualTo(open);
       }
       if (height < LAST_HEIGHT - 70 && random.nextInt(4) == 0) {

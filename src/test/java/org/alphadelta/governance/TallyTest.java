@@ -28,8 +28,8 @@ class TallyTest {
     assertThat(tally.missing()).isEqualTo(2);
     assertThat(tally.canStillPass()).isTrue();
     assertThat(tally.governors()).isEqualTo(new Tally.Electorate(4, new BallotCount(1, 1, 0)));
-    assertThat(tally.governors().silent()).isEqualTo(2);
-    assertThat(tally.publics().silent()).isZero();
+    assertThat(tally.governors().countNotVoted()).isEqualTo(2);
+    assertThat(tally.publics().countNotVoted()).isZero();
     assertThat(tally.committed()).containsExactlyInAnyOrder(v(1), v(5));
     assertThat(tally.stayers()).isEqualTo(committee(List.of(2, 3, 4), List.of()));
     assertThat(tally.stayersSeen()).containsExactly(v(4));
@@ -63,7 +63,7 @@ class TallyTest {
     assertThat(tally(polls, id, 99).canStillPass()).isTrue();
     polls.at(100).close();
     assertThat(tally(polls, id, 100).canStillPass()).isTrue();
-    polls.state = polls.state.closed(polls.proposal(id), ProposalStatus.REJECTED, 100);
+    polls.state = polls.state.withClosure(polls.proposal(id), ProposalStatus.REJECTED, 100);
     assertThat(tally(polls, id, 100).canStillPass()).isFalse();
   }
 

@@ -33,7 +33,7 @@ public final class JoinerProcess implements AutoCloseable {
     this.home = directory.resolve("joiner");
     this.log = directory.resolve("joiner.log");
     Path pinFile = directory.resolve("pins.json");
-    Files.writeString(pinFile, PinFile.text(pins));
+    Files.writeString(pinFile, PinFile.format(pins));
     List<Integer> ports = Ports.free(2, (int) ProcessHandle.current().pid());
     this.rest = NodeHttpClient.at(URI.create("http://127.0.0.1:" + ports.get(1)));
     List<String> options = new ArrayList<>(List.of("--pins", pinFile.toString()));
@@ -55,12 +55,13 @@ public final class JoinerProcess implements AutoCloseable {
     Launch launch =
         main.equals(MAIN)
             ? Launch.ofBuiltJar()
-            : Launch.ofBuiltJar().withLast(System.getProperty("java.class.path"));
+            : Launch.ofBuiltJar().withClassPathSuffix(System.getProperty("java.class.path"));
     List<String> command = new ArrayList<>(launch.node(home, false));
     command.replaceAll(word -> word.equals(MAIN) ? main : word);
     command.addAll(command.indexOf("-cp"), options);
     process =
-        Optional.of(Launch.start(command, OperatorCommands.environment(System.getenv()), log));
+        Optional.of(
+            Launch.start(command, OperatorCommands.withoutNodeVariables(System.getenv()), log));
   }
 
   /** SIGKILL; returns when the process is gone. */

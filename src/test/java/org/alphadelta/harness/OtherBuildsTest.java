@@ -22,7 +22,7 @@ class OtherBuildsTest {
 
   @Test
   void theMainnetBuildIsAskedForByName() {
-    assertThat(others.mainnet("start", "--home", HOME.toString()))
+    assertThat(others.mainnetCommand("start", "--home", HOME.toString()))
         .containsExactly(
             "env",
             "ADN_BUILD=mainnet",

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class PostgresIT {
   /** Starts a server, prints its directory, and waits. */
   public static void main(String[] arguments) throws IOException {
-    System.out.println(Postgres.start().sql("postgres", "-c", "SHOW data_directory"));
+    System.out.println(Postgres.start().runPsql("postgres", "-c", "SHOW data_directory"));
     System.in.transferTo(System.out);
   }
 

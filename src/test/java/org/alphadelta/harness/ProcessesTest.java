@@ -30,7 +30,7 @@ class ProcessesTest {
             logs.resolve("log"),
             "node.failed why\n" + "node.failed |   at here\n".repeat(500) + "node.stopped\n");
 
-    assertThat(Processes.exitReason(log)).isEqualTo("node.failed why");
+    assertThat(Processes.readExitReason(log)).isEqualTo("node.failed why");
   }
 
   @Test
@@ -43,10 +43,10 @@ class ProcessesTest {
     StartedProcess remembered = StartedProcess.read(file).get(0);
     assertThat(remembered.name()).isEqualTo("v1");
     assertThat(processes.pid("v1")).contains(remembered.pid());
-    ProcessHandle handle = remembered.alive().orElseThrow();
+    ProcessHandle handle = remembered.findAlive().orElseThrow();
     processes.close();
     assertThat(handle.isAlive()).isFalse();
-    assertThat(remembered.alive()).isEmpty();
+    assertThat(remembered.findAlive()).isEmpty();
     assertThat(StartedProcess.read(file)).isEmpty();
   }
 
@@ -68,8 +68,8 @@ class ProcessesTest {
     processes.leaveRunning();
     processes.close();
 
-    ProcessHandle handle = StartedProcess.read(file).get(0).alive().orElseThrow();
-    assertThat(Processes.end(List.of(handle), Processes.PATIENCE)).isEmpty();
+    ProcessHandle handle = StartedProcess.read(file).get(0).findAlive().orElseThrow();
+    assertThat(Processes.terminateOrKill(List.of(handle), Processes.PATIENCE)).isEmpty();
   }
 
   @Test
@@ -80,7 +80,7 @@ class ProcessesTest {
     assertThat(stubborn.inputReader().readLine()).isEqualTo("ready");
 
     List<ProcessHandle> killed =
-        Processes.end(List.of(stubborn.toHandle()), Duration.ofMillis(300));
+        Processes.terminateOrKill(List.of(stubborn.toHandle()), Duration.ofMillis(300));
 
     assertThat(killed).containsExactly(stubborn.toHandle());
     assertThat(stubborn.waitFor(10, TimeUnit.SECONDS)).isTrue();
@@ -93,7 +93,7 @@ class ProcessesTest {
     assertThat(supervisor.inputReader().readLine()).isEqualTo("ready");
     ProcessHandle node = supervisor.children().findFirst().orElseThrow();
 
-    Processes.end(List.of(supervisor.toHandle()), Duration.ofMillis(300));
+    Processes.terminateOrKill(List.of(supervisor.toHandle()), Duration.ofMillis(300));
 
     node.onExit().get(10, TimeUnit.SECONDS);
     assertThat(node.isAlive()).isFalse();
@@ -139,8 +139,8 @@ class ProcessesTest {
   void anotherProcessWithTheSameIdIsNotTheSame() {
     StartedProcess self = StartedProcess.of("me", ProcessHandle.current());
 
-    assertThat(self.alive()).contains(ProcessHandle.current());
-    assertThat(new StartedProcess("me", self.pid(), self.startedMillis() - 60_000).alive())
+    assertThat(self.findAlive()).contains(ProcessHandle.current());
+    assertThat(new StartedProcess("me", self.pid(), self.startedMillis() - 60_000).findAlive())
         .isEmpty();
   }
 }

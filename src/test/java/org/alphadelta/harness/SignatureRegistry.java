@@ -87,14 +87,14 @@ public final class SignatureRegistry {
   private void polka(ChainKind kind, PolkaCertificate polka) {
     polka
         .signatures()
-        .forEach(s -> vote(kind, new SignedVote(polka.vote(s.validator()), s.signature())));
+        .forEach(s -> vote(kind, new SignedVote(polka.prevoteOf(s.validator()), s.signature())));
   }
 
   synchronized void record(ChainKind kind, OwnMessage message) {
     seen++;
     Slot slot = new Slot(kind, message.author(), message.position());
     Optional<OwnMessage> held = Optional.ofNullable(slots.get(slot));
-    if (!committee.contains(message.author()) || held.filter(message::saysTheSameAs).isPresent()) {
+    if (!committee.contains(message.author()) || held.filter(message::hasSameContent).isPresent()) {
       return;
     }
     if (!verifier.verify(

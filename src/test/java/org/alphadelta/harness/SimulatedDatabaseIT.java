@@ -77,7 +77,7 @@ class SimulatedDatabaseIT {
   void aWriteMayOutliveItsClient(Mishap mishap, String meanwhile, String first, String last)
       throws Exception {
     Fate fate = new Fate(mishap, Duration.ofSeconds(8));
-    server.disturb(
+    server.addFault(
         one -> one.machine().equals("m1") && one.commits() ? Optional.of(fate) : Optional.empty());
     assertFails(holder, WRITE, "08006");
     assertThat(blocks()).isEqualTo(first);
@@ -112,7 +112,7 @@ class SimulatedDatabaseIT {
 
   @Test
   void theSessionOfAVanishedMachineLastsUntilItsKeepalivesFail() throws Exception {
-    server.vanish("m1");
+    server.hideDisconnectsOf("m1");
     holder.close();
     Thread.sleep(Duration.ofSeconds(4));
     assertThat(server.query("SELECT adn.seat_connected(1)")).isEqualTo("t");
@@ -122,9 +122,9 @@ class SimulatedDatabaseIT {
 
   @Test
   void eachKindOfRestoreLosesWritesAndLeavesItsOwnTraces() throws SQLException {
-    server.save();
+    server.saveBaseBackup();
     server.saveDump();
-    SimulatedDatabase second = server.standby(server.port());
+    SimulatedDatabase second = server.startStandby(server.port());
     run(holder, WRITE);
     String traces =
         "SELECT (SELECT count(*) FROM adn.decided), server = adn.server_id(), adn.server_timeline(),"

@@ -43,7 +43,7 @@ class SimulatedMachineTest {
   /** Holds a static lock, the home's lock and a port, and prints a line each minute. */
   public static synchronized void main(String[] arguments) throws Exception {
     Runtime.getRuntime().addShutdownHook(new Thread(() -> System.out.println("hook")));
-    try (HomeLock lock = HomeLock.require(new HomeLayout(Path.of(arguments[0])));
+    try (HomeLock lock = HomeLock.acquire(new HomeLayout(Path.of(arguments[0])));
         ServerSocket port = new ServerSocket(PORT, 0, InetAddress.getLoopbackAddress())) {
       System.out.println("start " + STARTS.get().incrementAndGet());
       while (true) {
@@ -165,7 +165,7 @@ class SimulatedMachineTest {
           () ->
               catchThrowable(
                       () -> {
-                        SyncedFiles.privateDirectory(synced);
+                        SyncedFiles.createPrivateDirectory(synced);
                         Files.createFile(unsynced);
                       })
                   == null);

@@ -57,8 +57,8 @@ public final class TransferLoad implements AutoCloseable {
 
   private static boolean transfer(LiveMember from, LiveMember to, ChainKind kind) {
     try {
-      JsonNode admin = from.admin();
-      NodeHttpClient.admin(admin.path("port").asInt(), admin.path("token").asText())
+      JsonNode admin = from.readAdminFile();
+      NodeHttpClient.forAdminPort(admin.path("port").asInt(), admin.path("token").asText())
           .post(
               "/v1/admin/transfers",
               Map.of("chain", kind, "to", to.address(), "amount", "1", "max_fee", "1000000"));

@@ -204,12 +204,14 @@ class ConditionRulesTest {
   @Test
   void aBarredChainIsAStateWithAReasonAndNoHeight() {
     ChainId alpha = Pairs.testnet(4).id().chain(ChainKind.ALPHA);
-    SignRecord fresh = SignRecord.fresh(alpha, new ValidatorId(Actors.v(1)));
+    SignRecord fresh = SignRecord.initial(alpha, new ValidatorId(Actors.v(1)));
     for (Bar bar : Bar.values()) {
       SignRecord state =
-          bar == Bar.STOPPED ? fresh.stoppedAfter(0) : fresh.raisedTo(Position.BARRED);
+          bar == Bar.STOPPED
+              ? fresh.withTerminalMark(0)
+              : fresh.withRaisedWatermark(Position.BARRED);
       var watermarks = new RaisedWatermarks(List.of(state), Optional.empty());
-      assertThat(watermarks.bar(alpha)).contains(bar);
+      assertThat(watermarks.findSigningBar(alpha)).contains(bar);
       assertThat(watermarks.withheldHeight(alpha)).isZero();
       assertThat(codes(SampleFacts.barred(SampleFacts.HEALTHY, bar)))
           .containsExactly(ConditionCode.CHAIN_BARRED);
@@ -278,13 +280,13 @@ class ConditionRulesTest {
   @Test
   void aNodeThatIsBehindTellsHowFarHowFastAndForHowLong() {
     CatchUpMeter meter = new CatchUpMeter();
-    meter.take(0, 50, 0); // no peer yet
-    assertThat(behind(meter.take(5_000, 50, 940)).number("blocks_per_minute")).isEmpty();
-    Condition gaining = behind(meter.take(10_000, 100, 900));
+    meter.recordSample(0, 50, 0); // no peer yet
+    assertThat(behind(meter.recordSample(5_000, 50, 940)).number("blocks_per_minute")).isEmpty();
+    Condition gaining = behind(meter.recordSample(10_000, 100, 900));
     assertThat(gaining.number("behind_blocks")).contains(900L);
     assertThat(gaining.number("blocks_per_minute")).contains(600L);
     assertThat(gaining.number("seconds_left")).contains(113L);
-    Condition losing = behind(meter.take(40_000, 110, 910));
+    Condition losing = behind(meter.recordSample(40_000, 110, 910));
     assertThat(losing.number("blocks_per_minute")).contains(20L);
     assertThat(losing.number("seconds_left")).isEmpty();
   }
@@ -322,8 +324,8 @@ class ConditionRulesTest {
 
   @Test
   void thisProcessCanBeMeasured() {
-    assertThat(MachineGauges.heap().limit()).isPositive();
-    assertThat(MachineGauges.descriptors().used()).isPositive();
+    assertThat(MachineGauges.measureHeap().limit()).isPositive();
+    assertThat(MachineGauges.measureDescriptors().used()).isPositive();
   }
 
   private static List<ConditionCode> codes(HealthSnapshot.Chain chain) {

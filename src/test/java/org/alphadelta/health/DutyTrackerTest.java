@@ -33,9 +33,9 @@ class DutyTrackerTest {
   private static final Committee FOUR = Actors.committee(4, 0);
   private static final CommitteeHistory COMMITTEES =
       CommitteeHistory.of(FOUR)
-          .after(400, Actors.committee(5, 0))
-          .after(500, FOUR.without(Set.of(v(1))))
-          .after(600, FOUR);
+          .withChange(400, Actors.committee(5, 0))
+          .withChange(500, FOUR.without(Set.of(v(1))))
+          .withChange(600, FOUR);
   private final DutyTracker tracker = new DutyTracker(v(1)::equals);
   private final DutyLog log = new DutyLog(Map.of(CHAIN, 10L), (chain, height) -> 1_000 * height);
   private final List<DutyEvent> events = new ArrayList<>();
@@ -59,8 +59,8 @@ class DutyTrackerTest {
       List<String> words = Splitter.on(':').splitToList(step);
       step(words.getFirst(), Long.parseLong(words.get(1)), Long.parseLong(words.get(2)));
     }
-    tracker.close(chain -> true);
-    events.addAll(log.add(tracker.take(), 700_000));
+    tracker.endStretches(chain -> true);
+    events.addAll(log.add(tracker.takeDue(), 700_000));
     assertThat(String.join(" ", events.stream().map(DutyTrackerTest::text).toList()))
         .as(name)
         .isEqualTo(expected);
@@ -91,7 +91,7 @@ class DutyTrackerTest {
               .toList();
       events.addAll(log.add(absences, 1_000 * at));
     }
-    events.addAll(log.close());
+    events.addAll(log.drain());
     assertThat(events.size()).isLessThan(1_200);
     assertThat(events.stream().mapToLong(DutyEvent::missed).sum()).isEqualTo(1_440 * 1_001L);
   }
@@ -100,19 +100,19 @@ class DutyTrackerTest {
     long now = 1_000 * last;
     switch (what) {
       case "gap", "open" ->
-          tracker.unvoted(
+          tracker.onMissedHeights(
               CHAIN, new VoteGaps.Gap(first, last, !what.equals("open")), COMMITTEES, now);
       case "absent", "present", "cut" -> {
         var votes =
             Map.of(v(1), !what.equals("cut"), v(2), true, v(3), true, v(4), what.equals("present"));
         for (long height = first; height <= last; height++) {
-          tracker.votes(CHAIN, height, FOUR, votes, 1_000 * height);
+          tracker.onVotes(CHAIN, height, FOUR, votes, 1_000 * height);
         }
       }
       default -> throw new IllegalArgumentException(what);
     }
     tracker.tick(now);
-    events.addAll(log.add(tracker.take(), now));
+    events.addAll(log.add(tracker.takeDue(), now));
   }
 
   private static String text(DutyEvent event) {

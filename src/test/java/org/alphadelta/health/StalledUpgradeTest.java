@@ -25,7 +25,7 @@ class StalledUpgradeTest {
             UpgradeRules.evaluate(facts).filter(one -> one.code() == code).map(Condition::sentence))
         .singleElement()
         .asString()
-        .contains(ConditionRules.addresses(facts, ABSENT));
+        .contains(ConditionRules.formatAddresses(facts, ABSENT));
   }
 
   @Test

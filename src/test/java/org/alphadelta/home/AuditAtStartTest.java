@@ -50,9 +50,9 @@ class AuditAtStartTest {
     put(audit.subList(0, 20));
     put(audit.subList(20, 40));
     try (DB db = LevelEngine.NATIVE.open(home.journal())) {
-      db.put(AkkaKey.name(NUMBER), Bytes.utf8("audit").toArray());
-      db.put(AkkaKey.record(NUMBER, 0), Longs.toByteArray(41));
-      db.put(AkkaKey.record(NUMBER, 41), AkkaEnvelope.of(audit.getLast()));
+      db.put(AkkaKey.encodeNameKey(NUMBER), Bytes.utf8("audit").toArray());
+      db.put(AkkaKey.encodeRecordKey(NUMBER, 0), Longs.toByteArray(41));
+      db.put(AkkaKey.encodeRecordKey(NUMBER, 41), AkkaEnvelope.encode(audit.getLast()));
     }
     try (Stream<Path> files = Files.list(home.journal())) {
       tables = files.filter(file -> file.toString().endsWith(".sst")).sorted().toList();
@@ -63,7 +63,8 @@ class AuditAtStartTest {
 
   private void put(List<JournalRecord> records) throws IOException {
     try (DB db = LevelEngine.NATIVE.open(home.journal())) {
-      records.forEach(one -> db.put(AkkaKey.record(NUMBER, one.sequence()), AkkaEnvelope.of(one)));
+      records.forEach(
+          one -> db.put(AkkaKey.encodeRecordKey(NUMBER, one.sequence()), AkkaEnvelope.encode(one)));
     }
   }
 

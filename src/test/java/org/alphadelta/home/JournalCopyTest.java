@@ -38,7 +38,7 @@ class JournalCopyTest {
   }
 
   private static List<StoredEntry> governor(RecordSource source) {
-    return source.page("governor", 1, Integer.MAX_VALUE);
+    return source.readPage("governor", 1, Integer.MAX_VALUE);
   }
 
   private List<StoredEntry> governor() {
@@ -53,13 +53,13 @@ class JournalCopyTest {
     boolean isDone = false;
     for (int operation = 1; !isDone; operation++) {
       try {
-        JournalCopy.replace(failingAt(operation), home, NEW);
+        JournalCopy.replaceJournal(failingAt(operation), home, NEW);
         isDone = true;
         assertThat(governor()).isEqualTo(governor(NEW));
       } catch (PowerFailure failure) {
         List<StoredEntry> left = governor();
         assertThat(left).isIn(OLD, governor(NEW));
-        JournalCopy.finish(new FileDisk(), home);
+        JournalCopy.recoverAfterCrash(new FileDisk(), home);
         assertThat(home.replacementJournal()).doesNotExist();
         assertThat(governor()).as("after operation %d", operation).isEqualTo(left);
       }
@@ -72,8 +72,8 @@ class JournalCopyTest {
     TestVolumes.link(home.journal(), target);
     Files.createDirectory(target.resolve("lost+found"));
 
-    JournalCopy.replace(new FileDisk(), home, NEW);
-    Path kept = new JournalRepair(new FileDisk(), home).retire().kept().orElseThrow();
+    JournalCopy.replaceJournal(new FileDisk(), home, NEW);
+    Path kept = new JournalRepair(new FileDisk(), home).quarantineJournal().kept().orElseThrow();
 
     assertThat(home.journal()).isSymbolicLink();
     assertThat(target.toFile().list()).containsExactly("lost+found");
@@ -93,7 +93,7 @@ class JournalCopyTest {
                 opened.add(file);
               }
             });
-    JournalCopy.replace(watched, home, NEW);
+    JournalCopy.replaceJournal(watched, home, NEW);
     for (String name : disk.list(home.journal())) {
       assertThat(opened).contains(home.unfinishedJournal().resolve(name));
     }

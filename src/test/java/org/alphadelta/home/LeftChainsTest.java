@@ -54,8 +54,8 @@ class LeftChainsTest {
   @BeforeEach
   void anUpgradedHome() {
     home = new HomeLayout(folder.resolve("home"));
-    new ChainDirectory(DISK, home, SOURCE.id()).ensure(SOURCE);
-    new ChainDirectory(DISK, home, TARGET.id()).ensure(TARGET);
+    new ChainDirectory(DISK, home, SOURCE.id()).createIfAbsent(SOURCE);
+    new ChainDirectory(DISK, home, TARGET.id()).createIfAbsent(TARGET);
     new GenesisCache(DISK, home, any -> Optional.empty())
         .write(new CachedGenesis(SOURCE, List.of()));
     new ChainPointer(DISK, home).pointAt(TARGET.id());
@@ -79,7 +79,7 @@ class LeftChainsTest {
     assertThat(obstacle(TARGET)).get().asString().contains("runs these chains");
     assertThat(
             new LeftChains(DISK, home)
-                .obstacle(new Stored(SOURCE.id(), home), Set.of(SOURCE.id().alpha())))
+                .whyNotDroppable(new Stored(SOURCE.id(), home), Set.of(SOURCE.id().alpha())))
         .get()
         .asString()
         .contains("closing block");
@@ -91,23 +91,24 @@ class LeftChainsTest {
   @Test
   void keepsTheGenesisTheSplitAndTheTreesOfOtherChains() {
     startDelta();
-    new SnapshotFiles(DISK, home).offer(TARGET.id(), old); // unchanged accounts have the same tree
+    new SnapshotFiles(DISK, home)
+        .replaceServed(TARGET.id(), old); // unchanged accounts have the same tree
 
     new LeftChains(DISK, home).drop(new Stored(SOURCE.id(), home));
 
     SnapshotFiles snapshots = new SnapshotFiles(DISK, home);
     assertThat(home.blocks(SOURCE.id(), ChainKind.ALPHA)).doesNotExist();
     assertThat(snapshots.offered(SOURCE.id())).isEmpty();
-    assertThat(old.trees()).isNotEmpty().allMatch(snapshots.trees()::holds);
-    assertThat(new ChainDirectory(DISK, home, SOURCE.id()).genesis()).hasValue(SOURCE);
-    assertThat(new ChangeFiles(DISK, home).encoded(SOURCE.id().chain(ChainKind.ALPHA), 0))
+    assertThat(old.treeRoots()).isNotEmpty().allMatch(snapshots.trees()::hasCompleteTree);
+    assertThat(new ChainDirectory(DISK, home, SOURCE.id()).readGenesis()).hasValue(SOURCE);
+    assertThat(new ChangeFiles(DISK, home).readEncodedPage(SOURCE.id().chain(ChainKind.ALPHA), 0))
         .isPresent();
   }
 
   @Test
   void damagedOldChainsCanBeDroppedAsTheStartAdvises() throws IOException {
     startDelta();
-    new JournalRepair(DISK, home).accept();
+    new JournalRepair(DISK, home).resetAnchor();
     for (String damaged : List.of("CURRENT", "MANIFEST", ".log")) {
       HomeLayout copy = copy("damaged" + damaged);
       Path blocks = copy.blocks(SOURCE.id(), ChainKind.ALPHA);
@@ -130,17 +131,17 @@ class LeftChainsTest {
   @Tag("slow")
   void aCrashAtAnyStepLeavesASoundHomeWithAllBlocksOrNone() throws IOException {
     startDelta();
-    new JournalRepair(DISK, home).accept();
+    new JournalRepair(DISK, home).resetAnchor();
     HomeLayout whole = copy("whole");
     new LeftChains(DISK, whole).drop(new Stored(SOURCE.id(), whole));
-    assertThat(old.trees()).noneMatch(new SnapshotFiles(DISK, whole).trees()::holds);
+    assertThat(old.treeRoots()).noneMatch(new SnapshotFiles(DISK, whole).trees()::hasCompleteTree);
     int step = 0;
     boolean hasCrashed = true;
     while (hasCrashed) {
       HomeLayout crashed = copy("crash" + ++step);
       hasCrashed = dropUntil(step, crashed);
 
-      assertThat(FileCheck.ofStopped(crashed)).as("step %s", step).isEmpty();
+      assertThat(FileCheck.checkStoppedHome(crashed)).as("step %s", step).isEmpty();
       if (new ChainDirectory(DISK, crashed, SOURCE.id()).isDropped()) {
         StartCheck.run(DISK, crashed);
         assertThat(files(crashed)).as("step %s", step).isEqualTo(files(whole));
@@ -175,7 +176,7 @@ class LeftChainsTest {
   }
 
   private Optional<String> obstacle(GenesisPair pair) {
-    return new LeftChains(DISK, home).obstacle(new Stored(pair.id(), home), Set.of());
+    return new LeftChains(DISK, home).whyNotDroppable(new Stored(pair.id(), home), Set.of());
   }
 
   private void storeAlpha(GenesisPair pair, TestChains chains) {
@@ -210,7 +211,7 @@ class LeftChainsTest {
                 chains.delta.state(),
                 Optional.empty(),
                 chains.delta.ancestors()));
-    files.offer(pair.id(), snapshot);
+    files.replaceServed(pair.id(), snapshot);
     return snapshot;
   }
 

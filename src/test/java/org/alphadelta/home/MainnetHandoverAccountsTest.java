@@ -56,7 +56,8 @@ class MainnetHandoverAccountsTest {
 
   private void takeAfter(Duration sinceActivation) {
     new MainnetHandoverAccounts(disk, home(), TestChains.VERIFIER)
-        .take(TARGET, SOURCE, PRUNING, REAL.source.alpha.timeMillis() + sinceActivation.toMillis());
+        .copyFromSource(
+            TARGET, SOURCE, PRUNING, REAL.source.alpha.timeMillis() + sinceActivation.toMillis());
   }
 
   @Test
@@ -73,9 +74,9 @@ class MainnetHandoverAccountsTest {
     for (ChainKind kind : ChainKind.values()) {
       assertThat(home().blocks(TARGET.id(), kind)).doesNotExist();
       Inheritance proof =
-          new InheritanceFiles(disk, home()).proof(TARGET.id().chain(kind)).orElseThrow();
+          new InheritanceFiles(disk, home()).readProof(TARGET.id().chain(kind)).orElseThrow();
       assertThat(proof).isEqualTo(REAL.fromSource(kind));
-      stores.fromChunks(TARGET, proof);
+      stores.createFromChunks(TARGET, proof);
       assertThat(stores.isReady(TARGET.id(), kind)).isTrue();
     }
   }

@@ -226,8 +226,8 @@ public final class Histories {
     List<HashLinked<E>> linked = new ArrayList<>();
     long time = firstMillis;
     for (E event : events) {
-      HashLinked<E> next = chain.next(event, CODECS, time++);
-      chain = chain.after(next);
+      HashLinked<E> next = chain.linkEvent(event, CODECS, time++);
+      chain = chain.withRecord(next);
       linked.add(next);
     }
     return linked;
@@ -283,7 +283,7 @@ public final class Histories {
                 last.link(),
                 Optional.empty(),
                 Optional.empty())
-            .linked());
+            .withComputedLink());
     return longer;
   }
 }

@@ -32,14 +32,14 @@ class HashChainTest {
   @Test
   void linksEachRecordToTheOneBefore() {
     HashChain chain = HashChain.start("governor");
-    HashLinked<GovernorEvent> first = chain.next(EVENT, CODECS, 1_000);
-    HashLinked<GovernorEvent> second = chain.after(first).next(EVENT, CODECS, 1_000);
+    HashLinked<GovernorEvent> first = chain.linkEvent(EVENT, CODECS, 1_000);
+    HashLinked<GovernorEvent> second = chain.withRecord(first).linkEvent(EVENT, CODECS, 1_000);
     assertThat(first.sequence()).isEqualTo(1);
     assertThat(first.record().previous()).isEqualTo(JournalRecord.NOTHING_BEFORE);
     assertThat(second.sequence()).isEqualTo(2);
     assertThat(second.record().previous()).isEqualTo(first.record().link());
     assertThat(second.record().link()).isNotEqualTo(first.record().link());
-    HashChain stands = chain.after(first).after(second);
+    HashChain stands = chain.withRecord(first).withRecord(second);
     assertThat(stands).isEqualTo(new HashChain("governor", 2, second.record().link()));
   }
 
@@ -49,13 +49,14 @@ class HashChainTest {
    */
   @Test
   void linksAsTheFormatSays() {
-    JournalRecord record = HashChain.start("governor").next(EVENT, CODECS, 1_000).record();
+    JournalRecord record = HashChain.start("governor").linkEvent(EVENT, CODECS, 1_000).record();
     assertThat(record.manifest()).isEqualTo("governor.vote-cast.1");
     assertThat(record.payload().hex())
         .isEqualTo(
             "0a20" + CHAIN.hex() + "1220" + Sha256.plain(Bytes.utf8("proposal")).hex() + "1802");
     assertThat(record.correlation()).isEqualTo(Correlation.proposal(PROPOSAL));
-    JournalRecord caused = HashChain.start("governor").next(EVENT, CODECS, 1_000, CAUSE).record();
+    JournalRecord caused =
+        HashChain.start("governor").linkEvent(EVENT, CODECS, 1_000, CAUSE).record();
     assertThat(caused.link().hex())
         .isEqualTo("177bcdc0a523cb2158a202c3ee41c905281934ba746b82c780f8959ec5230745");
     assertThat(Sha256.plain(caused.canonical()).hex())
@@ -66,10 +67,10 @@ class HashChainTest {
   /** The link of a record without correlation and cause omits both. */
   @Test
   void linksARecordWithoutASubject() {
-    JournalRecord now = HashChain.start("governor").next(EVENT, CODECS, 1_000).record();
+    JournalRecord now = HashChain.start("governor").linkEvent(EVENT, CODECS, 1_000).record();
     JournalRecord record =
         Records.with(Records.with(now, "correlation", Optional.empty()), "cause", Optional.empty())
-            .linked();
+            .withComputedLink();
     assertThat(record.link().hex())
         .isEqualTo("0604470e1ed7e931a2e204656696efbb1fe6b2abb25c584a77ee26027a0793b2");
     assertThat(Sha256.plain(record.canonical()).hex())
@@ -79,9 +80,9 @@ class HashChainTest {
   @Test
   void advancesOnlyWithTheNextRecord() {
     HashChain chain = HashChain.start("governor");
-    HashLinked<GovernorEvent> first = chain.next(EVENT, CODECS, 5);
-    HashChain after = chain.after(first);
-    HashLinked<GovernorEvent> second = after.next(EVENT, CODECS, 6);
+    HashLinked<GovernorEvent> first = chain.linkEvent(EVENT, CODECS, 5);
+    HashChain after = chain.withRecord(first);
+    HashLinked<GovernorEvent> second = after.linkEvent(EVENT, CODECS, 6);
     JournalRecord r = second.record();
     List<JournalRecord> wrong = new ArrayList<>();
     wrong.add(first.record());
@@ -93,31 +94,31 @@ class HashChainTest {
     wrong.add(Records.with(r, "link", CHAIN));
     wrong.add(Records.with(r, "correlation", Optional.empty()));
     for (JournalRecord record : wrong) {
-      assertThatThrownBy(() -> after.after(new HashLinked<>(record, EVENT)))
+      assertThatThrownBy(() -> after.withRecord(new HashLinked<>(record, EVENT)))
           .as(record.toString())
           .isInstanceOf(IllegalStateException.class)
           .hasMessageContaining("hash chain is broken");
     }
-    assertThat(after.after(second).sequence()).isEqualTo(2);
+    assertThat(after.withRecord(second).sequence()).isEqualTo(2);
   }
 
   @Test
   void refusesAnEventWithoutACodec() {
     EventCodecs none = EventCodecs.of(List.of());
-    assertThatThrownBy(() -> HashChain.start("governor").next(EVENT, none, 1))
+    assertThatThrownBy(() -> HashChain.start("governor").linkEvent(EVENT, none, 1))
         .isInstanceOf(IllegalStateException.class)
         .hasMessageContaining("no codec");
   }
 
   @Test
   void refusesTwoCodecsForOneManifest() {
-    UnaryOperator<EventCodecs> twice = codecs -> codecs.and(EvidenceCodecs.ALL);
+    UnaryOperator<EventCodecs> twice = codecs -> codecs.withCodecs(EvidenceCodecs.ALL);
     assertThatThrownBy(() -> twice.apply(CODECS)).isInstanceOf(IllegalArgumentException.class);
   }
 
   @Test
   void refusesAPayloadThatIsNotTheEvent() {
-    JournalRecord record = HashChain.start("governor").next(EVENT, CODECS, 1).record();
+    JournalRecord record = HashChain.start("governor").linkEvent(EVENT, CODECS, 1).record();
     GenesisEvent other =
         new GenesisEvent.GenesisImported(
             new org.alphadelta.core.chain.GenesisPairId(NetworkId.DEVNET, 0, CHAIN, CHAIN));

@@ -14,33 +14,33 @@ class JournalAnchorTest {
 
   @Test
   void distinguishesRollbackRewriteAndCrash() {
-    assertThat(JournalAnchor.judge(SEVENTH, 7, Optional.of(link("seven")))).isEmpty();
-    assertThat(JournalAnchor.judge(SEVENTH, 9, Optional.of(link("seven"))))
+    assertThat(JournalAnchor.findMismatch(SEVENTH, 7, Optional.of(link("seven")))).isEmpty();
+    assertThat(JournalAnchor.findMismatch(SEVENTH, 9, Optional.of(link("seven"))))
         .as("a crash came before the anchor of the last two events")
         .isEmpty();
-    assertThat(JournalAnchor.judge(SEVENTH, 6, Optional.empty()))
+    assertThat(JournalAnchor.findMismatch(SEVENTH, 6, Optional.empty()))
         .contains(new JournalAnchorMismatch.RolledBack("governor", 6, 7));
-    assertThat(JournalAnchor.judge(SEVENTH, 9, Optional.of(link("other"))))
+    assertThat(JournalAnchor.findMismatch(SEVENTH, 9, Optional.of(link("other"))))
         .contains(new JournalAnchorMismatch.Rewritten("governor", 7, link("other"), link("seven")));
   }
 
   @Test
   void neverMovesBackAndListsEachStreamOnce() {
-    JournalAnchor anchor = JournalAnchor.EMPTY.with(SEVENTH);
-    assertThat(anchor.with(new HashChain("governor", 6, link("six")))).isEqualTo(anchor);
+    JournalAnchor anchor = JournalAnchor.EMPTY.withEnd(SEVENTH);
+    assertThat(anchor.withEnd(new HashChain("governor", 6, link("six")))).isEqualTo(anchor);
     HashChain eighth = new HashChain("governor", 8, link("eight"));
     HashChain first = new HashChain("genesis", 1, link("one"));
-    assertThat(anchor.with(eighth).with(first).newest()).containsExactly(first, eighth);
+    assertThat(anchor.withEnd(eighth).withEnd(first).newest()).containsExactly(first, eighth);
     assertThat(JournalAnchor.CODEC.decode(anchor.canonical()).orThrow()).isEqualTo(anchor);
   }
 
   @Test
   void keepsThePreviousJournalsLinksUntilTheNewOneStarts() {
-    JournalAnchor retired = JournalAnchor.after(List.of(SEVENTH));
+    JournalAnchor retired = JournalAnchor.emptySuccessorOf(List.of(SEVENTH));
     assertThat(retired.newest()).isEmpty();
-    assertThat(retired.with(new HashChain("genesis", 1, link("one"))).before())
+    assertThat(retired.withEnd(new HashChain("genesis", 1, link("one"))).before())
         .containsExactly(SEVENTH);
-    JournalAnchor begun = retired.with(new HashChain(Streams.NODE, 1, link("begun")));
+    JournalAnchor begun = retired.withEnd(new HashChain(Streams.NODE, 1, link("begun")));
     assertThat(begun.before()).isEmpty();
     assertThat(begun.journal()).contains(link("begun"));
   }

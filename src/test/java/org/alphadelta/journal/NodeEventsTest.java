@@ -47,8 +47,8 @@ class NodeEventsTest {
     Samples samples = new Samples(3);
     for (int i = 0; i < 30; i++) {
       Canonical event = (Canonical) samples.of(kind);
-      JournalRecord record = HashChain.start("s").next(event, CODECS, i).record();
-      EventReading reading = CODECS.read(record);
+      JournalRecord record = HashChain.start("s").linkEvent(event, CODECS, i).record();
+      EventReading reading = CODECS.decode(record);
       assertThat(reading).isInstanceOf(EventReading.Known.class);
       assertThat(((EventReading.Known) reading).event()).isEqualTo(event);
       assertThat(((EventReading.Known) reading).sentence()).endsWith(".");
@@ -60,7 +60,7 @@ class NodeEventsTest {
   @MethodSource("kinds")
   void bytesThatNoEventWritesAreMalformed(Class<?> kind) {
     Canonical event = (Canonical) new Samples(4).of(kind);
-    JournalRecord record = HashChain.start("s").next(event, CODECS, 1).record();
+    JournalRecord record = HashChain.start("s").linkEvent(event, CODECS, 1).record();
     Bytes payload = record.payload();
     List<Bytes> bad = new ArrayList<>();
     bad.add(payload.slice(0, payload.length() - 1));
@@ -69,8 +69,8 @@ class NodeEventsTest {
     new Random(9).nextBytes(noise);
     bad.add(Bytes.of(noise));
     for (Bytes bytes : bad) {
-      JournalRecord changed = Records.with(record, "payload", bytes).linked();
-      assertThat(CODECS.read(changed)).isInstanceOf(EventReading.Malformed.class);
+      JournalRecord changed = Records.with(record, "payload", bytes).withComputedLink();
+      assertThat(CODECS.decode(changed)).isInstanceOf(EventReading.Malformed.class);
     }
   }
 
@@ -90,14 +90,15 @@ class NodeEventsTest {
   }
 
   private static String sentence(Canonical event) {
-    JournalRecord record = HashChain.start("s").next(event, CODECS, 1).record();
-    return ((EventReading.Known) CODECS.read(record)).sentence();
+    JournalRecord record = HashChain.start("s").linkEvent(event, CODECS, 1).record();
+    return ((EventReading.Known) CODECS.decode(record)).sentence();
   }
 
   @Test
   void anUnknownManifestIsUnknownAndNotMalformed() {
     JournalRecord known = Histories.decisions(1).getFirst();
-    JournalRecord record = Records.with(known, "manifest", "elsewhere.happened.1").linked();
-    assertThat(CODECS.read(record)).isEqualTo(new EventReading.Unknown("elsewhere.happened.1"));
+    JournalRecord record =
+        Records.with(known, "manifest", "elsewhere.happened.1").withComputedLink();
+    assertThat(CODECS.decode(record)).isEqualTo(new EventReading.Unknown("elsewhere.happened.1"));
   }
 }

@@ -37,7 +37,8 @@ class AccountCacheTest {
   void everyStateShowsItsOwnAccountsWhileThreadsReadAndForkIt() {
     ChainState empty = ChainState.empty(DEVNET, DELTA);
     List<Version> versions =
-        new CopyOnWriteArrayList<>(List.of(new Version(empty.in(empty.trees()), new TreeMap<>())));
+        new CopyOnWriteArrayList<>(
+            List.of(new Version(empty.withStoredTrees(empty.trees()), new TreeMap<>())));
     IntStream.range(0, 3)
         .mapToObj(seed -> CompletableFuture.runAsync(() -> readAndFork(versions, seed)))
         .toList()
@@ -50,7 +51,7 @@ class AccountCacheTest {
       Version parent = versions.get(Math.max(0, versions.size() - 1 - random.nextInt(6)));
       for (int i = 0; i < 20; i++) {
         PublicKey owner = KEYS.get(random.nextInt(KEYS.size()));
-        assertThat(parent.state().existing(owner))
+        assertThat(parent.state().findAccount(owner))
             .isEqualTo(Optional.ofNullable(parent.model().get(owner)));
       }
       SortedMap<PublicKey, Account> changed = new TreeMap<>();

@@ -27,7 +27,7 @@ class AccountCounterTest {
     Optional<AccountTotals> totals = Optional.empty();
     for (int step = 0; step < 3 * ACCOUNTS / STEP && totals.isEmpty(); step++) {
       reads = 0;
-      totals = counter.step(stored, STEP);
+      totals = counter.continueCount(stored, STEP);
       assertThat(reads).isLessThanOrEqualTo(STEP);
     }
 
@@ -36,25 +36,25 @@ class AccountCounterTest {
 
   @Test
   void anotherVersionCostsOnlyItsChangedSubtrees() {
-    assertThat(counter.step(TREE, Integer.MAX_VALUE)).contains(TOTALS);
+    assertThat(counter.continueCount(TREE, Integer.MAX_VALUE)).contains(TOTALS);
     StateTree changed = TREE.with(Map.of(key(0), balance(10), key(ACCOUNTS), balance(0)));
 
-    assertThat(counter.step(changed, 2 * STEP))
+    assertThat(counter.continueCount(changed, 2 * STEP))
         .contains(new AccountTotals(ACCOUNTS + 1, TOTALS.supply() + 7));
-    assertThat(counter.step(TREE, 2 * STEP)).contains(TOTALS);
-    assertThat(counter.step(StateTree.EMPTY, 1)).contains(AccountTotals.NONE);
+    assertThat(counter.continueCount(TREE, 2 * STEP)).contains(TOTALS);
+    assertThat(counter.continueCount(StateTree.EMPTY, 1)).contains(AccountTotals.NONE);
   }
 
   @Test
   void anAbandonedCountDoesNotFalsifyTheNext() {
     StateTree other = TREE.with(Map.of(key(1), balance(0), key(2), balance(0), key(3), balance(0)));
-    assertThat(counter.step(other, 2 * ACCOUNTS)).isEmpty();
+    assertThat(counter.continueCount(other, 2 * ACCOUNTS)).isEmpty();
 
-    assertThat(counter.step(TREE, Integer.MAX_VALUE)).contains(TOTALS);
+    assertThat(counter.continueCount(TREE, Integer.MAX_VALUE)).contains(TOTALS);
   }
 
   private StateTree stored(StateTree tree) {
-    return StateTree.stored(
+    return StateTree.ofStored(
         store(tree.root()),
         node -> {
           reads++;

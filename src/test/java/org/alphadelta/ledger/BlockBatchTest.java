@@ -138,7 +138,7 @@ class BlockBatchTest {
         new SharedBlocks() {
           @Override
           public void share(ChainId chain, BlockBatch batch) {
-            rows.addAll(batch.committed());
+            rows.addAll(batch.toCommittedBlocks());
           }
 
           @Override

@@ -29,7 +29,7 @@ class BlockExecutorTest {
       all.add(future);
       assertThat(judge(future, NOW)).isInstanceOf(Verdict.Later.class);
     }
-    assertThat(executor.held())
+    assertThat(executor.drainPostponed())
         .map(Postponed::candidate)
         .containsExactlyElementsOf(all.subList(9, 11));
   }
@@ -38,18 +38,18 @@ class BlockExecutorTest {
   void aPostponedBlockIsReturnedOnceAndValidatedLater() {
     Candidate future = candidate(NOW + DRIFT + 1);
     assertThat(judge(future, NOW)).isInstanceOf(Verdict.Later.class);
-    assertThat(executor.held()).map(Postponed::candidate).containsExactly(future);
-    assertThat(executor.held()).isEmpty();
+    assertThat(executor.drainPostponed()).map(Postponed::candidate).containsExactly(future);
+    assertThat(executor.drainPostponed()).isEmpty();
     assertThat(judge(future, NOW + 1)).isInstanceOf(Verdict.Valid.class);
-    assertThat(executor.held()).isEmpty();
+    assertThat(executor.drainPostponed()).isEmpty();
   }
 
   @Test
   void aPostponedBlockStaysDecoded() {
     Block future = built(NOW + DRIFT + 1);
-    assertThat(executor.judge(candidate(future), future, chains.alpha, NOW))
+    assertThat(executor.validate(candidate(future), future, chains.alpha, NOW))
         .isInstanceOf(Verdict.Later.class);
-    assertThat(executor.held().getFirst().block()).isSameAs(future);
+    assertThat(executor.drainPostponed().getFirst().block()).isSameAs(future);
   }
 
   @Test
@@ -67,7 +67,7 @@ class BlockExecutorTest {
     assertThat(judge(future, NOW)).isInstanceOf(Verdict.Later.class);
     Candidate backed = new Candidate(future.height(), future.id(), future.body(), false);
     assertThat(judge(backed, NOW)).isInstanceOf(Verdict.Valid.class);
-    assertThat(executor.held()).isEmpty();
+    assertThat(executor.drainPostponed()).isEmpty();
   }
 
   @Test
@@ -77,10 +77,10 @@ class BlockExecutorTest {
     TestChains behind = new TestChains(committee(4, 1), 0);
     BlockExecutor executor = new BlockExecutor(behind.view, TestChains.VERIFIER);
     Candidate candidate = candidate(block);
-    assertThat(executor.judge(candidate, behind.delta, NOW)).isInstanceOf(Verdict.Later.class);
-    assertThat(executor.held()).map(Postponed::candidate).containsExactly(candidate);
+    assertThat(executor.validate(candidate, behind.delta, NOW)).isInstanceOf(Verdict.Later.class);
+    assertThat(executor.drainPostponed()).map(Postponed::candidate).containsExactly(candidate);
     behind.acceptAlpha(chains.alphaBlocks.getFirst());
-    assertThat(executor.judge(candidate, behind.delta, NOW)).isInstanceOf(Verdict.Valid.class);
+    assertThat(executor.validate(candidate, behind.delta, NOW)).isInstanceOf(Verdict.Valid.class);
   }
 
   @Test
@@ -90,8 +90,8 @@ class BlockExecutorTest {
     chains.alphaBlock();
     Candidate next = candidate(NOW + DRIFT + 2);
     assertThat(judge(next, NOW)).isInstanceOf(Verdict.Later.class);
-    executor.advanced(chains.alpha);
-    assertThat(executor.held()).map(Postponed::candidate).containsExactly(next);
+    executor.onHeadAdvanced(chains.alpha);
+    assertThat(executor.drainPostponed()).map(Postponed::candidate).containsExactly(next);
   }
 
   @Test
@@ -101,13 +101,13 @@ class BlockExecutorTest {
     assertThat(judge(candidate(judged), NOW)).isInstanceOf(Verdict.Valid.class);
     Block own = ((BuiltBlock.Built) executor.build(head, self(), List.of(), NOW + 1)).block();
     for (Block block : List.of(judged, own)) {
-      LedgerStep.Applied step = executor.known(head, certificate(block)).orElseThrow();
+      LedgerStep.Applied step = executor.applyCached(head, certificate(block)).orElseThrow();
       assertThat(step.head().hash()).isEqualTo(block.hash());
       assertThat(step.head().height()).isEqualTo(1);
     }
-    assertThat(executor.known(head, certificate(built(NOW + 2)))).isEmpty();
-    executor.advanced(head);
-    assertThat(executor.known(head, certificate(judged))).isEmpty();
+    assertThat(executor.applyCached(head, certificate(built(NOW + 2)))).isEmpty();
+    executor.onHeadAdvanced(head);
+    assertThat(executor.applyCached(head, certificate(judged))).isEmpty();
   }
 
   /** Blocks beyond the cache limit are still validated, and executed again if they are decided. */
@@ -120,7 +120,8 @@ class BlockExecutorTest {
       assertThat(judge(candidate(block), NOW)).isInstanceOf(Verdict.Valid.class);
     }
     assertThat(
-            blocks.stream().filter(b -> executor.known(chains.alpha, certificate(b)).isPresent()))
+            blocks.stream()
+                .filter(b -> executor.applyCached(chains.alpha, certificate(b)).isPresent()))
         .containsExactlyElementsOf(blocks.subList(3, 5));
   }
 
@@ -132,12 +133,12 @@ class BlockExecutorTest {
     Block old = built(NOW);
     chains.alphaBlock();
     assertThat(judge(candidate(old), NOW)).isInstanceOf(Verdict.Invalid.class);
-    assertThat(executor.held()).isEmpty();
-    assertThat(executor.known(chains.alpha, certificate(old))).isEmpty();
+    assertThat(executor.drainPostponed()).isEmpty();
+    assertThat(executor.applyCached(chains.alpha, certificate(old))).isEmpty();
   }
 
   private Verdict judge(Candidate candidate, long now) {
-    return executor.judge(candidate, chains.alpha, now);
+    return executor.validate(candidate, chains.alpha, now);
   }
 
   private Candidate candidate(long timeMillis) {

@@ -103,9 +103,9 @@ class BlockRulesTest {
     assertThat(h.header().committee()).isEqualTo(committee(4, 1).hash());
     assertThat(h.header().nextCommittee()).isEqualTo(committee(List.of(4), List.of()).hash());
     assertThat(chains.alpha.split()).hasValue(20);
-    assertThat(chains.alpha.departed(v(1))).isTrue();
-    assertThat(chains.alpha.departed(v(4))).isFalse();
-    assertThat(chains.alpha.departed(v(6))).isFalse();
+    assertThat(chains.alpha.hasDeparted(v(1))).isTrue();
+    assertThat(chains.alpha.hasDeparted(v(4))).isFalse();
+    assertThat(chains.alpha.hasDeparted(v(6))).isFalse();
     chains.alphaBlocks.stream()
         .filter(b -> b.block().height() != 20)
         .forEach(b -> assertThat(b.block().header().upgrade()).isEmpty());
@@ -144,7 +144,7 @@ class BlockRulesTest {
   @Test
   void withNobodyLeftTheChainIsConcluded() {
     chains.upgrade(chains.terms(20), List.of(1, 2, 3, 4, 5));
-    assertThat(chains.alpha.concluded()).isTrue();
+    assertThat(chains.alpha.hasEnded()).isTrue();
     Block last = chains.alphaBlocks.get(19).block();
     Block next = edit(edit(last, "height", 21L), "previous", last.hash());
     assertThat(code(next)).isEqualTo("chain-concluded");

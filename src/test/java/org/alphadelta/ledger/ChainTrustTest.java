@@ -149,7 +149,7 @@ class ChainTrustTest {
     for (int changed = 0; changed < Mappings.of(ChainKind.ALPHA).size(); changed++) {
       List<Hash> trees = new ArrayList<>(CHAINS.alpha.state().roots());
       trees.set(changed, hash("forged"));
-      Header header = with(LATE, "stateRoot", Mappings.root("credits.alpha", trees));
+      Header header = with(LATE, "stateRoot", Mappings.stateRoot("credits.alpha", trees));
       verdicts.add(state(header, trees));
       assertThat(state(LATE, trees)).isEqualTo("other-state");
     }

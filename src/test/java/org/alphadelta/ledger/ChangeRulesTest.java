@@ -205,11 +205,11 @@ class ChangeRulesTest {
             .mapToObj(
                 i -> TestChains.sign(chains.alpha.chain(), pair(5), i, TestChains.pay(v(5), 1)))
             .toList();
-    BlockContext next = chains.alpha.next(Optional.empty());
+    BlockContext next = chains.alpha.nextBlockContext(Optional.empty());
     SignatureVerifier any = (key, message, signature) -> true;
 
     List<SignedTransaction> taken =
-        Execution.select(chains.alpha.state(), next, many, any).transactions();
+        Execution.selectTransactions(chains.alpha.state(), next, many, any).transactions();
 
     assertThat(taken).hasSizeBetween(200, many.size() - 1);
     assertThat(Execution.execute(chains.alpha.state(), next, taken, any))
@@ -460,7 +460,7 @@ class ChangeRulesTest {
                 .map(block -> block.block().header().anchor().orElseThrow().height()))
         .containsExactly(first, second, chains.alpha.height());
     assertThat(chains.delta.committee()).isEqualTo(chains.alpha.committee());
-    assertThat(chains.delta.committees().leftAfter(v(4))).hasValue(3);
+    assertThat(chains.delta.committees().lastHeightOf(v(4))).hasValue(3);
     assertThat(chains.delta.split()).isEmpty();
   }
 
@@ -555,9 +555,9 @@ class ChangeRulesTest {
   private String refusal(int sender, Payload payload) {
     SignedTransaction signed = TestChains.sign(chains.alpha, pair(sender), payload);
     Rejection why =
-        Execution.select(
+        Execution.selectTransactions(
                 chains.alpha.state(),
-                chains.alpha.next(Optional.empty()),
+                chains.alpha.nextBlockContext(Optional.empty()),
                 List.of(signed),
                 VERIFIER)
             .refused()

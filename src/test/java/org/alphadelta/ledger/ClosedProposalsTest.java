@@ -53,8 +53,8 @@ class ClosedProposalsTest {
     GovernanceState loaded = ChainState.of(NetworkId.TESTNET, ChainKind.ALPHA, trees).governance();
 
     assertThat(loaded).isEqualTo(governance());
-    assertThat(loaded.open()).map(Proposal::id).containsExactly(open);
-    assertThat(loaded.lastClosedOf(v(1))).contains(4L);
+    assertThat(loaded.openProposals()).map(Proposal::id).containsExactly(open);
+    assertThat(loaded.lastClosingHeightOf(v(1))).contains(4L);
     assertThat(loaded.newestClosed()).map(ClosedProposal::height).containsExactly(4L, 2L);
   }
 
@@ -77,7 +77,7 @@ class ClosedProposalsTest {
     closeProposal();
 
     var events =
-        RatifierState.EMPTY.decide(
+        RatifierState.EMPTY.newOutcomeEvents(
             chains.alpha.chain().genesis(),
             governance(),
             handled,

@@ -149,10 +149,10 @@ class DeltaAnchorTest {
   @Test
   void withNobodyLeftTheClosingBlockIsDeltasLast() {
     chains.upgrade(chains.terms(30), List.of(1, 2, 3, 4, 5));
-    assertThat(chains.alpha.concluded()).isTrue();
-    assertThat(chains.delta.concluded()).isFalse();
+    assertThat(chains.alpha.hasEnded()).isTrue();
+    assertThat(chains.delta.hasEnded()).isFalse();
     chains.deltaBlock();
-    assertThat(chains.delta.concluded()).isTrue();
+    assertThat(chains.delta.hasEnded()).isTrue();
     assertThat(chains.delta.split()).hasValue(1);
   }
 
@@ -186,7 +186,7 @@ class DeltaAnchorTest {
         BlockVerdict verdict = chains.verdict(head, block);
         if (verdict instanceof BlockVerdict.Valid valid) {
           long before = head.anchor().orElseThrow().height();
-          head = head.after(block.header(), valid.executed());
+          head = head.withBlock(block.header(), valid.executed());
           long now = head.anchor().orElseThrow().height();
           assertThat(now).isGreaterThanOrEqualTo(before);
           closing += before < 30 && now == 30 ? 1 : 0;
@@ -205,8 +205,11 @@ class DeltaAnchorTest {
   /** Returns the block that a proposer builds if this is the latest Alpha block that it has. */
   private Block anchored(ChainHead head, AlphaBlock alpha) {
     Selection selection =
-        Execution.select(
-            head.state(), head.next(Optional.of(alpha)), List.of(), TestChains.VERIFIER);
+        Execution.selectTransactions(
+            head.state(),
+            head.nextBlockContext(Optional.of(alpha)),
+            List.of(),
+            TestChains.VERIFIER);
     return new Block(
         new Header(
             head.chain(),

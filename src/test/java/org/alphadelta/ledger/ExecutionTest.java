@@ -78,7 +78,7 @@ class ExecutionTest {
     accounts.put(v(1), new Account(100, 0));
     accounts.put(v(2), new Account(Long.MAX_VALUE - 5, 0));
     ChainState rich = ChainState.of(NetworkId.TESTNET, ChainKind.ALPHA, accounts);
-    BlockContext context = head.next(Optional.empty());
+    BlockContext context = head.nextBlockContext(Optional.empty());
     assertThat(
             check(rich, context, sign(head.chain(), pair(1), 0, pay(v(2), 6))).map(Rejection::code))
         .contains("balance-overflow");
@@ -174,7 +174,7 @@ class ExecutionTest {
   @Test
   void deltaTakesTransfersAlone() {
     ChainHead delta = chains.delta;
-    BlockContext context = delta.next(chains.view.at(0));
+    BlockContext context = delta.nextBlockContext(chains.view.at(0));
     for (Payload payload :
         List.of(
             new Payload.SubmitProposal(chains.terms(20)),
@@ -192,7 +192,8 @@ class ExecutionTest {
     SignedTransaction good = sign(head, pair(1), pay(v(9), 1));
     SignedTransaction bad = sign(head.chain(), pair(2), 7, pay(v(9), 1));
     ExecutionResult result =
-        Execution.execute(head.state(), head.next(Optional.empty()), List.of(good, bad), VERIFIER);
+        Execution.execute(
+            head.state(), head.nextBlockContext(Optional.empty()), List.of(good, bad), VERIFIER);
     assertThat(result)
         .isEqualTo(
             new ExecutionResult.Refused(
@@ -208,9 +209,9 @@ class ExecutionTest {
     SignedTransaction spent = sign(head.chain(), pair(9), 0, pay(v(1), 2));
     SignedTransaction fits = sign(head.chain(), pair(9), 0, pay(v(1), 1));
     Selection selection =
-        Execution.select(
+        Execution.selectTransactions(
             head.state(),
-            head.next(Optional.empty()),
+            head.nextBlockContext(Optional.empty()),
             List.of(second, first, second, gap, first, spent, fits),
             VERIFIER);
     assertThat(selection.transactions()).containsExactly(first, second, fits);
@@ -218,15 +219,20 @@ class ExecutionTest {
     assertThat(selection.refused().get(spent.id()).code()).isEqualTo("insufficient-balance");
     ExecutionResult executed =
         Execution.execute(
-            head.state(), head.next(Optional.empty()), selection.transactions(), VERIFIER);
+            head.state(),
+            head.nextBlockContext(Optional.empty()),
+            selection.transactions(),
+            VERIFIER);
     assertThat(executed).isEqualTo(new ExecutionResult.Done(selection.executed()));
   }
 
   @Test
   void aBlockIsBounded() {
-    BlockContext context = head.next(Optional.empty());
+    BlockContext context = head.nextBlockContext(Optional.empty());
     List<SignedTransaction> transfers = transfers(BlockLimits.MAX_TRANSACTIONS + 1);
-    assertThat(Execution.select(richly(), context, transfers, (k, m, s) -> true).transactions())
+    assertThat(
+            Execution.selectTransactions(richly(), context, transfers, (k, m, s) -> true)
+                .transactions())
         .hasSizeLessThanOrEqualTo(BlockLimits.MAX_TRANSACTIONS)
         .hasSizeGreaterThan(5_000);
     ExecutionResult tooMany = Execution.execute(richly(), context, transfers, (k, m, s) -> true);
@@ -255,7 +261,7 @@ class ExecutionTest {
   }
 
   private static Optional<Rejection> check(ChainHead at, SignedTransaction one) {
-    return check(at.state(), at.next(Optional.empty()), one);
+    return check(at.state(), at.nextBlockContext(Optional.empty()), one);
   }
 
   private static Optional<Rejection> check(
@@ -280,7 +286,9 @@ class ExecutionTest {
             sign(head.chain(), pair(1), 1, withdraw),
             second,
             sign(head.chain(), pair(2), 0, submit));
-    assertThat(Execution.select(head.state(), context, candidates, TestChains.VERIFIER).refused())
+    assertThat(
+            Execution.selectTransactions(head.state(), context, candidates, TestChains.VERIFIER)
+                .refused())
         .containsOnlyKeys(second.id())
         .allSatisfy((id, why) -> assertThat(why.code()).isEqualTo("second-proposal"));
   }

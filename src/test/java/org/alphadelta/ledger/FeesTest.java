@@ -73,7 +73,7 @@ class FeesTest {
     SignedTransaction sooner = pay(2, 0, 9, 1, 0);
     chains.alphaBlock(sooner);
     pool.advance(chains.alpha.state(), next(), List.of(sooner));
-    assertThat(pool.candidates()).containsExactly(waiting);
+    assertThat(pool.selectCandidates()).containsExactly(waiting);
     chains.alphaBlock(waiting);
     pool.advance(chains.alpha.state(), next(), List.of(waiting));
 
@@ -104,7 +104,7 @@ class FeesTest {
   }
 
   private BlockContext next() {
-    return chains.alpha.next(Optional.empty());
+    return chains.alpha.nextBlockContext(Optional.empty());
   }
 
   private TransactionPool pool() {
@@ -120,7 +120,8 @@ class FeesTest {
 
   private Optional<String> refusalInBlock(SignedTransaction transfer) {
     Selection selection =
-        Execution.select(chains.alpha.state(), next(), List.of(transfer), TestChains.VERIFIER);
+        Execution.selectTransactions(
+            chains.alpha.state(), next(), List.of(transfer), TestChains.VERIFIER);
     return selection.refused().values().stream().map(rejection -> rejection.code()).findFirst();
   }
 }

@@ -78,7 +78,7 @@ class ForkProofTest {
 
   private Optional<Fork> judge() {
     return new ForkProof(changes, headers, certificates, evidence)
-        .judge(CHAIN, PAIR.committee(), TestChains.VERIFIER);
+        .findFork(CHAIN, PAIR.committee(), TestChains.VERIFIER);
   }
 
   /** Asserts that a fork is proven, and that exactly these validators are named. */
@@ -121,7 +121,7 @@ class ForkProofTest {
     SignedVote forged = new SignedVote(prevote(1, "other").vote(), prevote(3, "other").signature());
     evidence.add(new Evidence.DoubleVote(prevote(1, "one"), forged));
     evidence.add(new Evidence.DepartedSignature(CHAIN, prevote(4, "one"), 2));
-    assertThat(evidence.getLast().proves(CHAIN, TestChains.VERIFIER)).isTrue();
+    assertThat(evidence.getLast().verify(CHAIN, TestChains.VERIFIER)).isTrue();
     names();
   }
 

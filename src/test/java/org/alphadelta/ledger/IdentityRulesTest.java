@@ -45,8 +45,8 @@ class IdentityRulesTest {
     chains.deltaBlock();
 
     for (CommitteeHistory history : List.of(chains.alpha.committees(), chains.delta.committees())) {
-      assertThat(history.at(history.lastChange()).key(FOURTH)).contains(v(6));
-      assertThat(history.at(history.lastChange() + 1).key(FOURTH)).contains(v(7));
+      assertThat(history.at(history.lastChangeHeight()).key(FOURTH)).contains(v(6));
+      assertThat(history.at(history.lastChangeHeight() + 1).key(FOURTH)).contains(v(7));
       assertThat(history.current().name(v(7))).contains(new DisplayName("dora"));
     }
   }
@@ -56,7 +56,8 @@ class IdentityRulesTest {
     Pairs.include(
         chains, 1, new Payload.ProposeChange(new ValidatorChange.Remove(v(4), Optional.empty())));
 
-    assertThat(chains.alpha.state().governance().changes().open().getFirst().change().member())
+    assertThat(
+            chains.alpha.state().governance().changes().openChanges().getFirst().change().member())
         .contains(v(6));
   }
 
@@ -128,7 +129,7 @@ class IdentityRulesTest {
         1,
         Codec.forType(Payload.ProposeChange.class).decode(payload.canonical()).orThrow());
 
-    ChangeProposal open = chains.alpha.state().governance().changes().open().getFirst();
+    ChangeProposal open = chains.alpha.state().governance().changes().openChanges().getFirst();
     assertThat(open.change().rationale()).isEqualTo(words);
     assertThat(open.id())
         .isEqualTo(payload.change().id(chains.alpha.chain(), v(1), 0))
@@ -161,9 +162,9 @@ class IdentityRulesTest {
   private String verdict(Payload payload) {
     SignedTransaction signed = TestChains.sign(chains.alpha, Actors.pair(1), payload);
     Rejection why =
-        Execution.select(
+        Execution.selectTransactions(
                 chains.alpha.state(),
-                chains.alpha.next(Optional.empty()),
+                chains.alpha.nextBlockContext(Optional.empty()),
                 List.of(signed),
                 TestChains.VERIFIER)
             .refused()

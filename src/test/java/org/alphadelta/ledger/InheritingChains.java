@@ -21,9 +21,9 @@ public final class InheritingChains {
   private InheritingChains() {}
 
   private static GenesisPair inheriting(GenesisPair listed) {
-    return GenesisGenerator.pair(
-        listed.alpha().parameters().inheriting(),
-        listed.delta().parameters().inheriting(),
+    return GenesisGenerator.generatePair(
+        listed.alpha().parameters().withInheritedAccounts(),
+        listed.delta().parameters().withInheritedAccounts(),
         listed.alpha().header().predecessor());
   }
 

@@ -119,8 +119,10 @@ class LedgerTest {
     Vote vote = new Vote(VoteType.PREVOTE, 21, 0, Optional.empty(), v(1));
     SignedVote forged = new SignedVote(vote, pair(4).sign(vote.signingBytes(chains.alpha.chain())));
     SignedVote real = new SignedVote(vote, pair(1).sign(vote.signingBytes(chains.alpha.chain())));
-    assertThat(SyncRule.evidence(chains.alpha, forged, TestChains.VERIFIER)).isEmpty();
-    assertThat(SyncRule.evidence(chains.alpha, real, TestChains.VERIFIER)).isPresent();
+    assertThat(SyncRule.findDepartedSignatures(chains.alpha, forged, TestChains.VERIFIER))
+        .isEmpty();
+    assertThat(SyncRule.findDepartedSignatures(chains.alpha, real, TestChains.VERIFIER))
+        .isPresent();
   }
 
   @Test
@@ -133,7 +135,8 @@ class LedgerTest {
       SignedVote signed =
           new SignedVote(
               vote, Actors.pair(vote.validator()).sign(vote.signingBytes(chains.alpha.chain())));
-      assertThat(SyncRule.evidence(chains.alpha, signed, TestChains.VERIFIER)).isEmpty();
+      assertThat(SyncRule.findDepartedSignatures(chains.alpha, signed, TestChains.VERIFIER))
+          .isEmpty();
     }
   }
 

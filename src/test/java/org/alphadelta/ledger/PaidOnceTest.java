@@ -49,7 +49,7 @@ class PaidOnceTest {
   }
 
   private BlockContext next() {
-    return chains.alpha.next(Optional.empty());
+    return chains.alpha.nextBlockContext(Optional.empty());
   }
 
   private SignedTransaction signed(long sequence, Payload payload) {
@@ -65,7 +65,10 @@ class PaidOnceTest {
   private List<String> refusals(SignedTransaction... block) {
     assertThat(Execution.execute(state(), next(), List.of(block), VERIFIER))
         .isInstanceOf(ExecutionResult.Refused.class);
-    return Execution.select(state(), next(), List.of(block), VERIFIER).refused().values().stream()
+    return Execution.selectTransactions(state(), next(), List.of(block), VERIFIER)
+        .refused()
+        .values()
+        .stream()
         .map(Rejection::code)
         .toList();
   }
@@ -121,7 +124,8 @@ class PaidOnceTest {
 
   @Test
   void aReceiptIsProvenAbsentAndThenPresent() {
-    StateKey at = Mappings.receipt(NetworkId.TESTNET, ChainKind.ALPHA, v(1), INVOICE.nonce());
+    StateKey at =
+        Mappings.receiptStateKey(NetworkId.TESTNET, ChainKind.ALPHA, v(1), INVOICE.nonce());
     StateProof absent = state().prove(at).orElseThrow();
     assertThat(absent.value()).isEmpty();
     assertThat(absent.verify(state().root())).isTrue();
@@ -156,7 +160,7 @@ class PaidOnceTest {
     List<PublicKey> owners = new ArrayList<>();
     state().forEachAccount((owner, account) -> owners.add(owner));
     assertThat(owners).hasSize(4);
-    assertThat(new AccountCounter().step(state().trees().getFirst(), 100))
+    assertThat(new AccountCounter().continueCount(state().trees().getFirst(), 100))
         .contains(new AccountTotals(4, 3899));
   }
 
@@ -210,6 +214,6 @@ class PaidOnceTest {
     add(2, pay(v(2), 1));
     block(signed(0, INVOICE));
     assertThat(drops).containsExactly("0 sequence-used", "1 nonce-used", "2 earlier-dropped");
-    assertThat(pool.available(v(1)).nextSequence()).isEqualTo(1);
+    assertThat(pool.accountAfterPending(v(1)).nextSequence()).isEqualTo(1);
   }
 }

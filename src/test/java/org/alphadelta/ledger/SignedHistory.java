@@ -52,7 +52,8 @@ public record SignedHistory(Block model, Committee founders, List<CommitteeChang
   }
 
   public ChainTrust.Followed follow(List<CommitteeChange> shown) {
-    return new ChainTrust(model.header().chain(), founders, TestChains.VERIFIER).follow(shown);
+    return new ChainTrust(model.header().chain(), founders, TestChains.VERIFIER)
+        .verifyChanges(shown);
   }
 
   public ChainTrust trust() {

@@ -369,9 +369,14 @@ public final class TestChains {
   public static AncestorProof prove(List<CertifiedBlock> blocks, long height, long under) {
     List<Header> headers = blocks.stream().limit(under).map(one -> one.block().header()).toList();
     List<Hash> leaves =
-        headers.stream().limit(under - 1).map(one -> MerkleTree.leaf(one.hash().bytes())).toList();
+        headers.stream()
+            .limit(under - 1)
+            .map(one -> MerkleTree.leafHash(one.hash().bytes()))
+            .toList();
     int index = (int) height - 1;
     return new AncestorProof(
-        BlockId.of(headers.get(index)), headers.getLast(), MerkleTree.paths(leaves).apply(index));
+        BlockId.of(headers.get(index)),
+        headers.getLast(),
+        MerkleTree.auditPaths(leaves).apply(index));
   }
 }

@@ -18,15 +18,15 @@ class LogThrottleTest {
   void repeatsAreCountedAndReportedWhenTheMinuteEnds() {
     assertThat(admitted(500, i -> entry(LogCode.CHAIN_BLOCK_REJECTED, "same"))).isEqualTo(1);
     nanos += Duration.ofSeconds(59).toNanos();
-    assertThat(throttle.endExpired(Instant.EPOCH)).isEmpty();
+    assertThat(throttle.closeExpiredWindows(Instant.EPOCH)).isEmpty();
     nanos += Duration.ofSeconds(1).toNanos();
 
-    LogContent count = throttle.endExpired(Instant.EPOCH).getFirst();
+    LogContent count = throttle.closeExpiredWindows(Instant.EPOCH).getFirst();
 
     assertThat(count.code()).isEqualTo(LogCode.CHAIN_BLOCK_REJECTED);
     assertThat(count.fields()).containsEntry("suppressed", 499L);
-    assertThat(throttle.admits(entry(LogCode.CHAIN_BLOCK_REJECTED, "same"))).isTrue();
-    assertThat(throttle.endAll(Instant.EPOCH)).isEmpty();
+    assertThat(throttle.tryAdmit(entry(LogCode.CHAIN_BLOCK_REJECTED, "same"))).isTrue();
+    assertThat(throttle.closeAllWindows(Instant.EPOCH)).isEmpty();
   }
 
   @Test
@@ -34,8 +34,8 @@ class LogThrottleTest {
     assertThat(admitted(10_000, i -> about(LogCode.PEER_UNTRUSTED_CONNECTED, "key " + i)))
         .isEqualTo(LogLimit.FEW.linesPerMinute());
 
-    assertThat(throttle.admits(about(LogCode.PEER_CONNECTED, "validator"))).isTrue();
-    assertThat(throttle.endAll(Instant.EPOCH))
+    assertThat(throttle.tryAdmit(about(LogCode.PEER_CONNECTED, "validator"))).isTrue();
+    assertThat(throttle.closeAllWindows(Instant.EPOCH))
         .singleElement()
         .satisfies(count -> assertThat(count.fields()).containsEntry("suppressed", 9_990L));
   }
@@ -45,7 +45,7 @@ class LogThrottleTest {
     assertThat(admitted(1_000, i -> about(LogCode.PEER_CONNECTED, "flapping")))
         .isEqualTo(LogThrottle.LINES_PER_PEER);
 
-    assertThat(throttle.admits(about(LogCode.PEER_CONNECTED, "another"))).isTrue();
+    assertThat(throttle.tryAdmit(about(LogCode.PEER_CONNECTED, "another"))).isTrue();
   }
 
   @Test
@@ -54,7 +54,7 @@ class LogThrottleTest {
   }
 
   private long admitted(int count, IntFunction<LogContent> entries) {
-    return IntStream.range(0, count).mapToObj(entries).filter(throttle::admits).count();
+    return IntStream.range(0, count).mapToObj(entries).filter(throttle::tryAdmit).count();
   }
 
   private static LogContent entry(LogCode code, String message) {

@@ -40,8 +40,8 @@ class SignatureTallyTest {
     decide(1);
     decide(2);
     ticks(SignatureTally.GRACE_TICKS);
-    tally.sent(v(4), vote(4, 1));
-    tally.sent(v(4), vote(4, 1));
+    tally.onMessage(v(4), vote(4, 1));
+    tally.onMessage(v(4), vote(4, 1));
     ticks(1);
 
     assertThat(madeAndMissed(4)).containsExactly(1.0, 1.0);
@@ -54,31 +54,31 @@ class SignatureTallyTest {
     connected();
     decide(1);
     decide(2);
-    tally.sent(v(4), vote(4, 1));
-    assertThat(recent.at(CHAIN, 1)).containsEntry(v(4), true);
-    assertThat(recent.at(CHAIN, 2)).containsOnlyKeys(v(1), v(2), v(3));
+    tally.onMessage(v(4), vote(4, 1));
+    assertThat(recent.votesAt(CHAIN, 1)).containsEntry(v(4), true);
+    assertThat(recent.votesAt(CHAIN, 2)).containsOnlyKeys(v(1), v(2), v(3));
 
     ticks(SignatureTally.GRACE_TICKS + 1);
     recent.record(CHAIN, 1 + RecentVotes.HEIGHTS, v(1), true);
-    assertThat(recent.at(CHAIN, 2)).containsEntry(v(4), false);
-    assertThat(recent.at(CHAIN, 1)).isEmpty();
+    assertThat(recent.votesAt(CHAIN, 2)).containsEntry(v(4), false);
+    assertThat(recent.votesAt(CHAIN, 1)).isEmpty();
   }
 
   @Test
   void remembersTheNewestOwnVote() {
     connected();
-    tally.broadcast(vote(1, 7));
-    tally.broadcast(vote(1, 6));
-    tally.broadcast(vote(2, 8));
+    tally.onOwnBroadcast(vote(1, 7));
+    tally.onOwnBroadcast(vote(1, 6));
+    tally.onOwnBroadcast(vote(2, 8));
 
-    assertThat(tally.ownHeight()).isEqualTo(7);
+    assertThat(tally.lastOwnVoteHeight()).isEqualTo(7);
   }
 
   @Test
   void aVoteThatArrivesBeforeItsHeightIsNotMissed() {
     connected();
-    tally.sent(v(4), vote(4, 1));
-    tally.sent(v(4), vote(4, 2));
+    tally.onMessage(v(4), vote(4, 1));
+    tally.onMessage(v(4), vote(4, 2));
     decide(1);
     decide(2);
     ticks(SignatureTally.GRACE_TICKS + 1);
@@ -99,12 +99,12 @@ class SignatureTallyTest {
   @Test
   void aDownloadedBlockCountsOnlyAgainstThisValidatorAndOnlyAfterItsFirstVote() {
     connected();
-    tally.settled(1);
-    tally.started(2, FOUR);
-    tally.broadcast(vote(1, 2));
-    tally.settled(2);
-    tally.started(3, FOUR);
-    tally.settled(3);
+    tally.onBlockExecuted(1);
+    tally.onHeightStarted(2, FOUR);
+    tally.onOwnBroadcast(vote(1, 2));
+    tally.onBlockExecuted(2);
+    tally.onHeightStarted(3, FOUR);
+    tally.onBlockExecuted(3);
     ticks(SignatureTally.GRACE_TICKS + 1);
 
     assertThat(madeAndMissed(1)).containsExactly(1.0, 1.0);
@@ -114,10 +114,10 @@ class SignatureTallyTest {
   @Test
   void nobodyVotesForAnotherAndOutsidersGetNoSeries() {
     connected();
-    tally.sent(v(3), vote(4, 1));
-    tally.sent(v(4), vote(3, 1));
+    tally.onMessage(v(3), vote(4, 1));
+    tally.onMessage(v(4), vote(3, 1));
     decide(1);
-    tally.sent(v(5), vote(5, 1));
+    tally.onMessage(v(5), vote(5, 1));
     ticks(SignatureTally.GRACE_TICKS + 1);
 
     assertThat(madeAndMissed(4)).containsExactly(0.0, 1.0);
@@ -128,9 +128,9 @@ class SignatureTallyTest {
   void aNewKeysEarlyVoteCountsAndTheOldKeysSeriesEnds() {
     connected();
     decide(1);
-    tally.sent(v(5), vote(5, 2));
-    tally.started(2, Actors.committee(5, 0).without(Set.of(v(4))));
-    tally.decided(
+    tally.onMessage(v(5), vote(5, 2));
+    tally.onHeightStarted(2, Actors.committee(5, 0).without(Set.of(v(4))));
+    tally.onDecided(
         CommitCertificate.of(2, 0, CHAIN.genesis(), List.of(new VoteSignature(v(1), ANY))));
     ticks(SignatureTally.GRACE_TICKS + 1);
     assertThat(madeAndMissed(5)).containsExactly(1.0, 0.0);
@@ -142,8 +142,8 @@ class SignatureTallyTest {
     connected();
     decide(1);
     ticks(SignatureTally.GRACE_TICKS + 1);
-    tally.started(2, Actors.rotated(FOUR, 4, 5));
-    tally.decided(
+    tally.onHeightStarted(2, Actors.rotated(FOUR, 4, 5));
+    tally.onDecided(
         CommitCertificate.of(2, 0, CHAIN.genesis(), List.of(new VoteSignature(v(5), ANY))));
 
     assertThat(madeAndMissed(4)).containsExactly(1.0, 1.0);
@@ -154,7 +154,7 @@ class SignatureTallyTest {
   void remembersALimitedNumberOfHeights() {
     long far = 1 + SignatureTally.MAX_HEIGHTS;
     connected();
-    tally.sent(v(4), vote(4, far));
+    tally.onMessage(v(4), vote(4, far));
     for (long height = 1; height <= far; height++) {
       decide(height);
     }
@@ -163,7 +163,7 @@ class SignatureTallyTest {
   }
 
   private void connected() {
-    tally.started(1, FOUR);
+    tally.onHeightStarted(1, FOUR);
     ticks(SignatureTally.CONNECT_TICKS);
   }
 
@@ -174,9 +174,9 @@ class SignatureTallyTest {
   private void decide(long height) {
     List<VoteSignature> three =
         IntStream.rangeClosed(1, 3).mapToObj(i -> new VoteSignature(v(i), ANY)).toList();
-    tally.started(height, FOUR);
-    tally.decided(CommitCertificate.of(height, 0, CHAIN.genesis(), three));
-    tally.settled(height);
+    tally.onHeightStarted(height, FOUR);
+    tally.onDecided(CommitCertificate.of(height, 0, CHAIN.genesis(), three));
+    tally.onBlockExecuted(height);
   }
 
   private static ConsensusMessage vote(int validator, long height) {

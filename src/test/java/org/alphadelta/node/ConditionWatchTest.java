@@ -42,7 +42,7 @@ class ConditionWatchTest {
 
     // Only the validator's journal waits for the database. It also gets what began before the term.
     TestInbox<NodeJournal.Command> shared = TestInbox.create();
-    watch.shareWith(Optional.of(shared.getRef()));
+    watch.setValidatorJournal(Optional.of(shared.getRef()));
     assertThat(watch.update(Records.with(low, "seat", lostDatabase.seat()), ValidatorNames.NONE))
         .isNotEmpty();
     assertThat(journal.getAllReceived()).hasSize(1);

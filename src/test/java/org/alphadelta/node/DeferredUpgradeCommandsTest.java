@@ -22,10 +22,10 @@ class DeferredUpgradeCommandsTest {
   void releasesDeferredCommandsOnceAndInOrder() {
     UpgradeProtocol.Notification first = new UpgradeProtocol.StartAlpha(PAIR, Optional.empty());
     UpgradeProtocol.Notification second = new UpgradeProtocol.StartDelta(PAIR.id());
-    early.keep(first);
-    early.keep(second);
-    assertThat(early.take()).containsExactly(first, second);
-    assertThat(early.take()).isEmpty();
+    early.defer(first);
+    early.defer(second);
+    assertThat(early.drain()).containsExactly(first, second);
+    assertThat(early.drain()).isEmpty();
   }
 
   /** Otherwise a validator could sign for two networks at once. */
@@ -36,12 +36,12 @@ class DeferredUpgradeCommandsTest {
             new UpgradeProtocol.StartAlpha(PAIR, Optional.empty()),
             new UpgradeProtocol.StartDelta(PAIR.id()),
             new UpgradeProtocol.HandOver(PAIR.alpha().hash()));
-    assertThat(orders).noneMatch(order -> early.waits(order, true));
-    early.leaves(PAIR.id());
-    assertThat(orders).allMatch(order -> early.waits(order, true));
-    assertThat(early.waits(new UpgradeProtocol.RetireSource(PAIR.id(), 9), true)).isFalse();
-    early.marked(PAIR.id());
-    assertThat(orders).noneMatch(order -> early.waits(order, true));
+    assertThat(orders).noneMatch(order -> early.mustDefer(order, true));
+    early.markLeaving(PAIR.id());
+    assertThat(orders).allMatch(order -> early.mustDefer(order, true));
+    assertThat(early.mustDefer(new UpgradeProtocol.RetireSource(PAIR.id(), 9), true)).isFalse();
+    early.onTerminalMarkStored(PAIR.id());
+    assertThat(orders).noneMatch(order -> early.mustDefer(order, true));
   }
 
   @Test
@@ -49,11 +49,11 @@ class DeferredUpgradeCommandsTest {
     List<UpgradeProtocol.Notification> kept = new ArrayList<>();
     for (int i = 0; i < DeferredUpgradeCommands.MAX_WAITING; i++) {
       kept.add(new UpgradeProtocol.HandOver(Sha256.plain(Bytes.utf8("proposal " + i))));
-      early.keep(kept.getLast());
-      early.keep(kept.getLast()); // only repeated
+      early.defer(kept.getLast());
+      early.defer(kept.getLast()); // only repeated
     }
-    assertThatThrownBy(() -> early.keep(new UpgradeProtocol.StartDelta(PAIR.id())))
+    assertThatThrownBy(() -> early.defer(new UpgradeProtocol.StartDelta(PAIR.id())))
         .isInstanceOf(IllegalStateException.class);
-    assertThat(early.take()).isEqualTo(kept);
+    assertThat(early.drain()).isEqualTo(kept);
   }
 }

@@ -74,9 +74,10 @@ class JournalReadsTest {
     void to(DB db) {
       switch (this) {
         case NONE -> {}
-        case CHANGED -> db.put(key(3), AkkaEnvelope.of(changed(3)));
-        case REHASHED -> db.put(key(3), AkkaEnvelope.of(changed(3).linked()));
-        case LAST_REHASHED -> db.put(key(RECORDS), AkkaEnvelope.of(changed(RECORDS).linked()));
+        case CHANGED -> db.put(key(3), AkkaEnvelope.encode(changed(3)));
+        case REHASHED -> db.put(key(3), AkkaEnvelope.encode(changed(3).withComputedLink()));
+        case LAST_REHASHED ->
+            db.put(key(RECORDS), AkkaEnvelope.encode(changed(RECORDS).withComputedLink()));
         case FIRST_LOST -> db.delete(key(1));
         case MIDDLE_LOST -> db.delete(key(3));
         case LAST_TWO_LOST -> {
@@ -88,7 +89,8 @@ class JournalReadsTest {
     }
 
     private byte[] key(long sequence) {
-      return AkkaKey.record(AkkaKey.FIRST_STREAM + List.of(values()).indexOf(this), sequence);
+      return AkkaKey.encodeRecordKey(
+          AkkaKey.FIRST_STREAM + List.of(values()).indexOf(this), sequence);
     }
 
     private JournalRecord changed(int sequence) {
@@ -135,18 +137,18 @@ class JournalReadsTest {
       var pages =
           Maps.toMap(
               List.of(0, 1, 99, 100, 101, 500, 599, 600),
-              skipped -> queries.records("long", skipped + 1L, 500));
+              skipped -> queries.readRecords("long", skipped + 1L, 500));
 
       pages.forEach(
           (skipped, page) ->
               assertThat(page)
                   .succeedsWithin(ActorSystemRun.PATIENCE)
                   .isEqualTo(all.stream().skip(skipped).limit(500).toList()));
-      assertThat(queries.streams())
+      assertThat(queries.readStreams())
           .succeedsWithin(ActorSystemRun.PATIENCE)
           .isEqualTo(List.of("long"));
     }
-    assertThat(queries.streams()).isCompletedExceptionally();
+    assertThat(queries.readStreams()).isCompletedExceptionally();
   }
 
   private JournalAnchor writeJournal() throws IOException {
@@ -165,7 +167,7 @@ class JournalReadsTest {
 
   private static List<JournalRecord> page(
       JournalQueries queries, Fault fault, long from, int limit) {
-    return queries.records(fault.stream(), from, limit).toCompletableFuture().join();
+    return queries.readRecords(fault.stream(), from, limit).toCompletableFuture().join();
   }
 
   /** Returns the number of replayed events, or the root cause of the replay's failure. */
@@ -195,7 +197,7 @@ class JournalReadsTest {
 
     Counter(String stream, JournalAnchor anchor, ActorRef<Object> outcome) {
       super(
-          Journaled.start(stream, 0, (count, event) -> count + 1),
+          Journaled.initialState(stream, 0, (count, event) -> count + 1),
           new Journaling(
               Histories.CODECS, InstantSource.system(), position -> {}, new StreamStates(anchor)));
       this.outcome = outcome;
@@ -208,7 +210,7 @@ class JournalReadsTest {
     }
 
     @Override
-    protected void recovered(Integer count) {
+    protected void onRecovered(Integer count) {
       outcome.tell(count);
     }
   }

@@ -11,17 +11,18 @@ import org.junit.jupiter.api.Test;
 class NodeHistoryTest {
   @Test
   void theLossOfTheSeatEndsARunOnlyInTheJournalOfAFormerCluster() {
-    NodeHistory history = NodeHistory.EMPTY.after(new NodeEvent.SeatLost("m1", 2, "told to stop"));
-    assertThat(history.lastEnd(false, List.of()))
+    NodeHistory history =
+        NodeHistory.EMPTY.withEvent(new NodeEvent.SeatLost("m1", 2, "told to stop"));
+    assertThat(history.describeLastStop(false, List.of()))
         .isEqualTo("machine m1 left the seat (told to stop)");
-    assertThat(history.lastEnd(true, List.of())).startsWith("unknown");
+    assertThat(history.describeLastStop(true, List.of())).startsWith("unknown");
   }
 
   @Test
   void onlyAStartOfAnotherReleaseAnnouncesIt() {
-    HomeHistory history = HomeHistory.EMPTY.after(start("1"));
-    assertThat(history.announce(start("1"))).containsExactly(start("1"));
-    assertThat(history.announce(start("2")))
+    HomeHistory history = HomeHistory.EMPTY.withEvent(start("1"));
+    assertThat(history.startEvents(start("1"))).containsExactly(start("1"));
+    assertThat(history.startEvents(start("2")))
         .containsExactly(new HomeEvent.ReleaseChanged("1 (b)", "2 (b)"), start("2"));
   }
 

@@ -22,23 +22,23 @@ class OpenPairsTest {
 
   @Test
   void closedPairStaysOpenButTakesNoTransactions() {
-    pairs.hold(OLD.id(), old);
-    assertThat(pairs.workingOn(OLD.id().chain(ChainKind.DELTA))).contains(old);
-    pairs.close(OLD.id());
-    assertThat(pairs.workingOn(OLD.id().chain(ChainKind.DELTA))).isEmpty();
-    assertThat(pairs.of(OLD.id())).contains(old);
+    pairs.add(OLD.id(), old);
+    assertThat(pairs.findActiveByChain(OLD.id().chain(ChainKind.DELTA))).contains(old);
+    pairs.markClosed(OLD.id());
+    assertThat(pairs.findActiveByChain(OLD.id().chain(ChainKind.DELTA))).isEmpty();
+    assertThat(pairs.findActor(OLD.id())).contains(old);
   }
 
   @Test
   void runsTheMostRecentlySelectedPair() {
     ActorRef<ChainPair.Command> next = TestInbox.<ChainPair.Command>create("next").getRef();
-    pairs.hold(OLD.id(), old);
-    assertThat(pairs.running()).isEmpty();
-    pairs.run(OLD.id());
-    assertThat(pairs.running()).contains(old);
-    pairs.hold(NEW.id(), next);
-    pairs.run(NEW.id());
+    pairs.add(OLD.id(), old);
+    assertThat(pairs.currentActor()).isEmpty();
+    pairs.setCurrent(OLD.id());
+    assertThat(pairs.currentActor()).contains(old);
+    pairs.add(NEW.id(), next);
+    pairs.setCurrent(NEW.id());
     assertThat(pairs.current()).contains(NEW.id());
-    assertThat(pairs.running()).contains(next);
+    assertThat(pairs.currentActor()).contains(next);
   }
 }

@@ -30,13 +30,13 @@ class RecentOffendersTest {
                 network -> {},
                 stop -> {}));
     var none = new EvidenceKeeper.Notification(ChainKind.ALPHA, List.of());
-    board.kept(none);
-    board.kept(
+    board.onEvidence(none);
+    board.onEvidence(
         new EvidenceKeeper.Notification(
             ChainKind.ALPHA, List.of(new Samples(1).of(Evidence.DoubleVote.class))));
 
-    board.newTerm(Optional.empty());
-    board.kept(none);
+    board.resetForNewTerm(Optional.empty());
+    board.onEvidence(none);
 
     assertThat(board.offences()).hasSize(1);
   }
@@ -48,17 +48,17 @@ class RecentOffendersTest {
     Offence fresh = new Offence.OnChain(ChainKind.ALPHA, samples.of(Evidence.DoubleVote.class));
     RecentOffenders offenders = new RecentOffenders(() -> millis * 1_000_000);
 
-    offenders.kept("alpha", List.of(old));
-    assertThat(offenders.now()).isEmpty();
-    offenders.kept("alpha", List.of(old, fresh));
-    assertThat(offenders.now()).containsExactly(fresh.offender());
+    offenders.recordOffences("alpha", List.of(old));
+    assertThat(offenders.expireAndList()).isEmpty();
+    offenders.recordOffences("alpha", List.of(old, fresh));
+    assertThat(offenders.expireAndList()).containsExactly(fresh.offender());
     millis += RecentOffenders.RECENT.toMillis() + 1;
-    assertThat(offenders.now()).isEmpty();
+    assertThat(offenders.expireAndList()).isEmpty();
 
     offenders.expectReplay("alpha");
-    offenders.kept(
+    offenders.recordOffences(
         "alpha",
         List.of(new Offence.OnChain(ChainKind.ALPHA, samples.of(Evidence.DoubleVote.class))));
-    assertThat(offenders.now()).isEmpty();
+    assertThat(offenders.expireAndList()).isEmpty();
   }
 }

@@ -21,30 +21,30 @@ class StartGateTest {
       new GenesisFetcher.Verified(FIRST, Pairs.attestations(FIRST, 1, 3), GenesisSource.PEERS);
   private static final StartGate RECOVERED =
       StartGate.closed(true)
-          .governorRecovered()
-          .ratifierRecovered()
-          .upgradeRecovered(Optional.empty());
+          .withGovernorRecovered()
+          .withRatifierRecovered()
+          .withUpgradeRecovered(Optional.empty());
 
   @Test
   void opensOnceAllActorsHaveRecovered() {
     StartGate gate = StartGate.closed(true);
     assertThat(gate.isOpen()).isFalse();
-    gate = gate.genesisVerified(VERIFIED);
+    gate = gate.withVerifiedGenesis(VERIFIED);
     assertThat(gate.isOpen()).isFalse();
-    gate = gate.governorRecovered();
+    gate = gate.withGovernorRecovered();
     assertThat(gate.isOpen()).isFalse();
-    gate = gate.ratifierRecovered();
+    gate = gate.withRatifierRecovered();
     assertThat(gate.isOpen()).isFalse();
-    assertThat(gate.upgradeRecovered(Optional.empty()).isOpen()).isTrue();
+    assertThat(gate.withUpgradeRecovered(Optional.empty()).isOpen()).isTrue();
   }
 
   @Test
   void aBuildWithoutUpgradesDoesNotWaitForThem() {
     assertThat(
             StartGate.closed(false)
-                .governorRecovered()
-                .ratifierRecovered()
-                .genesisVerified(VERIFIED)
+                .withGovernorRecovered()
+                .withRatifierRecovered()
+                .withVerifiedGenesis(VERIFIED)
                 .isOpen())
         .isTrue();
   }
@@ -52,20 +52,20 @@ class StartGateTest {
   @Test
   void withoutAnUpgradeRunsTheVerifiedGenesis() {
     assertThat(RECOVERED.isOpen()).isFalse();
-    StartGate gate = RECOVERED.genesisVerified(VERIFIED);
-    assertThat(gate.start(List.of())).isEqualTo(new StartGate.Start(FIRST, List.of(), false));
+    StartGate gate = RECOVERED.withVerifiedGenesis(VERIFIED);
+    assertThat(gate.chooseStart(List.of())).isEqualTo(new StartGate.Start(FIRST, List.of(), false));
     assertThat(gate.attestations(FIRST.id())).isEqualTo(Pairs.attestations(FIRST, 1, 3));
     assertThat(gate.attestations(SECOND.id())).isEmpty();
   }
 
   @Test
   void upgradedPairTakesPrecedenceOverTheVerifiedGenesis() {
-    StartGate gate = RECOVERED.upgradeRecovered(Optional.of(THIRD.id()));
+    StartGate gate = RECOVERED.withUpgradeRecovered(Optional.of(THIRD.id()));
     assertThat(gate.isOpen()).isTrue();
     List<GenesisPair> home = List.of(PREPARED, FIRST, THIRD, SECOND);
     StartGate.Start start = new StartGate.Start(THIRD, List.of(SECOND, FIRST), true);
-    assertThat(gate.start(home)).isEqualTo(start);
-    assertThat(gate.genesisVerified(VERIFIED).start(home)).isEqualTo(start);
+    assertThat(gate.chooseStart(home)).isEqualTo(start);
+    assertThat(gate.withVerifiedGenesis(VERIFIED).chooseStart(home)).isEqualTo(start);
   }
 
   @Test
@@ -81,16 +81,17 @@ class StartGateTest {
   void predecessorsEndAtTheFirstMissingPair() {
     assertThat(
             RECOVERED
-                .upgradeRecovered(Optional.of(THIRD.id()))
-                .start(List.of(THIRD, FIRST))
+                .withUpgradeRecovered(Optional.of(THIRD.id()))
+                .chooseStart(List.of(THIRD, FIRST))
                 .predecessors())
         .isEmpty();
   }
 
   @Test
   void throwsIfThePairToRunIsNotInTheHome() {
-    StartGate gate = RECOVERED.upgradeRecovered(Optional.of(SECOND.id())).genesisVerified(VERIFIED);
-    assertThatThrownBy(() -> gate.start(List.of(FIRST)))
+    StartGate gate =
+        RECOVERED.withUpgradeRecovered(Optional.of(SECOND.id())).withVerifiedGenesis(VERIFIED);
+    assertThatThrownBy(() -> gate.chooseStart(List.of(FIRST)))
         .isInstanceOf(IllegalStateException.class)
         .hasMessageContaining(SECOND.id().toString());
   }

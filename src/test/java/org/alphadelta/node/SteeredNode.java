@@ -139,7 +139,7 @@ final class SteeredNode implements AutoCloseable {
     TestProbe<UpgradeProtocol.Command> probe = kit.createTestProbe();
     var tenure =
         new Term.Tenure(new NodeEvent.SeatTaken("m1", 1, "free"), SharedBlocks.NONE, () -> true);
-    Journaling shared = ActorSystemRun.journaling().at(new Journaling.Place("", "-shared"));
+    Journaling shared = ActorSystemRun.journaling().withPlace(new Journaling.Place("", "-shared"));
     guardian.tell(
         new Node.BeginTerm(
             new Term(
@@ -210,9 +210,9 @@ final class SteeredNode implements AutoCloseable {
 
   /** Creates the pair's directory and both signing states of validator 1. */
   static void prepare(Path directory, GenesisPair pair) throws IOException {
-    new ChainDirectory(new FileDisk(), new HomeLayout(directory), pair.id()).ensure(pair);
+    new ChainDirectory(new FileDisk(), new HomeLayout(directory), pair.id()).createIfAbsent(pair);
     for (ChainKind kind : ChainKind.values()) {
-      Pairs.signState(directory, pair.id().chain(kind)).ensure();
+      Pairs.signState(directory, pair.id().chain(kind)).createIfAbsent();
     }
   }
 }

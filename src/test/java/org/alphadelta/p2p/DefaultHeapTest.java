@@ -69,16 +69,16 @@ class DefaultHeapTest {
   void theWorstFrameOfEveryKindHasRoom(PeerClass sender) throws IOException {
     PeerMemory.Holder holder =
         new HeapShare((long) heapMib() << 20, percent(), 64)
-            .budget(() -> 0)
-            .open(
+            .createBudget(() -> 0)
+            .registerHolder(
                 new CostOwner(sender, CostAccount.single(1)), PeerMemory.Kind.CONNECTION, () -> {});
 
     for (FrameKind kind : FrameKind.values()) {
       boolean ofConsensus = kind.isFor(Destination.CONSENSUS);
       if (sender == PeerClass.MEMBER || !ofConsensus) {
-        assertThat(kind.memoryBytes(kind.cap()))
+        assertThat(kind.memoryBytes(kind.maxBytes()))
             .as("%s", kind)
-            .isLessThanOrEqualTo(holder.roomForFrame(ofConsensus));
+            .isLessThanOrEqualTo(holder.maxFrameBytes(ofConsensus));
       }
     }
   }

@@ -44,7 +44,7 @@ class DialTest {
         assertThat(channel.getRemoteAddress()).isEqualTo(peer.getLocalSocketAddress());
       }
     } finally {
-      backlog.forEach(PeerPort::close);
+      backlog.forEach(PeerPort::closeQuietly);
     }
   }
 
@@ -57,9 +57,11 @@ class DialTest {
   @Test
   void eachDialBeginsAtTheNextAddressAndSkipsThisNode() {
     List<SocketAddress> all = IntStream.rangeClosed(1, 20).mapToObj(DialTest::address).toList();
-    assertThat(Dial.order(all, 0, Set.of())).hasSize(Dial.MAX_ADDRESSES).startsWith(address(1));
-    assertThat(Dial.order(all, 19, Set.of())).startsWith(address(20), address(1));
-    assertThat(Dial.order(all, 0, Set.of(address(1)))).startsWith(address(2));
-    assertThat(Dial.order(List.of(address(1)), 3, Set.of(address(1)))).isEmpty();
+    assertThat(Dial.orderAddresses(all, 0, Set.of()))
+        .hasSize(Dial.MAX_ADDRESSES)
+        .startsWith(address(1));
+    assertThat(Dial.orderAddresses(all, 19, Set.of())).startsWith(address(20), address(1));
+    assertThat(Dial.orderAddresses(all, 0, Set.of(address(1)))).startsWith(address(2));
+    assertThat(Dial.orderAddresses(List.of(address(1)), 3, Set.of(address(1)))).isEmpty();
   }
 }

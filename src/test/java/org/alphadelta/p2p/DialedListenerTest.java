@@ -85,7 +85,7 @@ class DialedListenerTest {
         Frames.encode(
             new HandshakeMessage.Refusal(
                 RefusalCode.WRONG_GENESIS, "old", "new", Optional.empty(), certificates));
-    assertThat(FrameKind.REFUSAL.isHeavy(refusal.length())).isTrue();
+    assertThat(FrameKind.REFUSAL.isCostlyToDecode(refusal.length())).isTrue();
     CompletableFuture<List<UpgradeCertificate>> learned = new CompletableFuture<>();
     try (ServerSocket upgraded = listening("127.0.1.1");
         ListeningNode node =

@@ -82,10 +82,10 @@ public final class Dialer implements AutoCloseable {
     HandshakeStep step = handshake.begin();
     while (step instanceof HandshakeStep.Continue next) {
       for (HandshakeMessage message :
-          WireClient.proving(handshake, step, validator.stream().toList())) {
+          WireClient.messagesWithProofs(handshake, step, validator.stream().toList())) {
         dialer.send(message);
       }
-      step = handshake.on(next.state(), (HandshakeMessage) dialer.read());
+      step = handshake.onMessage(next.state(), (HandshakeMessage) dialer.read());
     }
     if (!(step instanceof HandshakeStep.Established done)) {
       throw new IOException("no connection: " + step);
@@ -98,11 +98,11 @@ public final class Dialer implements AutoCloseable {
 
   /** Returns the proof of a further validator key for this connection. */
   public PeerMessage.KeyProof proof(KeyPair key) {
-    return handshake.orElseThrow().prove(result.orElseThrow().peer(), key);
+    return handshake.orElseThrow().proveValidatorKey(result.orElseThrow().peer(), key);
   }
 
   public boolean verifies(PeerMessage.KeyProof proof) {
-    return handshake.orElseThrow().verifies(result.orElseThrow().peer(), proof);
+    return handshake.orElseThrow().isValidProof(result.orElseThrow().peer(), proof);
   }
 
   /** Returns the validator keys that the node has proven in the handshake. */

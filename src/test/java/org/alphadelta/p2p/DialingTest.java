@@ -20,17 +20,17 @@ class DialingTest {
   private final Dialing dialing = new Dialing();
 
   private void fails(long nowMillis) {
-    dialing.started(ATTEMPT, peer);
-    dialing.ended(peer);
-    dialing.failed(ATTEMPT, nowMillis);
+    dialing.onDialStarted(ATTEMPT, peer);
+    dialing.onConnectionEnded(peer);
+    dialing.recordFailure(ATTEMPT, nowMillis);
   }
 
   @Test
   void oneAttemptIsUnderWayAtATime() {
     assertThat(dialing.isDue(ATTEMPT, 0)).isTrue();
-    dialing.started(ATTEMPT, peer);
+    dialing.onDialStarted(ATTEMPT, peer);
     assertThat(dialing.isDue(ATTEMPT, 0)).isFalse();
-    dialing.ended(peer);
+    dialing.onConnectionEnded(peer);
     assertThat(dialing.isDue(ATTEMPT, 0)).isTrue();
   }
 
@@ -49,11 +49,11 @@ class DialingTest {
   void successfulHandshakeResetsTheBackoff() {
     fails(0);
     fails(0);
-    dialing.started(ATTEMPT, peer);
-    assertThat(dialing.established(peer)).contains(ATTEMPT);
-    dialing.ended(peer);
+    dialing.onDialStarted(ATTEMPT, peer);
+    assertThat(dialing.onEstablished(peer)).contains(ATTEMPT);
+    dialing.onConnectionEnded(peer);
     assertThat(dialing.isDue(ATTEMPT, 0)).isTrue();
-    assertThat(dialing.established(peer)).isEmpty();
+    assertThat(dialing.onEstablished(peer)).isEmpty();
   }
 
   @Test
@@ -61,35 +61,35 @@ class DialingTest {
     long now = 0;
     List<Boolean> announced = new ArrayList<>();
     for (long pause : new long[] {250, 500, 1000, 2000, 4000, 5000}) {
-      dialing.started(ATTEMPT, peer);
-      dialing.established(peer);
-      announced.add(dialing.refused(peer, now).isPresent());
-      dialing.ended(peer);
-      dialing.failed(ATTEMPT, now);
+      dialing.onDialStarted(ATTEMPT, peer);
+      dialing.onEstablished(peer);
+      announced.add(dialing.recordSlotRefusal(peer, now).isPresent());
+      dialing.onConnectionEnded(peer);
+      dialing.recordFailure(ATTEMPT, now);
       assertThat(dialing.isDue(ATTEMPT, now + pause - 1)).as("%d", pause).isFalse();
       now += pause;
       assertThat(dialing.isDue(ATTEMPT, now)).as("%d", pause).isTrue();
     }
     assertThat(announced).containsExactly(false, false, true, false, false, false);
-    assertThat(dialing.countFull(now)).isOne();
-    assertThat(dialing.countFull(now + Dialing.REFUSALS_MILLIS)).isZero();
+    assertThat(dialing.countFullPeers(now)).isOne();
+    assertThat(dialing.countFullPeers(now + Dialing.REFUSALS_MILLIS)).isZero();
   }
 
   @Test
   void theEndOfAReplacedConnectionDoesNotEndTheNewAttempt() {
-    dialing.started(ATTEMPT, peer);
-    dialing.ended(peer);
-    dialing.started(ATTEMPT, TestInbox.<Peer.Command>create("newer").getRef());
-    dialing.ended(peer);
+    dialing.onDialStarted(ATTEMPT, peer);
+    dialing.onConnectionEnded(peer);
+    dialing.onDialStarted(ATTEMPT, TestInbox.<Peer.Command>create("newer").getRef());
+    dialing.onConnectionEnded(peer);
     assertThat(dialing.isDue(ATTEMPT, 0)).isFalse();
   }
 
   @Test
   void anOwnAddressIsTriedAgainLater() {
     InetSocketAddress own = new InetSocketAddress("127.0.0.1", 1);
-    dialing.reachedItself(own, 0);
-    assertThat(dialing.own(Dialing.OWN_MILLIS - 1)).containsExactly(own);
-    assertThat(dialing.own(Dialing.OWN_MILLIS)).isEmpty();
+    dialing.recordOwnAddress(own, 0);
+    assertThat(dialing.ownAddresses(Dialing.OWN_MILLIS - 1)).containsExactly(own);
+    assertThat(dialing.ownAddresses(Dialing.OWN_MILLIS)).isEmpty();
   }
 
   /** Peers choose the addresses, so the memory for them must be bounded. */
@@ -97,10 +97,10 @@ class DialingTest {
   void theOldestFailureIsForgottenWhenTooManyAreRemembered() {
     fails(0);
     for (int i = 1; i < Dialing.MAX_BACKOFFS; i++) {
-      dialing.failed(attempt(i), 0);
+      dialing.recordFailure(attempt(i), 0);
     }
     assertThat(dialing.isDue(ATTEMPT, 0)).isFalse();
-    dialing.failed(attempt(Dialing.MAX_BACKOFFS), 0);
+    dialing.recordFailure(attempt(Dialing.MAX_BACKOFFS), 0);
     assertThat(dialing.isDue(ATTEMPT, 0)).isTrue();
     assertThat(dialing.isDue(attempt(Dialing.MAX_BACKOFFS), 0)).isFalse();
   }

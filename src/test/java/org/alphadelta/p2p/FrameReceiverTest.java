@@ -33,18 +33,18 @@ class FrameReceiverTest {
   @Test
   void memoryForTheFrameAndItsMessageIsReservedOnItsFirstBytes() {
     receiver.feed(FRAME.take(6));
-    assertThat(receiver.next(Phase.FULL)).isInstanceOf(FrameRead.NeedsMore.class);
+    assertThat(receiver.readNextFrame(Phase.FULL)).isInstanceOf(FrameRead.NeedsMore.class);
     assertThat(budget.leased()).isBetween(400_000L, 410_000L);
   }
 
   @Test
   void peerIsNotEvictedAsSlowOnceItsFrameHasArrived() {
     receiver.feed(FRAME.take(6));
-    receiver.next(Phase.FULL);
-    budget.holder.forAnswer(900_000, () -> {});
+    receiver.readNextFrame(Phase.FULL);
+    budget.holder.requestAnswerLease(900_000, () -> {});
     budget.nowNanos.set(Duration.ofMinutes(1).toNanos());
     receiver.feed(FRAME.drop(6));
-    assertThat(receiver.next(Phase.FULL)).isInstanceOf(FrameRead.Whole.class);
+    assertThat(receiver.readNextFrame(Phase.FULL)).isInstanceOf(FrameRead.Whole.class);
     assertThat(receiver.takeLease()).isPresent();
     budget.memory.tick();
     assertThat(budget.holder.isClosed()).isFalse();
@@ -53,9 +53,9 @@ class FrameReceiverTest {
   @Test
   void keepsNoBufferAfterALargeFrame() {
     receiver.feed(FRAME);
-    receiver.next(Phase.FULL);
+    receiver.readNextFrame(Phase.FULL);
     receiver.takeLease().orElseThrow().release();
-    receiver.next(Phase.FULL);
+    receiver.readNextFrame(Phase.FULL);
     assertThat(budget.memory.usedBytes()).isLessThan(Limits.UNASKED_BYTES);
   }
 }

@@ -41,7 +41,7 @@ class LinkChoiceTest {
     for (int i = 0; i < ticks; i++) {
       trip.tick(silence).ifPresent(ping -> pings.add(ping.nonce()));
       while (!pings.isEmpty() && answers.test(pings.getFirst())) {
-        trip.received(new PeerMessage.Pong(pings.remove()));
+        trip.onPong(new PeerMessage.Pong(pings.remove()));
       }
     }
   }
@@ -56,12 +56,12 @@ class LinkChoiceTest {
       run(1, nonce -> false);
       silence.tick();
     }
-    silence.heard();
+    silence.reset();
     run(1, 0);
   }
 
   private void becomeTunnel(Optional<ListenAddress> advertised) {
-    link.standing().arrived(Optional.of(member(2)), advertised);
+    link.standing().setRelayAndAddress(Optional.of(member(2)), advertised);
   }
 
   private List<LinkChoice> choices(boolean prompt) {
@@ -92,10 +92,10 @@ class LinkChoiceTest {
   @Test
   void aSlowLinkIsTimedUntilItRecoversAlthoughThePeerIsNoLongerAMember() {
     run(2 * RoundTrip.SLOW_TICKS, 4);
-    link.standing().become(new PeerClassification.Rank(PeerClass.UNTRUSTED, List.of(), List.of()));
-    assertThat(link.isTimed()).isTrue();
+    link.standing().set(new PeerClassification.Rank(PeerClass.UNTRUSTED, List.of(), List.of()));
+    assertThat(link.measuresRoundTrip()).isTrue();
     run(2 * RoundTrip.SLOW_TICKS, 0);
-    assertThat(link.isTimed()).isFalse();
+    assertThat(link.measuresRoundTrip()).isFalse();
   }
 
   @ParameterizedTest
@@ -109,7 +109,7 @@ class LinkChoiceTest {
   void aPeerThatAnswersEverySecondPingIsSlow() {
     for (int i = 0; i < RoundTrip.MINUTE_TICKS / 4; i++) {
       run(4, nonce -> false);
-      trip.received(new PeerMessage.Pong(pings.removeLast()));
+      trip.onPong(new PeerMessage.Pong(pings.removeLast()));
     }
     assertThat(trip.isSlow()).isTrue();
   }
@@ -117,7 +117,7 @@ class LinkChoiceTest {
   @Test
   void aLinkThatIsBusyForMinutesIsNotSlowUntilItsDelayOutlastsTheTraffic() {
     for (int i = 0; i < 5 * RoundTrip.MINUTE_TICKS; i++) {
-      trip.carried(10_000);
+      trip.recordTraffic(10_000);
       run(1, 20);
       assertThat(trip.isSlow()).isFalse();
     }
@@ -134,7 +134,7 @@ class LinkChoiceTest {
   @Test
   void noTrafficExcusesRepeatedSilence() {
     for (int i = 0; i < 8; i++) {
-      trip.carried(1 << 20);
+      trip.recordTraffic(1 << 20);
       pause(8);
     }
     assertThat(trip.isSlow()).isTrue();
@@ -142,7 +142,7 @@ class LinkChoiceTest {
 
   @Test
   void aReplacementGetsAMinute() {
-    link.standing().chosen(false, true);
+    link.standing().setLinkChoice(false, true);
     run(RoundTrip.MINUTE_TICKS - 1, 10);
     assertThat(choices(true)).containsOnly(KEEP);
     run(1, 10);
@@ -163,9 +163,9 @@ class LinkChoiceTest {
 
   @Test
   void anUnclaimedLinkYieldsToAClaimedOneAndToATunnel() {
-    link.standing().chosen(true, false);
+    link.standing().setLinkChoice(true, false);
     assertThat(choices(true)).containsExactly(REPLACE, KEEP, REPLACE);
-    link.standing().chosen(true, true);
+    link.standing().setLinkChoice(true, true);
     assertThat(choices(true)).as("if it has just replaced a slow path").containsOnly(KEEP);
     run(2 * RoundTrip.SLOW_TICKS, 4);
     assertThat(choices(true)).as("unless it is slow too").containsOnly(REPLACE);
@@ -175,10 +175,10 @@ class LinkChoiceTest {
   void aNodeWithoutAnAddressGivesUpItsTunnelOnlyIfTheDialerVouchesOrItIsSlow() {
     becomeTunnel(Optional.empty());
     assertThat(choices(true)).containsExactly(REPLACE, KEEP, KEEP);
-    assertThat(LinkChoice.accepts(link, false, false)).isTrue();
-    assertThat(LinkChoice.accepts(link, false, true)).isFalse();
+    assertThat(LinkChoice.shouldListenerAccept(link, false, false)).isTrue();
+    assertThat(LinkChoice.shouldListenerAccept(link, false, true)).isFalse();
     run(2 * RoundTrip.SLOW_TICKS, 4);
-    assertThat(LinkChoice.accepts(link, true, true)).isTrue();
+    assertThat(LinkChoice.shouldListenerAccept(link, true, true)).isTrue();
   }
 
   @Test
@@ -186,14 +186,14 @@ class LinkChoiceTest {
     run(4, 100);
     assertThat(trip.isOverdue(3)).isFalse();
     run(1, 100);
-    trip.received(new PeerMessage.Pong(0));
-    trip.received(new PeerMessage.Pong(Long.MAX_VALUE));
+    trip.onPong(new PeerMessage.Pong(0));
+    trip.onPong(new PeerMessage.Pong(Long.MAX_VALUE));
     assertThat(trip.isOverdue(3)).isTrue();
-    trip.carried(1 << 20);
+    trip.recordTraffic(1 << 20);
     assertThat(trip.isOverdue(3)).isFalse();
     run(3, 100);
     assertThat(trip.isOverdue(3)).isTrue();
-    trip.received(new PeerMessage.Pong(pings.remove()));
+    trip.onPong(new PeerMessage.Pong(pings.remove()));
     assertThat(trip.isOverdue(3)).isFalse();
   }
 }

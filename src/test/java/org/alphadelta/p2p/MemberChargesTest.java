@@ -55,7 +55,8 @@ class MemberChargesTest {
   private static final PeerMessage STATUS = new Samples(1).of(PeerMessage.ChainStatus.class);
 
   private long memoryNanos;
-  private final PeerMemory memory = new HeapShare(752L << 20, 40, 64).budget(() -> memoryNanos);
+  private final PeerMemory memory =
+      new HeapShare(752L << 20, 40, 64).createBudget(() -> memoryNanos);
   private final WorkBudget work = new WorkBudget(ProcessorDemand.constant());
 
   private static PeerMessage unsignedCertificates() {
@@ -86,25 +87,27 @@ class MemberChargesTest {
               actor.getRef());
       List<PublicKey> keys = List.of(Actors.v(1));
       other
-          .proven(Records.with(new Samples(1).of(HandshakeResult.class), "scope", Scope.FULL))
+          .establishConnection(
+              Records.with(new Samples(1).of(HandshakeResult.class), "scope", Scope.FULL))
           .standing()
-          .become(new PeerClassification.Rank(PeerClass.MEMBER, keys, keys));
+          .set(new PeerClassification.Rank(PeerClass.MEMBER, keys, keys));
       var holder =
-          memory.open(CostOwner.validator(Actors.v(1)), PeerMemory.Kind.CONNECTION, () -> {});
+          memory.registerHolder(
+              CostOwner.validator(Actors.v(1)), PeerMemory.Kind.CONNECTION, () -> {});
       reader = new PeerReader(other, this, new PeerReader.Budgets(holder, work), () -> 0, () -> {});
-      reader.route(
+      reader.startRouting(
           List.of(
               Recipient.of(Destination.GENESIS_STORE, inbox.getRef(), event -> event),
               Recipient.of(Destination.BLOCK_FETCHER, inbox.getRef(), event -> event)));
     }
 
     Link asked(PeerMessage request) {
-      reader.sending(new SharedFrame(request));
+      reader.onFrameSent(new SharedFrame(request));
       return this;
     }
 
     Link sends(byte[] bytes) {
-      reader.received(ByteString.fromArray(bytes), () -> {});
+      reader.onBytes(ByteString.fromArray(bytes), () -> {});
       return this;
     }
 
@@ -133,12 +136,12 @@ class MemberChargesTest {
     public void onControl(PeerMessage message) {}
 
     @Override
-    public boolean isTaken(PeerConnection.Received received) {
+    public boolean tryIntercept(PeerConnection.Received received) {
       return false;
     }
 
     @Override
-    public void pause(Duration now) {
+    public void schedulePauseEnd(Duration now) {
       pause = now;
     }
 
@@ -156,7 +159,8 @@ class MemberChargesTest {
 
   /** Reads the account by overdrawing it, so a test may call this only once. */
   private long spentNanos() {
-    return work.spend(PeerClass.MEMBER, CostAccount.single(Actors.v(1)), WorkBudget.BURST_NANOS, 0)
+    return work.chargeCpu(
+            PeerClass.MEMBER, CostAccount.single(Actors.v(1)), WorkBudget.BURST_NANOS, 0)
         .toNanos();
   }
 
@@ -186,8 +190,8 @@ class MemberChargesTest {
         .sends(Arrays.copyOf(Frames.encode(blocks).toArray(), 100));
     PeerMemory.Lease ofLiar =
         memory
-            .open(CostOwner.validator(Actors.v(2)), PeerMemory.Kind.CONNECTION, () -> {})
-            .forFrame(8 << 20, 64 << 20, () -> false, () -> {});
+            .registerHolder(CostOwner.validator(Actors.v(2)), PeerMemory.Kind.CONNECTION, () -> {})
+            .requestFrameLease(8 << 20, 64 << 20, () -> false, () -> {});
     assertThat(ofLiar.isHeld()).isFalse();
 
     memoryNanos += Duration.ofSeconds(3).toNanos();
@@ -195,7 +199,7 @@ class MemberChargesTest {
     memory.tick();
 
     assertThat(ofLiar.isHeld()).isTrue();
-    assertThat(memory.exhausted()).isEmpty();
+    assertThat(memory.exhaustedValidators()).isEmpty();
   }
 
   @Test
@@ -210,7 +214,7 @@ class MemberChargesTest {
   void hangingUpDuringTheDecodingSavesNothingAndLeaksNothing() {
     Link link = new Link().asked(ASK).sends(FRAME);
     link.reader.stop();
-    link.reader.release();
+    link.reader.releaseUndelivered();
     assertThat(link.reader.isIdle()).isFalse();
 
     assertThat(link.decodes().reader.isIdle()).isTrue();
@@ -222,7 +226,7 @@ class MemberChargesTest {
   void aSmallMessageIsSettledWithTheNextOneOrWhenTheConnectionEnds() {
     Link link = new Link();
     for (int i = 0; i < 2 * ReadGate.WINDOW_MESSAGES; i++) {
-      link.sends(STATUS).received().done();
+      link.sends(STATUS).received().acknowledge();
     }
     assertThat(link.actor.hasMessages()).isFalse();
     link.reader.stop();
@@ -238,7 +242,7 @@ class MemberChargesTest {
     Link ended = new Link().sends(STATUS);
     ended.reader.stop();
     for (Link link : List.of(full, ended, new Link().sends(ASK))) {
-      link.received().done();
+      link.received().acknowledge();
       assertThat(link.actor.receiveMessage()).isInstanceOf(Peer.Handled.class);
     }
   }
@@ -255,7 +259,7 @@ class MemberChargesTest {
 
   @Test
   void anUnfinishedFrameIsPaidFor() {
-    new Link().asked(ASK).sends(Arrays.copyOf(FRAME, 1_000_000)).reader.release();
+    new Link().asked(ASK).sends(Arrays.copyOf(FRAME, 1_000_000)).reader.releaseUndelivered();
 
     assertThat(spentNanos()).isEqualTo(1_000_000 * Cost.BYTE_OF_ANSWER.toNanos());
   }
@@ -293,9 +297,9 @@ class MemberChargesTest {
                 new PeerMessage.BlocksResponse(
                     ChainKind.ALPHA, List.of(Bytes.of(new byte[2_000_000]))));
     PeerConnection.Received blocks = link.received();
-    link.reader.giveUp();
+    link.reader.releaseAllMemory();
 
-    blocks.useless();
+    blocks.chargeAsUseless();
 
     assertThat(spentNanos()).isEqualTo(Cost.FRAME.toNanos() + Cost.decodingNanos(blocks.bytes()));
   }

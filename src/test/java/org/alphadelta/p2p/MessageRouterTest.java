@@ -35,7 +35,7 @@ class MessageRouterTest {
   private final TestInbox<PeerConnection.Event> mempool = TestInbox.create("mempool");
   private final TestInbox<PeerConnection.Event> search = TestInbox.create("search");
   private final TestInbox<PeerConnection.Event> store = TestInbox.create("genesis-store");
-  private final SmallBudget budget = new SmallBudget(FrameKind.BLOCKS_RESPONSE.cap() + 10);
+  private final SmallBudget budget = new SmallBudget(FrameKind.BLOCKS_RESPONSE.maxBytes() + 10);
   private final ReadGate gate = new ReadGate(budget.holder);
   private int found;
 
@@ -56,7 +56,7 @@ class MessageRouterTest {
   }
 
   private void open() {
-    router.open(
+    router.setRecipients(
         List.of(
             Recipient.of(Destination.BLOCK_SERVER, ChainKind.ALPHA, alpha.getRef(), event -> event),
             Recipient.of(Destination.BLOCK_SERVER, ChainKind.DELTA, delta.getRef(), event -> event),
@@ -93,7 +93,7 @@ class MessageRouterTest {
     router.route(connection, arrived(DELTA));
     assertThat(delta.hasMessages()).isFalse();
     assertThat(found).isZero();
-    gate.answered(FrameKind.BLOCKS_REQUEST);
+    gate.releaseResponseMemory(FrameKind.BLOCKS_REQUEST);
     assertThat(found).isOne();
     router.routeWaiting(connection);
     delta.expectMessage(received(DELTA));
@@ -108,7 +108,7 @@ class MessageRouterTest {
     router.route(connection, arrived(chunk));
     assertThat(store.hasMessages()).isFalse();
     assertThat(budget.leased()).isZero();
-    gate.handled(1);
+    gate.markHandled(1);
     router.routeWaiting(connection);
     store.expectMessage(received(chunk));
     assertThat(budget.leased()).isPositive();
@@ -125,7 +125,7 @@ class MessageRouterTest {
     router.route(connection, arrived(gossip(ChainKind.ALPHA)));
     assertThat(mempool.hasMessages()).isTrue();
     router.dropWaiting();
-    gate.answered(FrameKind.BLOCKS_REQUEST);
+    gate.releaseResponseMemory(FrameKind.BLOCKS_REQUEST);
     assertThat(budget.leased()).isZero();
   }
 
@@ -156,7 +156,7 @@ class MessageRouterTest {
 
   @Test
   void dropsMessagesWithoutARecipient() {
-    router.open(List.of(recipient(Destination.GENESIS_STORE, store)));
+    router.setRecipients(List.of(recipient(Destination.GENESIS_STORE, store)));
     said(ALPHA);
     assertThat(store.hasMessages()).isFalse();
     assertThat(budget.leased()).isZero();

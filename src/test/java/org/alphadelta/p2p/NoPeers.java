@@ -33,6 +33,6 @@ public final class NoPeers {
 
   /** Acts as if the peer had said whether it counts this node as a member. */
   public static void recognize(PeerConnection by, PeerMessage.Recognition.Verdict verdict) {
-    by.standing().recognizes(verdict);
+    by.standing().setRecognition(verdict);
   }
 }

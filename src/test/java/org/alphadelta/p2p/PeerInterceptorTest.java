@@ -39,22 +39,22 @@ class PeerInterceptorTest {
 
   private final class TakesAll implements PeerInterceptor {
     @Override
-    public void opened(PeerConnection connection) {
+    public void onPeerConnected(PeerConnection connection) {
       opened.add(connection);
     }
 
     @Override
-    public void closed(PeerConnection connection, Departure why) {
+    public void onPeerDisconnected(PeerConnection connection, Departure why) {
       closed.add(why);
     }
 
     @Override
-    public boolean takesOutgoing(PeerConnection to, PeerMessage message, Runnable written) {
+    public boolean interceptOutgoing(PeerConnection to, PeerMessage message, Runnable written) {
       return message instanceof PeerMessage.OfChain && outgoing.add(new Outgoing(message, written));
     }
 
     @Override
-    public boolean takesIncoming(PeerConnection.Received received) {
+    public boolean interceptIncoming(PeerConnection.Received received) {
       return incoming.add(received);
     }
   }
@@ -111,7 +111,7 @@ class PeerInterceptorTest {
 
     PeerInterceptor.transmit(connection, new PeerMessage.Pong(1), () -> {});
     assertThat(member.read(PeerMessage.Pong.class).nonce()).as("the ping is unread").isEqualTo(1);
-    held.getFirst().done();
+    held.getFirst().acknowledge();
     assertThat(member.read(PeerMessage.Pong.class).nonce()).isEqualTo(7);
   }
 

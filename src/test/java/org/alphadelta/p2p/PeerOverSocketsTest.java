@@ -110,7 +110,7 @@ class PeerOverSocketsTest {
           Dialer.established(HERE, node.port, Optional.of(Actors.pair(20 + i)))) {
         PeerConnection peer = changes.receiveMessage(ListeningNode.PATIENCE).peer();
         assertThat(peer.nodeKey()).isEqualTo(outsider.nodeKey.publicKey());
-        assertThat(peer.member()).isEmpty();
+        assertThat(peer.firstMemberKey()).isEmpty();
       }
       assertThat(changes.receiveMessage(ListeningNode.PATIENCE).departure())
           .contains(Departure.LOST);
@@ -160,7 +160,7 @@ class PeerOverSocketsTest {
     PeerConnection.Received answer =
         store.expectMessageClass(PeerConnection.Received.class, ListeningNode.PATIENCE);
     assertThat(answer.message()).isEqualTo(new GenesisMessage.ParametersResponse(cid, content));
-    answer.done();
+    answer.acknowledge();
     asked.begin(FrameKind.PARAMETERS_RESPONSE, 100, 0);
     assertThat(asked.read(PeerMessage.Goodbye.class).reason()).isEqualTo(GoodbyeReason.MALFORMED);
   }
@@ -284,7 +284,7 @@ class PeerOverSocketsTest {
     memberThatSent(3);
     PeerConnection.Received last = lastOfTheWindow();
     node.chain.expectNoMessage(Duration.ofMillis(300));
-    last.done();
+    last.acknowledge();
     node.next(PeerConnection.Received.class);
     node.chain.expectNoMessage(Duration.ofMillis(300));
   }
@@ -298,9 +298,10 @@ class PeerOverSocketsTest {
       outsider.send(BLOCKS);
     }
     for (int i = 0; i < questions; i++) {
-      node.next(PeerConnection.Received.class).done();
+      node.next(PeerConnection.Received.class).acknowledge();
     }
-    long least = questions * BLOCKS.costNanos() * 1_000 / WorkBudget.share(PeerClass.UNTRUSTED);
+    long least =
+        questions * BLOCKS.costNanos() * 1_000 / WorkBudget.cpuSharePermille(PeerClass.UNTRUSTED);
     assertThat(System.nanoTime() - start).isGreaterThan(least - 2 * WorkBudget.BURST_NANOS);
   }
 
@@ -315,7 +316,7 @@ class PeerOverSocketsTest {
     outsider.send(BLOCKS);
     node.next(PeerConnection.Received.class);
     long work = content.length() * Cost.BYTE_OF_ANSWER.toNanos();
-    long least = work * 1_000 / WorkBudget.share(PeerClass.UNTRUSTED);
+    long least = work * 1_000 / WorkBudget.cpuSharePermille(PeerClass.UNTRUSTED);
     assertThat(System.nanoTime() - start).isGreaterThan(least - 2 * WorkBudget.BURST_NANOS);
   }
 
@@ -327,7 +328,7 @@ class PeerOverSocketsTest {
     PeerConnection.Received last = lastOfTheWindow();
     node.chain.expectNoMessage(silence.multipliedBy(2));
     member.read(PeerMessage.Ping.class); // the node keeps pinging the throttled peer
-    last.done();
+    last.acknowledge();
     node.next(PeerConnection.Received.class);
   }
 

@@ -33,7 +33,7 @@ class PeerPortTest {
         dialers.getLast().connect(new InetSocketAddress(HERE, port));
       }
 
-      open.end();
+      open.stopListening();
 
       for (Socket dialer : dialers) {
         awaitEnd(dialer);

@@ -49,12 +49,12 @@ class PeerReaderTest {
           public void onControl(PeerMessage message) {}
 
           @Override
-          public boolean isTaken(PeerConnection.Received received) {
+          public boolean tryIntercept(PeerConnection.Received received) {
             return false;
           }
 
           @Override
-          public void pause(Duration pause) {
+          public void schedulePauseEnd(Duration pause) {
             pauses.add(pause);
           }
 
@@ -71,9 +71,9 @@ class PeerReaderTest {
 
   @Test
   void throttlesAnUntrustedPeerOnlyAfterALargeResponse() {
-    reader.sending(answer(100));
+    reader.onFrameSent(answer(100));
     assertThat(pauses).isEmpty();
-    reader.sending(answer(GenesisParameters.MAX_FILE_BYTES));
+    reader.onFrameSent(answer(GenesisParameters.MAX_FILE_BYTES));
     assertThat(pauses)
         .singleElement()
         .satisfies(pause -> assertThat(pause).isGreaterThan(Duration.ofMillis(150)));
@@ -81,20 +81,20 @@ class PeerReaderTest {
 
   @Test
   void aValidatorThatHasExhaustedItsSharePaysMore() {
-    reader.sending(answer(500_000));
+    reader.onFrameSent(answer(500_000));
     assertThat(pauses).isEmpty();
-    budget.holder.belongTo(CostOwner.validator(Actors.v(1)));
-    budget.memory.exhaustedBy(CostOwner.validator(Actors.v(1)));
-    reader.sending(answer(500_000));
+    budget.holder.setOwner(CostOwner.validator(Actors.v(1)));
+    budget.memory.recordExhaustedShare(CostOwner.validator(Actors.v(1)));
+    reader.onFrameSent(answer(500_000));
     assertThat(pauses).hasSize(1);
   }
 
   @Test
   void debtSurvivesAReconnection() {
-    connection().route(List.of());
+    connection().startRouting(List.of());
     assertThat(pauses).isEmpty();
-    reader.sending(answer(GenesisParameters.MAX_FILE_BYTES));
-    connection().route(List.of());
+    reader.onFrameSent(answer(GenesisParameters.MAX_FILE_BYTES));
+    connection().startRouting(List.of());
     assertThat(pauses).hasSize(2);
   }
 

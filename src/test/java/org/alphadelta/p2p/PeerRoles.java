@@ -10,9 +10,9 @@ public final class PeerRoles {
   private PeerRoles() {}
 
   public static PeerConnection sentryOf(PublicKey member, PeerConnection peer) {
-    peer.standing().become(new PeerClassification.SentryRole(false, false, List.of(member)));
+    peer.standing().set(new PeerClassification.SentryRole(false, false, List.of(member)));
     peer.standing()
-        .offers(
+        .setRoutes(
             new TunnelMessage.Routes(List.of(member), List.of(), List.of(member), List.of()),
             member);
     return peer;
@@ -20,16 +20,17 @@ public final class PeerRoles {
 
   /** Sets the members that name a peer as their sentry, and those that it says it guards. */
   public static void name(PeerConnection peer, List<PublicKey> namedBy, List<PublicKey> guarded) {
-    peer.standing().become(new PeerClassification.SentryRole(false, false, namedBy));
+    peer.standing().set(new PeerClassification.SentryRole(false, false, namedBy));
     peer.standing()
-        .offers(new TunnelMessage.Routes(guarded, List.of(), List.of(), List.of()), peer.nodeKey());
+        .setRoutes(
+            new TunnelMessage.Routes(guarded, List.of(), List.of(), List.of()), peer.nodeKey());
   }
 
   public static void makePrivate(PeerConnection peer) {
-    peer.standing().become(new PeerClassification.SentryRole(false, true, List.of()));
+    peer.standing().set(new PeerClassification.SentryRole(false, true, List.of()));
   }
 
   public static void says(Verdict verdict, PeerConnection peer) {
-    peer.standing().recognizes(verdict);
+    peer.standing().setRecognition(verdict);
   }
 }

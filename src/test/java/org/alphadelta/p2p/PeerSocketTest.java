@@ -113,7 +113,8 @@ class PeerSocketTest {
   @Test
   void aPeerThatReadsNoAnswerToItsUpdatesOfKeysIsNotReadOn() throws IOException {
     member.send(STATUS);
-    node.next(PeerConnection.Received.class).done(); // all recipients now know the connection
+    node.next(PeerConnection.Received.class)
+        .acknowledge(); // all recipients now know the connection
     fillTheSockets();
 
     // A full socket may still take a few bytes, including the first reply.
@@ -159,7 +160,7 @@ class PeerSocketTest {
     member.endOutput();
 
     for (int i = 0; i < 10; i++) {
-      node.next(PeerConnection.Received.class).done();
+      node.next(PeerConnection.Received.class).acknowledge();
     }
     node.next(PeerConnection.Closed.class);
   }
@@ -175,7 +176,7 @@ class PeerSocketTest {
     for (int i = 0; i < count / 2; i++) {
       PeerConnection.Received received = node.next(PeerConnection.Received.class);
       assertThat(received.message()).isEqualTo(STATUS);
-      received.done();
+      received.acknowledge();
     }
   }
 
@@ -192,7 +193,7 @@ class PeerSocketTest {
           .execute(
               () -> {
                 try {
-                  SocketLoop.watch(alwaysReady, looks::incrementAndGet)
+                  SocketLoop.registerChannel(alwaysReady, looks::incrementAndGet)
                       .interestOps(SelectionKey.OP_WRITE);
                   comeAgain(10, () -> looksInTenRuns.complete(looks.get()));
                 } catch (IOException e) {

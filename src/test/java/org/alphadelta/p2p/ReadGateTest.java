@@ -19,7 +19,7 @@ class ReadGateTest {
   private final ReadGate gate = new ReadGate(budget.holder);
 
   private long delivered(ActorRef<?> recipient, int bytes) {
-    return gate.delivered(recipient, SMALL, bytes, Optional.empty());
+    return gate.recordDelivery(recipient, SMALL, bytes, Optional.empty());
   }
 
   @Test
@@ -28,7 +28,7 @@ class ReadGateTest {
     assertThat(gate.isOpen()).isTrue();
     delivered(ONE, 1);
     assertThat(gate.isOpen()).isFalse();
-    gate.handled(first);
+    gate.markHandled(first);
     assertThat(gate.isOpen()).isTrue();
   }
 
@@ -39,7 +39,7 @@ class ReadGateTest {
       last = delivered(ONE, 1);
     }
     assertThat(gate.isOpen()).isFalse();
-    gate.handled(last);
+    gate.markHandled(last);
     assertThat(gate.isOpen()).isTrue();
   }
 
@@ -47,8 +47,8 @@ class ReadGateTest {
   void repeatedAcknowledgementHasNoEffect() {
     long small = delivered(ONE, 1);
     delivered(ONE, ReadGate.WINDOW_BYTES + 1);
-    gate.handled(small);
-    gate.handled(small);
+    gate.markHandled(small);
+    gate.markHandled(small);
     assertThat(gate.isOpen()).isFalse();
     assertThat(gate.isIdle()).isFalse();
   }
@@ -57,10 +57,10 @@ class ReadGateTest {
   void stoppedRecipientDoesNotBlockReading() {
     delivered(ONE, ReadGate.WINDOW_BYTES + 1);
     delivered(OTHER, 1);
-    gate.stopped(ONE);
+    gate.onRecipientStopped(ONE);
     assertThat(gate.isOpen()).isTrue();
     assertThat(gate.isIdle()).isFalse();
-    gate.stopped(OTHER);
+    gate.onRecipientStopped(OTHER);
     assertThat(gate.isIdle()).isTrue();
   }
 
@@ -68,12 +68,12 @@ class ReadGateTest {
   void memoryIsReleasedByTheLastRecipient() {
 
     Optional<PeerMemory.Lease> lease =
-        Optional.of(budget.holder.forFrame(700 / 2, 700, () -> false, () -> {}));
-    long first = gate.delivered(ONE, SMALL, 1, lease);
-    long second = gate.delivered(OTHER, SMALL, 1, lease);
-    gate.handled(first);
+        Optional.of(budget.holder.requestFrameLease(700 / 2, 700, () -> false, () -> {}));
+    long first = gate.recordDelivery(ONE, SMALL, 1, lease);
+    long second = gate.recordDelivery(OTHER, SMALL, 1, lease);
+    gate.markHandled(first);
     assertThat(budget.leased()).isEqualTo(700);
-    gate.handled(second);
+    gate.markHandled(second);
     assertThat(budget.leased()).isZero();
   }
 
@@ -84,7 +84,7 @@ class ReadGateTest {
     assertThat(gate.isOpen()).isTrue();
     budget.holder.addBuffered(3 << 20);
     assertThat(gate.isOpen()).isFalse();
-    gate.handled(delivery);
+    gate.markHandled(delivery);
     assertThat(gate.isOpen()).isTrue();
     assertThat(budget.memory.usedBytes()).isEqualTo(3 << 20);
   }
@@ -92,9 +92,9 @@ class ReadGateTest {
   @Test
   void aPauseEndsOnlyByItself() {
     gate.pause();
-    gate.handled(delivered(ONE, 1));
+    gate.markHandled(delivered(ONE, 1));
     assertThat(gate.isOpen()).isFalse();
-    gate.pauseOver();
+    gate.resume();
     assertThat(gate.isOpen()).isTrue();
   }
 }

@@ -16,7 +16,7 @@ final class SmallBudget {
     var size = new PeerMemory.Size(8 << 20, leaseBytes);
     memory = new PeerMemory(size, size, nowNanos::get);
     holder =
-        memory.open(
+        memory.registerHolder(
             new CostOwner(PeerClass.UNTRUSTED, CostAccount.single("peer")),
             PeerMemory.Kind.CONNECTION,
             () -> {});

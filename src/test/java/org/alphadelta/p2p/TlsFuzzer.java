@@ -68,8 +68,8 @@ public final class TlsFuzzer {
     Optional<TlsChannel.Decrypted> record;
     do {
       channel.flush();
-      channel.fill();
-      record = channel.next();
+      channel.fillInputBuffer();
+      record = channel.decryptNextRecord();
       record.ifPresent(read -> assertThat(read.content().size()).isZero());
     } while (record.isPresent());
   }

@@ -58,7 +58,7 @@ class UnpaidWorkTest {
   private void isReadAfter(long startNanos, long workNanos) throws IOException {
     outsider.send(BLOCKS);
     node.next(PeerConnection.Received.class);
-    long least = workNanos * 1_000 / WorkBudget.share(PeerClass.UNTRUSTED);
+    long least = workNanos * 1_000 / WorkBudget.cpuSharePermille(PeerClass.UNTRUSTED);
     assertThat(System.nanoTime() - startNanos).isGreaterThan(least - 2 * WorkBudget.BURST_NANOS);
   }
 

@@ -21,6 +21,7 @@ class ParameterFilesTest {
     Files.write(directory.resolve("a.params"), new byte[GenesisParameters.MAX_FILE_BYTES + 1]);
     Files.write(directory.resolve("b.params"), wanted.toArray());
 
-    assertThat(ParameterFiles.content(directory, new Cid(Sha256.plain(wanted)))).isEqualTo(wanted);
+    assertThat(ParameterFiles.readContent(directory, new Cid(Sha256.plain(wanted))))
+        .isEqualTo(wanted);
   }
 }

@@ -43,7 +43,7 @@ class CertifiedHeightsTest {
   @Test
   void theHeightOfDepartedKeysIsDroppedAlthoughTheyAnswerFirst(@TempDir Path directory)
       throws Exception {
-    Path pins = Files.writeString(directory.resolve("pins.json"), PinFile.text(Pins.of(PAIR)));
+    Path pins = Files.writeString(directory.resolve("pins.json"), PinFile.format(Pins.of(PAIR)));
     StringWriter notes = new StringWriter();
     PrintWriter out = new PrintWriter(notes, true);
     Shell shell = new Shell(out, out, Map.of(), Optional.empty(), new SecureRandom());
@@ -59,7 +59,9 @@ class CertifiedHeightsTest {
               RemoteGenesis.Own.NONE,
               shell);
 
-      assertThat(heights.watch(Duration.ZERO)).map(ChainTip::height).containsExactly(25L, 25L);
+      assertThat(heights.watchChains(Duration.ZERO))
+          .map(ChainTip::height)
+          .containsExactly(25L, 25L);
       assertThat(notes.toString()).contains(liar.url(), Trust.REPLACED);
     }
   }
@@ -79,7 +81,7 @@ class CertifiedHeightsTest {
       boolean opensLaterChains,
       @TempDir Path directory)
       throws Exception {
-    Path pins = Files.writeString(directory.resolve("pins.json"), PinFile.text(Pins.of(PAIR)));
+    Path pins = Files.writeString(directory.resolve("pins.json"), PinFile.format(Pins.of(PAIR)));
     PrintWriter out = new PrintWriter(new StringWriter(), true);
     Shell shell = new Shell(out, out, Map.of(), Optional.empty(), new SecureRandom());
     long timeMillis = System.currentTimeMillis() + aheadMillis;
@@ -87,16 +89,18 @@ class CertifiedHeightsTest {
       var node = node(25, timeMillis, splits).serve(server);
       var heights =
           new CertifiedHeights(List.of(node), pins, List.of(OWN), RemoteGenesis.Own.NONE, shell);
-      assertThat(heights.watch(Duration.ZERO)).noneMatch(ChainTip::hasSafePosition);
+      assertThat(heights.watchChains(Duration.ZERO)).noneMatch(ChainTip::hasSafePosition);
 
       node(26, isSafe ? System.currentTimeMillis() + aheadMillis : timeMillis, splits)
           .serve(server);
-      ChainTip alpha = heights.watch(Duration.ZERO).getFirst();
+      ChainTip alpha = heights.watchChains(Duration.ZERO).getFirst();
 
       assertThat(alpha.height()).isEqualTo(26);
       assertThat(alpha.hasSafePosition()).as(promise).isEqualTo(isSafe);
       assertThat(
-              heights.recovery(Map.of(alpha.chain(), alpha.watermark(true))).precedesAnyUpgrade())
+              heights
+                  .toRecovery(Map.of(alpha.chain(), alpha.chooseWatermark(true)))
+                  .precedesAnyUpgrade())
           .as(promise)
           .isEqualTo(opensLaterChains);
     }

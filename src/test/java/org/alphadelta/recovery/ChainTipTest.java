@@ -22,8 +22,8 @@ class ChainTipTest {
       new ChainId(NetworkId.DEVNET, 0, ChainKind.ALPHA, Hash.of(new byte[Hash.LENGTH]));
 
   private static Position watermark(int validators, boolean advances, boolean risk) {
-    boolean needed = ChainTip.isNeeded(Actors.v(1), Actors.committee(validators, 0));
-    return new ChainTip(CHAIN, 32, needed, advances, Optional.empty()).watermark(risk);
+    boolean needed = ChainTip.isNeededForQuorum(Actors.v(1), Actors.committee(validators, 0));
+    return new ChainTip(CHAIN, 32, needed, advances, Optional.empty()).chooseWatermark(risk);
   }
 
   @ParameterizedTest

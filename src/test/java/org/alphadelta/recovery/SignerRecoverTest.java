@@ -68,7 +68,7 @@ class SignerRecoverTest {
   }
 
   private Cli.Outcome recover(String options) throws IOException {
-    Path pins = Files.writeString(directory.resolve("pins.json"), PinFile.text(Pins.of(PAIR)));
+    Path pins = Files.writeString(directory.resolve("pins.json"), PinFile.format(Pins.of(PAIR)));
     try (StubServer node = new StubServer()) {
       Node.at(25, ProofCase::real).serve(node);
       return cli.type(
@@ -83,22 +83,22 @@ class SignerRecoverTest {
     FileSignState.overwrite(
         signer.disk(),
         signer.layout(),
-        SignRecord.fresh(chain, signer.settings().identity()).covering(height));
+        SignRecord.initial(chain, signer.readSettings().identity()).covering(height));
   }
 
   @Test
   void aStalledChainGetsNoMarginAndNeedsTheOperatorsConsent() throws IOException {
     assertThat(recover("--yes").exitsWith(ExitCode.NO).err()).contains(ChainTip.ACCEPT);
     recover(ChainTip.ACCEPT).exitsWith(ExitCode.NOT_CONFIRMED);
-    assertThat(signer.origin().start(ALPHA)).isFalse();
+    assertThat(signer.origin().tryInitializeState(ALPHA)).isFalse();
 
     recover(ChainTip.ACCEPT + " --yes").exitsWith(ExitCode.DONE);
 
-    assertThat(signer.origin().start(ALPHA)).isTrue();
-    assertThat(signer.origin().start(Pairs.successor(PAIR, 3, 1000).id()))
+    assertThat(signer.origin().tryInitializeState(ALPHA)).isTrue();
+    assertThat(signer.origin().tryInitializeState(Pairs.successor(PAIR, 3, 1000).id()))
         .as("the node may have hidden an upgrade")
         .isFalse();
-    assertThat(SignStates.of(signer.layout()).values())
+    assertThat(SignStates.readAll(signer.layout()).values())
         .hasSize(2)
         .map(SignRecord::watermark)
         .containsOnly(new Position(26, 0, SigningStep.NONE));
@@ -117,7 +117,8 @@ class SignerRecoverTest {
     FileSignState.overwrite(
         signer.disk(),
         signer.layout(),
-        SignRecord.fresh(ALPHA, signer.settings().identity()).raisedTo(Position.BARRED));
+        SignRecord.initial(ALPHA, signer.readSettings().identity())
+            .withRaisedWatermark(Position.BARRED));
     recover(ChainTip.ACCEPT + " --yes").isRefused(ExitCode.NO, Bar.RECOVERED_LATER.reason());
   }
 
@@ -134,8 +135,8 @@ class SignerRecoverTest {
     GenesisPair forged = Pairs.successor(source, 1, 5);
     HomeLayout home = new HomeLayout(directory.resolve("node"));
     Cli.init(home.root(), "testnet");
-    Files.writeString(home.pins(), PinFile.text(Pins.of(source)));
-    new ChainDirectory(new FileDisk(), home, source.id()).ensure(source);
+    Files.writeString(home.pins(), PinFile.format(Pins.of(source)));
+    new ChainDirectory(new FileDisk(), home, source.id()).createIfAbsent(source);
     try (LevelBlockStore store = LevelBlockStore.open(home.blocks(source.id(), ChainKind.ALPHA));
         StubServer node = new StubServer()) {
       ChangedUpgrade.CHAINS.storeAlpha(store);
@@ -156,8 +157,8 @@ class SignerRecoverTest {
   void onlyAKeyWithoutAPastCanBeDeclaredNew() {
     String declare = "signer recover --home %s --new-key --yes";
     cli.type(declare, signer.root()).exitsWith(ExitCode.DONE);
-    assertThat(signer.origin().start(ALPHA)).isTrue();
-    signer.disk().delete(signer.layout().signState(ALPHA, signer.settings().identity()));
+    assertThat(signer.origin().tryInitializeState(ALPHA)).isTrue();
+    signer.disk().delete(signer.layout().signState(ALPHA, signer.readSettings().identity()));
     cli.type(declare, signer.root()).isRefused(ExitCode.NO, "--node");
   }
 
@@ -165,7 +166,7 @@ class SignerRecoverTest {
   void aKeyFromElsewhereCannotBorrowTheOriginOfANewOne() throws Exception {
     signer.origin().declareNew();
     Path passphrase = directory.resolve("passphrase");
-    HomeFiles.write(passphrase, "a passphrase\n", true);
+    HomeFiles.createFile(passphrase, "a passphrase\n", true);
     Path key = directory.resolve("old.key");
     QuickKeys.write(key, Actors.pair(4), Passphrase.read(passphrase));
     cli.type(

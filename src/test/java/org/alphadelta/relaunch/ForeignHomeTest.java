@@ -83,9 +83,9 @@ class ForeignHomeTest extends RelaunchScene {
 
   private static final GenesisPair LISTED = Pairs.successor(SOURCE, 3, 77);
   private static final GenesisPair HEIR =
-      GenesisGenerator.pair(
-          LISTED.alpha().parameters().inheriting(),
-          LISTED.delta().parameters().inheriting(),
+      GenesisGenerator.generatePair(
+          LISTED.alpha().parameters().withInheritedAccounts(),
+          LISTED.delta().parameters().withInheritedAccounts(),
           LISTED.alpha().header().predecessor());
   private static final int ACTIVATION = 30;
   private static final PublicKey FORGER = Actors.v(6);
@@ -183,7 +183,7 @@ class ForeignHomeTest extends RelaunchScene {
       begin(SOURCE);
       store(chains, parent.height(), 1, Retention.STANDARD);
       List<StateTree> trees = new ArrayList<>(parent.state().trees());
-      trees.set(0, StateTree.stored(Records.with(leaf, "hash", claimed), page -> page));
+      trees.set(0, StateTree.ofStored(Records.with(leaf, "hash", claimed), page -> page));
       ChainState state = ChainState.of(NetworkId.TESTNET, ALPHA, trees);
       choose(append(parent, next, keys(1, 2, 3, 4), parent.committee(), state), chains.delta, "");
 
@@ -399,8 +399,8 @@ class ForeignHomeTest extends RelaunchScene {
   void aDeltaThatHasNotStartedHasTheAccountsOfItsGenesis() throws IOException {
     upgrade(LISTED);
     store(chains);
-    new CertificateStore(new FileDisk(), home()).keep(certificate);
-    new ChainDirectory(new FileDisk(), home(), LISTED.id()).ensure(LISTED);
+    new CertificateStore(new FileDisk(), home()).save(certificate);
+    new ChainDirectory(new FileDisk(), home(), LISTED.id()).createIfAbsent(LISTED);
     TestChains next = Pairs.chains(LISTED);
     try (LevelBlockStore alpha = open(LISTED, ALPHA)) {
       next.storeAlpha(alpha);
@@ -439,7 +439,8 @@ class ForeignHomeTest extends RelaunchScene {
     SimStore alpha = new SimStore();
     chains.storeAlpha(alpha);
     certificate =
-        UpgradeCertificates.ofChain(activation, alpha, id, Pairs.attestations(SOURCE, 1, 4))
+        UpgradeCertificates.assembleFromChain(
+                activation, alpha, id, Pairs.attestations(SOURCE, 1, 4))
             .orElseThrow();
   }
 
@@ -460,8 +461,8 @@ class ForeignHomeTest extends RelaunchScene {
 
   /** Lets the old home carry out the upgrade on Alpha, and returns that chain's head. */
   private ChainHead follow(GenesisPair target, boolean withBlock) {
-    new CertificateStore(new FileDisk(), home()).keep(certificate);
-    new ChainDirectory(new FileDisk(), home(), target.id()).ensure(target);
+    new CertificateStore(new FileDisk(), home()).save(certificate);
+    new ChainDirectory(new FileDisk(), home(), target.id()).createIfAbsent(target);
     inherit(ALPHA);
     TestChains next = heirs();
     if (withBlock) {
@@ -481,7 +482,7 @@ class ForeignHomeTest extends RelaunchScene {
         LevelBlockStore delta = open(SOURCE, DELTA)) {
       var stores = new SourceAccounts.Stores(SOURCE.alpha(), alpha, Optional.of(delta));
       new InheritedStores(new FileDisk(), home())
-          .fromSource(HEIR, SourceAccounts.read(kind, stores).orElseThrow());
+          .createFromSource(HEIR, SourceAccounts.read(kind, stores).orElseThrow());
     }
   }
 
@@ -512,10 +513,10 @@ class ForeignHomeTest extends RelaunchScene {
                       SplitProof.of(blocks.get((int) at.height() - 1), at.committee(), at.state()));
       both.add(StateSnapshot.of(blocks.getLast(), head.state(), split, head.ancestors()));
     }
-    files.beginWith(SOURCE.id(), new PairSnapshot(both.getFirst(), both.getLast()));
+    files.saveDownloaded(SOURCE.id(), new PairSnapshot(both.getFirst(), both.getLast()));
     for (ChainKind kind : ChainKind.values()) {
       try (LevelBlockStore store = open(SOURCE, kind)) {
-        var unused = new ChainStart(store, files).open(SOURCE.id(), SOURCE.of(kind));
+        var unused = new ChainStart(store, files).openOrInitialize(SOURCE.id(), SOURCE.of(kind));
       }
     }
   }
@@ -539,7 +540,7 @@ class ForeignHomeTest extends RelaunchScene {
           state,
           next.equals(head.committee())
               ? head.committees()
-              : head.committees().after(block.height(), next),
+              : head.committees().withChange(block.height(), next),
           head.anchor(),
           head.split(),
           head.tree());

@@ -68,14 +68,14 @@ abstract class RelaunchScene {
     old = pair;
     Directories.delete(file("old"));
     Directories.copy(homes.resolve("new"), file("old"));
-    new ChainDirectory(new FileDisk(), home(), pair.id()).ensure(pair);
+    new ChainDirectory(new FileDisk(), home(), pair.id()).createIfAbsent(pair);
     pin(Pins.of(pair));
     report("alice", List.of(1), List.of());
     report("bob", List.of(2), List.of());
   }
 
   void pin(Pins trusted) throws IOException {
-    pins = Files.writeString(file("old-pins.json"), PinFile.text(trusted));
+    pins = Files.writeString(file("old-pins.json"), PinFile.format(trusted));
   }
 
   HomeLayout home() {
@@ -112,7 +112,7 @@ abstract class RelaunchScene {
                 block.header().chain(), block, Stream.of(validators).map(Actors::v).toList())
             .certificate();
     return all.signatures().stream()
-        .map(one -> new SignedVote(all.vote(one.validator()), one.signature()))
+        .map(one -> new SignedVote(all.precommitOf(one.validator()), one.signature()))
         .toList();
   }
 
@@ -140,8 +140,8 @@ abstract class RelaunchScene {
         List.of(
             "network = testnet",
             "governors = alice, bob",
-            FoundingFile.RelaunchTerms.line(ALPHA, new BlockId(alpha.height(), alpha.hash())),
-            FoundingFile.RelaunchTerms.line(DELTA, new BlockId(delta.height(), delta.hash())),
+            FoundingFile.RelaunchTerms.formatLine(ALPHA, new BlockId(alpha.height(), alpha.hash())),
+            FoundingFile.RelaunchTerms.formatLine(DELTA, new BlockId(delta.height(), delta.hash())),
             more));
   }
 
@@ -156,7 +156,8 @@ abstract class RelaunchScene {
   void apply() throws IOException {
     applyAlice().exitsWith(0);
     ChainId id =
-        FoundingFile.read(file("founding")).id(InputFile.read(file("bob"), StopReport.CODEC));
+        FoundingFile.read(file("founding"))
+            .signingChainId(InputFile.read(file("bob"), StopReport.CODEC));
     Application signed = Application.sign(id, bob, Optional.empty(), DisplayName.parse("bob"));
     Files.write(file("bob.json"), Json.write(ApplicationJson.of(id, signed)).toArray());
   }

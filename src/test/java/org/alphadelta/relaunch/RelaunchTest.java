@@ -56,7 +56,7 @@ class RelaunchTest extends RelaunchScene {
   private static final PublicKey PAYEE = Actors.v(6);
 
   private static final GenesisPair OLD =
-      GenesisGenerator.pair(of(ALPHA), of(DELTA), Optional.empty());
+      GenesisGenerator.generatePair(of(ALPHA), of(DELTA), Optional.empty());
 
   private final TestChains chains =
       new TestChains(
@@ -279,16 +279,18 @@ class RelaunchTest extends RelaunchScene {
     AccountsRoot accounts = pair.alpha().parameters().stored().orElseThrow();
     StateFiles files = new StateFiles(new FileDisk(), out().resolve("state"));
     StateChunk all =
-        files.chunk(files.outline(accounts.root()).orElseThrow().parts().getFirst()).orElseThrow();
+        files
+            .readChunk(files.readOutline(accounts.root()).orElseThrow().parts().getFirst())
+            .orElseThrow();
     AccountsCheck restart = new AccountsCheck(accounts);
-    files.checked(accounts);
+    files.markValidated(accounts);
 
-    assertThat(restart.add(all).or(restart::end)).isEmpty();
+    assertThat(restart.add(all).or(restart::checkFinalCount)).isEmpty();
     assertThat(new AccountsCheck(new AccountsRoot(accounts.root(), 2)).add(all)).isPresent();
-    assertThat(files.has(new AccountsRoot(accounts.root(), 2))).isFalse();
+    assertThat(files.hasValidatedAccounts(new AccountsRoot(accounts.root(), 2))).isFalse();
     assertThat(
             GenesisGenerator.check(
-                GenesisGenerator.pair(
+                GenesisGenerator.generatePair(
                     pair.alpha().parameters(),
                     pair.delta().parameters(),
                     Optional.of(old.id().alpha()))))

@@ -81,9 +81,9 @@ class SignerStopTest {
   }
 
   private SignRecord precommitted() {
-    return SignRecord.fresh(ALPHA, SELF)
-        .signed(own(VoteType.PREVOTE))
-        .signed(own(VoteType.PRECOMMIT));
+    return SignRecord.initial(ALPHA, SELF)
+        .withSigned(own(VoteType.PREVOTE))
+        .withSigned(own(VoteType.PRECOMMIT));
   }
 
   /** A crash has kept the precommit out of the log. */
@@ -100,9 +100,9 @@ class SignerStopTest {
     }
     SigningOrigin origin = new SigningOrigin(disk, home, SELF);
     origin.declareNew();
-    assertThat(origin.start(PAIR.id())).isTrue();
+    assertThat(origin.tryInitializeState(PAIR.id())).isTrue();
     FileSignState.overwrite(disk, home, precommitted());
-    new ChainDirectory(disk, home, PAIR.id()).ensure(PAIR);
+    new ChainDirectory(disk, home, PAIR.id()).createIfAbsent(PAIR);
     try (LevelBlockStore store = LevelBlockStore.open(home.blocks(PAIR.id(), ChainKind.ALPHA))) {
       chains.storeAlpha(store);
     }
@@ -132,7 +132,7 @@ class SignerStopTest {
   }
 
   private static void assertSignsNothing(HomeLayout home, int chains) {
-    assertThat(SignStates.of(home).values())
+    assertThat(SignStates.readAll(home).values())
         .hasSize(chains)
         .map(SignRecord::lastHeight)
         .containsOnly(Optional.of(0L));
@@ -169,8 +169,9 @@ class SignerStopTest {
         .type("signer recover --home %s --accept-double-signing --yes", home.root())
         .isRefused(3, "lost-quorum.md");
     SigningOrigin origin = new SigningOrigin(disk, home, SELF);
-    origin.recover(Recovery.beforeAnyUpgrade(Map.of(ALPHA, new Position(9, 0, SigningStep.NONE))));
-    assertThat(origin.start(LATER)).isTrue();
+    origin.applyRecovery(
+        Recovery.beforeAnyUpgrade(Map.of(ALPHA, new Position(9, 0, SigningStep.NONE))));
+    assertThat(origin.tryInitializeState(LATER)).isTrue();
     assertSignsNothing(home, 4);
 
     // The recovery has forgotten what was signed up to height 9.
@@ -183,11 +184,11 @@ class SignerStopTest {
     HomeLayout home = node();
     stop(home.root(), "one.stop", "").exitsWith(6);
     stop(home.root(), "missing/one.stop", "--yes").isRefused(2, "--out");
-    HomeLock running = HomeLock.require(home);
+    HomeLock running = HomeLock.acquire(home);
     try (running) {
       stop(home.root(), "one.stop", "--yes").exitsWith(10);
     }
-    assertThat(SignStates.of(home).values()).contains(precommitted());
+    assertThat(SignStates.readAll(home).values()).contains(precommitted());
     assertThat(directory.resolve("one.stop")).doesNotExist();
   }
 
@@ -195,7 +196,7 @@ class SignerStopTest {
   void aSignerReportsWhatItRemembers() throws IOException {
     SignerHome signer = SignerHome.of(directory.resolve("signer"));
     Path passphrase = Files.createDirectories(signer.root()).resolve("passphrase");
-    HomeFiles.write(passphrase, "a passphrase\n", true);
+    HomeFiles.createFile(passphrase, "a passphrase\n", true);
     QuickKeys.write(
         signer.root().resolve("one.key"), Actors.pair(1), Passphrase.of("a passphrase"));
     HeldKey.Source file = new HeldKey.InFile(Path.of("one.key"), Optional.of(passphrase));
@@ -203,11 +204,11 @@ class SignerStopTest {
     signer.origin().declareNew();
     HeightMemory memory =
         HeightMemory.EMPTY
-            .after(chains.alphaBlocks.getLast().certificate())
+            .withParentCommit(chains.alphaBlocks.getLast().certificate())
             .with(own(VoteType.PRECOMMIT));
     OwnMessage later = new OwnMessage.OfVote(vote(VoteType.PREVOTE, 2, 1));
     FileSignState.overwrite(
-        disk, signer.layout(), precommitted().signed(later).with(memory.with(later)));
+        disk, signer.layout(), precommitted().withSigned(later).with(memory.with(later)));
 
     stop(signer.root(), "signer.stop", "--yes").exitsWith(0);
 

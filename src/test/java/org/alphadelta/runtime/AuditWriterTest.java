@@ -51,7 +51,7 @@ class AuditWriterTest {
     Forgery.write(home.resolve("journal"), records);
     try (ActorSystemRun run = new ActorSystemRun(home)) {
       TestProbe<Boolean> replies = run.probe();
-      spawn(run, HashChain.before(records.get(3))).tell(append(1, replies));
+      spawn(run, HashChain.positionBefore(records.get(3))).tell(append(1, replies));
       replies.expectMessage(true);
     }
     JournalRecord written = Forgery.read(home.resolve("journal")).getLast();

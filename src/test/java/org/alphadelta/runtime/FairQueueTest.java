@@ -16,7 +16,7 @@ class FairQueueTest {
   private long now;
 
   private Optional<String> next() {
-    return queue.next(now).map(FairQueue.Turn::work);
+    return queue.poll(now).map(FairQueue.Turn::work);
   }
 
   /** Processes 1 ms pieces for a second, and returns the class of each piece. */
@@ -24,13 +24,13 @@ class FairQueueTest {
     List<PeerClass> done = new ArrayList<>();
     long end = now + TimeUnit.SECONDS.toNanos(1);
     while (now < end) {
-      Optional<FairQueue.Turn<String>> turn = queue.next(now);
-      now += turn.isPresent() ? MILLI : queue.pauseNanos(now).orElseThrow();
+      Optional<FairQueue.Turn<String>> turn = queue.poll(now);
+      now += turn.isPresent() ? MILLI : queue.delayUntilNextNanos(now).orElseThrow();
       turn.ifPresent(
           t -> {
             done.add(t.from());
-            queue.spent(t.from(), MILLI, now);
-            queue.again(t);
+            queue.charge(t.from(), MILLI, now);
+            queue.requeue(t);
           });
     }
     return done;
@@ -52,12 +52,12 @@ class FairQueueTest {
     queue.add(PeerClass.UNTRUSTED, "a", "a0");
     queue.add(PeerClass.UNTRUSTED, "a", "a1");
     queue.add(PeerClass.UNTRUSTED, "b", "b0");
-    queue.again(queue.next(now).orElseThrow());
+    queue.requeue(queue.poll(now).orElseThrow());
     assertThat(next()).contains("b0");
     assertThat(next()).contains("a0");
     assertThat(next()).contains("a1");
     assertThat(next()).isEmpty();
-    assertThat(queue.pauseNanos(now)).isEmpty();
+    assertThat(queue.delayUntilNextNanos(now)).isEmpty();
   }
 
   @Test
@@ -71,7 +71,7 @@ class FairQueueTest {
   void membersComeFirstAndNeitherClassTakesMoreThanItsShare() {
     queue.add(PeerClass.UNTRUSTED, "stranger", "s");
     queue.add(PeerClass.MEMBER, "member", "m");
-    assertThat(queue.next(now).map(FairQueue.Turn::from)).contains(PeerClass.MEMBER);
+    assertThat(queue.poll(now).map(FairQueue.Turn::from)).contains(PeerClass.MEMBER);
     queue.add(PeerClass.MEMBER, "member", "m");
     work(); // uses up the initial credit
     List<PeerClass> second = work();
@@ -82,7 +82,7 @@ class FairQueueTest {
   @Test
   void workThatHasWaitedForAHungDiskDelaysItsClassOnlyBriefly() {
     now = TimeUnit.MINUTES.toNanos(1);
-    queue.spent(PeerClass.PINNED, now, now);
+    queue.charge(PeerClass.PINNED, now, now);
     queue.add(PeerClass.PINNED, "sentry", "s");
 
     assertThat(next()).isEmpty();
@@ -93,7 +93,7 @@ class FairQueueTest {
   @Test
   void dropsTheWorkOfADisconnectedPeer() {
     queue.add(PeerClass.UNTRUSTED, "gone", "g");
-    queue.forget("g"::equals);
+    queue.removeIf("g"::equals);
     assertThat(next()).isEmpty();
   }
 }

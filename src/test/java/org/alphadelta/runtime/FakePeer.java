@@ -55,7 +55,7 @@ public final class FakePeer {
     this.heard = life.probe();
     this.to = to;
     this.connection = connect.apply(heard.getRef());
-    connection.standing().chargeTo(chargedNanos::addAndGet);
+    connection.standing().setCpuBudget(chargedNanos::addAndGet);
   }
 
   /** Returns an outbound connection to a peer that has no genesis yet. */
@@ -88,7 +88,7 @@ public final class FakePeer {
   public static PeerConnection ofMember(ActorRef<Peer.Command> peer, int validator, String name) {
     PeerConnection connection = connection(peer, name, PeerClass.MEMBER);
     List<PublicKey> keys = List.of(Actors.v(validator));
-    connection.standing().become(new PeerClassification.Rank(PeerClass.MEMBER, keys, keys));
+    connection.standing().set(new PeerClassification.Rank(PeerClass.MEMBER, keys, keys));
     return connection;
   }
 

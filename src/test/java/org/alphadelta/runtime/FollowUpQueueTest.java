@@ -16,7 +16,7 @@ class FollowUpQueueTest {
 
   private final CompletableFuture<Boolean> disk = new CompletableFuture<>();
   private final ExecutorService pool =
-      FollowUpQueue.pool(
+      FollowUpQueue.createPool(
           3,
           task -> {
             threads.add(new Thread(task));

@@ -47,9 +47,9 @@ public final class InheritingUpgrade {
 
   private static GenesisPair target() {
     GenesisPair listed = Pairs.successor(SOURCE, 5, 1);
-    return GenesisGenerator.pair(
-        listed.alpha().parameters().inheriting(),
-        listed.delta().parameters().inheriting(),
+    return GenesisGenerator.generatePair(
+        listed.alpha().parameters().withInheritedAccounts(),
+        listed.delta().parameters().withInheritedAccounts(),
         Optional.of(SOURCE.alpha().hash()));
   }
 

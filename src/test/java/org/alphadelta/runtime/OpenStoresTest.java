@@ -16,7 +16,7 @@ class OpenStoresTest {
     Header header = store.header(2).orElseThrow();
     OpenStores stores = new OpenStores();
     stores.add(header.chain(), store);
-    stores.stored(header.chain(), header);
+    stores.recordBlockTime(header.chain(), header);
     assertThat(stores.blockMillis(header.chain(), 1)).isPresent();
 
     stores.remove(store);

@@ -103,7 +103,7 @@ public final class Pairs {
       Optional<Hash> predecessor) {
     List<GenesisAccount> accounts = new ArrayList<>(others);
     committee.keys().forEach(k -> accounts.add(new GenesisAccount(k, balance)));
-    return GenesisGenerator.pair(
+    return GenesisGenerator.generatePair(
         GenesisParameters.of(network, generation, ChainKind.ALPHA, NUMBERS, 3, committee, accounts),
         GenesisParameters.of(network, generation, ChainKind.DELTA, NUMBERS, 3, committee, accounts),
         predecessor);
@@ -275,7 +275,7 @@ public final class Pairs {
   /** Adds an Alpha block with this proposal and returns the proposal's id. */
   public static Hash propose(TestChains chains, int proposer, ProposalTerms terms) {
     include(chains, proposer, new Payload.SubmitProposal(terms));
-    return chains.alpha.state().governance().openOf(Actors.v(proposer)).orElseThrow().id();
+    return chains.alpha.state().governance().openProposalOf(Actors.v(proposer)).orElseThrow().id();
   }
 
   /** Returns the id of a pair with the true Alpha and a Delta that does not exist. */
@@ -321,7 +321,7 @@ public final class Pairs {
   /** Returns a like pair whose genesis names a version of the rules that this build lacks. */
   public static GenesisPair underUnknownRules(GenesisPair pair) {
     ChainParameters unknown = unknownRules(pair.alpha().parameters().chain());
-    return GenesisGenerator.pair(
+    return GenesisGenerator.generatePair(
         Records.with(pair.alpha().parameters(), "chain", unknown),
         Records.with(pair.delta().parameters(), "chain", unknown),
         pair.alpha().header().predecessor());

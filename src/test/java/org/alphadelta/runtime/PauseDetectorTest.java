@@ -35,7 +35,7 @@ class PauseDetectorTest {
   }
 
   private String check() {
-    return detector.check().stream()
+    return detector.detectPauses().stream()
         .map(past -> past.condition().code() + " " + past.lastedMillis())
         .collect(Collectors.joining(" "));
   }
@@ -62,9 +62,9 @@ class PauseDetectorTest {
   void aPauseBetweenTwoClocksIsOnlyAPause() {
     pauseInNextReading = 9_000;
     assertThat(check()).isEqualTo("node-paused 9000");
-    assertThat(detector.hasThawedWithin(Duration.ofSeconds(3))).isTrue();
+    assertThat(detector.hasResumedWithin(Duration.ofSeconds(3))).isTrue();
     advanceClocks(3_000, 3_000, 3_000);
-    assertThat(detector.hasThawedWithin(Duration.ofSeconds(3))).isFalse();
+    assertThat(detector.hasResumedWithin(Duration.ofSeconds(3))).isFalse();
   }
 
   @Test

@@ -51,7 +51,7 @@ class SignatureChecksTest {
 
   private SignatureChecks.Checked<SignedTransaction> check(SignedTransaction... claims)
       throws InterruptedException {
-    checks.check(
+    checks.verifyAsync(
         PeerClass.UNTRUSTED, "peer", List.of(claims), SignedTransaction::verify, told::add);
     SignatureChecks.Checked<SignedTransaction> result =
         told.poll(ActorSystemRun.PATIENCE.toSeconds(), TimeUnit.SECONDS);
@@ -94,7 +94,7 @@ class SignatureChecksTest {
     List<Integer> claims = Collections.nCopies(30, 1);
     CountDownLatch done = new CountDownLatch(1);
     long start = System.nanoTime();
-    slow.check(PeerClass.UNTRUSTED, "peer", claims, costly, result -> done.countDown());
+    slow.verifyAsync(PeerClass.UNTRUSTED, "peer", claims, costly, result -> done.countDown());
     assertThat(done.await(ActorSystemRun.PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
     assertThat(System.nanoTime() - start).isGreaterThan(TimeUnit.MILLISECONDS.toNanos(900));
   }
@@ -111,14 +111,15 @@ class SignatureChecksTest {
           return true;
         };
     CountDownLatch done = new CountDownLatch(1);
-    stopped.check(PeerClass.MEMBER, "peer", List.of(1, 2), preempted, result -> done.countDown());
+    stopped.verifyAsync(
+        PeerClass.MEMBER, "peer", List.of(1, 2), preempted, result -> done.countDown());
     assertThat(done.await(ActorSystemRun.PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
   }
 
   @Test
   void exceptionInOneCheckDoesNotBlockOtherChecks() throws InterruptedException {
     CountDownLatch waiting = new CountDownLatch(1);
-    checks.check(
+    checks.verifyAsync(
         PeerClass.UNTRUSTED,
         "bug",
         List.of(1),
@@ -130,7 +131,8 @@ class SignatureChecksTest {
           throw new IllegalStateException("a bug");
         },
         result -> {});
-    checks.check(PeerClass.UNTRUSTED, "p", List.of(pay(0)), SignedTransaction::verify, told::add);
+    checks.verifyAsync(
+        PeerClass.UNTRUSTED, "p", List.of(pay(0)), SignedTransaction::verify, told::add);
     waiting.countDown();
     assertThat(told.poll(ActorSystemRun.PATIENCE.toSeconds(), TimeUnit.SECONDS)).isNotNull();
   }
@@ -145,7 +147,7 @@ class SignatureChecksTest {
     List<CompletableFuture<Thread>> threads =
         List.of(new CompletableFuture<>(), new CompletableFuture<>());
     for (CompletableFuture<Thread> thread : threads) {
-      timed.checkOnAllCores(
+      timed.verifyOnAllCores(
           "member",
           List.of(1),
           (claim, with) -> worked.addAndGet(costNanos) > 0,
@@ -164,7 +166,7 @@ class SignatureChecksTest {
     List<Integer> claims = IntStream.range(0, 3 * SignatureChecks.SLICE).boxed().toList();
     int forged = SignatureChecks.SLICE + 5;
     CompletableFuture<SignatureChecks.Checked<Integer>> result = new CompletableFuture<>();
-    checks.checkOnAllCores(
+    checks.verifyOnAllCores(
         "member",
         claims,
         (claim, with) -> {

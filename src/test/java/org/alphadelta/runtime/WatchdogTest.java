@@ -29,21 +29,21 @@ class WatchdogTest {
 
   private Optional<Hang.Level> after(int samples) {
     for (int i = 0; i < samples; i++) {
-      watchdog.sample();
+      watchdog.sampleOperations();
     }
     return watchdog.hang().map(Hang::level);
   }
 
   @Test
   void namesTheDiskAndNotTheActorThatWaitsForIt() {
-    begin(Underway.actor("ledger-alpha"));
-    begin(Underway.disk(HOME.current()));
+    begin(Underway.beginActorWork("ledger-alpha"));
+    begin(Underway.beginDiskCall(HOME.currentPairFile()));
     assertThat(after(5)).hasValue(Hang.Level.SLOW);
-    assertThat(watchdog.stuck()).isEmpty();
+    assertThat(watchdog.whyStuck()).isEmpty();
     assertThat(after(1)).hasValue(Hang.Level.STUCK);
     assertThat(after(54)).hasValue(Hang.Level.STUCK);
     assertThat(after(1)).hasValue(Hang.Level.DEAD);
-    assertThat(watchdog.stuck().orElseThrow()).contains("chains/").doesNotContain("srv");
+    assertThat(watchdog.whyStuck().orElseThrow()).contains("chains/").doesNotContain("srv");
     assertThat(watchdog.hang().filter(Hang::isDead)).isPresent();
     open.clear();
     assertThat(after(Watchdog.RECOVERY_SECONDS - 1)).isPresent();
@@ -54,38 +54,38 @@ class WatchdogTest {
   void anHourOfOperationsThatEndIsNoHang() {
     for (int second = 0; second < 3_600; second += 2) {
       open.clear();
-      begin(Underway.disk(HOME.current()));
-      begin(Underway.actor("ledger-alpha"));
+      begin(Underway.beginDiskCall(HOME.currentPairFile()));
+      begin(Underway.beginActorWork("ledger-alpha"));
       assertThat(after(2)).isEmpty();
     }
   }
 
   @Test
   void theDatabaseExcusesActorsButNoDisk() {
-    begin(Underway.actor("consensus-alpha"));
-    begin(Underway.remote());
+    begin(Underway.beginActorWork("consensus-alpha"));
+    begin(Underway.beginRemoteCall());
     assertThat(after(3_600)).isEmpty();
-    assertThat(watchdog.busy()).isFalse();
+    assertThat(watchdog.isBusy()).isFalse();
     assertThat(watchdog.takePastConditions())
         .extracting(past -> past.condition().code().label())
         .containsExactly("database-slow");
-    begin(Underway.disk(HOME.current()));
+    begin(Underway.beginDiskCall(HOME.currentPairFile()));
     assertThat(after(61)).hasValue(Hang.Level.DEAD);
   }
 
   @Test
   void longWorkExcusesActorsOnlyWhileItsOwnThreadAdvances() throws InterruptedException {
-    begin(Underway.actor("consensus-alpha"));
-    try (Underway work = Underway.longWork("the copy")) {
+    begin(Underway.beginActorWork("consensus-alpha"));
+    try (Underway work = Underway.beginLongWork("the copy")) {
       open.add(work);
       for (int minute = 0; minute < 60; minute++) {
-        Underway.disk(HOME.current()).close();
+        Underway.beginDiskCall(HOME.currentPairFile()).close();
         assertThat(after(Watchdog.WORK_STUCK_SECONDS)).isEmpty();
       }
-      assertThat(watchdog.busy()).isTrue();
-      Thread.ofPlatform().start(Underway::progress).join();
+      assertThat(watchdog.isBusy()).isTrue();
+      Thread.ofPlatform().start(Underway::reportProgress).join();
       assertThat(after(1)).hasValue(Hang.Level.STUCK);
-      assertThat(watchdog.stuck().orElseThrow()).contains("the copy");
+      assertThat(watchdog.whyStuck().orElseThrow()).contains("the copy");
       assertThat(after(539)).hasValue(Hang.Level.STUCK);
       assertThat(after(1)).hasValue(Hang.Level.DEAD);
     }
@@ -93,10 +93,10 @@ class WatchdogTest {
 
   @Test
   void anActorThatCallsASlowDatabaseAgainAndAgainDoesNotHang() {
-    try (Underway message = Underway.message("consensus-alpha")) {
+    try (Underway message = Underway.beginMessage("consensus-alpha")) {
       open.add(message);
       for (int second = 0; second < Watchdog.DEAD_SECONDS; second++) {
-        Underway.remote().close();
+        Underway.beginRemoteCall().close();
         assertThat(after(1)).isEmpty();
       }
       assertThat(after(Watchdog.PATIENT_SECONDS)).hasValue(Hang.Level.STUCK);
@@ -105,7 +105,7 @@ class WatchdogTest {
 
   @Test
   void aSlowDiskIsNamedBetweenItsCalls() {
-    begin(Underway.disk(HOME.current()));
+    begin(Underway.beginDiskCall(HOME.currentPairFile()));
     assertThat(after(3)).hasValue(Hang.Level.SLOW);
     open.clear();
     assertThat(after(2)).hasValue(Hang.Level.SLOW);
@@ -114,27 +114,27 @@ class WatchdogTest {
 
   @Test
   void longWorkExcusesNoDisk() {
-    begin(Underway.longWork("the copy"));
-    begin(Underway.disk(HOME.current()));
+    begin(Underway.beginLongWork("the copy"));
+    begin(Underway.beginDiskCall(HOME.currentPairFile()));
     assertThat(after(61)).hasValue(Hang.Level.DEAD);
   }
 
   @Test
   void aDatabaseThatRespondsExcusesNothing() {
-    begin(Underway.actor("consensus-alpha"));
+    begin(Underway.beginActorWork("consensus-alpha"));
     for (int second = 0; second <= Watchdog.PATIENT_SECONDS; second++) {
-      assertThat(watchdog.stuck()).isEmpty();
-      begin(Underway.remote());
-      watchdog.sample();
+      assertThat(watchdog.whyStuck()).isEmpty();
+      begin(Underway.beginRemoteCall());
+      watchdog.sampleOperations();
       open.removeLast();
     }
-    assertThat(watchdog.stuck().orElseThrow()).contains("consensus-alpha");
+    assertThat(watchdog.whyStuck().orElseThrow()).contains("consensus-alpha");
   }
 
   @Test
   void aMessageIsUnderwayWhileItsActorHandlesIt() {
     BehaviorTestKit.create(
-            Watchdog.watched(
+            Watchdog.watchActor(
                 String.class,
                 "sample",
                 Behaviors.receiveMessage(
@@ -149,8 +149,8 @@ class WatchdogTest {
 
   @Test
   void keepsAHangUntilTheRootActorCanTakeIt() {
-    begin(Underway.actor("node"));
-    begin(Underway.disk(HOME.current()));
+    begin(Underway.beginActorWork("node"));
+    begin(Underway.beginDiskCall(HOME.currentPairFile()));
     after(76);
     open.clear();
     assertThat(after(10)).isEmpty();
@@ -162,7 +162,7 @@ class WatchdogTest {
 
   @Test
   void reportsSlowCallsInARowButNotOneAlone() {
-    begin(Underway.disk(HOME.current()));
+    begin(Underway.beginDiskCall(HOME.currentPairFile()));
     Underway call = open.removeFirst();
     for (int seconds : List.of(1, 20)) {
       slowCall = Optional.of(call);
@@ -178,13 +178,13 @@ class WatchdogTest {
 
   @Test
   void reportsADiskThatStaysSlowInPartsAndBeforeAStop() {
-    begin(Underway.disk(HOME.current()));
+    begin(Underway.beginDiskCall(HOME.currentPairFile()));
     slowCall = Optional.of(open.removeFirst());
     List<Long> parts = new ArrayList<>();
     for (int second = 1; second <= 400; second++) {
       after(1);
       if (second == 400) {
-        watchdog.cutSlowness();
+        watchdog.flushSlowness();
       }
       watchdog.takePastConditions().forEach(past -> parts.add(past.lastedMillis()));
     }

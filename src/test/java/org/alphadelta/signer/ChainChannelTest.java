@@ -38,7 +38,7 @@ class ChainChannelTest {
   private static final ChainOrigin ORIGIN =
       GenesisGenerator.origin(Pairs.testnet(Actors.committee(1, 0), 1000).alpha());
   private static final SignRecord FRESH =
-      SignRecord.fresh(ORIGIN.chain(), new ValidatorId(Actors.v(1)));
+      SignRecord.initial(ORIGIN.chain(), new ValidatorId(Actors.v(1)));
   private static final SignRequest PREVOTE =
       SignRequest.of(
           new Vote(VoteType.PREVOTE, 1, 0, Optional.empty(), Actors.v(1)),
@@ -83,17 +83,17 @@ class ChainChannelTest {
   }
 
   private void recall() {
-    SignerChannel.Reply<SignRecord> reply = channel.recall(Optional.empty());
+    SignerChannel.Reply<SignRecord> reply = channel.requestSigningState(Optional.empty());
     answer.complete(new SignerMessage.State(FRESH, 0));
     assertThat(reply.poll()).contains(FRESH);
   }
 
   @Test
   void showsTheSplitToASignerThatWasAwayUntilItHasFollowedIt() {
-    channel.leave();
+    channel.reportChainLeft();
     connect();
     for (int epoch : List.of(PAGE, PAGE + 1, PAGE + 1)) {
-      CompletableFuture<Void> shown = channels.showDepartures();
+      CompletableFuture<Void> shown = channels.sendDepartureProofs();
       answer.complete(new SignerMessage.State(FRESH, epoch));
       assertThat(shown).isCompleted();
     }
@@ -106,7 +106,7 @@ class ChainChannelTest {
   void aRefusalStandsUntilTheSignerSignsAgain() {
     connect();
     recall();
-    SignerChannel.Reply<Signature> refused = channel.sign(PREVOTE);
+    SignerChannel.Reply<Signature> refused = channel.requestSignature(PREVOTE);
     answer.complete(new SignerMessage.Refused("no", "No."));
     assertThatThrownBy(refused::poll).isInstanceOf(SignerRefused.class);
     assertThatThrownBy(this::recall).isInstanceOf(SignerUnavailable.class);
@@ -114,7 +114,7 @@ class ChainChannelTest {
     recall();
     assertThat(channels.refusal().map(Rejection::code)).contains("no");
 
-    SignerChannel.Reply<Signature> signed = channel.sign(PREVOTE);
+    SignerChannel.Reply<Signature> signed = channel.requestSignature(PREVOTE);
     answer.complete(new SignerMessage.Signed(PREVOTE.message().signature()));
     assertThat(signed.poll()).isPresent();
     assertThat(channels.refusal()).isEmpty();
@@ -123,17 +123,17 @@ class ChainChannelTest {
   @Test
   void showsASignatureOnlyWithTheLastChangesHoweverFarTheSignerHasGoneBack() {
     connect();
-    SignerChannel.Reply<SignRecord> current = channel.recall(Optional.empty());
+    SignerChannel.Reply<SignRecord> current = channel.requestSigningState(Optional.empty());
     answer.complete(new SignerMessage.State(FRESH, PAGE + 1));
     assertThat(current.poll()).isPresent();
     asked.clear();
 
     connect();
     Optional<OwnMessage> seen = Optional.of(PREVOTE.message());
-    SignerChannel.Reply<SignRecord> first = channel.recall(seen);
+    SignerChannel.Reply<SignRecord> first = channel.requestSigningState(seen);
     answer.complete(new SignerMessage.State(FRESH, PAGE));
     assertThatThrownBy(first::poll).isInstanceOf(SignerUnavailable.class);
-    assertThat(channel.recall(seen).poll()).isEmpty();
+    assertThat(channel.requestSigningState(seen).poll()).isEmpty();
     assertThat(asked)
         .containsExactly(
             new SignerMessage.Recall(
@@ -147,7 +147,8 @@ class ChainChannelTest {
     connect();
     recall();
     connect();
-    assertThatThrownBy(() -> channel.sign(PREVOTE)).isInstanceOf(SignerUnavailable.class);
+    assertThatThrownBy(() -> channel.requestSignature(PREVOTE))
+        .isInstanceOf(SignerUnavailable.class);
     assertThat(asked).hasSize(1);
   }
 }

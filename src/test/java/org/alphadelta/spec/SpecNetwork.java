@@ -44,7 +44,7 @@ final class SpecNetwork {
   private static final Map<Committee, GenesisPair> TARGETS = new ConcurrentHashMap<>();
 
   static final GenesisPair SOURCE =
-      GenesisGenerator.pair(
+      GenesisGenerator.generatePair(
           parameters(0, ChainKind.ALPHA, FOUNDERS),
           parameters(0, ChainKind.DELTA, FOUNDERS),
           Optional.empty());
@@ -72,9 +72,9 @@ final class SpecNetwork {
     return TARGETS.computeIfAbsent(
         committee,
         members ->
-            GenesisGenerator.pair(
-                parameters(1, ChainKind.ALPHA, members).inheriting(),
-                parameters(1, ChainKind.DELTA, members).inheriting(),
+            GenesisGenerator.generatePair(
+                parameters(1, ChainKind.ALPHA, members).withInheritedAccounts(),
+                parameters(1, ChainKind.DELTA, members).withInheritedAccounts(),
                 Optional.of(SOURCE.alpha().hash())));
   }
 

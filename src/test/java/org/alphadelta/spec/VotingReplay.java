@@ -167,8 +167,8 @@ final class VotingReplay implements SpecReplay {
   }
 
   private boolean accepts(PublicKey sender, Payload payload) {
-    GovernanceContext context = chains.alpha.next(Optional.empty()).governance();
-    return TransactionRules.govern(context, governance(), transaction(sender, payload))
+    GovernanceContext context = chains.alpha.nextBlockContext(Optional.empty()).governance();
+    return TransactionRules.applyGovernance(context, governance(), transaction(sender, payload))
         instanceof GovernanceOutcome.Accepted;
   }
 
@@ -205,7 +205,7 @@ final class VotingReplay implements SpecReplay {
                         .readiness(upgrade.id(), key)
                         .filter(report -> Approval.matches(upgrade.terms(), report))
                         .isPresent()),
-        "divergent", keys(Approval.divergent(upgrade, governance())::contains));
+        "divergent", keys(Approval.divergentVoters(upgrade, governance())::contains));
   }
 
   private Map<String, Object> describe(ChangeProposal change) {
@@ -218,7 +218,7 @@ final class VotingReplay implements SpecReplay {
         : Map.of(
             "age", (int) Math.min(height - change.createdAtHeight(), MAX_WAITING_AGE),
             "electorate", keys(chains.alpha.committees().at(change.createdAtHeight())::contains),
-            "yes", keys(key -> change.vote(key).isPresent()));
+            "yes", keys(key -> change.findVote(key).isPresent()));
   }
 
   private Transaction transaction(PublicKey sender, Payload payload) {

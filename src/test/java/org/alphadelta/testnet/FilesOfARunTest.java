@@ -36,10 +36,10 @@ class FilesOfARunTest {
 
     assertThat(first.root().getFileName()).hasToString("20260102-120005");
     assertThat(second.root().getFileName()).hasToString("20260102-120005-2");
-    assertThat(MissionDirectory.latest(directory)).contains(second);
+    assertThat(MissionDirectory.findLatest(directory)).contains(second);
     assertThat(Files.readSymbolicLink(directory.resolve("latest")))
         .isEqualTo(Path.of("20260102-120005-2"));
-    assertThat(MissionDirectory.latest(directory.resolve("none"))).isEmpty();
+    assertThat(MissionDirectory.findLatest(directory.resolve("none"))).isEmpty();
   }
 
   @Test
@@ -145,7 +145,8 @@ class FilesOfARunTest {
     Map<String, String> all =
         Map.of("PATH", "/bin", "ADN_REST_PORT", "1", "ADN_LOG", "WARN", "ADN_BUILD", "dev");
 
-    assertThat(OperatorCommands.environment(all)).containsOnlyKeys("PATH", "ADN_LOG", "ADN_BUILD");
+    assertThat(OperatorCommands.withoutNodeVariables(all))
+        .containsOnlyKeys("PATH", "ADN_LOG", "ADN_BUILD");
   }
 
   @Test

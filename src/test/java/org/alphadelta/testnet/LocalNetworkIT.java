@@ -70,7 +70,8 @@ class LocalNetworkIT {
   void killAll() throws IOException {
     typed.forEach(Process::destroyForcibly);
     for (Path base : List.of(base(), directory.resolve("copy"))) {
-      Processes.end(nodes(base).stream().filter(ProcessHandle::destroyForcibly).toList(), PATIENCE);
+      Processes.terminateOrKill(
+          nodes(base).stream().filter(ProcessHandle::destroyForcibly).toList(), PATIENCE);
     }
   }
 
@@ -242,8 +243,8 @@ class LocalNetworkIT {
   }
 
   private static List<ProcessHandle> nodes(Path base) throws IOException {
-    return MissionDirectory.local(base).alive().stream()
-        .flatMap(one -> one.alive().stream())
+    return MissionDirectory.local(base).listLiveProcesses().stream()
+        .flatMap(one -> one.findAlive().stream())
         .toList();
   }
 

@@ -57,7 +57,7 @@ class PlanTest {
         .setCaseInsensitiveEnumValuesAllowed(true)
         .parseArgs(options.split(" ", -1));
 
-    assertThat(plan.impossible()).isEmpty();
+    assertThat(plan.listOptionErrors()).isEmpty();
     return plan.scenario();
   }
 }

@@ -23,7 +23,7 @@ class SummaryTest {
 
   @Test
   void theDocumentHasTheVerdictAndEveryNode() {
-    JsonNode json = Json.tree(summary(HELD));
+    JsonNode json = Json.toTree(summary(HELD));
 
     assertThat(json.path("passed").asBoolean()).isTrue();
     assertThat(json.at("/nodes/0/chains").isNull()).isTrue();
@@ -36,7 +36,7 @@ class SummaryTest {
 
     assertThat(String.join("\n", summary.lines()))
         .containsSubsequence("v1", "v2", "testnet g1", "votes.tally", "1 of 2 checks");
-    assertThat(summary.console()).hasValue("http://127.0.0.1:20003/");
+    assertThat(summary.consoleUrl()).hasValue("http://127.0.0.1:20003/");
   }
 
   private static Summary summary(Summary.Check... checks) {

@@ -137,11 +137,11 @@ class TestnetCommandTest {
       Path home = Files.createDirectory(local.run().home("v1"));
       Files.createSymbolicLink(home.resolve("link"), directory);
       assertThat(terminal.type("testnet", "up", "--dir", directory).exitCode()).isEqualTo(2);
-      try (HomeLock node = HomeLock.require(new HomeLayout(home))) {
-        assertThatThrownBy(local::empty).isInstanceOf(OperatorError.class);
+      try (HomeLock node = HomeLock.acquire(new HomeLayout(home))) {
+        assertThatThrownBy(local::deleteNetwork).isInstanceOf(OperatorError.class);
       }
 
-      local.empty();
+      local.deleteNetwork();
 
       assertThat(home).doesNotExist();
       assertThat(letter).exists();
@@ -167,8 +167,9 @@ class TestnetCommandTest {
     Path copy = directory.resolve("copy");
     Process node = new ProcessBuilder("cat").start();
     try {
-      StartedProcess.write(original.processes(), List.of(StartedProcess.of("v1", node.toHandle())));
-      Files.copy(original.processes(), MissionDirectory.create(copy, now).processes());
+      StartedProcess.write(
+          original.processesFile(), List.of(StartedProcess.of("v1", node.toHandle())));
+      Files.copy(original.processesFile(), MissionDirectory.create(copy, now).processesFile());
 
       assertThat(terminal.type("testnet", "stop", "--dir", copy).exitCode()).isZero();
 
@@ -187,7 +188,7 @@ class TestnetCommandTest {
     MissionDirectory run =
         MissionDirectory.create(directory, java.time.LocalDateTime.of(2026, 1, 2, 3, 4, 5));
     StartedProcess.write(
-        run.processes(), List.of(StartedProcess.of("v1", ProcessHandle.current())));
+        run.processesFile(), List.of(StartedProcess.of("v1", ProcessHandle.current())));
 
     ScriptTerminal.Outcome outcome = terminal.type("testnet", "run", "--dir", directory);
 

@@ -286,8 +286,8 @@ class CommandHabitsTest {
 
     try (ProgressLine hidden = new ProgressLine(script.shell());
         ProgressLine shown = new ProgressLine(terminal)) {
-      hidden.busy("Working");
-      shown.busy("Working");
+      hidden.showActivity("Working");
+      shown.showActivity("Working");
       await().atMost(Duration.ofMinutes(1)).until(() -> screen.toString().contains("Working, "));
     }
 

@@ -56,8 +56,8 @@ record ApiView(
         () ->
             new GenesisCertificateJson(
                 PairJson.of(generation.id()),
-                Json.list(attestations, AttestationJson::of),
-                Json.list(certificates, UpgradeCertificateJson::of)));
+                Json.mapList(attestations, AttestationJson::of),
+                Json.mapList(certificates, UpgradeCertificateJson::of)));
     routes.put("/genesis", () -> GenesisPairJson.of(generation.pair()));
     routes.put(
         "/height/latest",
@@ -91,7 +91,7 @@ record ApiView(
             chain.state().root(),
             before.split(),
             chain.changes().size())
-        .entry(chain.state().prove(key).orElseThrow(), true);
+        .toEntryJson(chain.state().prove(key).orElseThrow(), true);
   }
 
   static Record changes(ChainVersion chain, int from) {

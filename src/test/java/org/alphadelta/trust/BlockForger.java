@@ -110,7 +110,11 @@ record BlockForger(Keyring keys, int index, NamedRandom dice) {
             dice.pick(committee.isEmpty() ? Keyring.OWN : committee.keys()),
             upgrade,
             anchor,
-            chain.origin().inherited().filter(any -> height == 1).map(any -> state.accountsRoot()),
+            chain
+                .origin()
+                .inheritedRoot()
+                .filter(any -> height == 1)
+                .map(any -> state.accountsRoot()),
             dice.chance(4) ? dice.between(0, 5) : chain.epochEnds().size(),
             chain.ancestors(height).root());
     return chain.with(

@@ -99,12 +99,12 @@ record ChainVersion(ChainOrigin origin, NavigableMap<Long, Step> steps) {
             step -> {
               List<Hash> leaves =
                   LongStream.range(1, step.height())
-                      .mapToObj(at -> MerkleTree.leaf(hashAt(at).bytes()))
+                      .mapToObj(at -> MerkleTree.leafHash(hashAt(at).bytes()))
                       .toList();
               return new AncestorProof(
                   new BlockId(query.height(), hashAt(query.height())),
                   step.header(),
-                  MerkleTree.paths(leaves).apply((int) query.height() - 1));
+                  MerkleTree.auditPaths(leaves).apply((int) query.height() - 1));
             });
   }
 

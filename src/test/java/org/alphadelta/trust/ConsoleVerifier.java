@@ -44,7 +44,7 @@ final class ConsoleVerifier implements AutoCloseable {
 
   ConsoleVerifier(Path directory) throws IOException {
 
-    for (MatchResult module : MODULE.matcher(VerifierFiles.savedPage()).results().toList()) {
+    for (MatchResult module : MODULE.matcher(VerifierFiles.buildSavedPage()).results().toList()) {
       MoreFiles.createParentDirectories(directory.resolve(module.group(1)));
       Files.writeString(directory.resolve(module.group(1)), module.group(2));
     }
@@ -68,7 +68,7 @@ final class ConsoleVerifier implements AutoCloseable {
     in.write(
         new JsonMapper()
             .writeValueAsString(
-                Map.of("node", node, "pins", PinFile.text(pins), "address", address.toString())));
+                Map.of("node", node, "pins", PinFile.format(pins), "address", address.toString())));
     in.newLine();
     in.flush();
     return new JsonMapper().readTree(process.inputReader(UTF_8).readLine());

@@ -68,7 +68,7 @@ final class DurableNode {
 
   /** Runs the node until one of its next disk operations crashes it, or the time is up. */
   void crash(NodeRun node, int ticks) {
-    disk.strike(disk.operations() + dice.between(1, 120), FaultyDisk.Fault.CRASH_TORN);
+    disk.scheduleFault(disk.countOperations() + dice.between(1, 120), FaultyDisk.Fault.CRASH_TORN);
     try {
       node.runFor(ticks);
     } catch (FaultyDisk.Crash expected) {

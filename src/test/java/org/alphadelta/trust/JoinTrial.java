@@ -91,7 +91,7 @@ final class JoinTrial {
     assertThat(alone.asksForPin()).as("a dispute on a node that has run the chains").isFalse();
     boolean begun =
         new SnapshotFiles(victim.disk(), DurableNode.HOME)
-            .begin(truth.get(target).id())
+            .readDownloaded(truth.get(target).id())
             .isPresent();
     adversary.coverage().saw(begun ? "joined from a snapshot" : "joined from block 1");
   }

@@ -35,8 +35,8 @@ final class Keyring {
     for (int index = 0; index <= truth.lastIndex(); index++) {
       Committee current = truth.get(index).alpha().committee();
       Set<PublicKey> governors = current.keys(Role.GOVERNOR);
-      int members = current.tolerates();
-      long voters = Quorum.governanceNeeded(governors.size()) - 1;
+      int members = current.toleratedFaults();
+      long voters = Quorum.governanceThreshold(governors.size()) - 1;
       for (PublicKey key : dice.shuffled(current.keys())) {
         if (members == 0 || spared.contains(key) || (governors.contains(key) && voters == 0)) {
           honest.put(key, index);

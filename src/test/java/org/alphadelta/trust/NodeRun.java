@@ -128,7 +128,7 @@ final class NodeRun {
 
   /** Returns whether the node names rival histories, in a condition or in a safety stop. */
   boolean asksForPin() {
-    return stopped || environment.trust().get().dispute().isPresent();
+    return stopped || environment.trust().get().findDispute().isPresent();
   }
 
   boolean runs(GenesisPairId pair) {
@@ -205,13 +205,13 @@ final class NodeRun {
             .truth()
             .find(pair.id())
             .orElseThrow(() -> new AssertionError("accepted the false genesis " + pair.id()));
-    new ChainDirectory(victim.disk(), DurableNode.HOME, pair.id()).ensure(pair);
+    new ChainDirectory(victim.disk(), DurableNode.HOME, pair.id()).createIfAbsent(pair);
     new ChainPointer(victim.disk(), DurableNode.HOME).pointAt(pair.id());
     store.tell(new GenesisStore.Hold(pair, attestations));
-    environment.trust().awaitPoll(pair.id());
+    environment.trust().markPollPending(pair.id());
     store.tell(new GenesisStore.CatchUp(pair, configured));
     Optional<PairSnapshot> snapshot =
-        new SnapshotFiles(victim.disk(), DurableNode.HOME).begin(pair.id());
+        new SnapshotFiles(victim.disk(), DurableNode.HOME).readDownloaded(pair.id());
     for (ChainVersion chain : real.chains()) {
       if (victim.stores().containsKey(chain.id())) {
         continue;

@@ -60,7 +60,7 @@ final class PeerEnd {
     }
     if (message instanceof GenesisMessage.Attestations) {
       CompletableFuture<Object> last = new CompletableFuture<>();
-      checks.check(
+      checks.verifyAsync(
           connection.peerClass(),
           connection.name(),
           List.of(),

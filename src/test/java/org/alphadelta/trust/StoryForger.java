@@ -203,7 +203,7 @@ final class StoryForger {
             dice.between(2_000, 9_000));
     return pair.alpha().header().inherits() || dice.chance(50)
         ? other
-        : GenesisGenerator.pair(
+        : GenesisGenerator.generatePair(
             pair.alpha().parameters(),
             other.delta().parameters(),
             pair.alpha().header().predecessor());

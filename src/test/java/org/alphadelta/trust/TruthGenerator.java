@@ -93,7 +93,7 @@ final class TruthGenerator {
             .mapToObj(
                 i ->
                     new Member(unused.remove(), i == 0 ? Role.GOVERNOR : role(dice))
-                        .named(DisplayName.parse("v" + i)))
+                        .withName(DisplayName.parse("v" + i)))
             .toList();
     GenesisPair pair =
         genesis(NetworkId.TESTNET, 0, Committee.of(founders), Optional.empty(), 1_000);
@@ -130,9 +130,9 @@ final class TruthGenerator {
                 kind ->
                     GenesisParameters.of(
                         network, generation, kind, PARAMETERS, 3, committee, accounts))
-            .map(listed -> balance == 0 ? listed.inheriting() : listed)
+            .map(listed -> balance == 0 ? listed.withInheritedAccounts() : listed)
             .toList();
-    return GenesisGenerator.pair(both.getFirst(), both.getLast(), predecessor);
+    return GenesisGenerator.generatePair(both.getFirst(), both.getLast(), predecessor);
   }
 
   static ChainOrigin origin(Genesis genesis, Supplier<ChainState> inherited) {
@@ -161,7 +161,7 @@ final class TruthGenerator {
                           .isEmpty())
               .findFirst()
               .orElseThrow();
-      change.incoming().ifPresent(application -> unused.remove(application.key()));
+      change.incomingApplication().ifPresent(application -> unused.remove(application.key()));
       if (pair.id().network() != NetworkId.MAINNET && !change.isRequest() && dice.chance(25)) {
         // The change overtakes this proposal, whose Yes votes stay in the chain.
         propose(target(alpha.committee(), false, 7), movers());
@@ -205,14 +205,14 @@ final class TruthGenerator {
     }
     if (change.needsConfirmation()) {
       include(
-          List.of(change.incoming().orElseThrow().key()),
+          List.of(change.incomingApplication().orElseThrow().key()),
           new Payload.ConfirmSync(id, openChange().challenges().getLast()));
     }
     advanceUntil(() -> !alpha.committee().equals(before));
   }
 
   private ChangeProposal openChange() {
-    return alpha.state().governance().changes().open().getFirst();
+    return alpha.state().governance().changes().openChanges().getFirst();
   }
 
   /** Returns the Yes voters of an upgrade: everybody, or just enough governors. */
@@ -220,7 +220,7 @@ final class TruthGenerator {
     Committee all = alpha.committee();
     List<PublicKey> governors = dice.shuffled(all.keys(Role.GOVERNOR));
     Set<PublicKey> stayers = new TreeSet<>(all.keys());
-    governors.stream().limit(Quorum.governanceNeeded(governors.size())).forEach(stayers::remove);
+    governors.stream().limit(Quorum.governanceThreshold(governors.size())).forEach(stayers::remove);
     return dice.chance(30) ? all : all.without(stayers);
   }
 
@@ -246,7 +246,7 @@ final class TruthGenerator {
     include(
         List.of(proposer),
         new Payload.SubmitProposal(terms(pair, target, alpha.height() + BLOCKS_TO_ACTIVATION)));
-    Hash id = alpha.state().governance().openOf(proposer).orElseThrow().id();
+    Hash id = alpha.state().governance().openProposalOf(proposer).orElseThrow().id();
     include(voters.keys(), new Payload.CastVote(id, Ballot.YES));
     return id;
   }
@@ -254,7 +254,8 @@ final class TruthGenerator {
   private UpgradeCertificate upgrade(GenesisPair target, Committee movers) {
     Hash id = propose(target, movers);
     advanceUntil(() -> chains.alpha.split().isPresent());
-    return UpgradeCertificates.ofChain(chains.alpha, new ChainStore(alpha), id, attestations())
+    return UpgradeCertificates.assembleFromChain(
+            chains.alpha, new ChainStore(alpha), id, attestations())
         .orElseThrow();
   }
 
@@ -266,7 +267,7 @@ final class TruthGenerator {
 
   private PairVersion finish(Optional<UpgradeCertificate> certificate) {
     long end = alpha.height() + dice.between(1, 6);
-    advanceUntil(() -> chains.alpha.concluded() || alpha.height() == end);
+    advanceUntil(() -> chains.alpha.hasEnded() || alpha.height() == end);
     while (chains.delta.anchor().orElseThrow().height() < alpha.height()) {
       deltaBlock();
     }

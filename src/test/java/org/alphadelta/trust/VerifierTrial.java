@@ -136,7 +136,7 @@ final class VerifierTrial {
     ChainVersion chain = dice.pick(view.generation().chains());
     ChainVersion real = truth.get(index).of(chain.id().kind());
     List<Record> responses = new ArrayList<>(List.of(view.entry(chain), ApiView.changes(chain, 0)));
-    boolean afterSplit = Json.tree(responses.getFirst()).has("after_split");
+    boolean afterSplit = Json.toTree(responses.getFirst()).has("after_split");
     chain.last().ifPresent(step -> responses.add(ChainApi.BlockJson.of(step.block(), afterSplit)));
     if (!honest && (!recent || dice.chance(30))) {
       real.epochEnds().stream()
@@ -198,7 +198,7 @@ final class VerifierTrial {
   }
 
   private Path pinFile() throws IOException {
-    return write("pins.json", Bytes.utf8(PinFile.text(pin.pins())));
+    return write("pins.json", Bytes.utf8(PinFile.format(pin.pins())));
   }
 
   private Path write(String name, Bytes content) throws IOException {

@@ -116,7 +116,8 @@ final class Veteran {
   private void certify(PairVersion source, Hash proposal) {
     ChainStore blocks = new ChainStore(source.alpha());
     UpgradeCertificate built =
-        UpgradeCertificates.ofChain(blocks.head(), blocks, proposal, served(source).attestations())
+        UpgradeCertificates.assembleFromChain(
+                blocks.head(), blocks, proposal, served(source).attestations())
             .orElseThrow(
                 () -> new AssertionError("cannot build the certificate of " + source.id()));
     assertThat(UpgradeCertificates.verify(built, Pins.of(source.pair()), TestChains.VERIFIER))
@@ -143,16 +144,16 @@ final class Veteran {
         .inheritance(chain.id())
         .ifPresent(
             proof -> {
-              files.trees().keepInherited(proof.root());
+              files.trees().markInherited(proof.root());
               files.trees().write(chain.origin().state().trees().getFirst(), () -> {});
-              files.offer(chain.id(), proof);
+              files.saveProof(chain.id(), proof);
             });
   }
 
   /** Offers a snapshot of the pair as it is in this version. */
   void offerSnapshot(PairVersion then) {
     SnapshotFiles files = new SnapshotFiles(victim.disk(), DurableNode.HOME);
-    files.offer(then.id(), then.snapshot().orElseThrow());
+    files.replaceServed(then.id(), then.snapshot().orElseThrow());
     then.chains()
         .forEach(
             chain -> chain.state().trees().forEach(tree -> files.trees().write(tree, () -> {})));
@@ -188,7 +189,7 @@ final class Veteran {
     HomeLayout home = victim.export(directory);
     PairVersion last = truth.get(truth.lastIndex());
     MainnetHandover handover = new MainnetHandover(new FileDisk(), home, TestChains.VERIFIER);
-    new JournalRepair(new FileDisk(), home).accept();
+    new JournalRepair(new FileDisk(), home).resetAnchor();
     StartCheck.run(new FileDisk(), home);
     if (last.id().network() == NetworkId.MAINNET) {
       if (last.inherits()) {
@@ -200,7 +201,7 @@ final class Veteran {
       StartCheck.run(new FileDisk(), home);
       coverage.saw("handover");
     }
-    assertThat(handover.pins(settings.pins(), last.id()).governors())
+    assertThat(handover.derivePins(settings.pins(), last.id()).governors())
         .isEqualTo(last.pair().committee().keys(Role.GOVERNOR));
   }
 }

@@ -20,36 +20,45 @@ class ApprovedUpgradesTest {
   private static final Hash PROPOSAL = CERTIFICATE.proposal();
 
   private static List<UpgradeCertificate> due(ApprovedUpgrades approvals, int validator) {
-    return approvals.due(v(validator)::equals);
+    return approvals.certificatesToActivate(v(validator)::equals);
   }
 
   @Test
   void actsOnlyWithBothApprovalAndCertificate() {
-    assertThat(due(ApprovedUpgrades.NONE.approve(PROPOSAL), 1)).isEmpty();
-    assertThat(due(ApprovedUpgrades.NONE.hold(List.of(CERTIFICATE)), 1)).isEmpty();
-    ApprovedUpgrades both = ApprovedUpgrades.NONE.approve(PROPOSAL).hold(List.of(CERTIFICATE));
+    assertThat(due(ApprovedUpgrades.NONE.withApproved(PROPOSAL), 1)).isEmpty();
+    assertThat(due(ApprovedUpgrades.NONE.withCertificates(List.of(CERTIFICATE)), 1)).isEmpty();
+    ApprovedUpgrades both =
+        ApprovedUpgrades.NONE.withApproved(PROPOSAL).withCertificates(List.of(CERTIFICATE));
     assertThat(both.isProven(PROPOSAL)).isTrue();
-    assertThat(both.proven()).containsExactly(CERTIFICATE);
+    assertThat(both.approvedCertificates()).containsExactly(CERTIFICATE);
     assertThat(due(both, 1)).containsExactly(CERTIFICATE);
   }
 
   @Test
   void actsOncePerProposalUntilTheSourceIsLeft() {
     ApprovedUpgrades both =
-        ApprovedUpgrades.NONE.approve(PROPOSAL).hold(List.of(CERTIFICATE, CERTIFICATE));
+        ApprovedUpgrades.NONE
+            .withApproved(PROPOSAL)
+            .withCertificates(List.of(CERTIFICATE, CERTIFICATE));
     assertThat(due(both, 2)).containsExactly(CERTIFICATE);
-    assertThat(due(both.leave(Pairs.pair(1, Actors.committee(3, 0), 1, Optional.empty()).id()), 2))
+    assertThat(
+            due(
+                both.withSourceLeft(
+                    Pairs.pair(1, Actors.committee(3, 0), 1, Optional.empty()).id()),
+                2))
         .hasSize(1);
-    ApprovedUpgrades after = both.leave(SOURCE.id()).hold(List.of(CERTIFICATE));
+    ApprovedUpgrades after =
+        both.withSourceLeft(SOURCE.id()).withCertificates(List.of(CERTIFICATE));
     assertThat(due(after, 2)).isEmpty();
-    assertThat(after.proven()).containsExactly(CERTIFICATE);
+    assertThat(after.approvedCertificates()).containsExactly(CERTIFICATE);
   }
 
   @Test
   void onlyYesVotersOfTheCommitteeAct() {
-    ApprovedUpgrades both = ApprovedUpgrades.NONE.approve(PROPOSAL).hold(List.of(CERTIFICATE));
+    ApprovedUpgrades both =
+        ApprovedUpgrades.NONE.withApproved(PROPOSAL).withCertificates(List.of(CERTIFICATE));
     assertThat(due(both, 4)).isEmpty();
     assertThat(due(both, 9)).isEmpty();
-    assertThat(both.due(key -> false)).isEmpty();
+    assertThat(both.certificatesToActivate(key -> false)).isEmpty();
   }
 }

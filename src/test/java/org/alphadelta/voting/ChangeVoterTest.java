@@ -189,7 +189,7 @@ class ChangeVoterTest extends RestartedActorTest {
   void doesNotConfirmAVersionThatThisBuildLacks() {
     proposed(2, Pairs.toUnknownRules(chains.alpha.parameters()));
     chains.alphaBlock();
-    ChangeProposal called = changes().open().getLast();
+    ChangeProposal called = changes().openChanges().getLast();
     assertThat(called.challenges()).isNotEmpty();
     assertThat(called.awaitsConfirmationOf(v(1), chains.alpha.committee())).isTrue();
 
@@ -236,7 +236,7 @@ class ChangeVoterTest extends RestartedActorTest {
 
   private ChangeProposal proposed(int proposer, ValidatorChange change) {
     Pairs.include(chains, proposer, new Payload.ProposeChange(change));
-    return changes().open().getLast();
+    return changes().openChanges().getLast();
   }
 
   private ValidatorChanges changes() {

@@ -14,20 +14,20 @@ class SentTransactionsTest {
 
   @Test
   void aTransactionIsDueAtFirstAndAgainAfterFourBlocks() {
-    assertThat(sent.isDue(vote(0), 10)).isTrue();
-    sent.sent(vote(0), 10);
-    assertThat(sent.isDue(vote(0), 13)).isFalse();
-    assertThat(sent.isDue(vote(0), 14)).isTrue();
-    assertThat(sent.isDue(vote(1), 13)).isTrue();
+    assertThat(sent.isSendDue(vote(0), 10)).isTrue();
+    sent.recordSent(vote(0), 10);
+    assertThat(sent.isSendDue(vote(0), 13)).isFalse();
+    assertThat(sent.isSendDue(vote(0), 14)).isTrue();
+    assertThat(sent.isSendDue(vote(1), 13)).isTrue();
   }
 
   @Test
   void remembersNoMoreThanAThousandAndTwentyFour() {
     for (int i = 0; i <= 1_024; i++) {
-      sent.sent(vote(i), 10);
+      sent.recordSent(vote(i), 10);
     }
-    assertThat(sent.isDue(vote(0), 10)).as("the oldest is forgotten").isTrue();
-    assertThat(sent.isDue(vote(1), 10)).isFalse();
+    assertThat(sent.isSendDue(vote(0), 10)).as("the oldest is forgotten").isTrue();
+    assertThat(sent.isSendDue(vote(1), 10)).isFalse();
   }
 
   private static Payload vote(int proposal) {

@@ -128,7 +128,7 @@ class PaymentTest extends WalletFixture {
     var last = new AccountsRoot.Restart(old.alpha.chain(), new BlockId(5, old.alpha.hash()), 1);
     var accounts = new AccountsRoot(old.alpha.state().accountsRoot(), 2, Optional.of(last));
     GenesisPair pair =
-        GenesisGenerator.pair(
+        GenesisGenerator.generatePair(
             ScriptedNode.FIRST.alpha().parameters().with(accounts),
             ScriptedNode.FIRST.delta().parameters(),
             Optional.empty());

@@ -142,11 +142,11 @@ final class ScriptedNode implements AutoCloseable {
     home = directory.resolve("home");
     byte[] pkcs8 = Bytes.ofHex("302e020100300506032b657004220420" + SEED.hex()).toArray();
     String label = "PRIVATE KEY-----\n";
-    HomeFiles.write(
+    HomeFiles.createFile(
         key,
         "-----BEGIN " + label + Base64.getEncoder().encodeToString(pkcs8) + "\n-----END " + label,
         true);
-    pins = Files.writeString(directory.resolve("pins.json"), PinFile.text(Pins.of(FIRST)));
+    pins = Files.writeString(directory.resolve("pins.json"), PinFile.format(Pins.of(FIRST)));
     Files.createDirectories(home.resolve("run"));
     Path config = new HomeLayout(home).config();
     Files.createDirectories(config.getParent());
@@ -169,9 +169,10 @@ final class ScriptedNode implements AutoCloseable {
                   3,
                   generation == 0 ? COMMITTEE : Actors.committee(3, 0),
                   accounts);
-          return inherits ? listing.inheriting() : listing;
+          return inherits ? listing.withInheritedAccounts() : listing;
         };
-    return GenesisGenerator.pair(of.apply(ChainKind.ALPHA), of.apply(ChainKind.DELTA), predecessor);
+    return GenesisGenerator.generatePair(
+        of.apply(ChainKind.ALPHA), of.apply(ChainKind.DELTA), predecessor);
   }
 
   /** Comes back on other ports, with another token. */
@@ -313,7 +314,7 @@ final class ScriptedNode implements AutoCloseable {
       case "watch" -> {
         chains().alphaBlock(held.orElseThrow());
         held = Optional.empty();
-        ((TransactionWatch) arguments[0]).end();
+        ((TransactionWatch) arguments[0]).endWait();
         yield null;
       }
       case "available" -> CompletableFuture.completedFuture(available);
@@ -340,7 +341,8 @@ final class ScriptedNode implements AutoCloseable {
     }
     ChainHead head = chains().alpha;
     var pool =
-        new TransactionPool(10, head.state(), head.next(Optional.empty()), (dropped, why) -> {});
+        new TransactionPool(
+            10, head.state(), head.nextBlockContext(Optional.empty()), (dropped, why) -> {});
     if (pool.check(signed, TransactionPool.Source.LOCAL)
         instanceof TransactionPool.Check.Refused(Rejection why)) {
       return new CommandResult.Refused(why);
@@ -384,7 +386,7 @@ final class ScriptedNode implements AutoCloseable {
 
     private CommittedBlock served(CertifiedBlock one) {
       return node.uncertified.contains(one.block().height())
-          ? CommittedBlock.linked(one.block())
+          ? CommittedBlock.withoutCertificate(one.block())
           : CommittedBlock.of(one);
     }
 
@@ -421,7 +423,7 @@ final class ScriptedNode implements AutoCloseable {
     }
 
     @Override
-    public List<CommitteeChange> changes(long from, int most) {
+    public List<CommitteeChange> committeeChanges(long from, int most) {
       return blocks.stream()
           .flatMap(
               one ->
@@ -439,7 +441,7 @@ final class ScriptedNode implements AutoCloseable {
     }
 
     @Override
-    public Optional<SplitProof> split() {
+    public Optional<SplitProof> splitProof() {
       return blocks.stream()
           .flatMap(
               one ->
@@ -463,7 +465,7 @@ final class ScriptedNode implements AutoCloseable {
     }
 
     @Override
-    public Optional<AncestorProof> prove(long height, long under) {
+    public Optional<AncestorProof> proveAncestor(long height, long under) {
       node.provenUnder.add(under);
       return block(height)
           .map(
@@ -472,7 +474,7 @@ final class ScriptedNode implements AutoCloseable {
     }
 
     @Override
-    public List<Hash> completions(Bytes prefix, int limit) {
+    public List<Hash> findHashesByPrefix(Bytes prefix, int limit) {
       return shown()
           .flatMap(one -> one.block().transactions().stream())
           .map(SignedTransaction::id)

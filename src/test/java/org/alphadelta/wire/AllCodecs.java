@@ -179,7 +179,7 @@ record AllCodecs(String name, Class<?> type, Codec<?> codec, Descriptor descript
   private List<Canonical> samples(Samples samples) {
     if (name.equals("CastBallot.RECORDED")) {
       // The journal's codec has no field for the number of changes.
-      return List.of(samples.of(CastBallot.class).recorded());
+      return List.of(samples.of(CastBallot.class).withoutChangeCount());
     }
     return Samples.leaves(type).stream().map(leaf -> (Canonical) samples.of(leaf)).toList();
   }

@@ -11,7 +11,7 @@ class ExpectedFramesTest {
   private final ExpectedFrames expected = new ExpectedFrames();
 
   private boolean takes(PeerClass sender, FrameKind kind, long length) {
-    return expected.refuse(Phase.FULL, sender, kind, length).isEmpty();
+    return expected.checkAllowed(Phase.FULL, sender, kind, length).isEmpty();
   }
 
   @ParameterizedTest
@@ -19,7 +19,8 @@ class ExpectedFramesTest {
   void nobodyButAMemberSendsMoreThanALittleUnasked(FrameKind kind) {
     for (Phase phase : Phase.values()) {
       for (PeerClass sender : new PeerClass[] {PeerClass.UNTRUSTED, PeerClass.PINNED}) {
-        assertThat(expected.refuse(phase, sender, kind, Limits.UNASKED_BYTES + 1)).isPresent();
+        assertThat(expected.checkAllowed(phase, sender, kind, Limits.UNASKED_BYTES + 1))
+            .isPresent();
       }
     }
   }
@@ -35,24 +36,24 @@ class ExpectedFramesTest {
 
   @Test
   void aRequestAllowsOneResponseUpToItsSizeLimit() {
-    expected.asked(FrameKind.BLOCKS_REQUEST);
-    int most = FrameKind.BLOCKS_RESPONSE.cap();
+    expected.onSent(FrameKind.BLOCKS_REQUEST);
+    int most = FrameKind.BLOCKS_RESPONSE.maxBytes();
     assertThat(takes(PeerClass.UNTRUSTED, FrameKind.BLOCKS_RESPONSE, most)).isTrue();
     assertThat(takes(PeerClass.UNTRUSTED, FrameKind.BLOCKS_RESPONSE, most + 1)).isFalse();
     assertThat(takes(PeerClass.UNTRUSTED, FrameKind.PARAMETERS_RESPONSE, 100)).isFalse();
-    expected.arrived(FrameKind.BLOCKS_RESPONSE);
+    expected.onReceived(FrameKind.BLOCKS_RESPONSE);
     assertThat(takes(PeerClass.UNTRUSTED, FrameKind.BLOCKS_RESPONSE, 100)).isFalse();
   }
 
   @Test
   void outstandingResponsesAreBounded() {
     for (int i = 0; i < 2 * ExpectedFrames.MAX_MISSING; i++) {
-      expected.asked(FrameKind.BLOCKS_REQUEST);
+      expected.onSent(FrameKind.BLOCKS_REQUEST);
     }
     for (int i = 0; i < ExpectedFrames.MAX_MISSING; i++) {
-      assertThat(expected.isAsked(FrameKind.BLOCKS_RESPONSE)).isTrue();
-      expected.arrived(FrameKind.BLOCKS_RESPONSE);
+      assertThat(expected.isAwaited(FrameKind.BLOCKS_RESPONSE)).isTrue();
+      expected.onReceived(FrameKind.BLOCKS_RESPONSE);
     }
-    assertThat(expected.isAsked(FrameKind.BLOCKS_RESPONSE)).isFalse();
+    assertThat(expected.isAwaited(FrameKind.BLOCKS_RESPONSE)).isFalse();
   }
 }

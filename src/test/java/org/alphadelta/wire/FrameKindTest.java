@@ -75,9 +75,12 @@ class FrameKindTest {
   @EnumSource(FrameKind.class)
   void everyKindHasACostAndFitsItsLane(FrameKind kind) {
     assertThat(kind.costNanos(1)).isPositive();
-    assertThat(kind.question().isPresent() || kind.unasked(PeerClass.MEMBER) == kind.cap())
+    assertThat(
+            kind.requestKind().isPresent()
+                || kind.maxUnsolicitedBytes(PeerClass.MEMBER) == kind.maxBytes())
         .as("somebody may send its largest message")
         .isTrue();
-    assertThat(kind.cap() + Frames.LENGTH_BYTES).isLessThanOrEqualTo(PeerMemory.CONSENSUS_BYTES);
+    assertThat(kind.maxBytes() + Frames.LENGTH_BYTES)
+        .isLessThanOrEqualTo(PeerMemory.CONSENSUS_BYTES);
   }
 }

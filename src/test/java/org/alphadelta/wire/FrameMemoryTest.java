@@ -91,7 +91,7 @@ class FrameMemoryTest {
     Shape worst = Collections.max(shapes, Comparator.comparingDouble(FrameMemoryTest::density));
     int length = worst.encoded().length();
     // A large frame's bytes count while it is decoded, and a content's until it is handled.
-    boolean keepsBytes = CONTENTS.containsKey(kind) || kind.cap() > Limits.UNASKED_BYTES;
+    boolean keepsBytes = CONTENTS.containsKey(kind) || kind.maxBytes() > Limits.UNASKED_BYTES;
     long taken = heapBytes(worst) + (keepsBytes ? length : 0);
 
     assertThat(taken).as("%s bytes", length).isLessThan(kind.memoryBytes(length) + FIXED_BYTES);
@@ -148,7 +148,7 @@ class FrameMemoryTest {
       String name =
           letters.charAt(i % letters.length())
               + (i < letters.length() ? "" : "" + letters.charAt(i / letters.length()));
-      members.add(new Member(PublicKey.of(key), Role.GOVERNOR).named(DisplayName.parse(name)));
+      members.add(new Member(PublicKey.of(key), Role.GOVERNOR).withName(DisplayName.parse(name)));
     }
     return Committee.of(members);
   }

@@ -37,7 +37,7 @@ class FrameReaderTest {
           .as("cut at %d", cut)
           .containsExactly(
               new PeerMessage.BlocksRequest(ChainKind.DELTA, 300, 50), new PeerMessage.Ping(7));
-      assertThat(reader.buffered()).isZero();
+      assertThat(reader.bufferedBytes()).isZero();
     }
   }
 
@@ -78,8 +78,8 @@ class FrameReaderTest {
   @EnumSource(FrameKind.class)
   void aLengthAboveTheCapOfItsKindIsRefusedOnTheFirstBytes(FrameKind kind) {
     for (Phase phase : Phase.values()) {
-      if (phase.takes(kind)) {
-        int cap = kind.cap();
+      if (phase.accepts(kind)) {
+        int cap = kind.maxBytes();
         assertThat(afterHeader(phase, cap, kind)).isEqualTo(new FrameRead.NeedsMore());
         for (long lie : new long[] {cap + 1L, Integer.MAX_VALUE, 0x80000000L, 0xFFFFFFFFL}) {
           assertThat(afterHeader(phase, lie, kind))
@@ -94,7 +94,7 @@ class FrameReaderTest {
   @EnumSource(FrameKind.class)
   void aKindThatThePhaseDoesNotTakeIsRefusedOnTheFirstBytes(FrameKind kind) {
     for (Phase phase : Phase.values()) {
-      if (!phase.takes(kind)) {
+      if (!phase.accepts(kind)) {
         assertThat(afterHeader(phase, 40, kind))
             .isEqualTo(new FrameRead.Broken(FrameRejections.notTaken(kind, phase)));
       }
@@ -120,7 +120,7 @@ class FrameReaderTest {
     "GOODBYE,            FULL READ_ONLY BOOTSTRAP"
   })
   void eachPhaseTakesItsKinds(FrameKind kind, String phases) {
-    assertThat(Arrays.stream(Phase.values()).filter(p -> p.takes(kind)).map(Phase::name))
+    assertThat(Arrays.stream(Phase.values()).filter(p -> p.accepts(kind)).map(Phase::name))
         .containsExactly(phases.split(" "));
   }
 
@@ -154,14 +154,14 @@ class FrameReaderTest {
     assertThat(broken).isInstanceOf(FrameRead.Broken.class);
     reader.feed(Frames.encode(new PeerMessage.Ping(2)));
     assertThat(reader.next(Phase.FULL)).isEqualTo(broken);
-    assertThat(reader.buffered()).isZero();
+    assertThat(reader.bufferedBytes()).isZero();
     assertThat(reader.capacity()).isZero();
   }
 
   @Test
   void memoryGrowsWithWhatArrivedNotWithWhatWasDeclared() {
     FrameReader reader = new FrameReader();
-    int declared = FrameKind.CERTIFICATES.cap();
+    int declared = FrameKind.CERTIFICATES.maxBytes();
     reader.feed(header(declared, FrameKind.CERTIFICATES));
     assertThat(reader.next(Phase.FULL)).isInstanceOf(FrameRead.NeedsMore.class);
     assertThat(reader.capacity()).isLessThanOrEqualTo(1024);

@@ -126,7 +126,7 @@ class HandshakeTest {
           }
 
           @Override
-          public Optional<Long> activation(Wanted chain) {
+          public Optional<Long> activationHeight(Wanted chain) {
             return chain.equals(WANTED) ? Optional.of(130L) : Optional.empty();
           }
         };
@@ -252,7 +252,7 @@ class HandshakeTest {
             });
     connect(ann.speaking(2, 2), counting);
     Handshake listener = counting.side(Side.LISTENER, keys("somebody").publicKey());
-    listener.on(new HandshakeState.AwaitsHello(), ann.hello());
+    listener.onMessage(new HandshakeState.AwaitsHello(), ann.hello());
     assertThat(asked).isEmpty();
     connect(ann, counting);
     assertThat(asked).containsExactly(ann.hello());
@@ -263,7 +263,7 @@ class HandshakeTest {
   void aNodeKeyOtherThanTheOneOfTheTlsCertificateIsRefused(Side side) {
     HandshakeStep step =
         bob.side(side, keys("somebody").publicKey())
-            .on(new HandshakeState.AwaitsHello(), ann.hello());
+            .onMessage(new HandshakeState.AwaitsHello(), ann.hello());
     assertFailed(step, "wrong-node-key", RefusalCode.WRONG_NODE_KEY);
   }
 
@@ -272,14 +272,15 @@ class HandshakeTest {
   void aConnectionToItselfIsRefused(Side side) {
     HandshakeStep step =
         bob.side(side, bob.nodeKey().publicKey())
-            .on(new HandshakeState.AwaitsHello(), bob.withNonce("another").hello());
+            .onMessage(new HandshakeState.AwaitsHello(), bob.withNonce("another").hello());
     assertFailed(step, "self-connection", RefusalCode.SELF_CONNECTION);
   }
 
   @Test
   void aListenerOfAnotherNetworkIsRefusedByTheDialer() {
     Handshake dialer = ann.side(Side.DIALER, bob.nodeKey().publicKey());
-    HandshakeStep step = dialer.on(new HandshakeState.AwaitsHello(), bob.wants(DEVNET).hello());
+    HandshakeStep step =
+        dialer.onMessage(new HandshakeState.AwaitsHello(), bob.wants(DEVNET).hello());
     assertFailed(step, "wrong-network", RefusalCode.WRONG_NETWORK);
   }
 
@@ -300,7 +301,7 @@ class HandshakeTest {
     HandshakeMessage.Proof old = proofOf(connect(ann, bob), 0);
     Node later = ann.withNonce("a later connection");
     Handshake dialer = later.side(Side.DIALER, bob.nodeKey().publicKey());
-    assertBadProof(dialer.on(new HandshakeState.DialerAwaitsProof(bob.hello()), old));
+    assertBadProof(dialer.onMessage(new HandshakeState.DialerAwaitsProof(bob.hello()), old));
   }
 
   @Test
@@ -323,15 +324,15 @@ class HandshakeTest {
     Hello claimsBob = mallory.hello();
     Handshake listener = bob.side(Side.LISTENER, mallory.nodeKey().publicKey());
     HandshakeStep.Continue answered =
-        (HandshakeStep.Continue) listener.on(new HandshakeState.AwaitsHello(), claimsBob);
+        (HandshakeStep.Continue) listener.onMessage(new HandshakeState.AwaitsHello(), claimsBob);
     Hello bobs = (Hello) answered.send().getFirst();
     Transcript transcript = new Transcript(claimsBob, bobs);
     HandshakeMessage.Proof reflected =
         new HandshakeMessage.Proof(
             mallory.nodeKey().sign(transcript.signingBytes(Side.DIALER, Transcript.Key.NODE)),
-            List.of(listener.prove(claimsBob, bob.validatorKey())),
+            List.of(listener.proveValidatorKey(claimsBob, bob.validatorKey())),
             false);
-    assertBadProof(listener.on(answered.state(), reflected));
+    assertBadProof(listener.onMessage(answered.state(), reflected));
   }
 
   @Test
@@ -354,11 +355,12 @@ class HandshakeTest {
     Hello answer = connect(ann, bob).dialerResult().peer();
     HandshakeMessage.Proof honest = proofOf(connect(ann, bob), 1);
     PeerMessage.KeyProof first = honest.validators().getFirst();
-    PeerMessage.KeyProof next = dialer.prove(answer, keys("next"));
+    PeerMessage.KeyProof next = dialer.proveValidatorKey(answer, keys("next"));
     assertThat(
             listening(bob, ann.hello(), Records.with(honest, "validators", List.of(first, next))))
         .isInstanceOf(HandshakeStep.Established.class);
-    PeerMessage.KeyProof elsewhere = dialer.prove(bob.withNonce("other").hello(), keys("next"));
+    PeerMessage.KeyProof elsewhere =
+        dialer.proveValidatorKey(bob.withNonce("other").hello(), keys("next"));
     assertBadProof(
         listening(bob, ann.hello(), Records.with(honest, "validators", List.of(first, elsewhere))));
   }
@@ -386,10 +388,12 @@ class HandshakeTest {
         HandshakeMessage message = (HandshakeMessage) samples.of(leaf);
         Handshake dialer = ann.side(Side.DIALER, bob.nodeKey().publicKey());
         if (message instanceof HandshakeMessage.Refusal) {
-          assertThat(((HandshakeStep.Failed) dialer.on(state, message)).send()).isEmpty();
-        } else if (message.frameKind() != state.awaited()) {
+          assertThat(((HandshakeStep.Failed) dialer.onMessage(state, message)).send()).isEmpty();
+        } else if (message.frameKind() != state.expectedKind()) {
           assertFailed(
-              dialer.on(state, message), "unexpected-message", RefusalCode.UNEXPECTED_MESSAGE);
+              dialer.onMessage(state, message),
+              "unexpected-message",
+              RefusalCode.UNEXPECTED_MESSAGE);
         }
       }
     }
@@ -399,7 +403,7 @@ class HandshakeTest {
   void everyRefusalThatIsSentFitsAFrameWithoutCertificates() {
     HandshakeStep step =
         bob.side(Side.LISTENER, keys("somebody").publicKey())
-            .on(new HandshakeState.AwaitsHello(), ann.hello());
+            .onMessage(new HandshakeState.AwaitsHello(), ann.hello());
     for (HandshakeMessage message : ((HandshakeStep.Failed) step).send()) {
       assertThat(new Envelope(message).canonical().length())
           .isLessThanOrEqualTo(Limits.UNASKED_BYTES);
@@ -445,8 +449,8 @@ class HandshakeTest {
   private static HandshakeStep listening(Node node, Hello dialer, HandshakeMessage.Proof proof) {
     Handshake listener = node.side(Side.LISTENER, dialer.nodeKey());
     HandshakeStep.Continue greeted =
-        (HandshakeStep.Continue) listener.on(new HandshakeState.AwaitsHello(), dialer);
-    return listener.on(greeted.state(), proof);
+        (HandshakeStep.Continue) listener.onMessage(new HandshakeState.AwaitsHello(), dialer);
+    return listener.onMessage(greeted.state(), proof);
   }
 
   /** Returns the listener's proof (0) or the dialer's proof (1) from a successful handshake. */
@@ -471,14 +475,16 @@ class HandshakeTest {
       if (!toListener.isEmpty()) {
         HandshakeMessage message = transmitted(toListener.remove(0), Phase.ACCEPTING, said);
         if (listenerStep instanceof HandshakeStep.Continue at) {
-          listenerStep = listener.on(at.state(), message);
-          toDialer.addAll(WireClient.proving(listener, listenerStep, listening.validatorKeys()));
+          listenerStep = listener.onMessage(at.state(), message);
+          toDialer.addAll(
+              WireClient.messagesWithProofs(listener, listenerStep, listening.validatorKeys()));
         }
       } else {
         HandshakeMessage message = transmitted(toDialer.remove(0), Phase.DIALING, said);
         if (dialerStep instanceof HandshakeStep.Continue at) {
-          dialerStep = dialer.on(at.state(), message);
-          toListener.addAll(WireClient.proving(dialer, dialerStep, dialing.validatorKeys()));
+          dialerStep = dialer.onMessage(at.state(), message);
+          toListener.addAll(
+              WireClient.messagesWithProofs(dialer, dialerStep, dialing.validatorKeys()));
         }
       }
     }

@@ -87,13 +87,13 @@ class LimitsTest {
             Collections.nCopies(ConsensusMessage.HeightAnswer.MAX_PROPOSALS, proposal()),
             Collections.nCopies(ConsensusMessage.HeightAnswer.MAX_VOTES, vote(0)),
             Collections.nCopies(ConsensusMessage.HeightAnswer.MAX_POLKAS, polka()));
-    assertSent(PeerMessage.ConsensusFrame.fitting(ChainKind.ALPHA, full).message());
+    assertSent(PeerMessage.ConsensusFrame.truncatedToFrame(ChainKind.ALPHA, full).message());
     List<SignedVote> votes =
         IntStream.range(0, ConsensusMessage.HeightAnswer.MAX_VOTES + 5)
             .mapToObj(LimitsTest::vote)
             .toList();
     var longer = new ConsensusMessage.HeightAnswer(7, List.of(), votes, List.of());
-    var cut = PeerMessage.ConsensusFrame.fitting(ChainKind.ALPHA, longer).message();
+    var cut = PeerMessage.ConsensusFrame.truncatedToFrame(ChainKind.ALPHA, longer).message();
     assertThat(((ConsensusMessage.HeightAnswer) cut).votes())
         .isEqualTo(votes.subList(5, votes.size()));
   }
@@ -144,7 +144,7 @@ class LimitsTest {
     assertThat(refusal.found()).contains(pair.alpha().hex(), pair.delta().hex());
     assertThat(fits(refusal)).isTrue();
     GenesisMessage.Certificates answer =
-        GenesisMessage.Certificates.fitting(Collections.nCopies(9, large));
+        GenesisMessage.Certificates.truncatedToFrame(Collections.nCopies(9, large));
     assertThat(answer.certificates()).isNotEmpty();
     assertThat(fits(answer)).isTrue();
   }
@@ -192,14 +192,14 @@ class LimitsTest {
         new Endpoint(NetworkId.DEVNET, key(1), key(2), Optional.of(address), HEIGHT, List.of());
     var endpoints =
         Collections.nCopies(Limits.MAX_ENDPOINTS, new SignedEndpoint(endpoint, SIGNATURE));
-    assertThat(fits(GenesisMessage.Endpoints.fitting(endpoints))).isTrue();
+    assertThat(fits(GenesisMessage.Endpoints.truncatedToFrame(endpoints))).isTrue();
     String sentence = "x".repeat(Text.MAX_SENTENCE);
     assertThat(fits(new PeerMessage.Goodbye(GoodbyeReason.STOPPING, sentence))).isTrue();
   }
 
   @Test
   void textForPeersIsPrintableAndShort() {
-    assertThat(Text.sentence("a\u001b[31m\u00e9" + "b".repeat(500)))
+    assertThat(Text.sanitize("a\u001b[31m\u00e9" + "b".repeat(500)))
         .startsWith("a?[31m?b")
         .hasSize(Text.MAX_SENTENCE);
   }
@@ -244,7 +244,7 @@ class LimitsTest {
             .map(k -> new Member(k, Role.PUBLIC, new ValidatorId(PublicKey.ofHex("ab".repeat(32)))))
             .map(
                 m ->
-                    m.named(
+                    m.withName(
                         Optional.of(
                             new DisplayName(
                                 "v"
@@ -305,6 +305,6 @@ class LimitsTest {
   }
 
   private static boolean fits(WireMessage message) {
-    return new Envelope(message).canonical().length() <= message.frameKind().cap();
+    return new Envelope(message).canonical().length() <= message.frameKind().maxBytes();
   }
 }

@@ -103,11 +103,12 @@ class MalformedBytesTest {
 
   @Test
   void aSizeAboveTheCapIsRefusedBeforeParsing() {
-    Bytes garbage = Bytes.of(new byte[Header.CODEC.cap() + 1]);
+    Bytes garbage = Bytes.of(new byte[Header.CODEC.maxBytes() + 1]);
     assertThat(Header.CODEC.decode(garbage))
         .isEqualTo(
             new Decoded.Malformed<>(
-                DecodingRejection.tooLarge("block header", garbage.length(), Header.CODEC.cap())));
+                DecodingRejection.tooLarge(
+                    "block header", garbage.length(), Header.CODEC.maxBytes())));
     assertThat(Committee.CODEC.decode(Bytes.of(new byte[9]), 8))
         .isEqualTo(new Decoded.Malformed<>(DecodingRejection.tooLarge("committee", 9, 8)));
   }
@@ -177,7 +178,7 @@ class MalformedBytesTest {
   @Test
   void anEnvelopeOfAnotherKindThanItsFrameSaysIsCappedByTheFramesKind() {
     PeerMessage.Ping ping = new PeerMessage.Ping(1);
-    byte[] tooLong = new byte[FrameKind.PING.cap() + 1];
+    byte[] tooLong = new byte[FrameKind.PING.maxBytes() + 1];
     assertThat(Envelope.decode(FrameKind.PING, Bytes.of(tooLong)))
         .isInstanceOf(Decoded.Malformed.class);
     assertThat(Envelope.decode(FrameKind.PING, new Envelope(ping).canonical()).orThrow())

@@ -46,11 +46,11 @@ class PublishedSchemaTest {
     if (!seen.add(codec.type())) {
       return;
     }
-    assertThat(codec.lines().stream().map(PublishedSchemaTest::line))
+    assertThat(codec.schemaLines().stream().map(PublishedSchemaTest::line))
         .as("%s, message %s", codec, message.getName())
         .containsExactlyElementsOf(
             message.getFields().stream().map(PublishedSchemaTest::line).toList());
-    for (Codec.Line line : codec.lines()) {
+    for (Codec.Line line : codec.schemaLines()) {
       line.message()
           .ifPresent(
               inner ->
@@ -90,7 +90,7 @@ class PublishedSchemaTest {
   void everySchemaMessageHasACodec() {
     Set<String> known = new TreeSet<>(Set.of("Envelope"));
     AllCodecs.list().forEach(codec -> collect(codec.codec(), known));
-    Arrays.stream(FrameKind.values()).forEach(kind -> collect(kind.message(), known));
+    Arrays.stream(FrameKind.values()).forEach(kind -> collect(kind.messageCodec(), known));
     // AkkaEnvelope reads Akka's own two messages, and skips the fields that it does not need.
     Set<String> published =
         AllCodecs.messages().keySet().stream()
@@ -101,7 +101,7 @@ class PublishedSchemaTest {
 
   private static void collect(Codec<?> codec, Set<String> names) {
     if (names.add(AllCodecs.message(codec))) {
-      codec.lines().forEach(line -> line.message().ifPresent(inner -> collect(inner, names)));
+      codec.schemaLines().forEach(line -> line.message().ifPresent(inner -> collect(inner, names)));
     }
   }
 
@@ -109,14 +109,14 @@ class PublishedSchemaTest {
   void theEnvelopeHasOneFieldForEveryKindOfFrame() {
     Map<String, FrameKind> kinds = new LinkedHashMap<>();
     for (FrameKind kind : FrameKind.values()) {
-      kinds.put(line(kind.envelope().lines().getFirst()), kind);
+      kinds.put(line(kind.envelopeCodec().schemaLines().getFirst()), kind);
     }
     assertThat(kinds.keySet())
         .containsExactlyElementsOf(
             AllCodecs.messages().get("Envelope").getFields().stream()
                 .map(PublishedSchemaTest::line)
                 .toList());
-    kinds.values().forEach(kind -> same(kind.message(), body(kind), new TreeSet<>()));
+    kinds.values().forEach(kind -> same(kind.messageCodec(), body(kind), new TreeSet<>()));
   }
 
   private static Descriptor body(FrameKind kind) {

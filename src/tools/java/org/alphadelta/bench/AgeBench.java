@@ -147,13 +147,14 @@ final class AgeBench extends Benchmark {
   @Override
   void checkOptions() {
     if (!(days <= MAX_DAYS) || blocks() < MIN_BLOCKS) {
-      throw wrong("--days", days, "0.003 to " + MAX_DAYS);
+      throw invalidOptionError("--days", days, "0.003 to " + MAX_DAYS);
     }
     requireWithin("--validators", validators, MIN_VALIDATORS, MAX_VALIDATORS);
     requireWithin("--transfers", transfers, 0, MAX_TRANSFERS);
     for (String job : only) {
       jobs.add(
-          Labeled.of(Job.class, job).orElseThrow(() -> wrong("--only", job, "one of " + JOBS)));
+          Labeled.of(Job.class, job)
+              .orElseThrow(() -> invalidOptionError("--only", job, "one of " + JOBS)));
     }
     if (jobs.isEmpty()) {
       jobs.addAll(EnumSet.allOf(Job.class));
@@ -168,12 +169,12 @@ final class AgeBench extends Benchmark {
   }
 
   /** Returns the file that marks a directory as written with these options. */
-  private Path marker(Path directory) {
+  private Path markerFile(Path directory) {
     return directory.resolve("aged-" + blocks() + "-" + validators + "-" + transfers);
   }
 
   private boolean isWritten() {
-    return keep.map(this::marker).filter(Files::exists).isPresent();
+    return keep.map(this::markerFile).filter(Files::exists).isPresent();
   }
 
   private long blocks() {
@@ -182,8 +183,8 @@ final class AgeBench extends Benchmark {
 
   @Override
   Report measure() throws IOException {
-    new Training(this::say).beforeBenchmark();
-    List<KeyPair> keys = Senders.accounts(ACCOUNTS + validators - 1);
+    new Training(this::say).tryUpdateCache();
+    List<KeyPair> keys = Senders.deriveKeys(ACCOUNTS + validators - 1);
     List<KeyPair> accounts = keys.subList(0, ACCOUNTS);
     List<KeyPair> others = keys.subList(ACCOUNTS, keys.size());
     try (TemporaryFolder scratch = TemporaryFolder.create();
@@ -207,35 +208,37 @@ final class AgeBench extends Benchmark {
     long growth = jobs.contains(Job.SECOND_BACKUP) ? blocks() / PARTS : 0;
     if (!isWritten()) {
       // A node refuses a home that has blocks but no journal.
-      start(network, aged, 0, 0);
+      measureStart(network, aged, 0, 0);
       network.stop(List.of(aged));
       say("writing " + blocks() + " blocks of each chain");
       chains.growBy(blocks() - growth);
-      Files.createFile(marker(network.directory()));
+      Files.createFile(markerFile(network.directory()));
     }
     Path backups = network.directory().resolve("backups");
     Directories.delete(backups);
     // The first command of a build writes its class archive.
-    Consumption.ofCommand("journal verify --help");
-    long earlier = bytes(aged.home());
+    Consumption.measureCommand("journal verify --help");
+    long earlier = folderBytes(aged.home());
     Optional<BackupCost> firstBackup =
-        run(Job.BACKUP, () -> backUp(aged, backups.resolve("first"), earlier));
+        measureIfSelected(Job.BACKUP, () -> measureBackup(aged, backups.resolve("first"), earlier));
     long height = chains.growBy(growth);
-    long size = bytes(aged.home());
+    long size = folderBytes(aged.home());
     Optional<BackupCost> secondBackup =
-        run(Job.SECOND_BACKUP, () -> backUp(aged, backups.resolve("second"), size - earlier));
+        measureIfSelected(
+            Job.SECOND_BACKUP,
+            () -> measureBackup(aged, backups.resolve("second"), size - earlier));
 
     // Without a snapshot, a new node has to catch up block by block.
     Directories.delete(new HomeLayout(aged.home()).state());
-    double restart = start(network, aged, height, 0);
-    Optional<BigDecimal> catchUp = run(Job.CATCH_UP, () -> catchUp(network));
+    double restart = measureStart(network, aged, height, 0);
+    Optional<BigDecimal> catchUp = measureIfSelected(Job.CATCH_UP, () -> measureCatchUp(network));
     if (jobs.contains(Job.JOIN)) {
       network.stop(List.of(aged));
-      start(network, aged, height, height);
+      measureStart(network, aged, height, height);
     }
     Path pins = network.directory().resolve("recent-pins.json");
     Files.deleteIfExists(pins);
-    Consumption.ofCommand(
+    Consumption.measureCommand(
         "genesis pin %s --pins %s --node %s",
         pins,
         network.directory().resolve("genesis/pins.json"),
@@ -246,13 +249,14 @@ final class AgeBench extends Benchmark {
         Rounded.to(1, size / 1e6),
         firstBackup,
         secondBackup,
-        run(Job.RESTART, () -> Rounded.to(1, restart)),
+        measureIfSelected(Job.RESTART, () -> Rounded.to(1, restart)),
         catchUp,
-        run(Job.PROOF, () -> prove(network, proven, pins)),
-        run(Job.JOIN, () -> join(network, height, pins)));
+        measureIfSelected(Job.PROOF, () -> measureProofKb(network, proven, pins)),
+        measureIfSelected(Job.JOIN, () -> measureJoin(network, height, pins)));
   }
 
-  private <T> Optional<T> run(Job job, Measurement<T> measurement) throws IOException {
+  private <T> Optional<T> measureIfSelected(Job job, Measurement<T> measurement)
+      throws IOException {
     if (!jobs.contains(job)) {
       return Optional.empty();
     }
@@ -261,7 +265,7 @@ final class AgeBench extends Benchmark {
   }
 
   /** Creates the home of an observer, in place of that of an earlier run. */
-  private static LiveMember observer(LiveNetwork network, String name) throws IOException {
+  private static LiveMember recreateObserver(LiveNetwork network, String name) throws IOException {
     Directories.delete(network.directory().resolve(name));
     return network.newcomer(name, List.of("--observer"));
   }
@@ -270,7 +274,7 @@ final class AgeBench extends Benchmark {
    * Starts a node, and returns its CPU seconds when both chains have reached a height. Unless
    * {@code snapshotHeights} is 0, it then also waits for a snapshot.
    */
-  private static double start(
+  private static double measureStart(
       LiveNetwork network, LiveMember node, long height, long snapshotHeights) throws IOException {
     Files.writeString(
         new HomeLayout(node.home()).config(),
@@ -292,10 +296,11 @@ final class AgeBench extends Benchmark {
     return seconds;
   }
 
-  private static BackupCost backUp(LiveMember node, Path backup, long sourceBytes)
+  private static BackupCost measureBackup(LiveMember node, Path backup, long sourceBytes)
       throws IOException {
     Files.createDirectories(backup.getParent());
-    Consumption used = Consumption.ofCommand("backup create %s --home %s", backup, node.home());
+    Consumption used =
+        Consumption.measureCommand("backup create %s --home %s", backup, node.home());
     return new BackupCost(
         Rounded.to(1, sourceBytes / 1e6),
         Rounded.to(1, used.childrenCpuSeconds()),
@@ -303,35 +308,36 @@ final class AgeBench extends Benchmark {
         Rounded.to(1, Math.max(used.writtenBytes(), used.diskBytes()) / 1e6));
   }
 
-  private BigDecimal catchUp(LiveNetwork network) throws IOException {
-    LiveMember node = observer(network, "behind");
-    start(network, node, 1, 0);
+  private BigDecimal measureCatchUp(LiveNetwork network) throws IOException {
+    LiveMember node = recreateObserver(network, "behind");
+    measureStart(network, node, 1, 0);
     Consumption before = Consumption.of(network.pid(node));
-    long from = bothHeights(node);
+    long from = sumOfHeights(node);
     awaitHeight(network, node, Math.min(blocks(), CAUGHT_UP_BLOCKS));
     double seconds = Consumption.of(network.pid(node)).since(before).cpuSeconds();
-    long fetched = bothHeights(node) - from;
+    long fetched = sumOfHeights(node) - from;
     network.stop(List.of(node));
     return Rounded.ratio(0, seconds * 1e6, (double) fetched);
   }
 
-  private static long bothHeights(LiveMember node) {
+  private static long sumOfHeights(LiveMember node) {
     return node.height(ChainKind.ALPHA) + node.height(ChainKind.DELTA);
   }
 
-  private BigDecimal prove(LiveNetwork network, long height, Path pins) throws IOException {
+  private BigDecimal measureProofKb(LiveNetwork network, long height, Path pins)
+      throws IOException {
     LiveMember aged = network.members().getFirst();
     Consumption before = Consumption.of(network.pid(aged));
-    Consumption.ofCommand(
+    Consumption.measureCommand(
         "block show %s --pins %s --node %s", height, pins, "http://127.0.0.1:" + aged.restPort());
     return Rounded.to(1, Consumption.of(network.pid(aged)).since(before).writtenBytes() / 1e3);
   }
 
-  private BigDecimal join(LiveNetwork network, long height, Path pins) throws IOException {
-    LiveMember joiner = observer(network, "joiner");
+  private BigDecimal measureJoin(LiveNetwork network, long height, Path pins) throws IOException {
+    LiveMember joiner = recreateObserver(network, "joiner");
 
     Files.copy(pins, new HomeLayout(joiner.home()).pins(), StandardCopyOption.REPLACE_EXISTING);
-    double seconds = start(network, joiner, height, 0);
+    double seconds = measureStart(network, joiner, height, 0);
     network.stop(List.of(joiner));
     return Rounded.to(1, seconds);
   }
@@ -356,7 +362,7 @@ final class AgeBench extends Benchmark {
     }
   }
 
-  private static long bytes(Path folder) {
+  private static long folderBytes(Path folder) {
     return new FileTree(new FileDisk(), folder).bytes();
   }
 }

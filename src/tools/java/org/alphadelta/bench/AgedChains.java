@@ -50,27 +50,28 @@ record AgedChains(
           ChainHead.restore(deltaStore.begun(genesis.delta()).orElseThrow(), deltaStore);
       AlphaView view = new StoredAlphaView(alpha.origin(), alphaStore);
       if (delta.height() < alpha.height()) { // An earlier run was interrupted.
-        delta = next(delta, view, List.of()).storeIn(deltaStore);
+        delta = buildNextBlock(delta, view, List.of()).storeIn(deltaStore);
       }
       long height = alpha.height() + blocks;
       while (alpha.height() < height) {
         List<SignedTransaction> signed =
             LongStream.range(alpha.height() * transfers, alpha.nextHeight() * transfers)
                 .parallel()
-                .mapToObj(number -> senders.numbered(number))
+                .mapToObj(number -> senders.signNthTransfer(number))
                 .toList();
-        alpha = next(alpha, view, signed).storeIn(alphaStore);
-        delta = next(delta, view, List.of()).storeIn(deltaStore);
+        alpha = buildNextBlock(alpha, view, signed).storeIn(alphaStore);
+        delta = buildNextBlock(delta, view, List.of()).storeIn(deltaStore);
       }
       return height;
     }
   }
 
-  private LedgerStep.Applied next(ChainHead head, AlphaView alpha, List<SignedTransaction> signed) {
+  private LedgerStep.Applied buildNextBlock(
+      ChainHead head, AlphaView alpha, List<SignedTransaction> signed) {
     KeyPair proposer = others.get((int) (head.height() % others.size()));
     long millis =
         Math.min(firstMillis + head.height() * INTERVAL.toMillis(), firstMillis + ageMillis);
     List<KeyPair> quorum = others.subList(0, 2 * head.committee().size() / 3 + 1);
-    return BenchChain.next(head, alpha, proposer.publicKey(), millis, signed, quorum);
+    return BenchChain.buildNextBlock(head, alpha, proposer.publicKey(), millis, signed, quorum);
   }
 }

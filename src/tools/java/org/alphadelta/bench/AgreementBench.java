@@ -96,18 +96,19 @@ final class AgreementBench extends Benchmark {
 
   @Override
   Object measure() throws IOException {
-    new Training(this::say).beforeBenchmark();
-    List<String> java = first.run.java();
-    List<KeyPair> keys = Senders.accounts(Math.min(accounts, MAX_SENDERS));
+    new Training(this::say).tryUpdateCache();
+    List<String> java = first.run.jvmOptions();
+    List<KeyPair> keys = Senders.deriveKeys(Math.min(accounts, MAX_SENDERS));
     if (onlyPrepares) {
-      return Map.of("kept", shape.prepare(validators, keys, accounts, java).toString());
+      return Map.of("kept", shape.prepareKeptNetwork(validators, keys, accounts, java).toString());
     }
     Optional<Floor.Report> floor =
-        floorSeconds > 0 ? Optional.of(floor().measure(java)) : Optional.empty();
+        floorSeconds > 0 ? Optional.of(baseline().measure(java)) : Optional.empty();
 
     try (TemporaryFolder folder = TemporaryFolder.create();
         LiveNetwork network =
-            shape.foundOrCopy(folder.path().resolve("network"), validators, keys, accounts, java)) {
+            shape.createOrCopyNetwork(
+                folder.path().resolve("network"), validators, keys, accounts, java)) {
       LoadedNetwork loaded = shape.start(network, keys, accounts, java);
       Report report = new Report(measure(loaded, first), floor, new TreeMap<>());
       for (int i = 0; i < then.size(); i++) {
@@ -134,7 +135,7 @@ final class AgreementBench extends Benchmark {
         : new PhaseReport(loaded.measure(phase), phase.window, phase.via, phase.syncDelayMillis);
   }
 
-  private Floor floor() {
+  private Floor baseline() {
     return new Floor(
         validators,
         Math.min(first.window, MAX_FLOOR_TRANSACTIONS),

@@ -47,9 +47,9 @@ record BalanceReaders(LiveMember node, Senders senders, Phase phase) {
     long end = fromNanos + Duration.ofSeconds(phase.run.seconds).toNanos();
     int count = 0;
     try (RestConnection connection =
-        new RestConnection(node.restPort(), RestConnection.source(phase.isRemote, client))) {
+        new RestConnection(node.restPort(), RestConnection.sourceAddress(phase.isRemote, client))) {
       for (int next = client; clock.nanos() - end < 0; next += phase.readers) {
-        connection.read(paths.get(next % paths.size()));
+        connection.fetchWithRetry(paths.get(next % paths.size()));
         count += clock.nanos() - fromNanos > 0 ? 1 : 0;
       }
     }

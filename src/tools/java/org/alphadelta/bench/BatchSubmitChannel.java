@@ -16,12 +16,12 @@ record BatchSubmitChannel(RestConnection connection) implements SubmitChannel {
   private static final int ACCEPTED = 202;
 
   @Override
-  public int most() {
+  public int maxBatchSize() {
     return BatchBody.MAX_TRANSACTIONS;
   }
 
   @Override
-  public boolean lingers() {
+  public boolean waitsToFillBatch() {
     return true;
   }
 

@@ -60,7 +60,7 @@ final class BenchChain {
    * Returns a made-up public key for the account with this number. No private key exists for it, so
    * the account cannot sign.
    */
-  static PublicKey key(int number) {
+  static PublicKey accountKey(int number) {
     return new PublicKey(Sha256.plain(Bytes.utf8("account " + number)).bytes());
   }
 
@@ -68,9 +68,9 @@ final class BenchChain {
   static ChainOrigin origin(int accounts) {
     SortedMap<PublicKey, Account> all = new TreeMap<>();
     for (int i = 0; i < accounts; i++) {
-      all.put(key(i), new Account(BALANCE, 0));
+      all.put(accountKey(i), new Account(BALANCE, 0));
     }
-    Committee committee = Committee.of(List.of(new Member(key(0), Role.GOVERNOR)));
+    Committee committee = Committee.of(List.of(new Member(accountKey(0), Role.GOVERNOR)));
     ChainState state =
         ChainState.empty(NetworkId.DEVNET, ChainKind.ALPHA).with(all, GovernanceState.EMPTY);
     GenesisHeader header =
@@ -90,14 +90,15 @@ final class BenchChain {
   /**
    * Returns unsigned transfers between random accounts. They apply in order on top of {@code head}.
    */
-  static List<SignedTransaction> transfers(ChainHead head, int count, int accounts, Random random) {
+  static List<SignedTransaction> randomTransfers(
+      ChainHead head, int count, int accounts, Random random) {
     SortedMap<PublicKey, Long> sequences = new TreeMap<>();
     List<SignedTransaction> signed = new ArrayList<>();
     for (int i = 0; i < count; i++) {
-      PublicKey sender = key(random.nextInt(accounts));
+      PublicKey sender = accountKey(random.nextInt(accounts));
       long sequence =
           sequences.merge(sender, head.state().account(sender).nextSequence(), (a, b) -> a + 1);
-      Payload payment = new Payload.TransferPublic(key(random.nextInt(accounts)), 1);
+      Payload payment = new Payload.TransferPublic(accountKey(random.nextInt(accounts)), 1);
       signed.add(
           new SignedTransaction(new Transaction(head.chain(), sender, sequence, payment), NONE));
     }
@@ -105,7 +106,7 @@ final class BenchChain {
   }
 
   /** Builds and executes the next block without consensus. The {@code signers} certify it. */
-  static LedgerStep.Applied next(
+  static LedgerStep.Applied buildNextBlock(
       ChainHead head,
       AlphaView alpha,
       PublicKey proposer,
@@ -120,21 +121,21 @@ final class BenchChain {
     }
     Hash hash = built.block().hash();
     List<VoteSignature> precommits =
-        signers.parallelStream().map(key -> precommit(head, hash, key)).toList();
+        signers.parallelStream().map(key -> signPrecommit(head, hash, key)).toList();
     CommitCertificate certificate = CommitCertificate.of(head.nextHeight(), 0, hash, precommits);
     return Ledger.applied(
         head, new CertifiedBlock(built.block(), certificate), built.selection().executed());
   }
 
-  private static VoteSignature precommit(ChainHead head, Hash block, KeyPair key) {
+  private static VoteSignature signPrecommit(ChainHead head, Hash block, KeyPair key) {
     Vote vote =
         new Vote(VoteType.PRECOMMIT, head.nextHeight(), 0, Optional.of(block), key.publicKey());
     return new VoteSignature(key.publicKey(), key.sign(vote.signingBytes(head.chain())));
   }
 
   /** Stores a block of these transfers, whose commit certificate has no signatures. */
-  static ChainHead grow(ChainHead head, BlockStore store, List<SignedTransaction> signed) {
+  static ChainHead appendBlock(ChainHead head, BlockStore store, List<SignedTransaction> signed) {
     AlphaView alpha = new StoredAlphaView(head.origin(), store);
-    return next(head, alpha, key(0), 0, signed, List.of()).storeIn(store);
+    return buildNextBlock(head, alpha, accountKey(0), 0, signed, List.of()).storeIn(store);
   }
 }

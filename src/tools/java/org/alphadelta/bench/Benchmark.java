@@ -54,11 +54,11 @@ abstract class Benchmark extends ToolCommand {
   /** Throws a usage error if an option's value is outside the inclusive range. */
   static void requireWithin(String option, int found, int least, int most) {
     if (found < least || found > most) {
-      throw wrong(option, found, least + " to " + most);
+      throw invalidOptionError(option, found, least + " to " + most);
     }
   }
 
-  static OperatorError wrong(String option, Object found, String expected) {
+  static OperatorError invalidOptionError(String option, Object found, String expected) {
     return OperatorError.usage(option + ": found " + found + ", expected " + expected);
   }
 }

@@ -37,7 +37,7 @@ final class BlockWatch implements AutoCloseable {
     this.known = known;
     this.chain = chain;
     this.peer = peer;
-    this.blocks = new RestConnection(node.restPort(), RestConnection.source(isRemote, 0));
+    this.blocks = new RestConnection(node.restPort(), RestConnection.sourceAddress(isRemote, 0));
     this.height = node.height(chain.kind());
   }
 
@@ -45,7 +45,7 @@ final class BlockWatch implements AutoCloseable {
    * Waits for the node's next peer message. If it announces new blocks, returns true, after passing
    * them in order to clients that need them.
    */
-  boolean next(LoadGenerator clients) throws IOException {
+  boolean processNextMessage(LoadGenerator clients) throws IOException {
     long before = height;
     if (peer.next() instanceof ChainStatus(ChainKind kind, long newest, var hash, var clock)
         && kind == chain.kind()) {
@@ -54,10 +54,10 @@ final class BlockWatch implements AutoCloseable {
         String prefix = "/" + chain.network().label() + "/" + kind.label() + "/block/";
         String path = prefix + height + "?canonical=true";
         Optional<CertifiedBlock> block = known.apply(height);
-        clients.included(
+        clients.onBlock(
             block.isPresent()
                 ? CommittedBlock.of(block.get())
-                : CommittedBlock.CODEC.decode(blocks.read(path)).orThrow());
+                : CommittedBlock.CODEC.decode(blocks.fetchWithRetry(path)).orThrow());
       }
       height = Math.max(height, newest);
     }

@@ -105,7 +105,7 @@ final class ClusteredNetwork {
   }
 
   /** Creates a network whose Alpha transfers do not shorten the pause in which a seat moves. */
-  static LiveNetwork found(Path directory, List<KeyPair> accounts) throws IOException {
+  static LiveNetwork createNetwork(Path directory, List<KeyPair> accounts) throws IOException {
     return LiveNetwork.found(
         directory,
         VALIDATORS,
@@ -126,12 +126,12 @@ final class ClusteredNetwork {
   void start() throws IOException {
     witnesses.forEach(this::start);
     start(machines.getFirst(), true);
-    awaitLine(LogCode.SEAT_CAN_VOTE, Instant.EPOCH);
+    awaitLogLine(LogCode.SEAT_CAN_VOTE, Instant.EPOCH);
     LoadedNetwork.awaitBlocks(network, network.members(), PATIENCE);
     network.stop(machines);
     Instant restarted = Instant.now();
     machines.forEach(this::start);
-    awaitLine(LogCode.SEAT_CAN_VOTE, restarted);
+    awaitLogLine(LogCode.SEAT_CAN_VOTE, restarted);
   }
 
   void start(LiveMember node) {
@@ -160,28 +160,28 @@ final class ClusteredNetwork {
         () ->
             machines.stream().allMatch(ClusteredNetwork::isReady) && database.joined() == MACHINES);
     return machines.stream()
-        .filter(one -> seat(one).filter(SeatJson::held).isPresent())
+        .filter(one -> fetchSeat(one).filter(SeatJson::held).isPresent())
         .findFirst()
         .orElseThrow(() -> new IOException("no machine holds the seat"));
   }
 
   private static boolean isReady(LiveMember machine) {
-    return seat(machine)
+    return fetchSeat(machine)
             .filter(seat -> seat.members().stream().filter(MachineJson::ready).count() == MACHINES)
             .isPresent()
         && machine.newestHeight() > 0;
   }
 
-  private static Optional<SeatJson> seat(LiveMember machine) {
+  private static Optional<SeatJson> fetchSeat(LiveMember machine) {
     return machine.status().flatMap(StatusJson::seat);
   }
 
   /** Moves the seat to the next machine, and returns when the holder decided to leave. */
-  Instant move(LiveMember holder) throws IOException {
+  Instant moveSeat(LiveMember holder) throws IOException {
     Instant asked = Instant.now();
     LiveMember next = machines.get((machines.indexOf(holder) + 1) % MACHINES);
     OperatorCommands.run(words("cluster seat move %s --home %s", next.name(), next.home()));
-    return time(awaitLine(LogCode.SEAT_LEAVING, asked));
+    return parseTime(awaitLogLine(LogCode.SEAT_LEAVING, asked));
   }
 
   /** Kills the holder at {@code phase} after an Alpha block, and returns that moment. */
@@ -189,7 +189,7 @@ final class ClusteredNetwork {
     await(
         "a lasting holder",
         POLL,
-        () -> line(LogCode.SEAT_TAKEN, Instant.now().minus(YOUNG_EPOCH)).isEmpty());
+        () -> findLogLine(LogCode.SEAT_TAKEN, Instant.now().minus(YOUNG_EPOCH)).isEmpty());
     awaitHeight(height() + 1);
     Uninterruptibles.sleepUninterruptibly(phase);
     Instant killed = Instant.now();
@@ -198,24 +198,24 @@ final class ClusteredNetwork {
   }
 
   /** Waits for the first line with this code that any machine logs after a moment. */
-  JsonNode awaitLine(LogCode code, Instant after) throws IOException {
-    await("the log line " + code.code(), POLL, () -> line(code, after).isPresent());
-    return line(code, after).orElseThrow();
+  JsonNode awaitLogLine(LogCode code, Instant after) throws IOException {
+    await("the log line " + code.code(), POLL, () -> findLogLine(code, after).isPresent());
+    return findLogLine(code, after).orElseThrow();
   }
 
-  private Optional<JsonNode> line(LogCode code, Instant after) {
+  private Optional<JsonNode> findLogLine(LogCode code, Instant after) {
     String field = "\"code\":\"" + code.code() + "\"";
     return machines.stream()
         .map(network::log)
         .filter(Files::exists)
-        .flatMap(ClusteredNetwork::lines)
+        .flatMap(ClusteredNetwork::readLines)
         .filter(line -> line.contains(field) && line.endsWith("}"))
         .<JsonNode>map(Json::parse)
-        .filter(line -> time(line).isAfter(after))
-        .min(Comparator.comparing(ClusteredNetwork::time));
+        .filter(line -> parseTime(line).isAfter(after))
+        .min(Comparator.comparing(ClusteredNetwork::parseTime));
   }
 
-  private static Stream<String> lines(Path log) {
+  private static Stream<String> readLines(Path log) {
     try {
       return new String(Files.readAllBytes(log), StandardCharsets.UTF_8).lines();
     } catch (IOException e) {
@@ -223,7 +223,7 @@ final class ClusteredNetwork {
     }
   }
 
-  static Instant time(JsonNode line) {
+  static Instant parseTime(JsonNode line) {
     return Instant.parse(line.path("time").asText());
   }
 
@@ -239,7 +239,7 @@ final class ClusteredNetwork {
    * Counts the Alpha heights strictly between two at which no witness has a vote of the cluster.
    * Certificates would not do, because they leave out the slowest validator.
    */
-  int missedBetween(long before, long after) {
+  int countMissedHeights(long before, long after) {
     Set<Long> missed = new HashSet<>(LongStream.range(before + 1, after).boxed().toList());
     for (LiveMember witness : witnesses) {
       SignaturesJson seen =
@@ -259,7 +259,7 @@ final class ClusteredNetwork {
   }
 
   /** Waits for these transfers, and counts those that reach no block. */
-  int lost(List<Hash> transfers) {
+  int awaitAndCountLost(List<Hash> transfers) {
     List<Hash> missing = new ArrayList<>(transfers);
     Waiting.until(
         LOST_AFTER,

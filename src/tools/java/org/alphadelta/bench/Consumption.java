@@ -42,13 +42,13 @@ record Consumption(
             .withKeyValueSeparator(": ")
             .split(Files.readString(folder.resolve("io")));
     return new Consumption(
-        seconds(fields, USER_TIME),
-        seconds(fields, USER_TIME + 2),
+        parseCpuSeconds(fields, USER_TIME),
+        parseCpuSeconds(fields, USER_TIME + 2),
         Digits.toLong(io.getOrDefault("wchar", "0")),
         Digits.toLong(io.getOrDefault("write_bytes", "0")));
   }
 
-  private static double seconds(List<String> fields, int user) {
+  private static double parseCpuSeconds(List<String> fields, int user) {
     return (Digits.toLong(fields.get(user)) + Digits.toLong(fields.get(user + 1)))
         / TICKS_PER_SECOND;
   }
@@ -65,7 +65,7 @@ record Consumption(
    * Runs a command in a process of its own, through the launcher if there is one, and returns what
    * it has used.
    */
-  static Consumption ofCommand(String line, Object... values) throws IOException {
+  static Consumption measureCommand(String line, Object... values) throws IOException {
     Launch launch = Launch.ofBuiltJar();
     List<String> words = Terminal.words(line, values);
     List<String> command =

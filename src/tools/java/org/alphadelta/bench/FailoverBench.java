@@ -90,7 +90,7 @@ final class FailoverBench extends Benchmark {
   void checkOptions() {
     requireWithin("--samples", samples, 1, MAX_SAMPLES);
     if (jar.isPresent() && !Files.isRegularFile(jar.get())) {
-      throw wrong("--jar", jar.get(), "an existing adn.jar");
+      throw invalidOptionError("--jar", jar.get(), "an existing adn.jar");
     }
     if (Postgres.programs().isEmpty()) {
       throw OperatorError.usage(
@@ -102,27 +102,27 @@ final class FailoverBench extends Benchmark {
   Report measure() throws IOException {
     Path directory = homes.directory("adn-bench");
     say("homes and logs: " + directory);
-    List<KeyPair> accounts = Senders.accounts(2 * samples * SENDERS_PER_TAKEOVER);
+    List<KeyPair> accounts = Senders.deriveKeys(2 * samples * SENDERS_PER_TAKEOVER);
     try (Postgres database = Postgres.start();
-        LiveNetwork network = ClusteredNetwork.found(directory, accounts)) {
+        LiveNetwork network = ClusteredNetwork.createNetwork(directory, accounts)) {
       ClusteredNetwork cluster = new ClusteredNetwork(network, database, jar);
       cluster.start();
       Senders senders = new Senders(network.pair().chain(ChainKind.ALPHA), accounts, 1);
       List<Sample> moves = new ArrayList<>();
       while (moves.size() < samples) {
-        moves.add(takeover(cluster, senders, Optional.empty()));
+        moves.add(measureTakeover(cluster, senders, Optional.empty()));
       }
       List<Sample> kills = new ArrayList<>();
       while (kills.size() < samples) {
         Duration phase = ClusteredNetwork.INTERVAL.multipliedBy(kills.size()).dividedBy(samples);
-        kills.add(takeover(cluster, senders, Optional.of(phase)));
+        kills.add(measureTakeover(cluster, senders, Optional.of(phase)));
       }
       return new Report(Figures.of(moves), Figures.of(kills));
     }
   }
 
   /** Kills the holder at the given time after an Alpha block, or else moves the seat. */
-  private Sample takeover(ClusteredNetwork cluster, Senders senders, Optional<Duration> kill)
+  private Sample measureTakeover(ClusteredNetwork cluster, Senders senders, Optional<Duration> kill)
       throws IOException {
     LiveMember holder = cluster.awaitReady();
     PublicClients clients =
@@ -136,12 +136,13 @@ final class FailoverBench extends Benchmark {
     try (clients) {
       Uninterruptibles.sleepUninterruptibly(LEAD);
       long before = cluster.height();
-      Instant ended = kill.isPresent() ? cluster.kill(holder, kill.get()) : cluster.move(holder);
-      JsonNode canVote = cluster.awaitLine(LogCode.SEAT_CAN_VOTE, ended);
-      millis = (int) Duration.between(ended, ClusteredNetwork.time(canVote)).toMillis();
+      Instant ended =
+          kill.isPresent() ? cluster.kill(holder, kill.get()) : cluster.moveSeat(holder);
+      JsonNode canVote = cluster.awaitLogLine(LogCode.SEAT_CAN_VOTE, ended);
+      millis = (int) Duration.between(ended, ClusteredNetwork.parseTime(canVote)).toMillis();
       long last = Math.max(canVote.path("height").asLong(), cluster.height()) + HEIGHTS_AFTER;
       cluster.awaitHeight(last);
-      missed = cluster.missedBetween(before, last);
+      missed = cluster.countMissedHeights(before, last);
     }
     kill.ifPresent(any -> cluster.start(holder));
     PublicClients.Served served = clients.served();
@@ -155,6 +156,6 @@ final class FailoverBench extends Benchmark {
                     .findFirst()
                     .map(why -> "; first failed request: " + why)
                     .orElse("")));
-    return new Sample(millis, missed, served, cluster.lost(served.accepted()));
+    return new Sample(millis, missed, served, cluster.awaitAndCountLost(served.accepted()));
   }
 }

@@ -38,21 +38,21 @@ record Floor(int validators, int transactions, int warmUpSeconds, int seconds) {
             .map(String::valueOf)
             .collect(Collectors.joining(","));
     List<Process> processes = new CopyOnWriteArrayList<>();
-    Runtime.getRuntime().addShutdownHook(new Thread(() -> end(processes), "stop-floor"));
+    Runtime.getRuntime().addShutdownHook(new Thread(() -> killAll(processes), "stop-floor"));
     try (TemporaryFolder folder = TemporaryFolder.create()) {
       try {
         for (int i = 0; i < validators; i++) {
           List<Object> arguments =
               List.of(i, ports, transactions, warmUpSeconds, seconds, folder.path());
-          processes.add(start(javaOptions, arguments));
+          processes.add(startValidator(javaOptions, arguments));
         }
         List<FloorValidator.Result> results = new ArrayList<>();
         for (Process process : processes) {
-          results.add(result(process));
+          results.add(awaitResult(process));
         }
         return report(results);
       } finally {
-        end(processes);
+        killAll(processes);
       }
     }
   }
@@ -72,12 +72,13 @@ record Floor(int validators, int transactions, int warmUpSeconds, int seconds) {
     return all.stream().mapToDouble(figure).average().orElseThrow();
   }
 
-  private static void end(List<Process> processes) {
+  private static void killAll(List<Process> processes) {
     processes.forEach(Process::destroyForcibly);
     processes.forEach(process -> process.onExit().join());
   }
 
-  private static Process start(List<String> options, List<Object> arguments) throws IOException {
+  private static Process startValidator(List<String> options, List<Object> arguments)
+      throws IOException {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home", ""), "bin", "java").toString());
     command.add("-XX:+UseSerialGC");
@@ -89,7 +90,7 @@ record Floor(int validators, int transactions, int warmUpSeconds, int seconds) {
     return new ProcessBuilder(command).redirectError(Redirect.INHERIT).start();
   }
 
-  private static FloorValidator.Result result(Process process) throws IOException {
+  private static FloorValidator.Result awaitResult(Process process) throws IOException {
     try (BufferedReader out = process.inputReader(StandardCharsets.UTF_8)) {
       // Java Flight Recorder may also write to standard output.
       Optional<String> line = out.lines().filter(l -> l.startsWith("{")).findFirst();

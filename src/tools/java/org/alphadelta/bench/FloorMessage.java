@@ -27,17 +27,17 @@ record FloorMessage(
     PRECOMMIT
   }
 
-  static FloorMessage signed(
+  static FloorMessage sign(
       Step step, long height, int sender, Hash value, Bytes block, Signer signer) {
-    Signature signature = signer.sign(statement(step, height, value));
+    Signature signature = signer.sign(signingBytes(step, height, value));
     return new FloorMessage(step, height, sender, value, signature, block);
   }
 
   boolean isGenuine(PublicKey key, SignatureVerifier verifier) {
-    return verifier.verify(key, statement(step, height, value), signature);
+    return verifier.verify(key, signingBytes(step, height, value), signature);
   }
 
-  private static Bytes statement(Step step, long height, Hash value) {
+  private static Bytes signingBytes(Step step, long height, Hash value) {
     return Sha256.tagged("adn/floor/" + step + "/" + height, value.bytes()).bytes();
   }
 

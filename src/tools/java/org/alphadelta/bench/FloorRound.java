@@ -92,17 +92,17 @@ final class FloorRound {
   }
 
   void start() {
-    next();
+    startNextHeight();
   }
 
-  void on(FloorMessage message) {
+  void onMessage(FloorMessage message) {
     if (message.height() > height) {
       early.add(message);
     } else if (message.height() == height && isWanted(message)) {
       if (!message.isGenuine(validators.get(message.sender()).publicKey(), verifier)) {
         throw new IllegalStateException("invalid signature from validator " + message.sender());
       }
-      take(message);
+      applyMessage(message);
     }
   }
 
@@ -124,7 +124,7 @@ final class FloorRound {
     return 3 * count > 2 * validators.size();
   }
 
-  private void take(FloorMessage message) {
+  private void applyMessage(FloorMessage message) {
     if (message.step() == Step.PROPOSE) {
       if (!FloorBlock.isSigned(message.block(), verifier)) {
         throw new IllegalStateException("invalid transaction signature in a block");
@@ -146,24 +146,24 @@ final class FloorRound {
       vote(Step.PRECOMMIT, proposal.get().value());
     }
     if (precommitted && hasQuorum(votersOf(Step.PRECOMMIT).size())) {
-      decide(proposal.get().block());
+      commitBlock(proposal.get().block());
     }
   }
 
   private void vote(Step step, Hash value) {
-    FloorMessage own = FloorMessage.signed(step, height, self, value, Bytes.EMPTY, signer);
+    FloorMessage own = FloorMessage.sign(step, height, self, value, Bytes.EMPTY, signer);
     votes.write((long) step.ordinal() * VOTE_BYTES, own.signature().bytes());
     sync(votes);
     votersOf(step).add(self);
     broadcast.accept(own);
   }
 
-  private void decide(Bytes decided) {
+  private void commitBlock(Bytes decided) {
     blocks.write(stored, decided);
     sync(blocks);
     stored = stored > MAX_BLOCK_BYTES ? 0 : stored + decided.length();
     latencies.add(clock.nanos() - begun);
-    next();
+    startNextHeight();
   }
 
   private void sync(DiskFile file) {
@@ -171,7 +171,7 @@ final class FloorRound {
     syncs++;
   }
 
-  private void next() {
+  private void startNextHeight() {
     height++;
     begun = clock.nanos();
     proposal = Optional.empty();
@@ -179,10 +179,10 @@ final class FloorRound {
     voters.clear();
     if (height % validators.size() == self) {
       Hash value = Sha256.tagged("adn/floor/" + height, block);
-      broadcast.accept(FloorMessage.signed(Step.PROPOSE, height, self, value, block, signer));
+      broadcast.accept(FloorMessage.sign(Step.PROPOSE, height, self, value, block, signer));
     }
     List<FloorMessage> kept = List.copyOf(early);
     early.clear();
-    kept.forEach(this::on);
+    kept.forEach(this::onMessage);
   }
 }

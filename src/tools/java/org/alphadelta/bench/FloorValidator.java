@@ -38,7 +38,7 @@ record FloorValidator(FloorRound round, BlockingQueue<FloorMessage> inbox) {
     NativeLibrary.unpack(Ed25519::loadNative);
     int self = Digits.toInt(arguments[0]);
     List<Integer> ports = Arrays.stream(arguments[1].split(",")).map(Digits::toInt).toList();
-    List<KeyPair> keys = Senders.accounts(ports.size());
+    List<KeyPair> keys = Senders.deriveKeys(ports.size());
 
     Bytes block = FloorBlock.of(Digits.toInt(arguments[2]), self);
     BlockingQueue<FloorMessage> inbox = new LinkedBlockingQueue<>();
@@ -64,22 +64,22 @@ record FloorValidator(FloorRound round, BlockingQueue<FloorMessage> inbox) {
     long blocks = round.height();
     long syncs = round.syncs();
     round.latencies().clear();
-    ProcessorTime before = now();
+    ProcessorTime before = readCpuTime();
     runConsensus(seconds);
-    ProcessorTime after = now();
+    ProcessorTime after = readCpuTime();
     Result result =
         new Result(
-            (round.height() - blocks) / after.seconds(before),
-            after.micros(before) / (round.height() - blocks),
+            (round.height() - blocks) / after.elapsedSeconds(before),
+            after.usedCpuMicros(before) / (round.height() - blocks),
             (double) (round.syncs() - syncs) / (round.height() - blocks),
-            round.latencies().percentile(50));
+            round.latencies().percentileMillis(50));
     System.out.println(Json.write(result).utf8());
     while (true) {
-      round.on(inbox.take());
+      round.onMessage(inbox.take());
     }
   }
 
-  private static ProcessorTime now() throws IOException {
+  private static ProcessorTime readCpuTime() throws IOException {
     return ProcessorTime.of(List.of(ProcessHandle.current().pid()));
   }
 
@@ -97,7 +97,7 @@ record FloorValidator(FloorRound round, BlockingQueue<FloorMessage> inbox) {
       }
       FloorMessage next = inbox.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
       if (next != null) {
-        round.on(next);
+        round.onMessage(next);
       }
     }
   }

@@ -57,20 +57,20 @@ final class IdleBench extends Benchmark {
 
   @Override
   Report measure() throws IOException {
-    new Training(this::say).beforeBenchmark();
+    new Training(this::say).tryUpdateCache();
     try (TemporaryFolder folder = TemporaryFolder.create();
         LiveNetwork network =
             LiveNetwork.found(folder.path(), 1, List.of(), NetworkOptions.DEFAULT_TIMING)) {
       LiveMember node = network.members().getFirst();
-      network.start(node, Main.class, run.java());
+      network.start(node, Main.class, run.jvmOptions());
       LoadedNetwork.awaitBlocks(network, network.members(), Duration.ofMinutes(1));
       long pid = network.pid(node);
       Uninterruptibles.sleepUninterruptibly(Duration.ofSeconds(run.warmUp));
-      Map<String, Long> before = wakeUps(pid);
+      Map<String, Long> before = readWakeUpsByThread(pid);
       ProcessorTime from = ProcessorTime.of(List.of(pid));
       Uninterruptibles.sleepUninterruptibly(Duration.ofSeconds(run.seconds));
       Map<Boolean, Double> byCompiler = new HashMap<>();
-      wakeUps(pid)
+      readWakeUpsByThread(pid)
           .forEach(
               (thread, count) ->
                   byCompiler.merge(
@@ -80,17 +80,17 @@ final class IdleBench extends Benchmark {
       ProcessorTime to = ProcessorTime.of(List.of(pid));
       Report report =
           new Report(
-              Rounded.ratio(1, byCompiler.getOrDefault(false, 0.0), to.seconds(from)),
-              Rounded.ratio(1, byCompiler.getOrDefault(true, 0.0), to.seconds(from)),
-              Rounded.ratio(3, to.micros(from) / 1e6, to.seconds(from)),
+              Rounded.ratio(1, byCompiler.getOrDefault(false, 0.0), to.elapsedSeconds(from)),
+              Rounded.ratio(1, byCompiler.getOrDefault(true, 0.0), to.elapsedSeconds(from)),
+              Rounded.ratio(3, to.usedCpuMicros(from) / 1e6, to.elapsedSeconds(from)),
               (int) Memory.of(pid).nowMib(),
-              Rounded.to(2, statusCpuSeconds(node)));
+              Rounded.to(2, measureStatusCpuSeconds(node)));
       network.kill(node);
       return report;
     }
   }
 
-  private static Map<String, Long> wakeUps(long pid) throws IOException {
+  private static Map<String, Long> readWakeUpsByThread(long pid) throws IOException {
     Map<String, Long> counts = new HashMap<>();
     try (Stream<Path> threads = Files.list(Path.of("/proc", String.valueOf(pid), "task"))) {
       for (Path thread : threads.toList()) {
@@ -108,10 +108,10 @@ final class IdleBench extends Benchmark {
     return counts;
   }
 
-  private static double statusCpuSeconds(LiveMember node) throws IOException {
+  private static double measureStatusCpuSeconds(LiveMember node) throws IOException {
     double[] seconds = new double[STATUS_RUNS];
     for (int i = 0; i < STATUS_RUNS; i++) {
-      seconds[i] = Consumption.ofCommand("status --home %s", node.home()).childrenCpuSeconds();
+      seconds[i] = Consumption.measureCommand("status --home %s", node.home()).childrenCpuSeconds();
     }
     Arrays.sort(seconds);
     return seconds[STATUS_RUNS / 2];

@@ -21,7 +21,7 @@ final class Latencies {
   }
 
   /** Returns the nearest-rank percentile in milliseconds, or 0 if there are no samples. */
-  double percentile(int percent) {
+  double percentileMillis(int percent) {
     if (count == 0) {
       return 0;
     }

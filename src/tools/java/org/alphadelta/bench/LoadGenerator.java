@@ -72,7 +72,7 @@ final class LoadGenerator implements AutoCloseable {
   private record Outstanding(Senders.Transfer transfer, long begun) {}
 
   /**
-   * The transfer counts and latencies since the last call of {@link #take}.
+   * The transfer counts and latencies since the last call of {@link #takeProgress}.
    *
    * @param done the number of transfers that were committed
    * @param unsent the number of transfers that were skipped because the send queue was full or no
@@ -101,7 +101,7 @@ final class LoadGenerator implements AutoCloseable {
                   Thread.ofPlatform()
                       .daemon()
                       .name("bench")
-                      .start(() -> send(queue, gathering, entry))));
+                      .start(() -> runSendLoop(queue, gathering, entry))));
     }
   }
 
@@ -109,62 +109,66 @@ final class LoadGenerator implements AutoCloseable {
    * Sends {@code window} transfers, and from then on sends a new transfer whenever an earlier
    * transfer is committed.
    */
-  synchronized void keep(int window) {
+  synchronized void startClosedLoop(int window) {
     loop = Loop.CLOSED;
     this.window = window;
     signing = true;
     for (int i = 0; i < window; i++) {
-      begin(senders.next());
+      submitTransfer(senders.nextTransfer());
     }
     signing = false;
-    later.scheduleWithFixedDelay(this::findLost, LOST_NANOS, LOST_NANOS, TimeUnit.NANOSECONDS);
+    later.scheduleWithFixedDelay(this::resendOverdue, LOST_NANOS, LOST_NANOS, TimeUnit.NANOSECONDS);
   }
 
   /** Starts sending this many transfers per second, whether or not the nodes accept them. */
-  synchronized void offer(double perSecond) {
+  synchronized void startOpenLoop(double perSecond) {
     loop = Loop.OPEN;
     later.scheduleAtFixedRate(
-        () -> owe(perSecond * OFFER_MILLIS / 1e3), 0, OFFER_MILLIS, TimeUnit.MILLISECONDS);
+        () -> submitDueTransfers(perSecond * OFFER_MILLIS / 1e3),
+        0,
+        OFFER_MILLIS,
+        TimeUnit.MILLISECONDS);
   }
 
-  private synchronized void owe(double more) {
+  private synchronized void submitDueTransfers(double more) {
     for (owed += more; owed >= 1 && loop == Loop.OPEN; owed--) {
-      begin(senders.next());
+      submitTransfer(senders.nextTransfer());
     }
   }
 
   /** Stops creating transfers. Returns true if every transfer created so far has been committed. */
-  synchronized boolean drain() {
+  synchronized boolean stopAndCheckDrained() {
     loop = Loop.ENDING;
     return outstanding.isEmpty();
   }
 
-  private void begin(Optional<Senders.Transfer> next) {
+  private void submitTransfer(Optional<Senders.Transfer> next) {
     if (next.isEmpty()
         || (loop == Loop.OPEN && queues.get(next.get().node()).size() >= MAX_QUEUED)) {
       unsent++;
-      next.ifPresent(senders::takeBack);
+      next.ifPresent(senders::requeue);
       return;
     }
     outstanding.put(next.get().signed().signature(), new Outstanding(next.get(), clock.nanos()));
-    queue(next.get());
+    enqueue(next.get());
   }
 
-  private synchronized void queue(Senders.Transfer transfer) {
+  private synchronized void enqueue(Senders.Transfer transfer) {
     if (outstanding.containsKey(transfer.signed().signature())) {
       queues.get(transfer.node()).add(transfer.signed());
     }
   }
 
-  private void send(BlockingQueue<SignedTransaction> queue, Lock gathering, SubmitChannel entry) {
+  private void runSendLoop(
+      BlockingQueue<SignedTransaction> queue, Lock gathering, SubmitChannel entry) {
     try (entry) {
       while (true) {
-        List<SignedTransaction> due = gather(queue, gathering, entry);
+        List<SignedTransaction> due = awaitBatch(queue, gathering, entry);
         List<SignedTransaction> rejected = entry.send(due);
-        rejected.forEach(this::refused);
+        rejected.forEach(this::onRefused);
         if (entry.hasAwaitedBlocks()) {
           isAnswered = true;
-          complete(due.stream().filter(one -> !rejected.contains(one)).toList());
+          onCommitted(due.stream().filter(one -> !rejected.contains(one)).toList());
         }
       }
     } catch (InterruptedException e) {
@@ -177,23 +181,23 @@ final class LoadGenerator implements AutoCloseable {
   }
 
   /** One channel of a node gathers at a time, because several would split a batch among them. */
-  private List<SignedTransaction> gather(
+  private List<SignedTransaction> awaitBatch(
       BlockingQueue<SignedTransaction> queue, Lock gathering, SubmitChannel entry)
       throws InterruptedException {
     gathering.lockInterruptibly();
     try {
       List<SignedTransaction> due = new ArrayList<>(List.of(queue.take()));
-      while (entry.lingers() && signing && queue.size() < entry.most() - 1) {
+      while (entry.waitsToFillBatch() && signing && queue.size() < entry.maxBatchSize() - 1) {
         Thread.sleep(1);
       }
-      queue.drainTo(due, entry.most() - 1);
+      queue.drainTo(due, entry.maxBatchSize() - 1);
       return due;
     } finally {
       gathering.unlock();
     }
   }
 
-  private synchronized void refused(SignedTransaction signed) {
+  private synchronized void onRefused(SignedTransaction signed) {
     Outstanding one = outstanding.get(signed.signature());
     if (one == null) {
       return;
@@ -201,9 +205,9 @@ final class LoadGenerator implements AutoCloseable {
     refused++;
     if (loop == Loop.OPEN) {
       outstanding.remove(signed.signature());
-      senders.takeBack(one.transfer());
+      senders.requeue(one.transfer());
     } else {
-      later.schedule(() -> queue(one.transfer()), RETRY_MILLIS, TimeUnit.MILLISECONDS);
+      later.schedule(() -> enqueue(one.transfer()), RETRY_MILLIS, TimeUnit.MILLISECONDS);
     }
   }
 
@@ -211,12 +215,12 @@ final class LoadGenerator implements AutoCloseable {
    * Resends transfers that have been pending for too long. A node does not respond to gossiped
    * transfers, so a timeout is the only sign that it has dropped a transfer.
    */
-  private synchronized void findLost() {
+  private synchronized void resendOverdue() {
     long now = clock.nanos();
     for (Outstanding one : outstanding.values()) {
       if (now - one.begun() > LOST_NANOS) {
         refused++;
-        queue(one.transfer());
+        enqueue(one.transfer());
       }
     }
   }
@@ -226,13 +230,13 @@ final class LoadGenerator implements AutoCloseable {
   }
 
   /** Records the transfers in a durable block as completed. */
-  synchronized void included(CommittedBlock committed) {
+  synchronized void onBlock(CommittedBlock committed) {
     blocks++;
     secondRoundBlocks += committed.certificate().filter(own -> own.round() > 0).isPresent() ? 1 : 0;
-    complete(committed.block().transactions());
+    onCommitted(committed.block().transactions());
   }
 
-  private synchronized void complete(List<SignedTransaction> included) {
+  private synchronized void onCommitted(List<SignedTransaction> included) {
     signing = true;
     long now = clock.nanos();
     for (SignedTransaction signed : included) {
@@ -241,17 +245,20 @@ final class LoadGenerator implements AutoCloseable {
         done++;
 
         latencies.add(now - one.begun());
-        senders.done(one.transfer());
+        senders.onCommitted(one.transfer());
         if (loop == Loop.CLOSED) {
           // Each node keeps its share of the window, so that a batch stays together.
-          begin(window < queues.size() ? senders.next() : senders.next(one.transfer().node()));
+          submitTransfer(
+              window < queues.size()
+                  ? senders.nextTransfer()
+                  : senders.nextTransfer(one.transfer().node()));
         }
       }
     }
     signing = false;
   }
 
-  synchronized Progress take() throws IOException {
+  synchronized Progress takeProgress() throws IOException {
     if (failure.isPresent()) {
       throw new IOException(
           "a node cannot be reached: " + failure.get().getMessage(), failure.get());
@@ -261,8 +268,8 @@ final class LoadGenerator implements AutoCloseable {
             done,
             refused,
             unsent,
-            latencies.percentile(50),
-            latencies.percentile(99),
+            latencies.percentileMillis(50),
+            latencies.percentileMillis(99),
             blocks,
             secondRoundBlocks);
     blocks = 0;

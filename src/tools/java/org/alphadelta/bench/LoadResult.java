@@ -35,9 +35,9 @@ record LoadResult(
     int secondRoundBlocks) {
   static LoadResult of(
       NetworkSample from, NetworkSample to, LoadGenerator.Progress progress, int validators) {
-    double seconds = to.processor().seconds(from.processor());
+    double seconds = to.processor().elapsedSeconds(from.processor());
     double done = (double) progress.done();
-    double micros = to.processor().micros(from.processor());
+    double micros = to.processor().usedCpuMicros(from.processor());
     return new LoadResult(
         Rounded.to(1, progress.done() / seconds),
         Rounded.to(1, (to.alpha() - from.alpha()) / seconds),
@@ -48,9 +48,9 @@ record LoadResult(
         to.syncsPerBlock(from, validators).map(syncs -> Rounded.to(2, syncs)),
         Rounded.ratio(2, (double) (to.checks() - from.checks()), done * validators),
         Rounded.ratio(0, (double) (to.diskBytes() - from.diskBytes()), done * validators),
-        Rounded.to(2, to.processor().share(from.processor(), ProcessorTime::measured)),
-        Rounded.to(2, to.processor().share(from.processor(), ProcessorTime::own)),
-        to.processor().others(from.processor()).map(share -> Rounded.to(2, share)),
+        Rounded.to(2, to.processor().cpuShare(from.processor(), ProcessorTime::measured)),
+        Rounded.to(2, to.processor().cpuShare(from.processor(), ProcessorTime::own)),
+        to.processor().otherProcessesShare(from.processor()).map(share -> Rounded.to(2, share)),
         Rounded.to(1, (to.delta() - from.delta()) / seconds),
         progress.refused(),
         progress.unsent(),

@@ -77,11 +77,11 @@ record LoadedNetwork(
       throws IOException {
     for (LiveMember member : nodes) {
       List<String> options = new ArrayList<>(java);
-      options.add(MeteredNode.option(NetworkSample.counts(member)));
+      options.add(MeteredNode.jvmOption(NetworkSample.counterFile(member)));
       network.start(member, MeteredNode.class, options, new SyncMeter(member).install());
     }
     awaitBlocks(network, nodes, START_TIMEOUT);
-    PeerTraffic.of(nodes); // The first scrape is slow, and must not fall into a measurement.
+    PeerTraffic.scrape(nodes); // The first scrape is slow, and must not fall into a measurement.
   }
 
   /** Waits until the nodes have a block on both chains. Fails if a node exits first. */
@@ -153,21 +153,21 @@ record LoadedNetwork(
   /** Measures the network with a fixed number of transfers in flight, or at a positive rate. */
   Measured measure(Phase phase) throws IOException {
     for (LiveMember member : validators) {
-      new SyncMeter(member).delay(phase.syncDelayMillis);
+      new SyncMeter(member).setDelay(phase.syncDelayMillis);
     }
-    senders.useFirst(phase.senders);
+    senders.limitActiveAccounts(phase.senders);
     senders.signAhead(phase.signAhead);
     Load load = new Load(phase.window, phase.via, phase.isRemote, phase.waits);
-    try (BlockWatch watch = watch(load.isRemote(), height -> Optional.empty());
-        LoadGenerator clients = clients(load)) {
+    try (BlockWatch watch = openBlockWatch(load.isRemote(), height -> Optional.empty());
+        LoadGenerator clients = createLoadGenerator(load)) {
       if (phase.rate > 0) {
-        clients.offer(phase.rate);
+        clients.startOpenLoop(phase.rate);
       } else {
-        clients.keep(load.window());
+        clients.startClosedLoop(load.window());
       }
       for (int left = phase.collectionWait; left > 0 && readCollectingShare() < 0.5; left--) {
-        follow(watch, clients, 1);
-        LoadGenerator.Progress unused = clients.take();
+        watchBlocksFor(watch, clients, 1);
+        LoadGenerator.Progress unused = clients.takeProgress();
       }
       Measured measured = measure(watch, clients, phase.run);
       drain(watch, clients);
@@ -176,11 +176,11 @@ record LoadedNetwork(
   }
 
   /** Applies a load, and then waits until all its transfers are in blocks. */
-  void exercise(Load load, int seconds) throws IOException {
-    try (BlockWatch watch = watch(height -> Optional.empty());
-        LoadGenerator clients = clients(load)) {
-      clients.keep(load.window());
-      follow(watch, clients, seconds);
+  void runLoad(Load load, int seconds) throws IOException {
+    try (BlockWatch watch = openBlockWatch(height -> Optional.empty());
+        LoadGenerator clients = createLoadGenerator(load)) {
+      clients.startClosedLoop(load.window());
+      watchBlocksFor(watch, clients, seconds);
       drain(watch, clients);
     }
   }
@@ -188,32 +188,32 @@ record LoadedNetwork(
   private static void drain(BlockWatch watch, LoadGenerator clients) throws IOException {
     MonotonicClock clock = MonotonicClock.system();
     long begun = clock.nanos();
-    while (!clients.drain()) {
+    while (!clients.stopAndCheckDrained()) {
       if (clock.nanos() - begun > TIMEOUT.toNanos()) {
         throw new IOException("some transfers were never included in a block");
       }
-      watch.next(clients);
+      watch.processNextMessage(clients);
     }
   }
 
   /** Measures the network under clients that have been started. */
   Measured measure(BlockWatch watch, LoadGenerator clients, RunOptions run) throws IOException {
-    List<Future<NetworkSample>> samples = new ArrayList<>(List.of(sample()));
+    List<Future<NetworkSample>> samples = new ArrayList<>(List.of(sampleAsync()));
     List<LoadGenerator.Progress> stretches = new ArrayList<>();
     for (int left = run.warmUp; left > 0; left -= SAMPLE_SECONDS) {
-      follow(watch, clients, Math.min(left, SAMPLE_SECONDS));
-      stretches.add(clients.take());
-      samples.add(sample());
+      watchBlocksFor(watch, clients, Math.min(left, SAMPLE_SECONDS));
+      stretches.add(clients.takeProgress());
+      samples.add(sampleAsync());
     }
     double collecting = readCollectingShare();
     List<Integer> largest = new ArrayList<>();
     List<Integer> anonymous = new ArrayList<>();
     for (int left = run.seconds; left > 0; left -= SAMPLE_SECONDS) {
-      follow(watch, clients, Math.min(left, SAMPLE_SECONDS));
-      largest.add(Collections.max(resident()));
-      anonymous.add((int) mostAnonymous());
+      watchBlocksFor(watch, clients, Math.min(left, SAMPLE_SECONDS));
+      largest.add(Collections.max(readResidentMib()));
+      anonymous.add((int) readMaxAnonymousMib());
     }
-    LoadGenerator.Progress progress = clients.take();
+    LoadGenerator.Progress progress = clients.takeProgress();
     NetworkSample to = NetworkSample.of(network, validators);
     List<NetworkSample> taken = samples.stream().map(Futures::getUnchecked).toList();
     List<LoadResult> warmUp =
@@ -227,7 +227,7 @@ record LoadedNetwork(
     return new Measured(
         LoadResult.of(from, to, progress, validators.size()),
         PeerTraffic.between(from, to, validators.size(), progress.done()),
-        resident(),
+        readResidentMib(),
         largest,
         anonymous,
         warmUp.stream().map(LoadResult::txPerSecond).toList(),
@@ -241,13 +241,13 @@ record LoadedNetwork(
    * Takes a sample on another thread, because the load would pause while this one waits for the
    * nodes.
    */
-  private Future<NetworkSample> sample() {
+  private Future<NetworkSample> sampleAsync() {
     return Futures.submit(
         () -> NetworkSample.of(network, validators),
         task -> Thread.ofPlatform().daemon().start(task));
   }
 
-  private long mostAnonymous() throws IOException {
+  private long readMaxAnonymousMib() throws IOException {
     long most = 0;
     for (LiveMember member : validators) {
       most = Math.max(most, Memory.anonymousMib(network.pid(member)));
@@ -255,7 +255,7 @@ record LoadedNetwork(
     return most;
   }
 
-  private List<Integer> resident() throws IOException {
+  private List<Integer> readResidentMib() throws IOException {
     List<Integer> all = new ArrayList<>();
     for (LiveMember member : validators) {
       all.add((int) Memory.of(network.pid(member)).nowMib());
@@ -266,17 +266,17 @@ record LoadedNetwork(
   /**
    * Follows the first validator. It need not spend CPU time on serving the {@code known} blocks.
    */
-  BlockWatch watch(LongFunction<Optional<CertifiedBlock>> known) throws IOException {
-    return watch(false, known);
+  BlockWatch openBlockWatch(LongFunction<Optional<CertifiedBlock>> known) throws IOException {
+    return openBlockWatch(false, known);
   }
 
-  private BlockWatch watch(boolean isRemote, LongFunction<Optional<CertifiedBlock>> known)
+  private BlockWatch openBlockWatch(boolean isRemote, LongFunction<Optional<CertifiedBlock>> known)
       throws IOException {
     LiveMember first = validators.getFirst();
     return new BlockWatch(dial(first), first, isRemote, senders.chain(), known);
   }
 
-  private LoadGenerator clients(Load load) throws IOException {
+  private LoadGenerator createLoadGenerator(Load load) throws IOException {
     int connections =
         load.via() == Via.REST || load.waits()
             ? Math.min(Math.ceilDiv(load.window(), entryNodes.size()), MAX_CONNECTIONS)
@@ -299,7 +299,7 @@ record LoadedNetwork(
       return new PeerSubmitChannel(dial(member));
     }
     RestConnection connection =
-        new RestConnection(member.restPort(), RestConnection.source(load.isRemote(), 1));
+        new RestConnection(member.restPort(), RestConnection.sourceAddress(load.isRemote(), 1));
     if (load.waits()) {
       return new WaitingChannel(connection, load.via() == Via.BATCH, isWaitingOffered);
     }
@@ -328,12 +328,13 @@ record LoadedNetwork(
   }
 
   /** Follows the chain for this time and up to the next block, so that only whole blocks count. */
-  private void follow(BlockWatch watch, LoadGenerator clients, int seconds) throws IOException {
+  private void watchBlocksFor(BlockWatch watch, LoadGenerator clients, int seconds)
+      throws IOException {
     MonotonicClock clock = MonotonicClock.system();
     long end = clock.nanos() + Duration.ofSeconds(seconds).toNanos();
     boolean atBlock = true;
     while (clock.nanos() - end < (atBlock ? 0 : LAST_BLOCK.toNanos())) {
-      atBlock = watch.next(clients);
+      atBlock = watch.processNextMessage(clients);
     }
   }
 }

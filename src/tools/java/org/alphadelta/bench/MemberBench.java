@@ -57,8 +57,8 @@ final class MemberBench extends Benchmark {
 
   @Override
   Report measure() throws IOException {
-    new Training(this::say).beforeBenchmark();
-    List<KeyPair> accounts = Senders.accounts(Math.max(committee, SECONDS_PER_ACCOUNT * rate));
+    new Training(this::say).tryUpdateCache();
+    List<KeyPair> accounts = Senders.deriveKeys(Math.max(committee, SECONDS_PER_ACCOUNT * rate));
     SecureRandom random = new SecureRandom();
     List<KeyPair> others =
         Stream.generate(() -> KeyPair.generate(random)).limit(committee - 1L).toList();
@@ -76,14 +76,14 @@ final class MemberBench extends Benchmark {
       throws IOException {
     try {
       played.start();
-      LoadedNetwork.start(network, network.members(), run.java());
-      return load(network, senders, played);
+      LoadedNetwork.start(network, network.members(), run.jvmOptions());
+      return measureUnderLoad(network, senders, played);
     } finally {
       played.requireSound(); // Its failure is the cause of any other.
     }
   }
 
-  private Report load(LiveNetwork network, Senders senders, PlayedCommittee played)
+  private Report measureUnderLoad(LiveNetwork network, Senders senders, PlayedCommittee played)
       throws IOException {
     List<List<SubmitChannel>> entries =
         new ArrayList<>(Collections.nCopies(committee - 1, List.of(new PlayedEntry(played))));
@@ -94,9 +94,9 @@ final class MemberBench extends Benchmark {
     entries.add(rest);
     LoadedNetwork loaded =
         new LoadedNetwork(network, network.members(), network.members(), senders);
-    try (BlockWatch watch = loaded.watch(played::decided);
+    try (BlockWatch watch = loaded.openBlockWatch(played::decided);
         LoadGenerator clients = new LoadGenerator(senders, entries)) {
-      clients.offer(rate);
+      clients.startOpenLoop(rate);
       return new Report(committee, rate, loaded.measure(watch, clients, run));
     }
   }

@@ -34,7 +34,7 @@ final class MeteredNode {
     SignatureVerifier verifier = Ed25519.verifier();
     SignatureVerifier counting =
         (key, message, signature) -> {
-          meter.count();
+          meter.incrementCount();
           return verifier.verify(key, message, signature);
         };
     System.exit(
@@ -43,15 +43,15 @@ final class MeteredNode {
   }
 
   /** Returns the JVM option that makes a node publish its count in this file. */
-  static String option(Path file) {
+  static String jvmOption(Path file) {
     return "-D" + FILE + "=" + file;
   }
 
-  static long checks(Path file) throws IOException {
+  static long readVerificationCount(Path file) throws IOException {
     return ByteBuffer.wrap(Files.readAllBytes(file)).getLong();
   }
 
-  private synchronized void count() {
+  private synchronized void incrementCount() {
     published.putLong(0, published.getLong(0) + 1);
   }
 }

@@ -140,18 +140,18 @@ final class NetworkOptions {
   }
 
   /** Creates a network in a new folder, as a copy of the kept one if there is {@code --keep}. */
-  LiveNetwork foundOrCopy(
+  LiveNetwork createOrCopyNetwork(
       Path folder, int validators, List<KeyPair> senders, int accounts, List<String> java)
       throws IOException {
     if (keep == null) {
-      return found(folder, validators, Senders.padded(senders, accounts));
+      return createNetwork(folder, validators, Senders.padWithKeylessAccounts(senders, accounts));
     }
-    StoreHistory.copyFolder(prepare(validators, senders, accounts, java), folder);
+    StoreHistory.copyFolder(prepareKeptNetwork(validators, senders, accounts, java), folder);
     return LiveNetwork.open(folder);
   }
 
   /** Creates the kept network unless it exists, and returns its folder. */
-  Path prepare(int validators, List<KeyPair> senders, int accounts, List<String> java)
+  Path prepareKeptNetwork(int validators, List<KeyPair> senders, int accounts, List<String> java)
       throws IOException {
     if (keep == null) {
       throw OperatorError.usage("--prepare needs --keep.");
@@ -162,8 +162,8 @@ final class NetworkOptions {
       Path draft = Path.of(kept + ".new");
       new FileTree(new FileDisk(), draft).delete();
       int least = history().isEmpty() ? 0 : senders.size() + HISTORY_ACCOUNTS;
-      List<PublicKey> all = Senders.padded(senders, Math.max(accounts, least));
-      try (LiveNetwork network = found(draft, validators, all)) {
+      List<PublicKey> all = Senders.padWithKeylessAccounts(senders, Math.max(accounts, least));
+      try (LiveNetwork network = createNetwork(draft, validators, all)) {
         LoadedNetwork.start(network, network.members(), java); // The first start writes the state.
         network.stop(network.members());
         if (!history().isEmpty()) {
@@ -175,7 +175,7 @@ final class NetworkOptions {
     return kept;
   }
 
-  private LiveNetwork found(Path folder, int validators, List<PublicKey> accounts)
+  private LiveNetwork createNetwork(Path folder, int validators, List<PublicKey> accounts)
       throws IOException {
     return LiveNetwork.found(
         folder,
@@ -205,7 +205,7 @@ final class NetworkOptions {
       Files.write(new HomeLayout(member.home()).config(), lines, StandardOpenOption.APPEND);
     }
     List<LiveMember> running = all.subList(0, all.size() - stopped);
-    List<LiveMember> entries = entry == Entry.OBSERVER ? List.of(observer(network)) : running;
+    List<LiveMember> entries = entry == Entry.OBSERVER ? List.of(createObserver(network)) : running;
     LoadedNetwork.start(
         network, Stream.concat(all.stream(), entries.stream()).distinct().toList(), java);
     all.stream().skip(running.size()).forEach(network::kill);
@@ -216,11 +216,11 @@ final class NetworkOptions {
         new Senders(
             network.pair().chain(chain),
             senders,
-            Senders.padded(senders, accounts),
+            Senders.padWithKeylessAccounts(senders, accounts),
             entries.size()));
   }
 
-  private static LiveMember observer(LiveNetwork network) throws IOException {
+  private static LiveMember createObserver(LiveNetwork network) throws IOException {
     LiveMember observer = network.newcomer("observer", List.of("--observer"));
     HomeSetup.QUIET.importGenesis(network.directory().resolve("genesis"), observer.home());
     return observer;

@@ -30,8 +30,8 @@ record NetworkSample(
     long checks = 0;
     long diskBytes = 0;
     for (LiveMember member : members) {
-      syncs += new SyncMeter(member).syncs();
-      checks += MeteredNode.checks(counts(member));
+      syncs += new SyncMeter(member).readSyncCount();
+      checks += MeteredNode.readVerificationCount(counterFile(member));
       diskBytes += Consumption.isAvailable() ? Consumption.of(network.pid(member)).diskBytes() : 0;
     }
     return new NetworkSample(
@@ -41,16 +41,16 @@ record NetworkSample(
         syncs,
         checks,
         diskBytes,
-        PeerTraffic.of(members));
+        PeerTraffic.scrape(members));
   }
 
   /** Returns the number of blocks of both chains since the sample {@code before}, at least 1. */
-  double blocks(NetworkSample before) {
+  double blocksSince(NetworkSample before) {
     return (double) Math.max(1, alpha - before.alpha + delta - before.delta);
   }
 
   /** Returns the file in which a node publishes its number of signature verifications. */
-  static Path counts(LiveMember member) {
+  static Path counterFile(LiveMember member) {
     return member.home().resolveSibling(member.name() + ".counts");
   }
 
@@ -61,6 +61,6 @@ record NetworkSample(
   Optional<Double> syncsPerBlock(NetworkSample before, int nodes) {
     return syncs == 0
         ? Optional.empty()
-        : Optional.of((syncs - before.syncs) / blocks(before) / nodes);
+        : Optional.of((syncs - before.syncs) / blocksSince(before) / nodes);
   }
 }

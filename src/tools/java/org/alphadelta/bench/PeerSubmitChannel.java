@@ -24,7 +24,7 @@ record PeerSubmitChannel(WireClient client) implements SubmitChannel {
   }
 
   @Override
-  public int most() {
+  public int maxBatchSize() {
     return Limits.MAX_GOSSIPED_TRANSACTIONS;
   }
 

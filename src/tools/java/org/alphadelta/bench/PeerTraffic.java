@@ -48,11 +48,11 @@ record PeerTraffic(Map<String, Double> counters) {
       Map<String, BigDecimal> framesReceivedPerBlock,
       Map<String, BigDecimal> framesSentPerBlock) {}
 
-  static PeerTraffic of(List<LiveMember> nodes) throws IOException {
+  static PeerTraffic scrape(List<LiveMember> nodes) throws IOException {
     StringBuilder all = new StringBuilder();
     for (LiveMember node : nodes) {
       try (RestConnection rest = new RestConnection(node.restPort())) {
-        all.append(rest.read("/metrics").utf8());
+        all.append(rest.fetchWithRetry("/metrics").utf8());
       }
     }
     return parse(all.toString());
@@ -78,7 +78,7 @@ record PeerTraffic(Map<String, Double> counters) {
     PeerTraffic mean = new PeerTraffic(each);
     List<FrameKind> all = List.of(FrameKind.values());
     double gossip = mean.sum(BYTES_IN, List.of(FrameKind.TRANSACTIONS));
-    double millis = 1e3 * to.processor().seconds(from.processor());
+    double millis = 1e3 * to.processor().elapsedSeconds(from.processor());
     return new Report(
         Rounded.ratio(1, mean.sum(BYTES_IN, all), (double) transfers),
         Rounded.ratio(1, mean.sum(BYTES_IN, PROPOSALS), (double) transfers),
@@ -86,15 +86,15 @@ record PeerTraffic(Map<String, Double> counters) {
         Rounded.ratio(2, gossip, (double) transfers * Senders.BYTES),
         Rounded.ratio(0, Byte.SIZE * mean.sum(BYTES_IN, all), millis),
         Rounded.ratio(0, Byte.SIZE * mean.sum(BYTES_OUT, all), millis),
-        mean.byKind(FRAMES_IN, to.blocks(from)),
-        mean.byKind(FRAMES_OUT, to.blocks(from)));
+        mean.framesPerBlockByKind(FRAMES_IN, to.blocksSince(from)),
+        mean.framesPerBlockByKind(FRAMES_OUT, to.blocksSince(from)));
   }
 
   private double sum(String counter, List<FrameKind> kinds) {
     return kinds.stream().mapToDouble(kind -> counters.getOrDefault(counter + kind, 0.0)).sum();
   }
 
-  private Map<String, BigDecimal> byKind(String counter, double blocks) {
+  private Map<String, BigDecimal> framesPerBlockByKind(String counter, double blocks) {
     Map<String, BigDecimal> frames = new TreeMap<>();
     for (FrameKind kind : FrameKind.values()) {
       double count = sum(counter, List.of(kind));

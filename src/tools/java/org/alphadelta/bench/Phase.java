@@ -89,10 +89,10 @@ final class Phase {
           .parseArgs(
               Splitter.on(',').splitToStream(text).map(one -> "--" + one).toArray(String[]::new));
     } catch (CommandLine.ParameterException invalid) {
-      throw Benchmark.wrong("--then", text, expected);
+      throw Benchmark.invalidOptionError("--then", text, expected);
     }
     if (!phase.run.javaOptions.isEmpty()) {
-      throw Benchmark.wrong("--then", text, expected);
+      throw Benchmark.invalidOptionError("--then", text, expected);
     }
     return phase;
   }

@@ -34,20 +34,20 @@ record ProcessorTime(long measured, long own, long machine, long at) {
 
   static ProcessorTime of(List<Long> pids) throws IOException {
     return new ProcessorTime(
-        pids.stream().mapToLong(ProcessorTime::used).sum(),
-        used(ProcessHandle.current().pid()),
-        Files.exists(STAT) ? busy(Files.readAllLines(STAT).getFirst()) : -1,
+        pids.stream().mapToLong(ProcessorTime::readCpuNanos).sum(),
+        readCpuNanos(ProcessHandle.current().pid()),
+        Files.exists(STAT) ? parseBusyNanos(Files.readAllLines(STAT).getFirst()) : -1,
         MonotonicClock.system().nanos());
   }
 
-  private static long used(long pid) {
+  private static long readCpuNanos(long pid) {
     return ProcessHandle.of(pid)
         .flatMap(process -> process.info().totalCpuDuration())
         .orElse(Duration.ZERO)
         .toNanos();
   }
 
-  static long busy(String line) {
+  static long parseBusyNanos(String line) {
     String[] words = line.trim().split("\\s+");
     long ticks = 0;
     for (int i = 0; i < NUMBERS; i++) {
@@ -57,14 +57,14 @@ record ProcessorTime(long measured, long own, long machine, long at) {
   }
 
   /** Returns the wall-clock seconds since an earlier reading. */
-  double seconds(ProcessorTime before) {
+  double elapsedSeconds(ProcessorTime before) {
     return (at - before.at) / 1e9;
   }
 
   /**
    * Returns the CPU microseconds that the processes under test have used since an earlier reading.
    */
-  double micros(ProcessorTime before) {
+  double usedCpuMicros(ProcessorTime before) {
     return (measured - before.measured) / 1e3;
   }
 
@@ -72,15 +72,16 @@ record ProcessorTime(long measured, long own, long machine, long at) {
    * Returns the fraction of the machine's CPU that unrelated processes have used since an earlier
    * reading, or empty if that is unknown.
    */
-  Optional<Double> others(ProcessorTime before) {
+  Optional<Double> otherProcessesShare(ProcessorTime before) {
     if (machine < 0) {
       return Optional.empty();
     }
-    return Optional.of(Math.max(0, share(before, time -> time.machine - time.measured - time.own)));
+    return Optional.of(
+        Math.max(0, cpuShare(before, time -> time.machine - time.measured - time.own)));
   }
 
   /** Returns the fraction of the machine's CPU that one part has used since an earlier reading. */
-  double share(ProcessorTime before, ToLongFunction<ProcessorTime> part) {
+  double cpuShare(ProcessorTime before, ToLongFunction<ProcessorTime> part) {
     double capacity = (double) (at - before.at) * Runtime.getRuntime().availableProcessors();
     return (part.applyAsLong(this) - part.applyAsLong(before)) / capacity;
   }

@@ -48,7 +48,8 @@ final class PublicClients implements AutoCloseable {
           for (String path : READS) {
             requireSuccess(path, connection.get(path));
           }
-          Optional<SignedTransaction> transfer = senders.next().map(Senders.Transfer::signed);
+          Optional<SignedTransaction> transfer =
+              senders.nextTransfer().map(Senders.Transfer::signed);
           if (transfer.isPresent()) {
             String path = RestSubmitChannel.PATH;
             requireSuccess(path, connection.post(path, transfer.get().canonical()));

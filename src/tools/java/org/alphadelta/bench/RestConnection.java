@@ -48,7 +48,7 @@ final class RestConnection implements AutoCloseable {
    * Returns a client's address. Linux has all of 127/8, but a node takes only 127.0.0.1 for its own
    * host.
    */
-  static InetAddress source(boolean isRemote, int client) {
+  static InetAddress sourceAddress(boolean isRemote, int client) {
     return isRemote
         ? InetAddresses.forString("127.1." + client + ".1")
         : InetAddress.getLoopbackAddress();
@@ -67,7 +67,7 @@ final class RestConnection implements AutoCloseable {
    * Returns the body of a resource. It waits while the node is too busy, or has announced a block
    * that its port does not serve yet.
    */
-  Bytes read(String path) throws IOException {
+  Bytes fetchWithRetry(String path) throws IOException {
     Response response = get(path);
     for (int tried = 1; NOT_YET.contains(response.status()) && tried < MAX_READS; tried++) {
       Uninterruptibles.sleepUninterruptibly(BUSY_PAUSE);
@@ -98,10 +98,10 @@ final class RestConnection implements AutoCloseable {
   private Response exchange(String head, Bytes body) throws IOException {
     Bytes request = Bytes.join(List.of(Bytes.utf8(head), body));
     socket.getOutputStream().write(request.toArray());
-    String[] status = line().split(" ", 3);
+    String[] status = readLine().split(" ", 3);
     int length = 0;
     boolean hasWaited = false;
-    for (String line = line(); !line.isEmpty(); line = line()) {
+    for (String line = readLine(); !line.isEmpty(); line = readLine()) {
       hasWaited |= line.regionMatches(true, 0, APPLIED, 0, APPLIED.length());
       if (line.toLowerCase(Locale.ROOT).startsWith(LENGTH)) {
         length = Digits.toInt(line.substring(LENGTH.length()).trim());
@@ -110,7 +110,7 @@ final class RestConnection implements AutoCloseable {
     return new Response(Digits.toInt(status[1]), Bytes.of(in.readNBytes(length)), hasWaited);
   }
 
-  private String line() throws IOException {
+  private String readLine() throws IOException {
     StringBuilder line = new StringBuilder();
     for (int next = in.read(); next != '\n'; next = in.read()) {
       if (next < 0) {

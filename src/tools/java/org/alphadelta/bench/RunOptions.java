@@ -38,7 +38,7 @@ final class RunOptions {
    * Returns the JVM options for every measured process: a fixed heap, full JIT compilation, and the
    * user's options.
    */
-  List<String> java() {
+  List<String> jvmOptions() {
     List<String> all = new ArrayList<>(List.of("-Xmx512m", "-XX:TieredStopAtLevel=4"));
     all.addAll(javaOptions);
     return all;

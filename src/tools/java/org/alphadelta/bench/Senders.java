@@ -52,7 +52,7 @@ final class Senders {
   record Transfer(int account, int node, SignedTransaction signed) {}
 
   Senders(ChainId chain, List<KeyPair> accounts, int nodes) {
-    this(chain, accounts, padded(accounts, accounts.size()), nodes);
+    this(chain, accounts, padWithKeylessAccounts(accounts, accounts.size()), nodes);
   }
 
   Senders(ChainId chain, List<KeyPair> accounts, List<PublicKey> recipients, int nodes) {
@@ -64,11 +64,11 @@ final class Senders {
     for (int node = 0; node < nodes; node++) {
       idle.add(new ArrayDeque<>());
     }
-    useFirst(accounts.size());
+    limitActiveAccounts(accounts.size());
   }
 
   /** Lets at most so many accounts send. No transfer may be in flight. */
-  synchronized void useFirst(int most) {
+  synchronized void limitActiveAccounts(int most) {
     int count = Math.min(most, accounts.size());
     if (count != active) {
       active = count;
@@ -88,7 +88,7 @@ final class Senders {
     Map<Integer, Deque<SignedTransaction>> due = new HashMap<>();
     idle.stream()
         .flatMap(node -> node.stream().limit(count / idle.size()))
-        .forEach(account -> due.put(account, signedBy(account)));
+        .forEach(account -> due.put(account, presignedQueue(account)));
     due.entrySet().parallelStream()
         .forEach(
             entry -> {
@@ -99,7 +99,7 @@ final class Senders {
             });
   }
 
-  private Deque<SignedTransaction> signedBy(int account) {
+  private Deque<SignedTransaction> presignedQueue(int account) {
     return signed.computeIfAbsent(account, any -> new ArrayDeque<>(1));
   }
 
@@ -114,14 +114,14 @@ final class Senders {
   /**
    * Returns {@code count} accounts: those of the senders, and then some that nobody can sign for.
    */
-  static List<PublicKey> padded(List<KeyPair> senders, int count) {
+  static List<PublicKey> padWithKeylessAccounts(List<KeyPair> senders, int count) {
     return IntStream.range(0, count)
-        .mapToObj(i -> i < senders.size() ? senders.get(i).publicKey() : BenchChain.key(i))
+        .mapToObj(i -> i < senders.size() ? senders.get(i).publicKey() : BenchChain.accountKey(i))
         .toList();
   }
 
   /** Returns deterministic account keys, the same in every run. */
-  static List<KeyPair> accounts(int count) {
+  static List<KeyPair> deriveKeys(int count) {
     return IntStream.range(0, count)
         .parallel()
         .mapToObj(i -> KeyPair.ofSeed(Sha256.plain(Bytes.utf8("sender " + i)).bytes()))
@@ -132,10 +132,10 @@ final class Senders {
    * Returns a signed transfer. Successive transfers go to the nodes in round-robin order. Returns
    * empty if every account already has a transfer in flight.
    */
-  synchronized Optional<Transfer> next() {
+  synchronized Optional<Transfer> nextTransfer() {
     for (int tried = 0; tried < idle.size(); tried++) {
       cursor = (cursor + 1) % idle.size();
-      Optional<Transfer> next = next(cursor);
+      Optional<Transfer> next = nextTransfer(cursor);
       if (next.isPresent()) {
         return next;
       }
@@ -144,33 +144,33 @@ final class Senders {
   }
 
   /** Returns a signed transfer for this node, unless all its accounts have one in flight. */
-  synchronized Optional<Transfer> next(int node) {
+  synchronized Optional<Transfer> nextTransfer(int node) {
     Integer account = idle.get(node).poll();
     if (account == null) {
       return Optional.empty();
     }
-    SignedTransaction ready = signedBy(account).poll();
+    SignedTransaction ready = presignedQueue(account).poll();
     return Optional.of(
         new Transfer(account, node, ready == null ? sign(account, sequences[account]) : ready));
   }
 
   /**
    * Returns transfer {@code number}, counted from 0, of an endless series in which the accounts
-   * send in round-robin order. The series is independent of {@link #next}.
+   * send in round-robin order. The series is independent of {@link #nextTransfer}.
    */
-  SignedTransaction numbered(long number) {
+  SignedTransaction signNthTransfer(long number) {
     return sign((int) (number % accounts.size()), number / accounts.size());
   }
 
   private SignedTransaction sign(int account, long sequence) {
     int memo =
         memos.computeIfAbsent(Long.numberOfLeadingZeros(sequence), zeros -> memoBytes(sequence));
-    return SignedTransaction.sign(transfer(account, sequence, memo), accounts.get(account));
+    return SignedTransaction.sign(buildTransfer(account, sequence, memo), accounts.get(account));
   }
 
   private int memoBytes(long sequence) {
-    int memo = BYTES - size(transfer(0, sequence, 0));
-    while (size(transfer(0, sequence, memo)) > BYTES) {
+    int memo = BYTES - size(buildTransfer(0, sequence, 0));
+    while (size(buildTransfer(0, sequence, memo)) > BYTES) {
       memo--;
     }
     return memo;
@@ -180,7 +180,7 @@ final class Senders {
     return new SignedTransaction(transaction, BenchChain.NONE).canonical().length();
   }
 
-  private Transaction transfer(int account, long sequence, int memoBytes) {
+  private Transaction buildTransfer(int account, long sequence, int memoBytes) {
     SplittableRandom random = new SplittableRandom(sequence * accounts.size() + account);
     PublicKey recipient = recipients.get(random.nextInt(recipients.size()));
     byte[] memo = new byte[memoBytes];
@@ -193,17 +193,17 @@ final class Senders {
   }
 
   /** Records that a transfer has been committed, so that its account is free to send again. */
-  synchronized void done(Transfer transfer) {
+  synchronized void onCommitted(Transfer transfer) {
     sequences[transfer.account()]++;
     idle.get(transfer.node()).addLast(transfer.account());
   }
 
   /**
-   * Keeps a transfer that was refused or not sent, so that it can be sent later. {@link #next}
-   * returns this transfer again when it is the same node's turn.
+   * Keeps a transfer that was refused or not sent, so that it can be sent later. {@link
+   * #nextTransfer} returns this transfer again when it is the same node's turn.
    */
-  synchronized void takeBack(Transfer transfer) {
-    signedBy(transfer.account()).addFirst(transfer.signed());
+  synchronized void requeue(Transfer transfer) {
+    presignedQueue(transfer.account()).addFirst(transfer.signed());
     idle.get(transfer.node()).addFirst(transfer.account());
   }
 }

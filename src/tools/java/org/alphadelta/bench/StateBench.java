@@ -88,9 +88,10 @@ final class StateBench extends Benchmark {
       for (int transfers : TRANSFERS) {
         long nanos = 0;
         for (int i = -WARM_UP; i < BLOCKS; i++) {
-          List<SignedTransaction> signed = BenchChain.transfers(head, transfers, count, random);
+          List<SignedTransaction> signed =
+              BenchChain.randomTransfers(head, transfers, count, random);
           long begin = clock.nanos();
-          head = BenchChain.grow(head, store, signed);
+          head = BenchChain.appendBlock(head, store, signed);
           nanos += i < 0 ? 0 : clock.nanos() - begin;
         }
         blocks.put(transfers, Rounded.to(2, nanos / MILLI / BLOCKS));
@@ -100,7 +101,7 @@ final class StateBench extends Benchmark {
     try (LevelBlockStore store = LevelBlockStore.open(home)) {
       ChainHead head = ChainHead.restore(origin, store);
       double start = (clock.nanos() - begin) / MILLI;
-      BigDecimal proof = Rounded.to(1, proof(head.state(), count));
+      BigDecimal proof = Rounded.to(1, measureProofMicros(head.state(), count));
       System.gc();
       long heap = Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
       return new Report(count, blocks, proof, Rounded.to(1, start), Rounded.to(1, heap / 1e6));
@@ -110,10 +111,10 @@ final class StateBench extends Benchmark {
   /**
    * Returns the mean microseconds needed to create and verify the Merkle proof of a random account.
    */
-  private double proof(ChainState state, int count) {
+  private double measureProofMicros(ChainState state, int count) {
     long begin = clock.nanos();
     for (int i = 0; i < PROOFS; i++) {
-      PublicKey owner = BenchChain.key(random.nextInt(count));
+      PublicKey owner = BenchChain.accountKey(random.nextInt(count));
       String address = new Address(state.network(), owner).toString();
       StateKey key = new StateKey(Mappings.program(state.kind()), Mappings.ACCOUNT, address);
       boolean verifies = state.prove(key).orElseThrow().verify(state.root());

@@ -142,14 +142,14 @@ final class StoreBench extends Benchmark {
   record NodeReport(NodeWrites evenEntry, NodeWrites soleEntry) {}
 
   private NodeReport measureNode(Path folder, Path uncounted) throws IOException {
-    List<KeyPair> keys = Senders.accounts(FEW_ACCOUNTS + committee - 1);
+    List<KeyPair> keys = Senders.deriveKeys(FEW_ACCOUNTS + committee - 1);
     List<KeyPair> payers = keys.subList(0, FEW_ACCOUNTS);
     List<KeyPair> others = keys.subList(FEW_ACCOUNTS, keys.size());
     try (LiveNetwork network =
             PlayedCommittee.found(folder, payers, others, NetworkOptions.DEFAULT_TIMING);
         PlayedCommittee played = new PlayedCommittee(network, others, payers)) {
       LiveMember node = network.members().getFirst();
-      Path store = store(network, ChainKind.ALPHA);
+      Path store = storePath(network, ChainKind.ALPHA);
       Files.createDirectories(store.getParent());
       Files.deleteIfExists(store);
       Files.createSymbolicLink(store, uncounted);
@@ -159,12 +159,13 @@ final class StoreBench extends Benchmark {
       Senders senders = new Senders(network.pair().chain(ChainKind.ALPHA), payers, committee);
       LoadedNetwork loaded =
           new LoadedNetwork(network, network.members(), network.members(), senders);
-      return new NodeReport(loadNode(loaded, played, 1), loadNode(loaded, played, committee));
+      return new NodeReport(
+          measureNodeWrites(loaded, played, 1), measureNodeWrites(loaded, played, committee));
     }
   }
 
   /** Gives the real validator the transfers of so many members. */
-  private NodeWrites loadNode(LoadedNetwork loaded, PlayedCommittee played, int shares)
+  private NodeWrites measureNodeWrites(LoadedNetwork loaded, PlayedCommittee played, int shares)
       throws IOException {
     LiveMember node = loaded.validators().getFirst();
     List<List<SubmitChannel>> entries = new ArrayList<>();
@@ -175,9 +176,9 @@ final class StoreBench extends Benchmark {
                   ? new BatchSubmitChannel(new RestConnection(node.restPort()))
                   : new PlayedEntry(played)));
     }
-    try (BlockWatch watch = loaded.watch(played::decided);
+    try (BlockWatch watch = loaded.openBlockWatch(played::decided);
         LoadGenerator clients = new LoadGenerator(loaded.senders(), entries)) {
-      clients.keep(StoreLoad.BLOCK_TRANSFERS);
+      clients.startClosedLoop(StoreLoad.BLOCK_TRANSFERS);
       awaitTransfers(watch, clients, transfers / 4);
       Consumption before = Consumption.of(loaded.network().pid(node));
       long height = node.height(ChainKind.ALPHA);
@@ -189,8 +190,8 @@ final class StoreBench extends Benchmark {
                   (double) Consumption.of(loaded.network().pid(node)).since(before).diskBytes(),
                   done),
               Rounded.ratio(0, done, (double) (node.height(ChainKind.ALPHA) - height)));
-      while (!clients.drain()) {
-        watch.next(clients);
+      while (!clients.stopAndCheckDrained()) {
+        watch.processNextMessage(clients);
       }
       return writes;
     }
@@ -200,18 +201,18 @@ final class StoreBench extends Benchmark {
       throws IOException {
     long done = 0;
     while (done < least) {
-      watch.next(clients);
-      done += clients.take().done();
+      watch.processNextMessage(clients);
+      done += clients.takeProgress().done();
     }
     return done;
   }
 
   /** Returns millions of bytes a day. */
   private BigDecimal measureGrowth(Path folder) throws IOException {
-    try (LiveNetwork network = foundIdle(folder)) {
-      appendEmpty(network, SETTLED_HEIGHT);
+    try (LiveNetwork network = createIdleNetwork(folder)) {
+      appendEmptyBlocks(network, SETTLED_HEIGHT);
       long before = compactStores(network);
-      appendEmpty(network, blocks);
+      appendEmptyBlocks(network, blocks);
       return Rounded.to(1, (compactStores(network) - before) / 1e6 / blocks * BLOCKS_PER_DAY);
     }
   }
@@ -221,10 +222,10 @@ final class StoreBench extends Benchmark {
     long bytes = 0;
     for (ChainKind kind : ChainKind.values()) {
       try (LevelDatabase database =
-          LevelDatabase.open(store(network, kind), LevelEngine.Tuning.BLOCKS)) {
+          LevelDatabase.open(storePath(network, kind), LevelEngine.Tuning.BLOCKS)) {
         database.compact(new byte[] {0}, new byte[] {-1, -1});
       }
-      bytes += new FileTree(new FileDisk(), store(network, kind)).bytes();
+      bytes += new FileTree(new FileDisk(), storePath(network, kind)).bytes();
     }
     return bytes;
   }
@@ -232,7 +233,7 @@ final class StoreBench extends Benchmark {
   /** Returns the home's size in millions of bytes. */
   private BigDecimal ageHome(Path folder) throws IOException {
     boolean isNew = Files.notExists(folder);
-    try (LiveNetwork network = isNew ? foundIdle(folder) : LiveNetwork.open(folder)) {
+    try (LiveNetwork network = isNew ? createIdleNetwork(folder) : LiveNetwork.open(folder)) {
       LiveMember node = network.members().getFirst();
       if (isNew) { // A node refuses a home that has blocks but no journal.
         network.start(node, Main.class, List.of());
@@ -241,23 +242,23 @@ final class StoreBench extends Benchmark {
         }
         network.stop(List.of(node));
       }
-      appendEmpty(network, blocks);
+      appendEmptyBlocks(network, blocks);
       return Rounded.to(1, new FileTree(new FileDisk(), node.home()).bytes() / 1e6);
     }
   }
 
-  private LiveNetwork foundIdle(Path folder) throws IOException {
+  private LiveNetwork createIdleNetwork(Path folder) throws IOException {
     return PlayedCommittee.found(
-        folder, List.of(), Senders.accounts(committee - 1), NetworkOptions.DEFAULT_TIMING);
+        folder, List.of(), Senders.deriveKeys(committee - 1), NetworkOptions.DEFAULT_TIMING);
   }
 
-  private static void appendEmpty(LiveNetwork network, int count) throws IOException {
+  private static void appendEmptyBlocks(LiveNetwork network, int count) throws IOException {
     GenesisPair genesis = network.genesis();
     UnsignedBlocks unsigned = new UnsignedBlocks(0);
     long interval = AgedChains.INTERVAL.toMillis();
     long first = System.currentTimeMillis() - MAX_COUNT * interval;
-    try (LevelBlockStore alphaStore = LevelBlockStore.open(store(network, ChainKind.ALPHA));
-        LevelBlockStore deltaStore = LevelBlockStore.open(store(network, ChainKind.DELTA))) {
+    try (LevelBlockStore alphaStore = LevelBlockStore.open(storePath(network, ChainKind.ALPHA));
+        LevelBlockStore deltaStore = LevelBlockStore.open(storePath(network, ChainKind.DELTA))) {
       ChainHead alpha =
           ChainHead.restore(
               alphaStore.initialize(GenesisGenerator.origin(genesis.alpha())), alphaStore);
@@ -273,7 +274,7 @@ final class StoreBench extends Benchmark {
     }
   }
 
-  private static Path store(LiveNetwork network, ChainKind kind) {
+  private static Path storePath(LiveNetwork network, ChainKind kind) {
     return new HomeLayout(network.members().getFirst().home()).blocks(network.pair(), kind);
   }
 }

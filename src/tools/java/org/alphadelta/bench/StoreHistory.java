@@ -88,7 +88,7 @@ record StoreHistory(int transfers, boolean beforeCollection) {
         done < transfers || countPages(head) < pages;
         done += StoreLoad.BLOCK_TRANSFERS) {
       head =
-          BenchChain.next(
+          BenchChain.buildNextBlock(
                   head,
                   view,
                   keys.getFirst().publicKey(),

@@ -7,12 +7,12 @@ import org.alphadelta.ledger.SignedTransaction;
 /** A connection over which a benchmark submits transactions to one node. Not thread-safe. */
 interface SubmitChannel extends AutoCloseable {
   /** Returns the maximum number of transactions per call of {@link #send}. */
-  default int most() {
+  default int maxBatchSize() {
     return 1;
   }
 
   /** Returns whether to wait for the transactions that are being signed, to fill a request. */
-  default boolean lingers() {
+  default boolean waitsToFillBatch() {
     return false;
   }
 

@@ -27,10 +27,10 @@ record SyncMeter(LiveMember node) {
     if (!Consumption.isAvailable()) {
       return Map.of();
     }
-    Path source = shared().resolveSibling("syncs.c");
-    Path library = shared().resolveSibling("syncs.so");
+    Path source = sharedFile().resolveSibling("syncs.c");
+    Path library = sharedFile().resolveSibling("syncs.so");
     Files.write(source, Resources.toByteArray(Resources.getResource("bench/syncs.c")));
-    Files.write(shared(), new byte[2 * Long.BYTES]);
+    Files.write(sharedFile(), new byte[2 * Long.BYTES]);
     try {
       if (!Files.exists(library)) {
         SystemCommand.run(Terminal.words("cc -shared -fPIC -o %s %s -ldl", library, source));
@@ -38,33 +38,33 @@ record SyncMeter(LiveMember node) {
     } catch (IllegalStateException noCompiler) {
       return Map.of();
     }
-    return Map.of("LD_PRELOAD", library.toString(), "SYNC_METER", shared().toString());
+    return Map.of("LD_PRELOAD", library.toString(), "SYNC_METER", sharedFile().toString());
   }
 
   /** Returns the syncs so far, or 0 if the node runs without the library. */
-  long syncs() throws IOException {
-    return Files.exists(shared()) ? map().getLong(0) : 0;
+  long readSyncCount() throws IOException {
+    return Files.exists(sharedFile()) ? mapSharedFile().getLong(0) : 0;
   }
 
   /** Makes each further sync of the running node take this much longer. */
-  void delay(int millis) throws IOException {
-    if (syncs() > 0) {
-      map().putLong(Long.BYTES, millis);
+  void setDelay(int millis) throws IOException {
+    if (readSyncCount() > 0) {
+      mapSharedFile().putLong(Long.BYTES, millis);
     } else if (millis > 0) {
       throw OperatorError.usage(
           "--sync-delay-ms needs Linux, a C compiler (cc), and a temporary folder from which programs may run.");
     }
   }
 
-  private ByteBuffer map() throws IOException {
+  private ByteBuffer mapSharedFile() throws IOException {
     try (FileChannel file =
-        FileChannel.open(shared(), StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+        FileChannel.open(sharedFile(), StandardOpenOption.READ, StandardOpenOption.WRITE)) {
       return file.map(FileChannel.MapMode.READ_WRITE, 0, file.size())
           .order(ByteOrder.nativeOrder());
     }
   }
 
-  private Path shared() {
+  private Path sharedFile() {
     return node.home().resolveSibling(node.name() + ".syncs");
   }
 }

@@ -76,11 +76,11 @@ final class Training {
    * Gives a benchmark's nodes the cache that an operator's node has, by training it if needed. If
    * that fails, the benchmark runs without a cache and says so.
    */
-  void beforeBenchmark() {
+  void tryUpdateCache() {
     Optional<Path> cache = Launch.aotCache(System.getProperties());
     try {
       if (cache.isPresent()) {
-        update(cache.get());
+        trainIfOutdated(cache.get());
       }
     } catch (IOException | IllegalStateException e) {
       progress.accept("The nodes run without an AOT cache, because its training failed: " + e);
@@ -94,7 +94,7 @@ final class Training {
    * @throws IOException if the folder is not writable or the throwaway network fails
    * @throws IllegalStateException if the JVM cannot assemble the cache
    */
-  void update(Path cache) throws IOException {
+  void trainIfOutdated(Path cache) throws IOException {
     if (isAccepted(cache)) {
       return;
     }
@@ -110,9 +110,9 @@ final class Training {
       progress.accept("Training the AOT cache " + cache + ". This takes about a minute.");
       Files.deleteIfExists(cache);
       String recording = "-XX:AOTConfiguration=" + folder.path().resolve("recording");
-      record(folder.path(), recording);
+      recordProfile(folder.path(), recording);
       try {
-        runJvm(with(ASSEMBLY, recording, "-XX:AOTCache=" + draft));
+        runJvm(concat(ASSEMBLY, recording, "-XX:AOTCache=" + draft));
         Files.move(draft, cache, StandardCopyOption.ATOMIC_MOVE);
       } finally {
         Files.deleteIfExists(draft);
@@ -132,15 +132,15 @@ final class Training {
     }
   }
 
-  private void record(Path folder, String recording) throws IOException {
-    List<KeyPair> senders = Senders.accounts(SENDERS);
-    List<PublicKey> accounts = Senders.padded(senders, ACCOUNTS);
+  private void recordProfile(Path folder, String recording) throws IOException {
+    List<KeyPair> senders = Senders.deriveKeys(SENDERS);
+    List<PublicKey> accounts = Senders.padWithKeylessAccounts(senders, ACCOUNTS);
     NetworkId kind =
         OtherBuilds.isNeededFor(NetworkId.DEVNET) ? NetworkId.MAINNET : NetworkId.DEVNET;
     List<String> timing = LiveNetwork.withoutPause(LoadedNetwork.BLOCK_INTERVAL_MILLIS);
     try (LiveNetwork network = LiveNetwork.found(folder, kind, VALIDATORS, accounts, timing)) {
       LiveMember recorder = network.members().getFirst();
-      network.start(recorder, Main.class, with(RECORDING, recording));
+      network.start(recorder, Main.class, concat(RECORDING, recording));
       network.members().stream().skip(1).forEach(network::start);
       LoadedNetwork.awaitBlocks(network, network.members(), START_TIMEOUT);
       LoadedNetwork loaded =
@@ -150,7 +150,7 @@ final class Training {
               network.members(),
               new Senders(network.pair().chain(ChainKind.ALPHA), senders, VALIDATORS));
       for (Load load : LOADS) {
-        loaded.exercise(load, SECONDS_PER_LOAD);
+        loaded.runLoad(load, SECONDS_PER_LOAD);
       }
     }
   }
@@ -160,7 +160,7 @@ final class Training {
     SystemCommand.run(launch.withOptions(options).adn(List.of("version"), false));
   }
 
-  private static List<String> with(List<String> options, String... more) {
+  private static List<String> concat(List<String> options, String... more) {
     List<String> all = new ArrayList<>(options);
     all.addAll(List.of(more));
     return all;

@@ -33,7 +33,7 @@ final class UnsignedBlocks {
 
   /** Takes the number of accounts, which must be those of {@link BenchChain#origin}. */
   UnsignedBlocks(int accounts) {
-    this(IntStream.range(0, accounts).mapToObj(BenchChain::key).toList());
+    this(IntStream.range(0, accounts).mapToObj(BenchChain::accountKey).toList());
   }
 
   /** Takes funded accounts that have sent nothing yet. */

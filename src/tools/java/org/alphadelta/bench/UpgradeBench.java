@@ -95,12 +95,12 @@ final class UpgradeBench extends Benchmark {
   Report measure() throws IOException {
     Path directory = homes.directory("adn-bench");
     say("homes and logs: " + directory);
-    new Training(this::say).beforeBenchmark();
+    new Training(this::say).tryUpdateCache();
     try (LiveNetwork network =
         LiveNetwork.found(
             directory,
             situation.validators(),
-            IntStream.range(0, accounts).mapToObj(BenchChain::key).toList(),
+            IntStream.range(0, accounts).mapToObj(BenchChain::accountKey).toList(),
             SOURCE.options(NetworkId.DEVNET))) {
       network.members().forEach(node -> network.start(node, Main.class, AgeBench.OPTIMIZING));
       network.trigger(network.pair().chain(ChainKind.ALPHA)).runTo(ChainTiming.DELTA_GATE + 1);
@@ -127,7 +127,7 @@ final class UpgradeBench extends Benchmark {
     Optional<BigDecimal> rehearsal = Optional.empty();
     if (rehearse) {
       before -= cpuSeconds(pid); // The node's wait for the rehearsal does not count.
-      Consumption used = Consumption.ofCommand("upgrade rehearse --home %s", measured.home());
+      Consumption used = Consumption.measureCommand("upgrade rehearse --home %s", measured.home());
       rehearsal = Optional.of(Rounded.to(1, used.childrenCpuSeconds()));
       before += cpuSeconds(pid);
     }
@@ -141,9 +141,9 @@ final class UpgradeBench extends Benchmark {
       network.kill(absent);
     }
     upgrade.activate();
-    long alpha = blockTime(measured, "alpha", 1, 1);
-    long delta = blockTime(measured, "delta", 1, 1);
-    long activated = blockTime(measured, "alpha", upgrade.activation(), 0);
+    long alpha = awaitBlockTime(measured, "alpha", 1, 1);
+    long delta = awaitBlockTime(measured, "delta", 1, 1);
+    long activated = awaitBlockTime(measured, "alpha", upgrade.activation(), 0);
     awaitIdle(pid, footprint);
     return new Report(
         alpha - activated,
@@ -170,7 +170,7 @@ final class UpgradeBench extends Benchmark {
   }
 
   /** Waits for a block, and returns its time. */
-  private static long blockTime(LiveMember node, String chain, long height, int generation)
+  private static long awaitBlockTime(LiveMember node, String chain, long height, int generation)
       throws IOException {
     String path = "/network/" + chain + "/block/" + height + "?generation=" + generation;
     Waiting.until(PATIENCE, POLL, () -> node.ask(path).isPresent());

@@ -35,12 +35,12 @@ final class WaitingChannel implements SubmitChannel {
   }
 
   @Override
-  public int most() {
+  public int maxBatchSize() {
     return inBatches ? BatchBody.MAX_TRANSACTIONS : 1;
   }
 
   @Override
-  public boolean lingers() {
+  public boolean waitsToFillBatch() {
     return inBatches;
   }
 

@@ -29,7 +29,7 @@ import org.alphadelta.ledger.Transaction;
  *
  * <p>With a very long block interval, the chain advances only on demand. A test can then hold the
  * chain while validators vote on an upgrade, and reach the activation height quickly afterwards.
- * The genesis must fund {@link #account}.
+ * The genesis must fund {@link #fundingArgument}.
  */
 public final class BlockTrigger implements AutoCloseable {
   /**
@@ -73,7 +73,7 @@ public final class BlockTrigger implements AutoCloseable {
   /**
    * Returns the value for {@code adn genesis create --account} that funds the trigger's account.
    */
-  public static String account(NetworkId network) {
+  public static String fundingArgument(NetworkId network) {
     return new Address(network, KEY.publicKey()) + "=1000000";
   }
 
@@ -104,7 +104,7 @@ public final class BlockTrigger implements AutoCloseable {
     for (int turn = 0; !awaitUninterruptibly(closed, sent ? pause : IDLE); turn++) {
       sent = false;
       for (int i = 0; i < nodes.size() && limit > 0 && !sent; i++) {
-        sent = tick(nodes.get((turn + i) % nodes.size()));
+        sent = trySendTransfer(nodes.get((turn + i) % nodes.size()));
       }
     }
   }
@@ -118,7 +118,7 @@ public final class BlockTrigger implements AutoCloseable {
    * reports a sequence number that is already used, and a transfer with that number cannot trigger
    * another block.
    */
-  private boolean tick(NodeHttpClient node) {
+  private boolean trySendTransfer(NodeHttpClient node) {
     try {
       JsonNode json =
           node.get(

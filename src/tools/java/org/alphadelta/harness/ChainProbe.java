@@ -60,7 +60,7 @@ public record ChainProbe(NodeHttpClient node, ChainId chain) {
 
   /** Returns an account in the latest state, together with the height of that state. */
   public StateEntryJson<AccountJson> account(PublicKey owner) {
-    return entry(owner, "");
+    return readAccountWithProof(owner, "");
   }
 
   /**
@@ -70,7 +70,7 @@ public record ChainProbe(NodeHttpClient node, ChainId chain) {
   public Map<PublicKey, Account> accounts(Collection<PublicKey> owners, long height) {
     Map<PublicKey, Account> found = new TreeMap<>();
     for (PublicKey owner : owners) {
-      entry(owner, height == 0 ? "" : "&height=" + height)
+      readAccountWithProof(owner, height == 0 ? "" : "&height=" + height)
           .value()
           .ifPresent(a -> found.put(owner, new Account(a.balance(), a.nextSequence())));
     }
@@ -84,7 +84,9 @@ public record ChainProbe(NodeHttpClient node, ChainId chain) {
    */
   public Hash accountsRoot(HeaderJson header) {
     ProofJson proof =
-        entry(header.proposer().key(), "&height=" + header.height()).proof().orElseThrow();
+        readAccountWithProof(header.proposer().key(), "&height=" + header.height())
+            .proof()
+            .orElseThrow();
     StateProof decoded = StateProof.CODEC.decode(proof.canonical()).orThrow();
     if (!decoded.verify(header.stateRoot())) {
       throw new MissionFailed(
@@ -94,7 +96,7 @@ public record ChainProbe(NodeHttpClient node, ChainId chain) {
   }
 
   /** Asks for a proof, because only then is an absent account no error. */
-  private StateEntryJson<AccountJson> entry(PublicKey owner, String query) {
+  private StateEntryJson<AccountJson> readAccountWithProof(PublicKey owner, String query) {
     String key =
         "program/%s/mapping/account/%s"
             .formatted(Mappings.program(chain.kind()), new Address(chain.network(), owner));

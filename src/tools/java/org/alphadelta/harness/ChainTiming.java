@@ -49,14 +49,14 @@ public record ChainTiming(long blockIntervalMillis, long votingPeriod) {
    * block at once.
    */
   public List<String> options(NetworkId network) {
-    return options("--account", BlockTrigger.account(network));
+    return options("--account", BlockTrigger.fundingArgument(network));
   }
 
   /**
    * Returns the {@code adn genesis create} options for target chains with this timing that inherit
    * their accounts, the {@link BlockTrigger}'s among them, from the source chains.
    */
-  public List<String> inheriting() {
+  public List<String> inheritingOptions() {
     return options("--inherit-accounts");
   }
 
@@ -74,7 +74,7 @@ public record ChainTiming(long blockIntervalMillis, long votingPeriod) {
    * result includes a margin of a quarter of the voting period, during which the proposal must get
    * into a block.
    */
-  public long activation(long height) {
+  public long activationHeight(long height) {
     return height + votingPeriod / 4 + votingPeriod + NOTICE;
   }
 }

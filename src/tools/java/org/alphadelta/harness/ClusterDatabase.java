@@ -31,13 +31,13 @@ public interface ClusterDatabase extends AutoCloseable {
   void kill();
 
   /** Starts the stopped server on its data, and waits until it accepts connections. */
-  void begin();
+  void startServer();
 
   /** Kills and starts the server. */
   void restart();
 
   /** Takes a base backup of the running server, for {@link #restore}. */
-  void save();
+  void saveBaseBackup();
 
   /** Crashes the server, takes a snapshot of its disk for {@link #restore}, and starts it again. */
   void saveDisk();
@@ -56,13 +56,13 @@ public interface ClusterDatabase extends AutoCloseable {
    *
    * @param way the port through which the standby connects to this server
    */
-  ClusterDatabase standby(int way) throws IOException;
+  ClusterDatabase startStandby(int way) throws IOException;
 
   /** Makes this standby a primary on a new timeline. The old primary keeps running. */
   void promote();
 
   /** Makes every commit wait for the standby of this name. An empty name turns that off. */
-  void waitFor(String standby);
+  void setSynchronousStandby(String standby);
 
   /** Restarts the server so that {@link #setClock} works. */
   void restartWithSettableClock();

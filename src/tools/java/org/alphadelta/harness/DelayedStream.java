@@ -59,7 +59,7 @@ final class DelayedStream extends OutputStream {
     try {
       delivery.join();
     } catch (InterruptedException e) {
-      throw interrupted();
+      throw restoreInterrupt();
     }
   }
 
@@ -69,11 +69,11 @@ final class DelayedStream extends OutputStream {
       writes.put(new Write(left + delay.toNanos(), bytes));
       TimeUnit.NANOSECONDS.sleep(left - AHEAD_NANOS - clock.nanos());
     } catch (InterruptedException e) {
-      throw interrupted();
+      throw restoreInterrupt();
     }
   }
 
-  private static IOException interrupted() {
+  private static IOException restoreInterrupt() {
     Thread.currentThread().interrupt();
     return new InterruptedIOException();
   }

@@ -39,6 +39,6 @@ final class ExitGuard {
     } catch (IOException alreadyCancelled) {
       return;
     }
-    Processes.exits(shell, Processes.PATIENCE);
+    Processes.awaitExit(shell, Processes.PATIENCE);
   }
 }

@@ -67,7 +67,7 @@ public record HomeSetup(Function<List<String>, JsonNode> adn) {
    * @param options committee members, accounts and chain parameters, as options of {@code adn
    *     genesis create}
    */
-  public GenesisPairId genesis(
+  public GenesisPairId createGenesis(
       Path out, Generation generation, Optional<GenesisPairId> predecessor, List<String> options) {
     NetworkId network = generation.network();
     List<String> create = new ArrayList<>(words("genesis create --network %s", network.label()));
@@ -84,7 +84,7 @@ public record HomeSetup(Function<List<String>, JsonNode> adn) {
    * Copies {@code pins.json}, the list of validators that a node trusts to vouch for a genesis,
    * from a genesis directory into a node's home directory.
    */
-  public static void pin(Path genesis, Path home) {
+  public static void copyPins(Path genesis, Path home) {
     try {
       Files.copy(genesis.resolve("pins.json"), new HomeLayout(home).pins());
     } catch (IOException e) {
@@ -94,7 +94,7 @@ public record HomeSetup(Function<List<String>, JsonNode> adn) {
 
   /**
    * Imports the Alpha and Delta genesis blocks from a directory into a node's home directory. Call
-   * {@link #pin} first.
+   * {@link #copyPins} first.
    */
   public void importGenesis(Path genesis, Path home) {
     JsonNode unused =
@@ -105,7 +105,7 @@ public record HomeSetup(Function<List<String>, JsonNode> adn) {
    * Returns the value of {@code --governor} or {@code --public} that names a validator after its
    * node, if that is a valid name.
    */
-  public static String named(String node, Address address) {
+  public static String formatNamedAddress(String node, Address address) {
     return DisplayName.parse(node).map(name -> name + "=").orElse("") + address;
   }
 

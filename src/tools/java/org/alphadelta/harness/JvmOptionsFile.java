@@ -18,17 +18,17 @@ public final class JvmOptionsFile {
 
   /** Returns the options for these kinds of process, on a Java release such as 21. */
   public static List<String> options(int javaFeature, String... kinds) {
-    return lines().stream()
+    return readLines().stream()
         .map(line -> List.of(line.split(" +")))
         .filter(words -> words.size() > 2 && !words.getFirst().startsWith("#"))
         .filter(
             words -> !Collections.disjoint(List.of(words.getFirst().split(",")), List.of(kinds)))
-        .filter(words -> holds(words.get(1), javaFeature))
+        .filter(words -> isConditionMet(words.get(1), javaFeature))
         .flatMap(words -> words.stream().skip(2))
         .toList();
   }
 
-  private static boolean holds(String condition, int javaFeature) {
+  private static boolean isConditionMet(String condition, int javaFeature) {
     return switch (condition) {
       case "always", "default-gc" -> true;
       case "java24" -> javaFeature >= 24;
@@ -38,7 +38,7 @@ public final class JvmOptionsFile {
   }
 
   /** A test in another project has no launcher, and gets the copy in the jar. */
-  private static List<String> lines() {
+  private static List<String> readLines() {
     Path launcher = Path.of(System.getProperty("adn.launcher", "adn"));
     try {
       return Files.isRegularFile(launcher)

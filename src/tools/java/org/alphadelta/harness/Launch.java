@@ -56,7 +56,7 @@ public record Launch(
     List<String> options = new ArrayList<>();
     options.add(QUICK);
     options.addAll(nodeOptions(properties.getProperty("adn.java.opts", ""), javaFeature));
-    if (NativeLibrary.installed().isPresent()) {
+    if (NativeLibrary.findInstalledDirectory().isPresent()) {
       options.add("-Djava.library.path=" + System.getProperty("java.library.path"));
     }
     String logging = properties.getProperty(LOGGING, "");
@@ -71,7 +71,10 @@ public record Launch(
         aotCache(properties)
             .filter(cache -> isCurrent(cache, classPath))
             .or(() -> installedArchive(classPath))
-            .or(() -> archive(classPath, properties.getProperty("java.version", "unknown"))));
+            .or(
+                () ->
+                    prepareArchivePath(
+                        classPath, properties.getProperty("java.version", "unknown"))));
   }
 
   /**
@@ -89,14 +92,14 @@ public record Launch(
 
   private static boolean isCurrent(Path cache, String classPath) {
     return Files.exists(cache)
-        && cache.toFile().lastModified() >= first(classPath).toFile().lastModified();
+        && cache.toFile().lastModified() >= firstEntry(classPath).toFile().lastModified();
   }
 
   /**
    * Returns the class-data archive that {@code deploy/adn-class-data} has written for a package.
    */
   private static Optional<Path> installedArchive(String classPath) {
-    Path id = first(classPath).resolveSibling("id");
+    Path id = firstEntry(classPath).resolveSibling("id");
     try {
       return Optional.of(id.resolveSibling("cds-" + Files.readString(id).strip() + ".jsa"))
           .filter(Files::exists);
@@ -105,7 +108,7 @@ public record Launch(
     }
   }
 
-  private static Path first(String classPath) {
+  private static Path firstEntry(String classPath) {
     return Path.of(classPath.split(File.pathSeparator, -1)[0]).toAbsolutePath();
   }
 
@@ -127,7 +130,7 @@ public record Launch(
    * Returns a copy with these classes first on the class path, where they replace classes of the
    * same name.
    */
-  public Launch withFirst(Path classes) {
+  public Launch withClassPathPrefix(Path classes) {
     return new Launch(
         launcher, java, options, classes + File.pathSeparator + classPath, Optional.empty());
   }
@@ -136,7 +139,7 @@ public record Launch(
    * Returns a copy with more entries at the end of the class path. Appending entries keeps the
    * JVM's class-data archive valid.
    */
-  public Launch withLast(String more) {
+  public Launch withClassPathSuffix(String more) {
     return new Launch(launcher, java, options, classPath + File.pathSeparator + more, archive);
   }
 
@@ -168,22 +171,22 @@ public record Launch(
    * empty if the class path does not begin with a jar, because the JVM cannot archive class
    * directories.
    */
-  private static Optional<Path> archive(String classPath, String version) {
-    Path first = first(classPath);
+  private static Optional<Path> prepareArchivePath(String classPath, String version) {
+    Path first = firstEntry(classPath);
     if (!first.toString().endsWith(".jar")) {
       return Optional.empty();
     }
     return Optional.ofNullable(first.getParent())
         .filter(Files::isWritable)
         .map(folder -> folder.resolve(OWN_ARCHIVE + version + ".jsa"))
-        .filter(archive -> isUsable(archive.toFile(), first.toFile()));
+        .filter(archive -> tryClearStaleArchive(archive.toFile(), first.toFile()));
   }
 
   /**
    * Returns whether the JVM can use this path for its class-data archive. An archive that is older
    * than the jar is deleted first, because the JVM would neither use nor replace it.
    */
-  private static boolean isUsable(File archive, File jar) {
+  private static boolean tryClearStaleArchive(File archive, File jar) {
     return !archive.exists() || archive.lastModified() >= jar.lastModified() || archive.delete();
   }
 
@@ -202,7 +205,7 @@ public record Launch(
     List<String> command = new ArrayList<>();
     command.add(java.toString());
     if (options.stream().noneMatch(OWN_CHOICE.asPredicate())) {
-      archive.ifPresent(file -> command.addAll(sharing(file, archiveWriter)));
+      archive.ifPresent(file -> command.addAll(classSharingOptions(file, archiveWriter)));
     }
     command.addAll(options);
     command.addAll(List.of("-Dadn.launcher=" + launcher, "-cp", classPath, MAIN));
@@ -216,15 +219,16 @@ public record Launch(
    *
    * @param more additional JVM options
    */
-  public List<String> node(Path home, Class<?> main, List<String> more) {
-    Launch launch = main.getName().equals(MAIN) ? this : withLast(code(main).toString());
+  public List<String> nodeCommand(Path home, Class<?> main, List<String> more) {
+    Launch launch =
+        main.getName().equals(MAIN) ? this : withClassPathSuffix(codeLocation(main).toString());
     List<String> command = new ArrayList<>(launch.withOptions(more).node(home, false));
     command.set(command.indexOf(MAIN), main.getName());
     return List.copyOf(command);
   }
 
   /** Returns the command line for another installation, which brings its own JVM options. */
-  List<String> through(Path otherLauncher, List<String> arguments) {
+  List<String> launcherCommand(Path otherLauncher, List<String> arguments) {
     String given = System.getenv().getOrDefault("ADN_JAVA_OPTS", "");
     return Terminal.words(
         "env %s %s %s %s",
@@ -235,7 +239,7 @@ public record Launch(
   }
 
   /** Returns the options with which the launcher script uses an AOT cache or an archive. */
-  private static List<String> sharing(Path file, boolean archiveWriter) {
+  private static List<String> classSharingOptions(Path file, boolean archiveWriter) {
     List<String> sharing = new ArrayList<>();
     int feature = Runtime.version().feature();
     if (file.toString().endsWith(CACHE_SUFFIX)) {
@@ -265,7 +269,7 @@ public record Launch(
     }
   }
 
-  private static Path code(Class<?> main) {
+  private static Path codeLocation(Class<?> main) {
     try {
       return Path.of(main.getProtectionDomain().getCodeSource().getLocation().toURI());
     } catch (URISyntaxException e) {

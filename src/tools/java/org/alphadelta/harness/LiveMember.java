@@ -47,8 +47,8 @@ public record LiveMember(
     return of(
         String.valueOf(path.getFileName()),
         path,
-        ConfigLoader.peek(home, Map.of(), ConfigKeys.P2P_PORT),
-        ConfigLoader.peek(home, Map.of(), ConfigKeys.REST_PORT),
+        ConfigLoader.readOneOrDefault(home, Map.of(), ConfigKeys.P2P_PORT),
+        ConfigLoader.readOneOrDefault(home, Map.of(), ConfigKeys.REST_PORT),
         "");
   }
 
@@ -129,16 +129,16 @@ public record LiveMember(
   }
 
   public NodeHttpClient adminClient() {
-    return NodeHttpClient.admin(adminPort(), admin().path("token").asText());
+    return NodeHttpClient.forAdminPort(adminPort(), readAdminFile().path("token").asText());
   }
 
   /** Returns the admin port that the running node has chosen. */
   public int adminPort() {
-    return admin().path("port").asInt();
+    return readAdminFile().path("port").asInt();
   }
 
   /** Reads the file in which the running node publishes its admin port and token. */
-  JsonNode admin() {
+  JsonNode readAdminFile() {
     try {
       return new JsonMapper().readTree(home.resolve("run").resolve("admin.json").toFile());
     } catch (IOException e) {
@@ -156,14 +156,14 @@ public record LiveMember(
   }
 
   public KeyPair validatorKeys() {
-    return keys("validator.key");
+    return readKeys("validator.key");
   }
 
   public KeyPair nodeKeys() {
-    return keys("node.key");
+    return readKeys("node.key");
   }
 
-  private KeyPair keys(String file) {
+  private KeyPair readKeys(String file) {
     try {
       Path keys = home.resolve("keys");
       return KeyFile.read(keys.resolve(file), Passphrase.read(keys.resolve("passphrase")));

@@ -45,7 +45,7 @@ public final class LiveNetwork implements AutoCloseable {
   private final GenesisPairId pair;
   private final Launch launch;
   private final Processes processes;
-  private final Thread atExit = new Thread(this::end, "stop-nodes");
+  private final Thread atExit = new Thread(this::stopAll, "stop-nodes");
   private final Map<ChainId, BlockTrigger> triggers = new LinkedHashMap<>();
   private final SlowLinks links;
 
@@ -139,7 +139,7 @@ public final class LiveNetwork implements AutoCloseable {
       HomeSetup build)
       throws IOException {
     List<LiveMember> members =
-        homes(directory, network, ports(validators), links, links.initOptions());
+        createHomes(directory, network, reservePorts(validators), links, links.initOptions());
     Path genesis = directory.resolve("genesis");
     List<String> create = new ArrayList<>(numbers);
     for (LiveMember member : members) {
@@ -147,21 +147,24 @@ public final class LiveNetwork implements AutoCloseable {
       create.addAll(List.of("--account", member.address() + "=" + CREDITS));
     }
     if (accounts.size() > MAX_NAMED_ACCOUNTS) {
-      create.addAll(List.of("--accounts", write(network, accounts, directory).toString()));
+      create.addAll(
+          List.of("--accounts", writeAccountsFile(network, accounts, directory).toString()));
     } else {
-      accounts.forEach(account -> create.addAll(List.of("--account", line(network, account))));
+      accounts.forEach(
+          account -> create.addAll(List.of("--account", formatAccount(network, account))));
     }
     GenesisPairId pair =
-        HomeSetup.QUIET.genesis(genesis, new Generation(network, 0), Optional.empty(), create);
-    install(genesis, members, build);
-    return new LiveNetwork(directory, members, pair, links, new Processes()).stoppedAtExit();
+        HomeSetup.QUIET.createGenesis(
+            genesis, new Generation(network, 0), Optional.empty(), create);
+    installGenesis(genesis, members, build);
+    return new LiveNetwork(directory, members, pair, links, new Processes()).registerShutdownHook();
   }
 
   /**
-   * Returns free ports for {@link #homes}: a peer port for each validator, then a public port for
-   * each.
+   * Returns free ports for {@link #createHomes}: a peer port for each validator, then a public port
+   * for each.
    */
-  public static List<Integer> ports(int validators) {
+  public static List<Integer> reservePorts(int validators) {
     return Ports.free(2 * validators, (int) (ProcessHandle.current().pid() * 2 * validators));
   }
 
@@ -169,7 +172,7 @@ public final class LiveNetwork implements AutoCloseable {
    * Creates the homes v1, v2 and so on, without a genesis. {@code more} are options of {@code adn
    * init}.
    */
-  public static List<LiveMember> homes(
+  public static List<LiveMember> createHomes(
       Path directory, NetworkId network, List<Integer> ports, SlowLinks links, List<String> more)
       throws IOException {
     Files.createDirectories(directory);
@@ -178,20 +181,20 @@ public final class LiveNetwork implements AutoCloseable {
     List<LiveMember> members = new ArrayList<>();
     for (int i = 0; i < validators; i++) {
       members.add(
-          home(
+          createHome(
               directory.resolve("v" + (i + 1)),
               network,
               List.of(direct.get(i), ports.get(validators + i)),
-              links.from(direct.get(i), direct),
+              links.openLinksFrom(direct.get(i), direct),
               more));
     }
     return List.copyOf(members);
   }
 
   /** Gives each home the pin file and the genesis from a directory. */
-  public static void install(Path genesis, List<LiveMember> members, HomeSetup build) {
+  public static void installGenesis(Path genesis, List<LiveMember> members, HomeSetup build) {
     for (LiveMember member : members) {
-      HomeSetup.pin(genesis, member.home());
+      HomeSetup.copyPins(genesis, member.home());
       build.importGenesis(genesis, member.home());
     }
   }
@@ -202,7 +205,7 @@ public final class LiveNetwork implements AutoCloseable {
    * is gone.
    */
   public static LiveNetwork open(Path directory) throws IOException {
-    HomeFiles.existing(directory.resolve("v1"));
+    HomeFiles.requireHome(directory.resolve("v1"));
     GenesisPairId pair = genesis(directory).id();
     List<LiveMember> members;
     try (Stream<Path> entries = Files.list(directory.toAbsolutePath())) {
@@ -219,11 +222,14 @@ public final class LiveNetwork implements AutoCloseable {
     Path file = directory.resolve("processes.json");
     Processes processes =
         new Processes(
-            file, OperatorCommands.environment(System.getenv()), StartedProcess.read(file));
-    return new LiveNetwork(directory, members, pair, SlowLinks.none(), processes).stoppedAtExit();
+            file,
+            OperatorCommands.withoutNodeVariables(System.getenv()),
+            StartedProcess.read(file));
+    return new LiveNetwork(directory, members, pair, SlowLinks.none(), processes)
+        .registerShutdownHook();
   }
 
-  private LiveNetwork stoppedAtExit() {
+  private LiveNetwork registerShutdownHook() {
     Runtime.getRuntime().addShutdownHook(atExit);
     return this;
   }
@@ -234,17 +240,17 @@ public final class LiveNetwork implements AutoCloseable {
   }
 
   /** Writes the accounts to a file, because they are too many for a command line. */
-  private static Path write(NetworkId network, List<PublicKey> accounts, Path directory)
+  private static Path writeAccountsFile(NetworkId network, List<PublicKey> accounts, Path directory)
       throws IOException {
-    Iterable<String> lines = accounts.stream().map(key -> line(network, key))::iterator;
+    Iterable<String> lines = accounts.stream().map(key -> formatAccount(network, key))::iterator;
     return Files.write(directory.resolve("accounts"), lines);
   }
 
-  private static String line(NetworkId network, PublicKey account) {
+  private static String formatAccount(NetworkId network, PublicKey account) {
     return new Address(network, account) + "=" + CREDITS;
   }
 
-  private static LiveMember home(
+  private static LiveMember createHome(
       Path home, NetworkId network, List<Integer> ports, List<Integer> peers, List<String> more) {
     int p2p = ports.getFirst();
     int rest = ports.getLast();
@@ -257,7 +263,7 @@ public final class LiveNetwork implements AutoCloseable {
    * Creates the home directory of a new node that has no genesis yet. The node knows only the
    * validators' addresses and which keys to trust, and downloads the genesis when it starts.
    */
-  public LiveMember newcomer(String name) throws IOException {
+  public LiveMember createNewcomer(String name) throws IOException {
     return newcomer(name, List.of());
   }
 
@@ -268,13 +274,14 @@ public final class LiveNetwork implements AutoCloseable {
   public LiveMember newcomer(String name, List<String> more) throws IOException {
     List<Integer> ports = Ports.free(2, members.getLast().restPort());
     LiveMember newcomer =
-        home(
+        createHome(
             directory.resolve(name),
             pair.network(),
             ports,
-            links.from(ports.getFirst(), members.stream().map(LiveMember::p2pPort).toList()),
+            links.openLinksFrom(
+                ports.getFirst(), members.stream().map(LiveMember::p2pPort).toList()),
             Stream.concat(more.stream(), links.initOptions().stream()).toList());
-    HomeSetup.pin(directory.resolve("genesis"), newcomer.home());
+    HomeSetup.copyPins(directory.resolve("genesis"), newcomer.home());
     return newcomer;
   }
 
@@ -282,15 +289,15 @@ public final class LiveNetwork implements AutoCloseable {
    * Creates the home directory of an observer that has the genesis and listens on a validator's
    * ports. The other validators therefore dial it. That validator must not be started.
    */
-  public LiveMember standIn(LiveMember validator) {
+  public LiveMember createStandIn(LiveMember validator) {
     LiveMember observer =
-        home(
+        createHome(
             directory.resolve(validator.name() + "-observer"),
             pair.network(),
             List.of(validator.p2pPort(), validator.restPort()),
             List.of(),
             List.of("--observer"));
-    HomeSetup.pin(directory.resolve("genesis"), observer.home());
+    HomeSetup.copyPins(directory.resolve("genesis"), observer.home());
     HomeSetup.QUIET.importGenesis(directory.resolve("genesis"), observer.home());
     return observer;
   }
@@ -326,7 +333,7 @@ public final class LiveNetwork implements AutoCloseable {
   public Committee committee() {
     return Committee.of(
         members.stream()
-            .map(m -> new Member(m.key(), Role.GOVERNOR).named(DisplayName.parse(m.name())))
+            .map(m -> new Member(m.key(), Role.GOVERNOR).withName(DisplayName.parse(m.name())))
             .toList());
   }
 
@@ -369,7 +376,7 @@ public final class LiveNetwork implements AutoCloseable {
   /** Starts such a node with additional environment variables. */
   public synchronized void start(
       LiveMember member, Class<?> main, List<String> options, Map<String, String> more) {
-    start(member, launch.node(member.home(), main, options), more);
+    start(member, launch.nodeCommand(member.home(), main, options), more);
   }
 
   /** Starts a node with the heap and the collector that the launcher gives it by default. */
@@ -379,7 +386,7 @@ public final class LiveNetwork implements AutoCloseable {
 
   /** Starts a node with these classes first on its class path. */
   public synchronized void start(LiveMember member, Path classes) {
-    start(member, launch.withFirst(classes).node(member.home(), false), Map.of());
+    start(member, launch.withClassPathPrefix(classes).node(member.home(), false), Map.of());
   }
 
   /**
@@ -441,7 +448,7 @@ public final class LiveNetwork implements AutoCloseable {
   public String describeExit(LiveMember member) {
     return "%s exited with code %s: %s"
         .formatted(
-            member.name(), exitCode(member).orElseThrow(), Processes.exitReason(log(member)));
+            member.name(), exitCode(member).orElseThrow(), Processes.readExitReason(log(member)));
   }
 
   public synchronized boolean isAlive(LiveMember member) {
@@ -478,7 +485,7 @@ public final class LiveNetwork implements AutoCloseable {
 
   @Override
   public void close() {
-    end();
+    stopAll();
     try {
       Runtime.getRuntime().removeShutdownHook(atExit);
     } catch (IllegalStateException exiting) {
@@ -486,7 +493,7 @@ public final class LiveNetwork implements AutoCloseable {
     }
   }
 
-  private synchronized void end() {
+  private synchronized void stopAll() {
     triggers.values().forEach(BlockTrigger::close);
     stop(members);
     processes.names().forEach(processes::kill);

@@ -25,7 +25,7 @@ public final class Memory {
    */
   public static long anonymousMib(long pid) throws IOException {
     Path status = Path.of("/proc", String.valueOf(pid), "status");
-    return Files.exists(status) ? mib(Files.readAllLines(status), "RssAnon") : 0;
+    return Files.exists(status) ? parseMib(Files.readAllLines(status), "RssAnon") : 0;
   }
 
   /**
@@ -37,7 +37,7 @@ public final class Memory {
     if (Files.exists(status)) {
       return parse(Files.readAllLines(status));
     }
-    long now = ps(pid) / KIB_PER_MIB;
+    long now = readResidentKib(pid) / KIB_PER_MIB;
     return new Resident(now, now);
   }
 
@@ -45,12 +45,12 @@ public final class Memory {
   public static OptionalLong availableMib() throws IOException {
     Path figures = Path.of("/proc/meminfo");
     return Files.exists(figures)
-        ? OptionalLong.of(mib(Files.readAllLines(figures), "MemAvailable"))
+        ? OptionalLong.of(parseMib(Files.readAllLines(figures), "MemAvailable"))
         : OptionalLong.empty();
   }
 
   /** Asks Linux to kill this process first if memory runs out; see proc_pid_oom_score_adj(5). */
-  public static void sacrifice(long pid) {
+  public static void markForOomKill(long pid) {
     try {
       Files.writeString(Path.of("/proc", String.valueOf(pid), "oom_score_adj"), "1000");
     } catch (IOException unsupported) {
@@ -59,17 +59,17 @@ public final class Memory {
   }
 
   public static Resident parse(List<String> lines) {
-    long now = mib(lines, "VmRSS");
-    return new Resident(now, Math.max(now, mib(lines, "VmHWM")));
+    long now = parseMib(lines, "VmRSS");
+    return new Resident(now, Math.max(now, parseMib(lines, "VmHWM")));
   }
 
   /** Returns a figure of {@code /proc/PID/status} in MiB, or 0 if it is absent. */
-  private static long mib(List<String> lines, String name) {
+  private static long parseMib(List<String> lines, String name) {
     Matcher match = Pattern.compile(name + ":\\s+([0-9]+) kB").matcher(String.join("\n", lines));
     return match.find() ? Digits.toLong(match.group(1)) / KIB_PER_MIB : 0;
   }
 
-  private static long ps(long pid) throws IOException {
+  private static long readResidentKib(long pid) throws IOException {
     Process process = new ProcessBuilder("ps", "-o", "rss=", "-p", String.valueOf(pid)).start();
     String text =
         new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();

@@ -23,7 +23,7 @@ public final class OperatorCommands {
 
   /** Runs a command, which must succeed, and returns its standard output. */
   public static String run(List<String> arguments) {
-    Terminal.Outcome outcome = attempt(arguments);
+    Terminal.Outcome outcome = runForOutcome(arguments);
     if (outcome.exitCode() != 0) {
       throw new IllegalStateException(
           "adn %s exited with code %s: %s"
@@ -34,20 +34,20 @@ public final class OperatorCommands {
 
   /** Runs a command (see {@link Terminal#words}), and returns whether its exit code is 0. */
   public static boolean succeeds(String line, Object... values) {
-    return attempt(Terminal.words(line, values)).exitCode() == 0;
+    return runForOutcome(Terminal.words(line, values)).exitCode() == 0;
   }
 
-  static Terminal.Outcome attempt(List<String> arguments) {
-    return attempt(arguments, new StringWriter());
+  static Terminal.Outcome runForOutcome(List<String> arguments) {
+    return runForOutcome(arguments, new StringWriter());
   }
 
-  static Terminal.Outcome attempt(List<String> arguments, StringWriter err) {
+  static Terminal.Outcome runForOutcome(List<String> arguments, StringWriter err) {
     StringWriter out = new StringWriter();
     Shell shell =
         new Shell(
             new PrintWriter(out, true),
             new PrintWriter(err, true),
-            environment(System.getenv()),
+            withoutNodeVariables(System.getenv()),
             Optional.empty(),
             new SecureRandom());
     int exitCode = Main.run(shell, arguments.toArray(String[]::new));
@@ -59,7 +59,7 @@ public final class OperatorCommands {
    * Returns a copy of the environment without the {@code ADN_} variables that configure a node,
    * such as its port. Every node of a test network would otherwise inherit the same values.
    */
-  public static Map<String, String> environment(Map<String, String> all) {
+  public static Map<String, String> withoutNodeVariables(Map<String, String> all) {
     Map<String, String> kept = new TreeMap<>(all);
     List<String> ours = List.of("ADN_BUILD", "ADN_JAVA_OPTS", "ADN_LOG");
     kept.keySet().removeIf(name -> name.startsWith("ADN_") && !ours.contains(name));

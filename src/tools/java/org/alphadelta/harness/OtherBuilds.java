@@ -14,7 +14,7 @@ import org.alphadelta.core.chain.NetworkId;
 public record OtherBuilds(Path launcher, String javaOptions) {
   /** Returns whether this process's build cannot run a network. */
   public static boolean isNeededFor(NetworkId network) {
-    return !BuildInfo.ofJar(List.of()).kind().runs(network);
+    return !BuildInfo.ofJar(List.of()).kind().canRun(network);
   }
 
   public static OtherBuilds of(Launch launch) {
@@ -26,7 +26,7 @@ public record OtherBuilds(Path launcher, String javaOptions) {
   }
 
   /** Returns a command line for the mainnet build. */
-  public List<String> mainnet(String... arguments) {
+  public List<String> mainnetCommand(String... arguments) {
     List<String> all = new ArrayList<>(List.of("env", "ADN_BUILD=mainnet"));
     all.addAll(List.of("ADN_JAVA_OPTS=" + javaOptions, launcher.toString()));
     all.addAll(List.of(arguments));

@@ -18,8 +18,8 @@ public record PgBouncer(Process process, int port) implements AutoCloseable {
    * ignore the session parameters that a node sends when it connects, because it would otherwise
    * reject the connection.
    */
-  public static PgBouncer before(int server) throws IOException {
-    return before(server, "options,extra_float_digits,search_path");
+  public static PgBouncer startInFrontOf(int server) throws IOException {
+    return startInFrontOf(server, "options,extra_float_digits,search_path");
   }
 
   /**
@@ -28,12 +28,12 @@ public record PgBouncer(Process process, int port) implements AutoCloseable {
    * @param ignored the comma-separated session parameters that PgBouncer ignores when a client
    *     connects. It rejects a client that sends any other parameter that it does not know.
    */
-  public static PgBouncer before(int server, String ignored) throws IOException {
+  public static PgBouncer startInFrontOf(int server, String ignored) throws IOException {
     int port = Ports.free(1, server).getFirst();
-    Path users = Files.writeString(readable("users"), "\"adn\" \"\"\n");
+    Path users = Files.writeString(createReadableTempFile("users"), "\"adn\" \"\"\n");
     Path settings =
         Files.writeString(
-            readable("ini"),
+            createReadableTempFile("ini"),
             """
             [databases]
             * = host=127.0.0.1 port=%d
@@ -57,7 +57,7 @@ public record PgBouncer(Process process, int port) implements AutoCloseable {
   }
 
   /** Creates a temporary file that the database user can read. */
-  private static Path readable(String name) throws IOException {
+  private static Path createReadableTempFile(String name) throws IOException {
     Path file = Files.createTempFile("pgbouncer", "." + name);
     file.toFile().deleteOnExit();
     if (!file.toFile().setReadable(true, false)) {

@@ -44,7 +44,7 @@ public final class Ports {
     int start = Math.floorMod(offset, range);
     for (int i = 0; i < range && found.size() < count; i++) {
       int port = FIRST + (start + i) % range;
-      if (isFree(port) && reserve(port)) {
+      if (isFree(port) && tryReserve(port)) {
         found.add(port);
       }
     }
@@ -56,7 +56,7 @@ public final class Ports {
     return List.copyOf(found);
   }
 
-  private static boolean reserve(int port) {
+  private static boolean tryReserve(int port) {
     if (Simulation.isActive()) {
       return SIMULATED.get().add(port);
     }

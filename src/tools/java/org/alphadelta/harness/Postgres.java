@@ -33,7 +33,7 @@ public final class Postgres implements ClusterDatabase {
     this.programs = programs;
     this.folder = folder;
     this.port = port;
-    this.guard = new ExitGuard(removal("immediate"));
+    this.guard = new ExitGuard(removalScript("immediate"));
   }
 
   /**
@@ -64,10 +64,10 @@ public final class Postgres implements ClusterDatabase {
 
   private static Postgres start(String settings) throws IOException {
     Postgres server = inNewFolder();
-    server.asOwner(
+    server.runAsOwner(
         "initdb",
         "-D %s -A trust -U %s --no-sync --wal-segsize=1 --no-locale -E UTF8",
-        server.data(),
+        server.dataDirectory(),
         USER);
     server.configure(settings);
     Path access = server.folder.resolve("data").resolve("pg_hba.conf");
@@ -75,10 +75,10 @@ public final class Postgres implements ClusterDatabase {
         access,
         "host all locked 127.0.0.1/32 scram-sha-256\nhost adn adn 127.0.0.0/8 trust\n"
             + Files.readString(access));
-    server.begin();
+    server.startServer();
     String locked = "CREATE ROLE locked LOGIN PASSWORD 'known'";
-    server.sql("postgres", "-v", "passwords=off", "-f", roles().toString(), "-c", locked);
-    server.renew();
+    server.runPsql("postgres", "-v", "passwords=off", "-f", rolesFile().toString(), "-c", locked);
+    server.recreateSchema();
     return server;
   }
 
@@ -138,14 +138,14 @@ public final class Postgres implements ClusterDatabase {
   }
 
   /** Recreates an empty schema with {@code adn cluster schema}. */
-  public void renew() {
+  public void recreateSchema() {
     dropSchema();
     OperatorCommands.run(words("cluster schema --database %s --no-tls", LOOPBACK + ":" + port));
   }
 
   /** Terminates the nodes' sessions and drops every table. */
   public void dropSchema() {
-    sql(
+    runPsql(
         "adn",
         "-c",
         "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = 'adn'",
@@ -159,16 +159,16 @@ public final class Postgres implements ClusterDatabase {
    * Lets the database server keep running after this process exits. Returns the command line of a
    * small process that waits for SIGTERM and then stops the server.
    */
-  public List<String> keeper() {
+  public List<String> detachToKeeperCommand() {
     Runtime.getRuntime().removeShutdownHook(atExit);
     guard.cancel();
-    String end = SystemCommand.quoted("kill $!; " + removal("fast"));
+    String end = SystemCommand.quoted("kill $!; " + removalScript("fast"));
     return List.of("sh", "-c", "cd /; trap " + end + " TERM; sleep infinity & wait");
   }
 
   /** Returns a script that stops the server in this shutdown mode, and deletes its files. */
-  private String removal(String mode) {
-    List<String> stop = List.of("-D", data(), "-m", mode, "stop");
+  private String removalScript(String mode) {
+    List<String> stop = List.of("-D", dataDirectory(), "-m", mode, "stop");
     return SystemCommand.quoted(ownersCommand(programs.resolve("pg_ctl"), stop))
         + "; "
         + SystemCommand.quoted(List.of("rm", "-rf", folder.toString()));
@@ -178,14 +178,14 @@ public final class Postgres implements ClusterDatabase {
    * Returns the path of {@code deploy/postgresql/roles.sql}. It is found relative to the {@code
    * adn} launcher script, which by default is in the working directory.
    */
-  private static Path roles() {
+  private static Path rolesFile() {
     return Path.of(System.getProperty("adn.launcher", "adn"))
         .resolveSibling(Path.of("deploy", "postgresql", "roles.sql"))
         .toAbsolutePath();
   }
 
   @Override
-  public synchronized void save() {
+  public synchronized void saveBaseBackup() {
     SystemCommand.run(List.of("rm", "-rf", folder.resolve("saved").toString()));
     backUp(port, folder.resolve("saved"));
   }
@@ -193,59 +193,60 @@ public final class Postgres implements ClusterDatabase {
   @Override
   public synchronized void saveDisk() {
     kill();
-    SystemCommand.run(List.of("cp", "-aT", data(), folder.resolve("saved").toString()));
-    begin();
+    SystemCommand.run(List.of("cp", "-aT", dataDirectory(), folder.resolve("saved").toString()));
+    startServer();
   }
 
   @Override
   public void saveDump() {
-    asOwner("pg_dump", "%s --clean -f %s adn", login(port), dump());
+    runAsOwner("pg_dump", "%s --clean -f %s adn", loginOptions(port), dumpFile());
   }
 
   @Override
   public void restoreDump() {
-    sql("adn", "-1", "-f", dump());
+    runPsql("adn", "-1", "-f", dumpFile());
   }
 
-  private String dump() {
+  private String dumpFile() {
     return folder.resolve("dump.sql").toString();
   }
 
   @Override
-  public void waitFor(String standby) {
+  public void setSynchronousStandby(String standby) {
     String setting = "ALTER SYSTEM SET synchronous_standby_names = '" + standby + "'";
-    sql(USER, "-c", setting, "-c", "SELECT pg_reload_conf()");
+    runPsql(USER, "-c", setting, "-c", "SELECT pg_reload_conf()");
   }
 
   @Override
   public synchronized void restore() {
     kill();
-    SystemCommand.run(List.of("rm", "-rf", data()));
-    SystemCommand.run(List.of("mv", folder.resolve("saved").toString(), data()));
-    begin();
+    SystemCommand.run(List.of("rm", "-rf", dataDirectory()));
+    SystemCommand.run(List.of("mv", folder.resolve("saved").toString(), dataDirectory()));
+    startServer();
   }
 
   @Override
-  public synchronized Postgres standby(int way) throws IOException {
+  public synchronized Postgres startStandby(int way) throws IOException {
     Postgres standby = inNewFolder();
     standby.backUp(way, standby.folder.resolve("data"), "-R");
     standby.configure("");
-    standby.begin();
+    standby.startServer();
     return standby.outlastInterruption();
   }
 
   @Override
   public void promote() {
-    asOwner("pg_ctl", "-D %s -w promote", data());
+    runAsOwner("pg_ctl", "-D %s -w promote", dataDirectory());
   }
 
   private void backUp(int from, Path to, String... more) {
-    asOwner("pg_basebackup", "-D %s -c fast --no-sync %s %s", to, login(from), List.of(more));
+    runAsOwner(
+        "pg_basebackup", "-D %s -c fast --no-sync %s %s", to, loginOptions(from), List.of(more));
   }
 
   @Override
   public String query(String sql) {
-    return sql("adn", "-c", sql);
+    return runPsql("adn", "-c", sql);
   }
 
   @Override
@@ -254,20 +255,20 @@ public final class Postgres implements ClusterDatabase {
   }
 
   @Override
-  public void begin() {
-    asOwner("pg_ctl", "-D %s -w -l %s start", data(), folder.resolve("log"));
+  public void startServer() {
+    runAsOwner("pg_ctl", "-D %s -w -l %s start", dataDirectory(), folder.resolve("log"));
   }
 
   @Override
   public void kill() {
-    asOwner("pg_ctl", "-D %s -w -m immediate stop", data());
+    runAsOwner("pg_ctl", "-D %s -w -m immediate stop", dataDirectory());
   }
 
   /** Kills and starts the server. Queries and backups of other threads wait meanwhile. */
   @Override
   public synchronized void restart() {
     kill();
-    begin();
+    startServer();
   }
 
   /** Restarts the server under libfaketime, for {@link #setClock}. */
@@ -284,7 +285,7 @@ public final class Postgres implements ClusterDatabase {
             Path.of("env"),
             words(
                 "%s %s -D %s -w -l %s start",
-                variables, programs.resolve("pg_ctl"), data(), folder.resolve("log"))));
+                variables, programs.resolve("pg_ctl"), dataDirectory(), folder.resolve("log"))));
   }
 
   @Override
@@ -294,23 +295,23 @@ public final class Postgres implements ClusterDatabase {
   }
 
   /** Runs psql as the superuser and returns its output. */
-  public synchronized String sql(String database, String... arguments) {
+  public synchronized String runPsql(String database, String... arguments) {
     List<String> psql =
-        words("%s %s -qAt -v ON_ERROR_STOP=1", programs.resolve("psql"), login(port));
+        words("%s %s -qAt -v ON_ERROR_STOP=1", programs.resolve("psql"), loginOptions(port));
     return SystemCommand.run(words("%s %s %s", psql, database, List.of(arguments)));
   }
 
-  private String data() {
+  private String dataDirectory() {
     return folder.resolve("data").toString();
   }
 
   /** Runs a PostgreSQL program. For its arguments, see {@link Terminal#words}. */
-  private void asOwner(String program, String line, Object... values) {
+  private void runAsOwner(String program, String line, Object... values) {
     SystemCommand.run(ownersCommand(programs.resolve(program), words(line, values)));
   }
 
   /** Returns the options with which a program connects to this port as the superuser. */
-  private static List<String> login(int port) {
+  private static List<String> loginOptions(int port) {
     return words("-h %s -p %s -U %s", LOOPBACK, port, USER);
   }
 

@@ -43,7 +43,7 @@ public final class Processes implements AutoCloseable {
   /** Creates an instance that writes no file. */
   Processes() {
     this.file = Optional.empty();
-    this.environment = OperatorCommands.environment(System.getenv());
+    this.environment = OperatorCommands.withoutNodeVariables(System.getenv());
   }
 
   /**
@@ -77,7 +77,7 @@ public final class Processes implements AutoCloseable {
     newest.put(name, process);
     signals.guard(process);
     started.put(name, StartedProcess.of(name, process.toHandle()));
-    remember();
+    writeProcessFile();
     return process;
   }
 
@@ -101,16 +101,19 @@ public final class Processes implements AutoCloseable {
 
   /** Kills a process and waits until it is gone. */
   public void kill(String name) {
-    newest(name).ifPresent(process -> exits(process.destroyForcibly(), PATIENCE));
+    newest(name).ifPresent(process -> awaitExit(process.destroyForcibly(), PATIENCE));
   }
 
-  /** Stops processes as {@link #end} does, even frozen ones. Their exit codes are then known. */
+  /**
+   * Stops processes as {@link #terminateOrKill} does, even frozen ones. Their exit codes are then
+   * known.
+   */
   void stop(List<String> names) {
     List<Process> some =
         names.stream().flatMap(name -> newest(name).stream()).filter(Process::isAlive).toList();
     some.forEach(process -> freeze(process, false));
-    end(some.stream().map(Process::toHandle).toList(), PATIENCE);
-    some.forEach(process -> exits(process, PATIENCE));
+    terminateOrKill(some.stream().map(Process::toHandle).toList(), PATIENCE);
+    some.forEach(process -> awaitExit(process, PATIENCE));
   }
 
   /** Stops all processes and refuses further starts. A second caller waits for the first. */
@@ -121,7 +124,7 @@ public final class Processes implements AutoCloseable {
       stop(names());
       signals.close();
       started.keySet().removeAll(newest.keySet());
-      remember();
+      writeProcessFile();
     }
   }
 
@@ -133,7 +136,7 @@ public final class Processes implements AutoCloseable {
   }
 
   /** Returns a node's reason for stopping, or else the last line of its log. */
-  public static String exitReason(Path log) {
+  public static String readExitReason(Path log) {
     try (InputStream in = Files.newInputStream(log)) {
       in.skipNBytes(Math.max(0, Files.size(log) - LOG_TAIL_BYTES));
       List<String> lines =
@@ -154,7 +157,7 @@ public final class Processes implements AutoCloseable {
     }
   }
 
-  private void remember() {
+  private void writeProcessFile() {
     try {
       if (file.isPresent()) {
         StartedProcess.write(file.get(), List.copyOf(started.values()));
@@ -168,7 +171,8 @@ public final class Processes implements AutoCloseable {
    * Sends SIGTERM and waits. Kills the processes that do not exit in time, with their descendants,
    * and returns them.
    */
-  public static List<ProcessHandle> end(List<ProcessHandle> handles, Duration patience) {
+  public static List<ProcessHandle> terminateOrKill(
+      List<ProcessHandle> handles, Duration patience) {
     handles.forEach(ProcessHandle::destroy);
     BooleanSupplier gone = () -> handles.stream().noneMatch(ProcessHandle::isAlive);
     Waiting.until(patience, POLL, gone);
@@ -184,11 +188,11 @@ public final class Processes implements AutoCloseable {
    * Returns whether a process exits in time. An interrupt is kept for later. {@link Process#onExit}
    * would need a free thread of the common pool.
    */
-  static boolean exits(Process process, Duration patience) {
+  static boolean awaitExit(Process process, Duration patience) {
     try {
       return process.waitFor(patience.toMillis(), TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
-      boolean exited = exits(process, patience);
+      boolean exited = awaitExit(process, patience);
       Thread.currentThread().interrupt();
       return exited;
     }

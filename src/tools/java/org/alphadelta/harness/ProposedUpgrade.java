@@ -43,12 +43,16 @@ public record ProposedUpgrade(
 
   /**
    * Proposes an upgrade like {@link #submit(LiveNetwork, ChainTiming)}, but the new chains inherit
-   * their accounts. For another committee or timing, pass {@link ChainTiming#inheriting} as the
-   * options of the longer {@code submit}.
+   * their accounts. For another committee or timing, pass {@link ChainTiming#inheritingOptions} as
+   * the options of the longer {@code submit}.
    */
   public static ProposedUpgrade submitInheriting(LiveNetwork network, ChainTiming timing) {
     return submit(
-        network, network.pair(), timing, network.members(), ChainTiming.running(100).inheriting());
+        network,
+        network.pair(),
+        timing,
+        network.members(),
+        ChainTiming.running(100).inheritingOptions());
   }
 
   /**
@@ -74,9 +78,11 @@ public record ProposedUpgrade(
       all.addAll(
           words(
               "--governor %s",
-              HomeSetup.named(member.name(), new Address(next.network(), member.key()))));
+              HomeSetup.formatNamedAddress(
+                  member.name(), new Address(next.network(), member.key()))));
     }
-    GenesisPairId target = HomeSetup.QUIET.genesis(parameters, next, Optional.of(source), all);
+    GenesisPairId target =
+        HomeSetup.QUIET.createGenesis(parameters, next, Optional.of(source), all);
 
     LiveMember proposer = network.members().getFirst();
     BlockTrigger trigger = network.trigger(source.chain(ChainKind.ALPHA));
@@ -84,7 +90,7 @@ public record ProposedUpgrade(
     await("Alpha that accepts proposals", () -> proposer.newestHeight() > ChainTiming.DELTA_GATE);
     // Rounded up to a height that leaves out one proposer, see holdBeforeActivation.
     int members = network.members().size();
-    long earliest = timing.activation(proposer.newestHeight());
+    long earliest = timing.activationHeight(proposer.newestHeight());
     long activation = earliest - earliest % members + members - 1;
     propose(network, proposer, activation);
     await("proposal in a block", () -> !proposals(proposer).isEmpty());

@@ -71,7 +71,7 @@ public final class Relay implements AutoCloseable {
     try {
       Relay relay =
           new Relay(new ServerSocket(0, BACKLOG, InetAddress.getByName(host)), target, distance);
-      daemon(relay::accept);
+      startDaemon(relay::accept);
       return relay;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -83,7 +83,7 @@ public final class Relay implements AutoCloseable {
   }
 
   /** Returns the number of connections that have reached the target so far. */
-  public int forwarded() {
+  public int forwardedCount() {
     return forwarded.get();
   }
 
@@ -97,7 +97,7 @@ public final class Relay implements AutoCloseable {
   }
 
   /** Cuts the existing connections and accepts new ones, like a NAT that has lost its table. */
-  public synchronized void drop() {
+  public synchronized void cutExistingConnections() {
     dropped = Set.copyOf(open);
   }
 
@@ -119,7 +119,7 @@ public final class Relay implements AutoCloseable {
     try {
       while (true) {
         Socket near = listener.accept();
-        daemon(() -> connect(near));
+        startDaemon(() -> connect(near));
       }
     } catch (IOException closed) {
       // The relay was closed.
@@ -134,10 +134,10 @@ public final class Relay implements AutoCloseable {
       far.setTcpNoDelay(true);
       open.add(far);
       forwarded.incrementAndGet();
-      daemon(() -> forward(near, far, near));
+      startDaemon(() -> forward(near, far, near));
       forward(far, near, near);
     } catch (IOException refused) {
-      end(near);
+      closeAndForget(near);
     }
   }
 
@@ -155,8 +155,8 @@ public final class Relay implements AutoCloseable {
     } catch (IOException ended) {
       awaitHealed(near);
     }
-    end(from);
-    end(to);
+    closeAndForget(from);
+    closeAndForget(to);
   }
 
   private void copy(Socket from, OutputStream to, Socket near) throws IOException {
@@ -186,7 +186,7 @@ public final class Relay implements AutoCloseable {
     return target;
   }
 
-  private void end(Socket socket) {
+  private void closeAndForget(Socket socket) {
     open.remove(socket);
     close(socket);
   }
@@ -199,7 +199,7 @@ public final class Relay implements AutoCloseable {
     }
   }
 
-  private static void daemon(Runnable work) {
+  private static void startDaemon(Runnable work) {
     Thread.ofPlatform().daemon().name("relay").start(work);
   }
 

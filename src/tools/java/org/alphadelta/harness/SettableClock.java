@@ -27,12 +27,12 @@ public record SettableClock(Path library, Path setting) {
    * @param setting the file in which the clock's offset is kept
    */
   public static Optional<SettableClock> at(Path setting) {
-    Optional<SettableClock> clock = installed().map(found -> new SettableClock(found, setting));
+    Optional<SettableClock> clock = findLibrary().map(found -> new SettableClock(found, setting));
     clock.ifPresent(c -> c.set(Duration.ZERO));
     return clock;
   }
 
-  public static Optional<Path> installed() {
+  public static Optional<Path> findLibrary() {
     try (Stream<Path> files = Files.find(LIBRARIES, DEPTH, (file, a) -> isLibrary(file))) {
       return files.findFirst();
     } catch (IOException e) {

@@ -44,13 +44,13 @@ final class Signals implements AutoCloseable {
   /** Guards a process until it exits. The system may then give its id to another one. */
   synchronized void guard(Process process) {
     alive.add(process.pid());
-    listAlive();
+    sendAlivePids();
     var unused = process.onExit().thenRun(() -> forget(process));
   }
 
   private synchronized void forget(Process process) {
     if (alive.remove(process.pid())) {
-      listAlive();
+      sendAlivePids();
     }
   }
 
@@ -62,7 +62,7 @@ final class Signals implements AutoCloseable {
     }
   }
 
-  private void listAlive() {
+  private void sendAlivePids() {
     send("alive " + alive.stream().map(String::valueOf).collect(Collectors.joining(" ")));
   }
 
@@ -81,7 +81,7 @@ final class Signals implements AutoCloseable {
     alive.clear();
     if (shell.isAlive()) {
       send("exit");
-      Processes.exits(shell, Processes.PATIENCE);
+      Processes.awaitExit(shell, Processes.PATIENCE);
     }
   }
 }

@@ -27,7 +27,7 @@ public record SignerSetup(Path directory, Function<List<String>, JsonNode> adn) 
   private static final Pattern REQUEST = Pattern.compile("adn signer approve ([0-9a-f]{64})");
 
   /** Returns SoftHSM's PKCS#11 library, if it is installed. */
-  public static Optional<Path> softHsm() {
+  public static Optional<Path> findSoftHsm() {
     return Stream.of("/usr/lib/softhsm/libsofthsm2.so", "/usr/lib64/pkcs11/libsofthsm2.so")
         .map(Path::of)
         .filter(Files::exists)
@@ -35,7 +35,7 @@ public record SignerSetup(Path directory, Function<List<String>, JsonNode> adn) 
   }
 
   /** Returns the id of the request that a refusal tells the operator to approve. */
-  public static Optional<String> request(String refusal) {
+  public static Optional<String> findRequestId(String refusal) {
     return Optional.of(REQUEST.matcher(refusal)).filter(Matcher::find).map(found -> found.group(1));
   }
 
@@ -55,8 +55,10 @@ public record SignerSetup(Path directory, Function<List<String>, JsonNode> adn) 
    */
   public String connect(Path node) throws IOException {
     HomeLayout home = new HomeLayout(node);
-    String host = ConfigLoader.peek(home, Map.of(), ConfigKeys.P2P_HOST);
-    int port = Ports.free(1, ConfigLoader.peek(home, Map.of(), ConfigKeys.P2P_PORT)).getFirst();
+    String host = ConfigLoader.readOneOrDefault(home, Map.of(), ConfigKeys.P2P_HOST);
+    int port =
+        Ports.free(1, ConfigLoader.readOneOrDefault(home, Map.of(), ConfigKeys.P2P_PORT))
+            .getFirst();
     Files.write(
         home.config(),
         List.of(

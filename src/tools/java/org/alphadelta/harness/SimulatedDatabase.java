@@ -96,7 +96,7 @@ public final class SimulatedDatabase implements ClusterDatabase {
   /** Starts a server with an empty schema. The caller must be simulated. */
   public static SimulatedDatabase start() {
     SimulatedDatabase server = new SimulatedDatabase();
-    server.begin();
+    server.startServer();
     return server;
   }
 
@@ -105,7 +105,7 @@ public final class SimulatedDatabase implements ClusterDatabase {
    * an answer decides. A fault runs on the session's thread, and may kill the client or this
    * server.
    */
-  public Runnable disturb(Function<Request, Optional<Fate>> fault) {
+  public Runnable addFault(Function<Request, Optional<Fate>> fault) {
     faults.add(fault);
     return () -> faults.remove(fault);
   }
@@ -114,8 +114,8 @@ public final class SimulatedDatabase implements ClusterDatabase {
    * Hides the end of a machine's open connections, as a loss of power does. Its sessions then last
    * until their keepalives fail. Call this with the kill, without waiting in between.
    */
-  public void vanish(String machine) {
-    sessions.forEach(session -> session.vanishIfOf(machine));
+  public void hideDisconnectsOf(String machine) {
+    sessions.forEach(session -> session.hideDisconnectIfFrom(machine));
   }
 
   Optional<Fate> fateOf(Request request) {
@@ -186,7 +186,7 @@ public final class SimulatedDatabase implements ClusterDatabase {
   }
 
   @Override
-  public void begin() {
+  public void startServer() {
     if (!isRunning) {
       isRunning = true;
       identity++;
@@ -205,7 +205,7 @@ public final class SimulatedDatabase implements ClusterDatabase {
   @Override
   public void restart() {
     kill();
-    begin();
+    startServer();
   }
 
   private Backup backUp() {
@@ -217,14 +217,14 @@ public final class SimulatedDatabase implements ClusterDatabase {
   }
 
   @Override
-  public void save() {
+  public void saveBaseBackup() {
     saved = Optional.of(backUp());
   }
 
   @Override
   public void saveDisk() {
     restart();
-    save();
+    saveBaseBackup();
   }
 
   @Override
@@ -252,7 +252,7 @@ public final class SimulatedDatabase implements ClusterDatabase {
 
   /** The standby refuses connections until it is promoted. */
   @Override
-  public SimulatedDatabase standby(int way) {
+  public SimulatedDatabase startStandby(int way) {
     SimulatedDatabase standby = new SimulatedDatabase();
     standby.load(backUp());
     standby.writes = writes;
@@ -263,11 +263,11 @@ public final class SimulatedDatabase implements ClusterDatabase {
   @Override
   public void promote() {
     timeline++;
-    begin();
+    startServer();
   }
 
   @Override
-  public void waitFor(String standby) {
+  public void setSynchronousStandby(String standby) {
     awaitedStandby = standby;
   }
 

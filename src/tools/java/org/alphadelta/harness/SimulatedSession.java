@@ -116,14 +116,14 @@ final class SimulatedSession {
   }
 
   private void answer(List<PostgresMessage> request) throws IOException {
-    String sql = statements(request);
+    String sql = extractSql(request);
     boolean commits =
         isInTransaction
             ? sql.equals("COMMIT")
             : !sql.startsWith("BEGIN") && WRITES.stream().anyMatch(sql::contains);
     Optional<Fate> fate =
         server.fateOf(new SimulatedDatabase.Request(machine, hasSeat, sql, commits));
-    suffer(fate, Mishap.LATE_REQUEST, Mishap.LOST_REQUEST);
+    applyFault(fate, Mishap.LATE_REQUEST, Mishap.LOST_REQUEST);
     if (commits) {
       Uninterruptibles.sleepUninterruptibly(
           Duration.ofNanos(
@@ -144,11 +144,11 @@ final class SimulatedSession {
     }
     hasSeat |= sql.contains("set_config('adn.seat'");
     listens |= sql.startsWith("LISTEN ");
-    suffer(fate, Mishap.LATE_ANSWER, Mishap.LOST_ANSWER);
+    applyFault(fate, Mishap.LATE_ANSWER, Mishap.LOST_ANSWER);
     send(answer);
   }
 
-  private String statements(List<PostgresMessage> request) {
+  private String extractSql(List<PostgresMessage> request) {
     List<String> statements = new ArrayList<>();
     for (PostgresMessage one : request) {
       List<String> texts = one.texts(0, 2);
@@ -162,7 +162,7 @@ final class SimulatedSession {
     return String.join("; ", statements);
   }
 
-  private void suffer(Optional<Fate> fate, Mishap late, Mishap lost) {
+  private void applyFault(Optional<Fate> fate, Mishap late, Mishap lost) {
     if (fate.isPresent() && List.of(late, lost).contains(fate.get().mishap())) {
       Uninterruptibles.sleepUninterruptibly(fate.get().delay());
       if (fate.get().mishap() == lost) {
@@ -196,12 +196,12 @@ final class SimulatedSession {
         sent.add(one);
       }
     }
-    List.copyOf(server.sessions).forEach(session -> sent.forEach(session::receive));
+    List.copyOf(server.sessions).forEach(session -> sent.forEach(session::onNotification));
     isInTransaction = answer.getLast().body()[0] != 'I';
     return answer.subList(added, answer.size());
   }
 
-  private void receive(PostgresMessage notification) {
+  private void onNotification(PostgresMessage notification) {
     List<String> channelAndPayload = notification.texts(Integer.BYTES);
     if (channelAndPayload.getFirst().equals("terminate")) {
       if (backend
@@ -241,7 +241,7 @@ final class SimulatedSession {
     return isInTransaction;
   }
 
-  void vanishIfOf(String vanished) {
+  void hideDisconnectIfFrom(String vanished) {
     hasVanished |= machine.equals(vanished);
   }
 
@@ -253,7 +253,7 @@ final class SimulatedSession {
     Relay.close(client);
     if (hasSeat) {
       hasSeat = false;
-      List.copyOf(server.sessions).forEach(session -> session.receive(SEAT_ENDED));
+      List.copyOf(server.sessions).forEach(session -> session.onNotification(SEAT_ENDED));
     }
   }
 }

@@ -33,8 +33,8 @@ public final class SlowLinks {
   }
 
   /** Returns the ports that the node with the peer port {@code own} dials to reach the others. */
-  List<Integer> from(int own, List<Integer> peerPorts) {
-    return peerPorts.stream().filter(port -> port != own).map(port -> dialed(own, port)).toList();
+  List<Integer> openLinksFrom(int own, List<Integer> peerPorts) {
+    return peerPorts.stream().filter(port -> port != own).map(port -> openLink(own, port)).toList();
   }
 
   /** Returns the options of {@code adn init} that keep a node on these links. */
@@ -46,7 +46,7 @@ public final class SlowLinks {
     relays.forEach(Relay::close);
   }
 
-  private int dialed(int from, int to) {
+  private int openLink(int from, int to) {
     if (isDirect()) {
       return to;
     }

@@ -25,7 +25,7 @@ public final class SmallDisk implements AutoCloseable {
   }
 
   /** Mounts a new tmpfs at a stopped node's home directory and moves the node's files onto it. */
-  public static SmallDisk under(Path home) {
+  public static SmallDisk mountAt(Path home) {
     Path before = home.resolveSibling(home.getFileName() + ".before");
     run("mv", home, before);
     run("mkdir", home);

@@ -31,7 +31,7 @@ public record StartedProcess(
   }
 
   /** Returns the process, or empty if it has exited or its id was reused. */
-  public Optional<ProcessHandle> alive() {
+  public Optional<ProcessHandle> findAlive() {
     return ProcessHandle.of(pid).filter(ProcessHandle::isAlive).filter(this::isSame);
   }
 
@@ -44,7 +44,7 @@ public record StartedProcess(
 
     Path next = file.resolveSibling(file.getFileName() + ".new");
     Files.writeString(
-        next, Json.tree(new Listing(FolderId.around(file), all)).toPrettyString() + "\n");
+        next, Json.toTree(new Listing(FolderId.ofParent(file), all)).toPrettyString() + "\n");
     Files.move(next, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
   }
 
@@ -61,6 +61,6 @@ public record StartedProcess(
       return List.of();
     }
     Listing listing = Json.read(json, Listing.class);
-    return listing.folder().isSame(FolderId.around(file)) ? listing.processes() : List.of();
+    return listing.folder().isSame(FolderId.ofParent(file)) ? listing.processes() : List.of();
   }
 }

@@ -40,7 +40,7 @@ public final class SystemCommand {
                 .redirectErrorStream(true)
                 .redirectOutput(out.toFile())
                 .start();
-        boolean ended = Processes.exits(process, PATIENCE);
+        boolean ended = Processes.awaitExit(process, PATIENCE);
         String said = Files.readString(out);
         if (!ended || process.exitValue() != 0) {
           process.destroyForcibly();

@@ -110,7 +110,7 @@ public final class Terminal {
       Files.createFile(
           script,
           PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwxr-xr-x")));
-      terminal.append(
+      terminal.appendToScript(
           "#!/bin/sh",
           "# The commands of this run, in order. Ids and addresses are specific to it.",
           "cd " + SystemCommand.quoted(Path.of("").toAbsolutePath().toString()) + " || exit 1",
@@ -159,7 +159,7 @@ public final class Terminal {
    * {@code err}.
    */
   public Outcome type(List<String> words, StringWriter err) {
-    String typed = typed(line(words));
+    String typed = prefixVariables(formatCommand(words));
     echo.typed(typed);
     echo.running(err);
     Outcome outcome =
@@ -168,10 +168,10 @@ public final class Terminal {
             words,
             line ->
                 variables.isEmpty() && route.launchers.apply(line).isEmpty()
-                    ? OperatorCommands.attempt(line, err)
-                    : execute(typed, command(line)));
+                    ? OperatorCommands.runForOutcome(line, err)
+                    : execute(typed, toProcessCommand(line)));
     echo.ended(outcome);
-    append((outcome.exitCode() == 0 ? "" : "! ") + typed);
+    appendToScript((outcome.exitCode() == 0 ? "" : "! ") + typed);
     return outcome;
   }
 
@@ -188,13 +188,13 @@ public final class Terminal {
   public Process start(Processes processes, String name, Path log, String line, Object... values) {
     List<String> words = words(line, values);
     started(words, log);
-    return processes.start(name, command(words), log);
+    return processes.start(name, toProcessCommand(words), log);
   }
 
   /** Notes an adn command that the caller starts in the background itself. */
   public void started(List<String> words, Path log) {
     String output = SystemCommand.quoted(log.toString());
-    note(typed(line(words) + " >>" + output + " 2>&1 &"));
+    note(prefixVariables(formatCommand(words) + " >>" + output + " 2>&1 &"));
   }
 
   /**
@@ -203,13 +203,13 @@ public final class Terminal {
    */
   public void shell(String line, Object... values) {
     String typed =
-        typed(
+        prefixVariables(
             line.formatted(
                 Stream.of(values)
                     .map(value -> SystemCommand.quoted(words("%s", value)))
                     .toArray()));
     echo.typed(typed);
-    append(typed);
+    appendToScript(typed);
     Outcome outcome = execute(typed, List.of("sh", "-ec", typed));
     echo.ended(outcome);
     if (outcome.exitCode() != 0) {
@@ -225,15 +225,15 @@ public final class Terminal {
   /** Notes a command whose effect the caller brings about itself. */
   public void note(String typed) {
     echo.typed(typed);
-    append(typed);
+    appendToScript(typed);
     echo.ended(new Outcome(typed, 0, "", ""));
   }
 
   public void comment(String sentence) {
-    append("", "# " + sentence);
+    appendToScript("", "# " + sentence);
   }
 
-  private String typed(String command) {
+  private String prefixVariables(String command) {
     return variables.stream()
             .map(one -> one.split("=", 2))
             .map(one -> one[0] + "=" + SystemCommand.quoted(one[1]) + " ")
@@ -241,7 +241,7 @@ public final class Terminal {
         + command;
   }
 
-  private String line(List<String> words) {
+  private String formatCommand(List<String> words) {
     return SystemCommand.quoted(
         route
             .launchers
@@ -250,16 +250,16 @@ public final class Terminal {
             .orElseGet(() -> words("adn %s", words)));
   }
 
-  private List<String> command(List<String> words) {
+  private List<String> toProcessCommand(List<String> words) {
     List<String> adn =
         route
             .launchers
             .apply(words)
-            .map(launcher -> launch.through(launcher, OldNames.restoreOld(words)))
+            .map(launcher -> launch.launcherCommand(launcher, OldNames.restoreOld(words)))
             .orElseGet(
                 () ->
                     variables.contains("ADN_BUILD=mainnet")
-                        ? OtherBuilds.of(launch).mainnet(words.toArray(String[]::new))
+                        ? OtherBuilds.of(launch).mainnetCommand(words.toArray(String[]::new))
                         : launch.adn(words, false));
     return Stream.of(List.of("env"), variables, adn).flatMap(List::stream).toList();
   }
@@ -281,7 +281,7 @@ public final class Terminal {
     builder
         .environment()
         .keySet()
-        .retainAll(OperatorCommands.environment(System.getenv()).keySet());
+        .retainAll(OperatorCommands.withoutNodeVariables(System.getenv()).keySet());
     try (ExecutorService readers = Executors.newVirtualThreadPerTaskExecutor()) {
       Process process = builder.start();
       Future<String> out = readers.submit(() -> CharStreams.toString(process.inputReader()));
@@ -297,7 +297,7 @@ public final class Terminal {
     }
   }
 
-  private void append(String... lines) {
+  private void appendToScript(String... lines) {
     try {
       Files.writeString(script, String.join("\n", lines) + "\n", StandardOpenOption.APPEND);
     } catch (IOException e) {

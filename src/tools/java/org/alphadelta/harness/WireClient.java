@@ -90,7 +90,7 @@ public final class WireClient implements AutoCloseable {
       SSLSocket socket = NodeTls.of(nodeKey).clientSocket(plain);
       socket.startHandshake();
       WireClient client = new WireClient(plain, socket, Phase.DIALING);
-      client.shake(Side.DIALER, wanted, nodeKey, validator);
+      client.performHandshake(Side.DIALER, wanted, nodeKey, validator);
       plain.setSoTimeout(0);
       return client;
     } catch (IOException | RuntimeException e) {
@@ -120,7 +120,7 @@ public final class WireClient implements AutoCloseable {
       SSLSocket socket = tls.serverSocket(plain);
       socket.startHandshake();
       WireClient client = new WireClient(plain, socket, Phase.ACCEPTING);
-      client.shake(Side.LISTENER, network, nodeKey, validator);
+      client.performHandshake(Side.LISTENER, network, nodeKey, validator);
       plain.setSoTimeout(0);
       return client;
     } catch (IOException | RuntimeException e) {
@@ -129,8 +129,8 @@ public final class WireClient implements AutoCloseable {
     }
   }
 
-  private void shake(Side side, Wanted wanted, KeyPair nodeKey, Optional<Signer> validator)
-      throws IOException {
+  private void performHandshake(
+      Side side, Wanted wanted, KeyPair nodeKey, Optional<Signer> validator) throws IOException {
     PublicKey there = NodeTls.peerKey(socket.getSession());
     byte[] nonce = new byte[Hello.NONCE_BYTES];
     RANDOM.nextBytes(nonce);
@@ -156,7 +156,8 @@ public final class WireClient implements AutoCloseable {
                     dialer.wanted().pairId().isPresent() ? Scope.FULL : Scope.BOOTSTRAP));
     HandshakeStep step = handshake.begin();
     while (true) {
-      for (HandshakeMessage message : proving(handshake, step, validator.stream().toList())) {
+      for (HandshakeMessage message :
+          messagesWithProofs(handshake, step, validator.stream().toList())) {
         write(Frames.encode(message).toArray());
       }
       switch (step) {
@@ -168,13 +169,13 @@ public final class WireClient implements AutoCloseable {
         case HandshakeStep.Failed failed ->
             throw new IOException("the handshake failed: " + failed.rejection().sentence());
         case HandshakeStep.Continue next ->
-            step = handshake.on(next.state(), awaited(next.state()));
+            step = handshake.onMessage(next.state(), readHandshakeMessage(next.state()));
       }
     }
   }
 
   /** Returns the messages that a handshake step sends, with these validator keys in its proof. */
-  public static List<HandshakeMessage> proving(
+  public static List<HandshakeMessage> messagesWithProofs(
       Handshake handshake, HandshakeStep step, List<? extends Signer> keys) {
     if (!(step instanceof HandshakeStep.Continue(HandshakeState state, var send))) {
       return step.send();
@@ -186,7 +187,10 @@ public final class WireClient implements AutoCloseable {
                     ? new HandshakeMessage.Proof(
                         proof.node(),
                         keys.stream()
-                            .map(key -> handshake.prove(state.peer().orElseThrow(), key))
+                            .map(
+                                key ->
+                                    handshake.proveValidatorKey(
+                                        state.peerHello().orElseThrow(), key))
                             .toList(),
                         false)
                     : message)
@@ -194,15 +198,16 @@ public final class WireClient implements AutoCloseable {
   }
 
   /** Returns what the other side has proven about itself. */
-  public HandshakeResult handshake() {
+  public HandshakeResult handshakeResult() {
     return result.orElseThrow();
   }
 
-  private HandshakeMessage awaited(HandshakeState state) throws IOException {
+  private HandshakeMessage readHandshakeMessage(HandshakeState state) throws IOException {
     if (read() instanceof HandshakeMessage message) {
       return message;
     }
-    throw new IOException("unexpected message during the handshake; expected " + state.awaited());
+    throw new IOException(
+        "unexpected message during the handshake; expected " + state.expectedKind());
   }
 
   /** Returns the peer's next message. A ping is answered before it is returned. */
@@ -218,7 +223,7 @@ public final class WireClient implements AutoCloseable {
   }
 
   private WireMessage read() throws IOException {
-    FrameRead.Whole frame = frame();
+    FrameRead.Whole frame = readFrame();
     return switch (Envelope.decode(frame.kind(), frame.content())) {
       case Decoded.Ok<WireMessage> ok -> ok.value();
       case Decoded.Malformed<WireMessage> bad -> throw new IOException(bad.rejection().sentence());
@@ -226,19 +231,19 @@ public final class WireClient implements AutoCloseable {
   }
 
   /** Returns the next frame without decoding it. */
-  public FrameRead.Whole frame() throws IOException {
+  public FrameRead.Whole readFrame() throws IOException {
     while (true) {
       switch (reader.next(phase)) {
         case FrameRead.Whole whole -> {
           return whole;
         }
         case FrameRead.Broken broken -> throw new IOException(broken.rejection().sentence());
-        case FrameRead.NeedsMore more -> fill();
+        case FrameRead.NeedsMore more -> fillBuffer();
       }
     }
   }
 
-  private void fill() throws IOException {
+  private void fillBuffer() throws IOException {
     int count = socket.getInputStream().read(chunk);
     if (count < 0) {
       throw new EOFException("the peer closed the connection");

@@ -24,27 +24,27 @@ import org.alphadelta.harness.Terminal;
  * or compares something outside the history with its expected value.
  */
 record Inspector(Scene scene, Readings readings, RunLog log) {
-  <T> T fact(String what, Function<Readings, Optional<T>> question) {
-    return scene.await(what, () -> scene.ask(() -> question.apply(readings)));
+  <T> T awaitFact(String what, Function<Readings, Optional<T>> question) {
+    return scene.await(what, () -> scene.callOnHistoryThread(() -> question.apply(readings)));
   }
 
-  void read(String id, Function<Readings, Optional<Readings.Reading>> question) {
-    Readings.Reading reading = fact("the blocks for " + id, question);
-    scene.inspected(id, reading.ok(), reading.detail());
+  void checkReading(String id, Function<Readings, Optional<Readings.Reading>> question) {
+    Readings.Reading reading = awaitFact("the blocks for " + id, question);
+    scene.recordInspection(id, reading.ok(), reading.detail());
   }
 
   /** Compares two values. {@code passed} is the detail if they are equal. */
-  void expect(String id, Object found, Object expected, String passed) {
+  void checkEquals(String id, Object found, Object expected, String passed) {
     boolean ok = found.equals(expected);
-    scene.inspected(id, ok, ok ? passed : "found " + found + ", expected " + expected);
+    scene.recordInspection(id, ok, ok ? passed : "found " + found + ", expected " + expected);
   }
 
-  <T> T get(String node, String path, Class<T> type) {
+  <T> T awaitResponse(String node, String path, Class<T> type) {
     return scene.await("GET " + path + " on " + node, () -> scene.node(node).ask(path, type));
   }
 
   /** Returns the running nodes of a pair. */
-  List<String> on(PairName pair) {
+  List<String> nodesOn(PairName pair) {
     return scene.stage().running().stream()
         .filter(node -> scene.stage().places().get(node) == pair)
         .sorted()
@@ -59,19 +59,19 @@ record Inspector(Scene scene, Readings readings, RunLog log) {
    * Checks something of several nodes. {@code passed} completes a sentence that begins with their
    * names.
    */
-  void all(String id, List<String> nodes, Predicate<String> holds, String passed) {
+  void checkAll(String id, List<String> nodes, Predicate<String> holds, String passed) {
     List<String> wrong = nodes.stream().filter(holds.negate()).toList();
-    scene.inspected(
+    scene.recordInspection(
         id,
         wrong.isEmpty(),
         wrong.isEmpty() ? nodes + " " + passed : "not true of " + wrong + ": " + passed);
   }
 
   /** Runs a command, and returns whether it has succeeded. Otherwise it prints why not. */
-  boolean succeeds(String line, Object... values) {
+  boolean tryCommand(String line, Object... values) {
     Terminal.Outcome outcome = scene.terminal().type(line, values);
     if (outcome.exitCode() != ExitCode.DONE) {
-      log.note(outcome.complaint());
+      log.printNote(outcome.complaint());
     }
     return outcome.exitCode() == ExitCode.DONE;
   }
@@ -80,19 +80,19 @@ record Inspector(Scene scene, Readings readings, RunLog log) {
    * Checks that all nodes of the newest chains serve their genesis, and have the same newest
    * blocks.
    */
-  void agreed(String step) {
+  void checkAgreement(String step) {
     PairName pair = scene.stage().pair();
     GenesisPairId id = scene.pair(pair);
-    all(
+    checkAll(
         step + ".genesis",
-        on(pair),
-        node -> get(node, "/network/genesis/hash", PairJson.class).id().equals(id),
+        nodesOn(pair),
+        node -> awaitResponse(node, "/network/genesis/hash", PairJson.class).id().equals(id),
         "run %s, with Alpha genesis %s and Delta genesis %s"
             .formatted(generation(pair), id.alpha().brief(), id.delta().brief()));
     for (ChainKind kind : ChainKind.values()) {
       ChainName chain = ChainName.of(pair, kind);
       long height = scene.height(chain);
-      read(step + "." + kind, facts -> facts.agreed(chain, height, on(pair)));
+      checkReading(step + "." + kind, facts -> facts.checkAgreement(chain, height, nodesOn(pair)));
     }
   }
 
@@ -100,13 +100,16 @@ record Inspector(Scene scene, Readings readings, RunLog log) {
    * Checks that the credits of the newest chains add up, and that every node shows the checker's
    * accounts.
    */
-  void balances() {
+  void checkBalances() {
     for (ChainKind kind : ChainKind.values()) {
       ChainName chain = ChainName.of(scene.stage().pair(), kind);
-      read("audit.supply." + kind, facts -> facts.conserved(chain));
-      Readings.Audit books = fact("the state of " + chain.words(), facts -> facts.books(chain));
-      List<String> nodes = on(chain.pair());
-      fact(chain.words() + " on " + nodes, facts -> facts.agreed(chain, books.height(), nodes));
+      checkReading("audit.supply." + kind, facts -> facts.checkCreditsConserved(chain));
+      Readings.Audit books =
+          awaitFact("the state of " + chain.words(), facts -> facts.auditAccounts(chain));
+      List<String> nodes = nodesOn(chain.pair());
+      awaitFact(
+          chain.words() + " on " + nodes,
+          facts -> facts.checkAgreement(chain, books.height(), nodes));
       ChainId id = scene.pair(chain.pair()).chain(kind);
       Map<String, Boolean> right =
           nodes.parallelStream()
@@ -117,7 +120,7 @@ record Inspector(Scene scene, Readings readings, RunLog log) {
                           new ChainProbe(scene.node(node).node(), id)
                               .accounts(books.owners(), books.height())
                               .equals(books.accounts())));
-      all(
+      checkAll(
           "audit.balances." + kind,
           nodes,
           node -> right.getOrDefault(node, false),

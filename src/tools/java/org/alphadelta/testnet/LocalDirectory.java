@@ -26,18 +26,18 @@ record LocalDirectory(MissionDirectory run, HomeLock lock) implements AutoClosea
       throw OperatorError.usage(root + " is a link. Choose another --dir.");
     }
     if (!Files.exists(root.resolve(MARKER))) {
-      requireOutsideOthers(root);
-      HomeFiles.requireFree(root);
+      requireNotNested(root);
+      HomeFiles.requireAbsentOrEmpty(root);
       Files.write(Files.createDirectories(root).resolve(MARKER), new byte[0]);
     }
-    if (HomeLock.take(new HomeLayout(root)) instanceof HomeLock.Taken(HomeLock taken)) {
+    if (HomeLock.tryAcquire(new HomeLayout(root)) instanceof HomeLock.Taken(HomeLock taken)) {
       return new LocalDirectory(run, taken);
     }
     throw OperatorError.usage("Another command is working in " + root + ". Wait until it ends.");
   }
 
   /** A reset of an enclosing network would delete this one while it runs. */
-  private static void requireOutsideOthers(Path root) throws IOException {
+  private static void requireNotNested(Path root) throws IOException {
     for (Path above = Volumes.nearestExisting(root).toRealPath();
         above != null;
         above = above.getParent()) {
@@ -50,19 +50,20 @@ record LocalDirectory(MissionDirectory run, HomeLock lock) implements AutoClosea
   }
 
   /** Stops the nodes that {@code adn testnet up} has started here. */
-  void stop() throws IOException {
-    Processes.end(
-        run.alive().stream().flatMap(one -> one.alive().stream()).toList(), Processes.PATIENCE);
+  void stopNodes() throws IOException {
+    Processes.terminateOrKill(
+        run.listLiveProcesses().stream().flatMap(one -> one.findAlive().stream()).toList(),
+        Processes.PATIENCE);
   }
 
   /** Deletes the stopped network. Fails with exit code 2 if a node was started by hand. */
-  void empty() throws IOException {
+  void deleteNetwork() throws IOException {
     List<Path> entries;
     try (Stream<Path> all = Files.list(run.root())) {
       entries = all.filter(entry -> !entry.endsWith(MARKER) && !entry.endsWith("lock")).toList();
     }
     for (Path entry : entries) {
-      HomeLock.heldBy(new HomeLayout(entry))
+      HomeLock.findHolder(new HomeLayout(entry))
           .ifPresent(
               use -> {
                 throw OperatorError.of(ExitCode.USAGE, use);

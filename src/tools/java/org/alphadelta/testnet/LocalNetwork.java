@@ -73,13 +73,13 @@ record LocalNetwork(
       throws IOException {
     // Everybody knows the keys of the funded accounts, so a copy of mainnet must not look like it.
     NetworkId network =
-        from.map(home -> HomeState.running(home).id().network())
+        from.map(home -> HomeState.readCurrentGenesis(home).id().network())
             .filter(real -> real != NetworkId.MAINNET && !OtherBuilds.isNeededFor(real))
             .orElse(NetworkId.DEVNET);
-    List<Integer> ports = new ArrayList<>(LiveNetwork.ports(validators));
+    List<Integer> ports = new ArrayList<>(LiveNetwork.reservePorts(validators));
     port.ifPresent(chosen -> ports.set(validators, chosen));
     List<LiveMember> nodes =
-        LiveNetwork.homes(
+        LiveNetwork.createHomes(
             directory.root(),
             network,
             ports,
@@ -87,17 +87,17 @@ record LocalNetwork(
             List.of("--set", "adn.ledger.account-index=true"));
     StandIns standIns = StandIns.of(nodes);
     List<Holder> holders = writeKeys(directory);
-    List<GenesisAccount> funded = standIns.funded(Json.list(holders, Holder::key));
+    List<GenesisAccount> funded = standIns.fundedAccounts(Json.mapList(holders, Holder::key));
     List<String> notes = List.of();
     if (from.isPresent()) {
-      notes = copy(from.get(), directory, network, standIns, funded);
+      notes = writeGenesisFromHome(from.get(), directory, network, standIns, funded);
     } else {
-      StandIns.write(
+      StandIns.writeGenesis(
           directory.genesis(),
           Optional.empty(),
-          kind -> standIns.first(network, kind, CHAIN, funded));
+          kind -> standIns.firstGenesisParameters(network, kind, CHAIN, funded));
     }
-    LiveNetwork.install(directory.genesis(), nodes, HomeSetup.QUIET);
+    LiveNetwork.installGenesis(directory.genesis(), nodes, HomeSetup.QUIET);
     LocalNetwork created = new LocalNetwork(validators, from.map(Path::toString), notes, holders);
     new AtomicFile(new FileDisk(), directory.root().toAbsolutePath().resolve(FILE))
         .replace(Json.write(created));
@@ -108,7 +108,7 @@ record LocalNetwork(
     RecoveryPhrase phrase = RecoveryPhrase.parse(RecoveryPhrase.WELL_KNOWN);
     List<Holder> holders = new ArrayList<>();
     for (String name : HOLDERS) {
-      KeyPair key = phrase.key(Optional.empty(), DerivationPath.ofAccount(holders.size()));
+      KeyPair key = phrase.deriveKey(Optional.empty(), DerivationPath.ofAccount(holders.size()));
       holders.add(new Holder(name, key.publicKey()));
       KeyFile.writePlain(holders.getLast().keyFile(directory), key);
     }
@@ -116,7 +116,7 @@ record LocalNetwork(
   }
 
   /** Writes a genesis with the balances and parameters of a home, and returns the notes. */
-  private static List<String> copy(
+  private static List<String> writeGenesisFromHome(
       Path home,
       MissionDirectory directory,
       NetworkId network,
@@ -127,24 +127,24 @@ record LocalNetwork(
     Headroom room = new Headroom(directory.root().toAbsolutePath(), () -> false);
     List<String> notes = new ArrayList<>();
     try (HomeState state = HomeState.read(home, room)) {
-      room.requireNodes(standIns.committee().size(), state.estimatedAccounts());
-      StandIns.write(
+      room.requireRoomForNodes(standIns.committee().size(), state.estimatedAccounts());
+      StandIns.writeGenesis(
           directory.genesis(),
           Optional.empty(),
           kind -> {
-            BalanceCopy copy = state.copy(kind, funded, directory.genesis());
+            BalanceCopy copy = state.copyBalances(kind, funded, directory.genesis());
             Optional<Address> payer = copy.payer().map(key -> new Address(network, key));
             notes.add(
                 "%s of %s at height %s%s"
                     .formatted(
-                        Quantities.counted(copy.accounts(), "account"),
+                        Quantities.formatCount(copy.accounts(), "account"),
                         state.pair().id().chain(kind),
                         state.height(kind),
                         payer
                             .map(one -> "; " + one + " has paid for the new accounts")
                             .orElse("")));
             return standIns
-                .first(network, kind, state.parameters(kind), List.of())
+                .firstGenesisParameters(network, kind, state.parameters(kind), List.of())
                 .with(copy.stored());
           });
     }

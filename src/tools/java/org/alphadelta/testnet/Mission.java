@@ -53,8 +53,8 @@ final class Mission implements Narrator {
   }
 
   Summary run() throws IOException {
-    log.step("seed", scenario.seed() + "; homes, logs and results are in " + directory);
-    log.step(
+    log.beginStep("seed", scenario.seed() + "; homes, logs and results are in " + directory);
+    log.beginStep(
         "genesis",
         "Create the keys, and the genesis of %s g0 with governors %s and public validators %s"
             .formatted(
@@ -64,22 +64,23 @@ final class Mission implements Narrator {
     RunDirectory files = new RunDirectory(directory.root());
     try {
       Result result =
-          new ScenarioRunner(ChaosCatalog.builtIn(), log::follow, () -> false, line -> {})
-              .narrate(scenario, files, this::reading)
+          new ScenarioRunner(ChaosCatalog.builtIn(), log::onEvent, () -> false, line -> {})
+              .runNarrated(scenario, files, this::attachChecker)
               .result();
-      log.check(
+      log.recordCheck(
           "properties",
           finished && passes(result.verdict(), keep),
           result.summary() + " See " + files.report());
     } catch (OperatorError failure) {
-      log.check("processes", false, String.join("; ", failure.lines()));
+      log.recordCheck("processes", false, String.join("; ", failure.lines()));
     }
     List<Summary.Node> nodes =
         lastSeen.entrySet().stream()
             .map(
-                seen -> Summary.Node.of(seen.getKey(), vote(seen.getKey().name()), seen.getValue()))
+                seen ->
+                    Summary.Node.of(seen.getKey(), voteOf(seen.getKey().name()), seen.getValue()))
             .toList();
-    return new Summary(log.seconds(), scenario.seed(), log.checks(), nodes);
+    return new Summary(log.elapsedSeconds(), scenario.seed(), log.checks(), nodes);
   }
 
   /** The disks of a kept network are not read, so its history may lack some blocks. */
@@ -87,14 +88,14 @@ final class Mission implements Narrator {
     return verdict == Verdict.VALID || (kept && verdict == Verdict.UNKNOWN);
   }
 
-  private String vote(String node) {
+  private String voteOf(String node) {
     return upgrade
         .filter(any -> scenario.network().members().contains(node))
-        .map(one -> one.yes().contains(node) ? "yes" : "no")
+        .map(one -> one.yesVoters().contains(node) ? "yes" : "no")
         .orElse("none");
   }
 
-  private Narrator reading(Checker ofRun) {
+  private Narrator attachChecker(Checker ofRun) {
     checker = Optional.of(ofRun);
     return this;
   }
@@ -109,28 +110,29 @@ final class Mission implements Narrator {
   }
 
   @Override
-  public boolean persists() {
+  public boolean continuesAfterViolation() {
     return checker.orElseThrow().holds("no-crash");
   }
 
   @Override
-  public void typed(String command) {
-    log.command(command);
+  public void onCommandTyped(String command) {
+    log.onCommand(command);
   }
 
   @Override
-  public void prepared(Scene scene) {
-    log.step("agreement", "Start " + scenario.network().members() + ", each in its own process");
+  public void onHomesPrepared(Scene scene) {
+    log.beginStep(
+        "agreement", "Start " + scenario.network().members() + ", each in its own process");
   }
 
   @Override
-  public void before(Operation operation, Scene scene) {
+  public void beforeOperation(Operation operation, Scene scene) {
     if (operations == 0) {
-      inspector(scene).agreed("agreement");
+      inspector(scene).checkAgreement("agreement");
     }
     String node = operation.node();
     List<String> members = scene.stage().committee().members();
-    log.step(
+    log.beginStep(
         operation.name(),
         switch (operation.name()) {
           case "transfer" -> node + " sends credits to a new account";
@@ -153,37 +155,38 @@ final class Mission implements Narrator {
   }
 
   @Override
-  public void submitted(Operation operation, Hash proposal, long activation, Scene scene) {
+  public void onUpgradeSubmitted(Operation operation, Hash proposal, long activation, Scene scene) {
     if (operation.name().equals("propose")) {
       upgrade =
           Optional.of(
               new UpgradeChecks(
                   inspector(scene), scene, scene.stage(), operation, proposal, activation));
-      upgrade.get().submitted();
+      upgrade.get().checkAfterSubmission();
     }
   }
 
   @Override
-  public void after(Operation operation, Scene scene) {
+  public void afterOperation(Operation operation, Scene scene) {
     Inspector check = inspector(scene);
     try {
       switch (operation.name()) {
-        case "propose" -> upgrade.orElseThrow().counted();
-        case "activate" -> upgrade.orElseThrow().activated(directory.root().resolve("genesis1"));
-        case "join" -> check.agreed("join");
+        case "propose" -> upgrade.orElseThrow().checkAfterVotes();
+        case "activate" ->
+            upgrade.orElseThrow().checkAfterActivation(directory.root().resolve("genesis1"));
+        case "join" -> check.checkAgreement("join");
         default -> {}
       }
       if (++operations == scenario.life().size()) {
-        log.step("audit", "Compare the accounts on all nodes with the replayed chains");
-        check.balances();
-        memory(scene);
+        log.beginStep("audit", "Compare the accounts on all nodes with the replayed chains");
+        check.checkBalances();
+        checkMemory(scene);
       }
     } catch (OperatorError | StoreDamage failure) {
-      scene.inspected("answer", false, String.valueOf(failure.getMessage()));
+      scene.recordInspection("answer", false, String.valueOf(failure.getMessage()));
     }
   }
 
-  private static void memory(Scene scene) {
+  private static void checkMemory(Scene scene) {
     Map<String, Long> mib = new TreeMap<>();
     for (String node : scene.stage().running()) {
       try {
@@ -192,18 +195,18 @@ final class Mission implements Narrator {
         throw new UncheckedIOException(e);
       }
     }
-    scene.inspected(
+    scene.recordInspection(
         "audit.memory",
         mib.values().stream().allMatch(one -> 0 < one && one < MAX_RESIDENT_MIB),
         mib + " MiB, with a limit of " + MAX_RESIDENT_MIB);
   }
 
   @Override
-  public void ending(Scene scene) {
+  public void onRunEnding(Scene scene) {
     scene.stage().places().keySet().stream()
         .map(node -> scene.machines(node).getFirst())
         .forEach(node -> lastSeen.put(node, node.status()));
-    log.step(
+    log.beginStep(
         "end",
         keep
             ? "Verify the journals of all nodes"
@@ -211,15 +214,15 @@ final class Mission implements Narrator {
   }
 
   @Override
-  public void finished(Scene scene) {
+  public void onRunFinished(Scene scene) {
     finished = true;
     Inspector check = inspector(scene);
     List<String> nodes = scene.stage().running();
     if (!keep) {
-      check.all("stop", nodes, log::hasStoppedGracefully, "shut down gracefully");
+      check.checkAll("stop", nodes, log::hasStoppedGracefully, "shut down gracefully");
     }
-    upgrade.ifPresent(UpgradeChecks::explained);
-    check.all(
+    upgrade.ifPresent(UpgradeChecks::checkJournalExplanations);
+    check.checkAll(
         RunLog.JOURNALS,
         List.copyOf(log.journals().keySet()),
         node -> log.journals().getOrDefault(node, false),

@@ -35,7 +35,7 @@ record MissionDirectory(Path root) {
         Files.createDirectory(root);
         MissionDirectory made = new MissionDirectory(root);
 
-        made.becomeLatest(base);
+        made.linkAsLatest(base);
         return made;
       }
     }
@@ -48,7 +48,7 @@ record MissionDirectory(Path root) {
    * Returns the directory of the most recent test run, to which {@code base/latest} points, if
    * there is one.
    */
-  static Optional<MissionDirectory> latest(Path base) throws IOException {
+  static Optional<MissionDirectory> findLatest(Path base) throws IOException {
     Path link = base.resolve(LATEST);
     if (!Files.isDirectory(link)) {
       return Optional.empty();
@@ -61,7 +61,7 @@ record MissionDirectory(Path root) {
     return new MissionDirectory(base.resolve(LOCAL));
   }
 
-  void becomeLatest(Path base) throws IOException {
+  void linkAsLatest(Path base) throws IOException {
     Path link = base.resolve(LATEST);
     Files.deleteIfExists(link);
     Files.createSymbolicLink(link, base.relativize(root));
@@ -78,18 +78,18 @@ record MissionDirectory(Path root) {
   }
 
   /** Returns the processes of this run that are still alive. */
-  List<StartedProcess> alive() throws IOException {
-    return StartedProcess.read(processes()).stream()
-        .filter(one -> one.alive().isPresent())
+  List<StartedProcess> listLiveProcesses() throws IOException {
+    return StartedProcess.read(processesFile()).stream()
+        .filter(one -> one.findAlive().isPresent())
         .toList();
   }
 
-  Path summary() {
+  Path summaryFile() {
     return root.resolve("summary.json");
   }
 
   /** Returns the file that lists the run's processes for {@code adn testnet stop}. */
-  Path processes() {
+  Path processesFile() {
     return root.resolve("processes.json");
   }
 

@@ -79,7 +79,7 @@ final class Plan {
   }
 
   /** Returns one error line for each invalid or contradictory option. */
-  List<String> impossible() {
+  List<String> listOptionErrors() {
     if (changeValidators) {
       boolean alone =
           !cluster
@@ -117,8 +117,10 @@ final class Plan {
     String name = changeValidators ? "changing-validators" : "mission";
     Config shipped = ConfigFactory.parseString(ScenarioSource.shipped(name).text());
     Config edited =
-        changeValidators ? withoutUpgradeOfMainnet(shipped) : mission().withFallback(shipped);
-    String text = hocon("network.starts-as = " + from).withFallback(edited).root().render();
+        changeValidators
+            ? withoutUpgradeOfMainnet(shipped)
+            : missionOverrides().withFallback(shipped);
+    String text = parseHocon("network.starts-as = " + from).withFallback(edited).root().render();
     return ChaosCatalog.builtIn().read(new ScenarioSource(name, text), Set.of(Mode.REAL));
   }
 
@@ -135,20 +137,20 @@ final class Plan {
    * One public validator votes Yes, and there are as many governors as the other Yes votes can
    * carry.
    */
-  private Config mission() {
+  private Config missionOverrides() {
     int yes = validators - staying - 1;
     int governors =
         IntStream.range(yes, validators)
-            .filter(count -> Quorum.governanceNeeded(count) <= yes)
+            .filter(count -> Quorum.governanceThreshold(count) <= yes)
             .max()
             .orElseThrow();
-    List<String> promoted = Defaults.names(governors, 1);
+    List<String> promoted = Defaults.validatorNames(governors, 1);
     List<String> no =
-        Defaults.names(yes, validators - yes).stream()
+        Defaults.validatorNames(yes, validators - yes).stream()
             .filter(node -> !promoted.contains(node))
             .toList();
     String joiner = "v" + (validators + 1);
-    return hocon(
+    return parseHocon(
         "network { governors = %s, validators = %s }".formatted(governors, validators - governors),
         // Each validator needs a few blocks for its vote and its readiness report.
         "network.parameters.voting-period = " + (30 + 4 * validators),
@@ -168,7 +170,7 @@ final class Plan {
         "]");
   }
 
-  private static Config hocon(String... lines) {
+  private static Config parseHocon(String... lines) {
     return ConfigFactory.parseString(String.join("\n", lines));
   }
 }

@@ -77,7 +77,7 @@ public final class RehearseCommand extends AdnCommand {
   private boolean keep;
 
   /** Returns an {@code adn upgrade} with only this command, to be merged into the node's. */
-  public static CommandLine tree() {
+  public static CommandLine upgradeCommandLine() {
     return new CommandLine(CommandSpec.create().name("upgrade"))
         .addSubcommand(new RehearseCommand());
   }
@@ -85,10 +85,10 @@ public final class RehearseCommand extends AdnCommand {
   @Override
   protected int run() throws IOException {
     StandIns.requireCount(validators);
-    Path real = home.existing().root();
-    Path base = parent.orElseGet(this::temporary).toAbsolutePath();
+    Path real = home.requireHome().root();
+    Path base = parent.orElseGet(this::defaultTempDirectory).toAbsolutePath();
     HomeState.requireApart(real, base.resolve(PREFIX));
-    NetworkId network = HomeState.running(real).id().network();
+    NetworkId network = HomeState.readCurrentGenesis(real).id().network();
     if (Progression.isFinal(network)) {
       throw OperatorError.no("This home runs " + network + ", which cannot be upgraded.");
     }
@@ -98,7 +98,7 @@ public final class RehearseCommand extends AdnCommand {
     return report.passes() ? ExitCode.DONE : ExitCode.NO;
   }
 
-  private Path temporary() {
+  private Path defaultTempDirectory() {
     String chosen = shell().environment().getOrDefault("TMPDIR", "");
     if (!chosen.isEmpty()) {
       return Path.of(chosen);
@@ -114,13 +114,13 @@ public final class RehearseCommand extends AdnCommand {
       Path directory = Files.createTempDirectory(Files.createDirectories(base), PREFIX);
       Headroom room = new Headroom(directory, interruption);
       try {
-        return new Rehearsal(request, room, shell(), log::timed).run();
+        return new Rehearsal(request, room, shell(), log::printTimed).run();
       } catch (IllegalStateException maybeShuttingDown) {
-        room.check();
+        room.requireCanContinue();
         throw maybeShuttingDown;
       } finally {
         if (keep) {
-          shell().say("The homes and logs of the stand-ins are in " + directory);
+          shell().printNote("The homes and logs of the stand-ins are in " + directory);
         } else {
           Directories.delete(directory);
         }

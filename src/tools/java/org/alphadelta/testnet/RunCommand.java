@@ -46,14 +46,15 @@ final class RunCommand extends AdnCommand {
   @Override
   protected int run() throws IOException {
     long chosen = seed.orElseGet(() -> shell().random().nextLong() >>> 1);
-    MissionDirectory directory = where.create(plan, context());
+    MissionDirectory directory = where.createRunDirectory(plan, context());
     Summary summary = new Mission(plan.scenario().withSeed(chosen), keep, directory, shell()).run();
-    Files.writeString(directory.summary(), Json.tree(summary).toPrettyString() + "\n");
+    Files.writeString(directory.summaryFile(), Json.toTree(summary).toPrettyString() + "\n");
     print(summary.lines(), summary);
-    if (keep && !directory.alive().isEmpty()) {
-      summary.console().ifPresent(address -> shell().say("Web console: " + address));
-      String stop = "adn testnet stop" + where.typed();
-      shell().say("The network is still running in " + directory + ". To stop it, run: " + stop);
+    if (keep && !directory.listLiveProcesses().isEmpty()) {
+      summary.consoleUrl().ifPresent(address -> shell().printNote("Web console: " + address));
+      String stop = "adn testnet stop" + where.formatOption();
+      shell()
+          .printNote("The network is still running in " + directory + ". To stop it, run: " + stop);
     }
     return summary.passed() ? ExitCode.DONE : ExitCode.NO;
   }

@@ -28,21 +28,21 @@ final class RunLog {
     this.shell = shell;
   }
 
-  double seconds() {
+  double elapsedSeconds() {
     return (System.nanoTime() - startNanos) / 1e9;
   }
 
-  void step(String name, String sentence) {
+  void beginStep(String name, String sentence) {
     step = name;
-    timed("%-10s %s".formatted(name, sentence));
+    printTimed("%-10s %s".formatted(name, sentence));
   }
 
-  void timed(String line) {
-    shell.say(String.format(Locale.ROOT, "[%6.1f s] %s", seconds(), line));
+  void printTimed(String line) {
+    shell.printNote(String.format(Locale.ROOT, "[%6.1f s] %s", elapsedSeconds(), line));
   }
 
-  void command(String typed) {
-    note("$ " + typed);
+  void onCommand(String typed) {
+    printNote("$ " + typed);
     if (typed.startsWith("adn signer approve ")) {
       approved.add(lastCommand);
     } else {
@@ -57,29 +57,30 @@ final class RunLog {
     return taken;
   }
 
-  void note(String line) {
-    shell.say("             " + line);
+  void printNote(String line) {
+    shell.printNote("             " + line);
   }
 
-  void check(String name, boolean ok, String detail) {
+  void recordCheck(String name, boolean ok, String detail) {
     checks.add(new Summary.Check(name, ok, detail));
-    note((ok ? "ok   " : "FAIL ") + name + ": " + detail);
+    printNote((ok ? "ok   " : "FAIL ") + name + ": " + detail);
   }
 
-  void follow(Entry entry) {
+  void onEvent(Entry entry) {
     if (entry.event() instanceof Event.Inspected seen) {
-      check(seen.check(), seen.ok(), seen.detail());
+      recordCheck(seen.check(), seen.ok(), seen.detail());
     } else if (entry.event() instanceof Event.FilesVerified verified
         && verified.command().equals(Event.FilesVerified.JOURNAL)) {
       journals.merge(verified.node(), verified.exitCode() == ExitCode.DONE, Boolean::logicalAnd);
     } else if (entry.event() instanceof Event.OperationEnded ended) {
       if (ended.outcome() != OperationOutcome.DONE) {
-        check(step, false, ended.reason());
+        recordCheck(step, false, ended.reason());
       }
     } else if (entry.event() instanceof Event.NodeStopped exit) {
       exits.add(exit);
       if (exit.cause() == Event.StopCause.CRASHED) {
-        check("processes", false, exit.node() + " stopped unexpectedly with " + exit.detail());
+        recordCheck(
+            "processes", false, exit.node() + " stopped unexpectedly with " + exit.detail());
       }
     }
   }

@@ -32,8 +32,8 @@ final class RunsOption {
   }
 
   /** Returns the latest run, or throws a usage error. */
-  MissionDirectory latest() throws IOException {
-    return MissionDirectory.latest(base)
+  MissionDirectory requireLatestRun() throws IOException {
+    return MissionDirectory.findLatest(base)
         .orElseThrow(
             () ->
                 OperatorError.usage(
@@ -46,20 +46,21 @@ final class RunsOption {
    * @throws OperatorError with exit code 2 and all reasons if the run is impossible, or with exit
    *     code 11 if this build does not support its networks
    */
-  MissionDirectory create(Plan plan, CliContext context) throws IOException {
-    List<String> lines = new ArrayList<>(plan.impossible());
+  MissionDirectory createRunDirectory(Plan plan, CliContext context) throws IOException {
+    List<String> lines = new ArrayList<>(plan.listOptionErrors());
 
     lines.addAll(obstacles(Optional.empty()));
-    refuse(lines);
+    requireNoErrors(lines);
     for (NetworkId network : plan.networks()) {
-      if (network != NetworkId.MAINNET && !context.runs(network)) {
+      if (network != NetworkId.MAINNET && !context.canRun(network)) {
         throw new OperatorError(
             ExitCode.WRONG_BUILD,
             "The %s build cannot run %s. It supports only %s"
-                .formatted(context.build().kind(), network, context.build().kind().networks()));
+                .formatted(
+                    context.build().kind(), network, context.build().kind().describeNetworks()));
       }
     }
-    refuse(NetworkRun.lacks(plan.scenario()));
+    requireNoErrors(NetworkRun.missingPrerequisites(plan.scenario()));
     return MissionDirectory.create(base, LocalDateTime.now(ZoneId.systemDefault()));
   }
 
@@ -67,32 +68,34 @@ final class RunsOption {
    * Fails with exit code 2 if another network runs here, which {@code stop} would no longer find.
    */
   void requireFreeFor(MissionDirectory run) throws IOException {
-    refuse(obstacles(Optional.of(run)));
+    requireNoErrors(obstacles(Optional.of(run)));
   }
 
   private List<String> obstacles(Optional<MissionDirectory> own) throws IOException {
     if (Files.exists(base) && !Files.isDirectory(base)) {
       return List.of("--dir: found a file at " + base + ", expected a directory or nothing");
     }
-    Optional<MissionDirectory> latest = MissionDirectory.latest(base);
+    Optional<MissionDirectory> latest = MissionDirectory.findLatest(base);
     List<StartedProcess> alive =
-        latest.isEmpty() || latest.equals(own) ? List.of() : latest.get().alive();
+        latest.isEmpty() || latest.equals(own) ? List.of() : latest.get().listLiveProcesses();
     return alive.isEmpty()
         ? List.of()
         : List.of(
             "%s: a network is still running (%s). Run 'adn testnet stop%s' first."
                 .formatted(
-                    base, String.join(", ", Json.list(alive, StartedProcess::name)), typed()));
+                    base,
+                    String.join(", ", Json.mapList(alive, StartedProcess::name)),
+                    formatOption()));
   }
 
   /** Returns this option as the end of a command line, or "" if it has its default. */
-  String typed() {
+  String formatOption() {
     return base.equals(Path.of(TestnetCommand.DIRECTORY))
         ? ""
         : " --dir " + SystemCommand.quoted(base.toString());
   }
 
-  private static void refuse(List<String> lines) {
+  private static void requireNoErrors(List<String> lines) {
     if (!lines.isEmpty()) {
       throw new OperatorError(ExitCode.USAGE, lines);
     }

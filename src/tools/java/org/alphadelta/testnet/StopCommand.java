@@ -21,19 +21,19 @@ final class StopCommand extends AdnCommand {
 
   @Override
   protected int run() throws IOException {
-    MissionDirectory latest = where.latest();
-    List<StartedProcess> alive = latest.alive();
+    MissionDirectory latest = where.requireLatestRun();
+    List<StartedProcess> alive = latest.listLiveProcesses();
     List<ProcessHandle> handles = new ArrayList<>();
-    alive.forEach(s -> s.alive().ifPresent(handles::add));
-    List<ProcessHandle> killed = Processes.end(handles, Processes.PATIENCE);
+    alive.forEach(s -> s.findAlive().ifPresent(handles::add));
+    List<ProcessHandle> killed = Processes.terminateOrKill(handles, Processes.PATIENCE);
     record Stopped(String name, @Json.Numeric long pid, boolean killed) {}
     record Report(String directory, List<Stopped> stopped) {}
     List<Stopped> stopped =
-        Json.list(
+        Json.mapList(
             alive,
             p -> new Stopped(p.name(), p.pid(), killed.stream().anyMatch(h -> h.pid() == p.pid())));
     List<String> lines =
-        Json.list(
+        Json.mapList(
             stopped,
             p ->
                 "%s (process %s) %s"

@@ -50,7 +50,7 @@ record Summary(double seconds, long seed, List<Check> checks, List<Node> nodes) 
   }
 
   /** Returns the address of the web console of the first node that has responded. */
-  Optional<String> console() {
+  Optional<String> consoleUrl() {
     return nodes.stream()
         .filter(node -> node.chains().isPresent())
         .findFirst()

@@ -17,7 +17,7 @@ public final class TestnetMain {
     CommandLine commands =
         args.length > 0 && args[0].equals("testnet")
             ? Commands.of(context, List.of(new TestnetCommand()))
-            : Main.commands(context, List.of(RehearseCommand.tree()));
+            : Main.fullCommandLine(context, List.of(RehearseCommand.upgradeCommandLine()));
     System.exit(commands.execute(args));
   }
 }

@@ -86,24 +86,24 @@ final class UpCommand extends AdnCommand {
   @Override
   protected int run() throws IOException {
     MissionDirectory run = MissionDirectory.local(where.base());
-    requirePossible(run);
+    requireValidOptions(run);
     try (LocalDirectory directory = LocalDirectory.claim(run)) {
       Optional<LocalNetwork> existing = reset ? Optional.empty() : LocalNetwork.read(run);
       LocalNetwork local = existing.isPresent() ? existing.get() : create(directory);
       try (LiveNetwork network = LiveNetwork.open(run.root())) {
         requireSame(local, network);
-        run.becomeLatest(where.base());
-        progress().busy("Starting");
+        run.linkAsLatest(where.base());
+        progress().showActivity("Starting");
         UpReport report =
             UpReport.of(run, local, existing.isEmpty(), start(network), network.members());
         network.leaveRunning();
-        print(report.lines(where.typed()), report);
+        print(report.lines(where.formatOption()), report);
       }
     }
     return ExitCode.DONE;
   }
 
-  private void requirePossible(MissionDirectory run) throws IOException {
+  private void requireValidOptions(MissionDirectory run) throws IOException {
     validators.ifPresent(StandIns::requireCount);
     if (port.filter(chosen -> chosen < 1 || chosen > MAX_PORT).isPresent()) {
       throw OperatorError.usage("--port", port.get().toString(), "1 to " + MAX_PORT);
@@ -111,9 +111,9 @@ final class UpCommand extends AdnCommand {
     context().requireBuildRuns(NetworkId.DEVNET);
     where.requireFreeFor(run);
     if (from.isPresent()) {
-      from = Optional.of(HomeFiles.existing(from.get()).root().toRealPath());
+      from = Optional.of(HomeFiles.requireHome(from.get()).root().toRealPath());
       HomeState.requireApart(from.get(), run.root());
-      HomeState.running(from.get()); // fails before a reset has deleted anything
+      HomeState.readCurrentGenesis(from.get()); // fails before a reset has deleted anything
     }
   }
 
@@ -121,17 +121,17 @@ final class UpCommand extends AdnCommand {
     if (Files.exists(directory.run().root().resolve(LocalNetwork.FILE))) {
       confirmation.require(shell(), "This deletes the local network in " + directory.run() + ".");
     }
-    progress().busy(from.isPresent() ? "Copying the balances" : "Creating the network");
-    directory.stop();
+    progress().showActivity(from.isPresent() ? "Copying the balances" : "Creating the network");
+    directory.stopNodes();
     int wanted = port.orElse(PORT);
     boolean isFree = Ports.isFree(wanted);
     if (!isFree && port.isPresent()) {
       throw new OperatorError(
           ExitCode.NOT_READY, "Port " + wanted + " is not available. Choose another --port.");
     } else if (!isFree) {
-      shell().say("note: port " + PORT + " is taken, so this network gets another.");
+      shell().printNote("note: port " + PORT + " is taken, so this network gets another.");
     }
-    directory.empty();
+    directory.deleteNetwork();
     return LocalNetwork.create(
         directory.run(),
         validators.orElse(1),
@@ -161,7 +161,7 @@ final class UpCommand extends AdnCommand {
   private static PairJson start(LiveNetwork network) {
     List<LiveMember> stopped =
         network.members().stream()
-            .filter(node -> HomeLock.heldBy(new HomeLayout(node.home())).isEmpty())
+            .filter(node -> HomeLock.findHolder(new HomeLayout(node.home())).isEmpty())
             .toList();
     stopped.forEach(UpCommand::requireFreePorts);
     stopped.forEach(network::start);

@@ -42,7 +42,7 @@ record UpReport(
         local.notes(),
         nodes.getFirst().node() + "/",
         run.genesis().resolve("pins.json").toString(),
-        Json.list(
+        Json.mapList(
             nodes,
             node ->
                 new NodeRow(
@@ -51,7 +51,7 @@ record UpReport(
                     "127.0.0.1:" + node.p2pPort(),
                     run.home(node.name()).toString())),
         RecoveryPhrase.WELL_KNOWN,
-        Json.list(
+        Json.mapList(
             local.accounts(),
             one ->
                 new AccountRow(

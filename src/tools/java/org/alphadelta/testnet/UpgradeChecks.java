@@ -51,51 +51,53 @@ record UpgradeChecks(
   /** The blocks that the old chains must add after the split. */
   private static final long FURTHER = 2;
 
-  List<String> yes() {
+  List<String> yesVoters() {
     return voted.supporters(upgrade.upgrade().orElseThrow());
   }
 
-  private List<String> no() {
+  private List<String> noVoters() {
     return upgrade.arguments().list("no");
   }
 
-  private boolean isHandover() {
+  private boolean isMainnetHandover() {
     return scene.stage().network() == NetworkId.MAINNET;
   }
 
   /** Runs before the first vote. */
-  void submitted() {
+  void checkAfterSubmission() {
     check
         .log()
-        .step(
+        .beginStep(
             "votes",
             "%s proposes to upgrade %s to %s at Alpha height %s"
                 .formatted(FIRST, check.generation(SOURCE), check.generation(TARGET), activation));
-    check.all(
+    check.checkAll(
         "votes.rebuilt",
-        yes().subList(1, yes().size()),
-        this::rebuilds,
+        yesVoters().subList(1, yesVoters().size()),
+        this::verifyRebuiltGenesis,
         "fetched the parameter files from peers, and rebuilt the proposed genesis");
-    check.log().step("votes", yes() + " vote Yes; No votes: " + no());
+    check.log().beginStep("votes", yesVoters() + " vote Yes; No votes: " + noVoters());
   }
 
-  private boolean rebuilds(String voter) {
+  private boolean verifyRebuiltGenesis(String voter) {
     scene.await(
         "the parameter files on " + voter,
         () ->
             Optional.of(scene.node(voter)).filter(node -> node.has("governor", "genesis-rebuilt")));
-    return check.succeeds("proposal verify %s --home %s", proposal.hex(), scene.node(voter).home());
+    return check.tryCommand(
+        "proposal verify %s --home %s", proposal.hex(), scene.node(voter).home());
   }
 
   /** Runs when blocks hold all votes and readiness reports. */
-  void counted() {
+  void checkAfterVotes() {
     String witness = voted.committee().members().getLast();
     long height = scene.height(ALPHA);
-    check.fact("all votes on " + witness, facts -> facts.agreed(ALPHA, height, List.of(witness)));
+    check.awaitFact(
+        "all votes on " + witness, facts -> facts.checkAgreement(ALPHA, height, List.of(witness)));
     TallyJson tally =
-        check.get(witness, "/v1/proposals/" + proposal.hex() + "/tally", TallyJson.class);
+        check.awaitResponse(witness, "/v1/proposals/" + proposal.hex() + "/tally", TallyJson.class);
     List<String> governors = voted.committee().governors();
-    long approving = yes().stream().filter(governors::contains).count();
+    long approving = yesVoters().stream().filter(governors::contains).count();
     String form =
         "governors %s Yes and %s No, public validators %s Yes; %s needed, %s ready; unmet rules: %s";
     String found =
@@ -110,21 +112,21 @@ record UpgradeChecks(
         form.formatted(
             approving,
             governors.size() - approving,
-            yes().size() - approving,
-            Quorum.governanceNeeded(governors.size()),
-            yes().size(),
+            yesVoters().size() - approving,
+            Quorum.governanceThreshold(governors.size()),
+            yesVoters().size(),
             0);
-    check.expect("votes.tally", found, expected, found);
+    check.checkEquals("votes.tally", found, expected, found);
     if (voted.isClustered(FIRST)) {
       Path standby = scene.machines(FIRST).getLast().home();
-      scene.inspected(
+      scene.recordInspection(
           "cluster.preflight",
-          check.succeeds("upgrade preflight %s --home %s", proposal.hex(), standby),
+          check.tryCommand("upgrade preflight %s --home %s", proposal.hex(), standby),
           "a standby machine checks that it can upgrade");
     }
     if (voted.hasSigner(FIRST)) {
       List<String> approved = check.log().takeApproved();
-      check.all(
+      check.checkAll(
           "signer.approvals",
           List.of("adn tx transfer", "adn proposal submit", "adn proposal vote"),
           command -> approved.stream().anyMatch(typed -> typed.startsWith(command)),
@@ -136,44 +138,46 @@ record UpgradeChecks(
    * Runs when all nodes work again after the activation height. {@code files} holds the proposal's
    * files.
    */
-  void activated(Path files) {
-    check.read(
-        "split.activation", facts -> facts.activates(ALPHA, activation, Optional.of(proposal)));
-    if (!no().isEmpty()) {
-      continued(files);
+  void checkAfterActivation(Path files) {
+    check.checkReading(
+        "split.activation",
+        facts -> facts.checkActivation(ALPHA, activation, Optional.of(proposal)));
+    if (!noVoters().isEmpty()) {
+      checkOldChainsContinue(files);
     }
-    check.log().step("swap", yes() + " have moved to " + check.generation(TARGET));
-    check.agreed("swap");
-    check.read(
+    check.log().beginStep("swap", yesVoters() + " have moved to " + check.generation(TARGET));
+    check.checkAgreement("swap");
+    check.checkReading(
         "swap.gate",
-        facts -> facts.gated(NEW_DELTA, scene.stage().committee().deltaGate().orElseThrow()));
-    if (isHandover()) {
-      check.all(
+        facts ->
+            facts.checkDeltaGate(NEW_DELTA, scene.stage().committee().deltaGate().orElseThrow()));
+    if (isMainnetHandover()) {
+      check.checkAll(
           "swap.handover",
-          yes(),
+          yesVoters(),
           this::hasHandedOver,
           "exited once, run the mainnet build, and have the old chains in an archive");
     } else {
-      check.all(
+      check.checkAll(
           "swap.files",
-          yes(),
-          this::hasSwapped,
+          yesVoters(),
+          this::awaitAndVerifySwap,
           "have completed the swap, and still store the old chains");
     }
-    oldChainsAreServed();
+    checkOldChainsServed();
     if (voted.isClustered(FIRST)) {
       Path home = scene.machines(FIRST).getFirst().home();
       scene.await(
           "exit code 0 of 'adn cluster status'",
           () ->
-              check.succeeds("cluster status --home %s", home)
+              check.tryCommand("cluster status --home %s", home)
                   ? Optional.of(home)
                   : Optional.empty());
-      scene.inspected(
+      scene.recordInspection(
           "cluster.complete", true, "all machines of " + FIRST + " are back in their cluster");
     }
     if (voted.hasSigner(FIRST)) {
-      check.expect(
+      check.checkEquals(
           "signer.upgraded",
           check.log().takeApproved(),
           List.of(),
@@ -181,25 +185,27 @@ record UpgradeChecks(
     }
   }
 
-  private void continued(Path files) {
+  private void checkOldChainsContinue(Path files) {
     for (ChainName chain : List.of(ALPHA, DELTA)) {
       long later =
-          check.fact("the split of " + chain.words(), facts -> facts.split(chain)) + FURTHER;
-      check.fact(
-          "more blocks of the old " + chain.words(), facts -> facts.agreed(chain, later, no()));
+          check.awaitFact("the split of " + chain.words(), facts -> facts.findSplitHeight(chain))
+              + FURTHER;
+      check.awaitFact(
+          "more blocks of the old " + chain.words(),
+          facts -> facts.checkAgreement(chain, later, noVoters()));
     }
-    check.all(
+    check.checkAll(
         "split.minority",
-        no(),
-        node -> stores(home(node), SOURCE),
+        noVoters(),
+        node -> storesExactly(home(node), SOURCE),
         "continued both chains of " + check.generation(SOURCE) + ", and have no others");
     Terminal.Outcome second =
         scene
             .terminal()
             .type(
                 "proposal submit %s --yes --params %s --home %s",
-                files.resolve("upgrade.terms"), files, home(no().getFirst()).root());
-    scene.inspected(
+                files.resolve("upgrade.terms"), files, home(noVoters().getFirst()).root());
+    scene.recordInspection(
         "split.once",
         second.exitCode() == ExitCode.NO && second.err().contains("upgrade-approved"),
         "a second upgrade gets exit code "
@@ -208,11 +214,11 @@ record UpgradeChecks(
             + second.err().strip().lines().reduce("", (one, later) -> later));
   }
 
-  private boolean hasSwapped(String node) {
+  private boolean awaitAndVerifySwap(String node) {
     scene.await(
         "the end of the upgrade on " + node,
         () -> Optional.of(scene.node(node).upgradeStep()).filter("completed"::equals));
-    return stores(home(node), TARGET, SOURCE);
+    return storesExactly(home(node), TARGET, SOURCE);
   }
 
   private boolean hasHandedOver(String node) {
@@ -221,9 +227,9 @@ record UpgradeChecks(
             .filter(exit -> exit.detail().startsWith("exit code " + ExitCode.OTHER_BUILD))
             .count();
     return handovers == 1
-        && check.get(node, "/v1/node/status", StatusJson.class).build().equals("mainnet")
-        && stores(home(node), TARGET)
-        && stores(home(node).archive(), SOURCE);
+        && check.awaitResponse(node, "/v1/node/status", StatusJson.class).build().equals("mainnet")
+        && storesExactly(home(node), TARGET)
+        && storesExactly(home(node).archive(), SOURCE);
   }
 
   private HomeLayout home(String node) {
@@ -231,10 +237,10 @@ record UpgradeChecks(
   }
 
   /** Returns whether a home stores exactly these pairs, and runs the first of them. */
-  private boolean stores(HomeLayout home, PairName... pairs) {
+  private boolean storesExactly(HomeLayout home, PairName... pairs) {
     FileDisk disk = new FileDisk();
     Set<GenesisPairId> stored =
-        ChainDirectory.all(disk, home).stream()
+        ChainDirectory.readAllPairs(disk, home).stream()
             .map(GenesisPair::id)
             .filter(
                 pair ->
@@ -246,29 +252,30 @@ record UpgradeChecks(
   }
 
   /** After a handover, archives without keys serve the old chains. Otherwise the Yes voters do. */
-  private void oldChainsAreServed() {
+  private void checkOldChainsServed() {
     Map<String, LiveMember> keepers =
-        isHandover()
+        isMainnetHandover()
             ? scene.await(
                 "an archive",
                 () -> Optional.of(scene.archives()).filter(archives -> !archives.isEmpty()))
-            : Maps.toMap(yes(), scene::node);
-    for (ChainName chain : no().isEmpty() ? List.of(ALPHA, DELTA) : List.of(ALPHA)) {
-      long last = check.fact("the split of " + chain.words(), facts -> facts.split(chain));
-      Hash hash = check.fact("the last common block", facts -> facts.hash(chain, last));
-      check.all(
+            : Maps.toMap(yesVoters(), scene::node);
+    for (ChainName chain : noVoters().isEmpty() ? List.of(ALPHA, DELTA) : List.of(ALPHA)) {
+      long last =
+          check.awaitFact("the split of " + chain.words(), facts -> facts.findSplitHeight(chain));
+      Hash hash = check.awaitFact("the last common block", facts -> facts.hash(chain, last));
+      check.checkAll(
           "swap.old." + chain.kind(),
           List.copyOf(keepers.keySet()),
-          node -> serves(Objects.requireNonNull(keepers.get(node)), chain, last, hash),
+          node -> verifyServedBlock(Objects.requireNonNull(keepers.get(node)), chain, last, hash),
           "serve block %s of the old chain%s"
-              .formatted(last, isHandover() ? " from an archive" : ""));
+              .formatted(last, isMainnetHandover() ? " from an archive" : ""));
     }
   }
 
   /** Without a No voter, the keeper must also report that the chain has ended there. */
-  private boolean serves(LiveMember keeper, ChainName chain, long height, Hash hash) {
+  private boolean verifyServedBlock(LiveMember keeper, ChainName chain, long height, Hash hash) {
     GenesisPairId old = scene.pair(SOURCE);
-    if (no().isEmpty()) {
+    if (noVoters().isEmpty()) {
       scene.await(
           "the end of " + chain.words() + " on " + keeper.name(),
           () ->
@@ -289,21 +296,22 @@ record UpgradeChecks(
   }
 
   /** Runs at the end. */
-  void explained() {
+  void checkJournalExplanations() {
     List<String> founders = voted.committee().members();
-    check.all(
+    check.checkAll(
         "journals.explained",
         scene.stage().running(),
         node ->
             founders.contains(node)
-                ? check.succeeds("journal explain upgrade --home %s", journal(node))
-                    && check.succeeds("journal diff %s %s", journal(FIRST), journal(node))
-                : check.succeeds("journal explain join --home %s", journal(node)),
+                ? check.tryCommand("journal explain upgrade --home %s", firstJournalHome(node))
+                    && check.tryCommand(
+                        "journal diff %s %s", firstJournalHome(FIRST), firstJournalHome(node))
+                : check.tryCommand("journal explain join --home %s", firstJournalHome(node)),
         "explain the upgrade or their join, and agree on every fact");
   }
 
   /** Returns the home that has a node's first journal, which a handover moves to the archive. */
-  private Path journal(String node) {
+  private Path firstJournalHome(String node) {
     HomeLayout home = home(node);
     return (Files.exists(home.upgradeInfo()) ? home.archive() : home).root();
   }

@@ -22,8 +22,12 @@ public final class ToolboxMain {
 
   /** Returns the whole command tree. */
   public static CommandLine commands(CliContext context) {
-    return Main.commands(
+    return Main.fullCommandLine(
         context,
-        List.of(new TestnetCommand(), RehearseCommand.tree(), new ChaosMain(), new BenchMain()));
+        List.of(
+            new TestnetCommand(),
+            RehearseCommand.upgradeCommandLine(),
+            new ChaosMain(),
+            new BenchMain()));
   }
 }

@@ -111,7 +111,7 @@ class UpgradeIT {
       SoleValidator sole, long activation) throws Exception {
     HomeLayout home = new HomeLayout(sole.home());
     CertificateStore store = new CertificateStore(new FileDisk(), home);
-    UpgradeCertificate real = store.all().getFirst();
+    UpgradeCertificate real = store.readAll().getFirst();
     UpgradeCertificate rival = real;
     // The rival's file sorts first, so that the node cannot pass by the luck of the order.
     for (long time = 1; store.path(rival).compareTo(store.path(real)) >= 0; time++) {
@@ -122,10 +122,10 @@ class UpgradeIT {
     Vote vote = new Vote(VoteType.PRECOMMIT, activation, 0, Optional.of(block), key.publicKey());
     var signature =
         new VoteSignature(key.publicKey(), key.sign(vote.signingBytes(real.source().chain())));
-    store.keep(
+    store.save(
         Records.with(
             rival, "commit", CommitCertificate.of(activation, 0, block, List.of(signature))));
-    Files.writeString(home.pins(), PinFile.text(Succession.successors(real.terms())));
+    Files.writeString(home.pins(), PinFile.format(Succession.successorPins(real.terms())));
 
     sole.start();
     sole.until("/network/genesis/certificate", a -> a.body().path("upgrades").size() == 1);
@@ -139,7 +139,7 @@ class UpgradeIT {
                 .path("verdict")
                 .asText())
         .isEqualTo("ok");
-    assertThat(store.all()).hasSize(2);
+    assertThat(store.readAll()).hasSize(2);
   }
 
   private void anArchiveServesBothGenerations(SoleValidator sole) throws IOException {
@@ -181,7 +181,7 @@ class UpgradeIT {
 
   private static void theCertificateIsVerifiedOfflineFromThePinFileAlone(SoleValidator sole) {
     CertificateStore kept = new CertificateStore(new FileDisk(), new HomeLayout(sole.home()));
-    String file = kept.path(kept.all().getFirst()).toString();
+    String file = kept.path(kept.readAll().getFirst()).toString();
     String pins = sole.genesis(0).resolve("pins.json").toString();
     assertThat(
             SoleValidator.command("verify", "certificate", file, "--pins", pins).path("upgrades"))

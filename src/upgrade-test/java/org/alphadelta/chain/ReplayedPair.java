@@ -13,7 +13,7 @@ import org.alphadelta.ledger.ChainHead;
  * Connects {@link PairLifecycle} and {@link PairState} as {@link ChainPair} does, without actors.
  */
 public final class ReplayedPair {
-  private PairState state = PairState.OPENED.attached();
+  private PairState state = PairState.OPENED.withTermAttached();
   private final ValidatorKeys keys;
   private final Function<ChainKind, ChainHead> heads;
 
@@ -23,32 +23,39 @@ public final class ReplayedPair {
   }
 
   public void leaveAlpha(long height) {
-    state = state.leaveAlpha(height);
+    state = state.withLastAlphaHeight(height);
   }
 
   public void closedElsewhere() {
-    state = state.closedElsewhere();
+    state = state.withClosedElsewhere();
   }
 
   public void marked(ChainKind kind) {
-    state = state.marked(kind);
+    state = state.withTerminalMark(kind);
   }
 
   public boolean isClosed() {
-    state = state.closeIfOver(lifecycle().over() ? Set.of(PairState.Fact.BOTH_DEPARTED) : Set.of());
+    state =
+        state.closeIfOver(
+            lifecycle().hasLeftBothChains() ? Set.of(PairState.Fact.BOTH_DEPARTED) : Set.of());
     return state.hasLeft();
   }
 
   /** Returns whether consensus is told to start the chain's next height. */
   public boolean startsNextHeight(ChainKind kind) {
-    return lifecycle().next(kind).filter(Consensus.Start.class::isInstance).isPresent();
+    return lifecycle()
+        .nextConsensusCommand(kind)
+        .filter(Consensus.Start.class::isInstance)
+        .isPresent();
   }
 
   /** Returns the heights after which consensus is told to stop. */
   public List<Long> limits(ChainKind kind) {
     Optional<Consensus.StopAfter> early =
-        kind == ChainKind.ALPHA ? state.alphaLimit() : state.deltaLimit(heads.apply(kind));
-    return Stream.concat(lifecycle().next(kind).stream(), early.stream())
+        kind == ChainKind.ALPHA
+            ? state.alphaTerminalMark()
+            : state.deltaTerminalMark(heads.apply(kind));
+    return Stream.concat(lifecycle().nextConsensusCommand(kind).stream(), early.stream())
         .filter(Consensus.StopAfter.class::isInstance)
         .map(stop -> ((Consensus.StopAfter) stop).height())
         .toList();
@@ -60,6 +67,6 @@ public final class ReplayedPair {
         Optional.of(heads.apply(ChainKind.ALPHA)),
         Optional.of(heads.apply(ChainKind.DELTA)),
         state.hasLeft(),
-        state.alphaLimit().isPresent());
+        state.alphaTerminalMark().isPresent());
   }
 }

@@ -14,7 +14,7 @@ public final class ReplayedOrders {
 
   public void receive(UpgradeProtocol.Notification order) {
     if (order instanceof UpgradeProtocol.RetireSource retire) {
-      deferred.leaves(retire.source());
+      deferred.markLeaving(retire.source());
       received.put("leave", order);
     } else if (order instanceof UpgradeProtocol.StartAlpha) {
       received.put("alpha", order);
@@ -24,7 +24,7 @@ public final class ReplayedOrders {
   }
 
   public void alphaMarked(GenesisPairId source) {
-    deferred.marked(source);
+    deferred.onTerminalMarkStored(source);
   }
 
   /** Returns the specification's names of the orders so far. */
@@ -35,6 +35,6 @@ public final class ReplayedOrders {
   /** Returns whether the order to start a target chain has come and need not wait. */
   public boolean hasStarted(ChainKind kind) {
     UpgradeProtocol.Notification start = received.get(kind.label());
-    return start != null && !deferred.waits(start, true);
+    return start != null && !deferred.mustDefer(start, true);
   }
 }

@@ -55,7 +55,7 @@ final class ReplayedChain extends SimStore {
 
   /** Offers any block as the one that split the chain. */
   SplitProof claimSplit(long height) {
-    CertifiedBlock block = certified(height).orElseThrow();
+    CertifiedBlock block = certifiedBlock(height).orElseThrow();
     return new SplitProof(
         block.block().header(),
         block.certificate(),

@@ -79,11 +79,11 @@ final class ReplayedNode {
     this.keys = keys;
     this.source = source;
     this.target = target;
-    new ChainDirectory(disk, HOME, SOURCE.id()).ensure(SOURCE);
+    new ChainDirectory(disk, HOME, SOURCE.id()).createIfAbsent(SOURCE);
     new ChainPointer(disk, HOME).pointAt(SOURCE.id());
     SigningOrigin origin = new SigningOrigin(disk, HOME, keys.identity());
     origin.declareNew();
-    origin.start(SOURCE.id());
+    origin.tryInitializeState(SOURCE.id());
     for (ChainKind kind : ChainKind.values()) {
       new ParameterStore(disk, HOME).write(target.of(kind).parameters().canonical());
     }
@@ -112,7 +112,7 @@ final class ReplayedNode {
     disk = before.copy();
     for (int operation = 1; files().size() < files; operation++) {
       assertThat(operation).isLessThan(MAX_DISK_OPERATIONS);
-      disk = before.copy().strike(operation, FaultyDisk.Fault.CRASH_AFTER);
+      disk = before.copy().scheduleFault(operation, FaultyDisk.Fault.CRASH_AFTER);
       assertThatThrownBy(
               () -> {
                 start();

@@ -148,7 +148,8 @@ final class SwapReplay implements SpecReplay {
   private void sync(ReplayedNode node, ChainKind kind) {
     ReplayedChain own = node.source.get(kind);
     own.apply(
-        source.get(kind).certified(own.height() + 1).orElseThrow(), node.source.get(ALPHA).view());
+        source.get(kind).certifiedBlock(own.height() + 1).orElseThrow(),
+        node.source.get(ALPHA).view());
   }
 
   private void step(ReplayedNode node, String to) {
@@ -166,7 +167,8 @@ final class SwapReplay implements SpecReplay {
 
   private void showCertificate(ReplayedNode node) {
     ReplayedChain alpha = source.get(ALPHA);
-    UpgradeCertificates.ofChain(alpha.head(), alpha, proposal, Pairs.attestations(SOURCE, 1, 3))
+    UpgradeCertificates.assembleFromChain(
+            alpha.head(), alpha, proposal, Pairs.attestations(SOURCE, 1, 3))
         .ifPresent(proof -> node.swap.handle(new UpgradeProtocol.Activate(SOURCE.id(), proof)));
   }
 
@@ -311,7 +313,7 @@ final class SwapReplay implements SpecReplay {
 
   private boolean isValidAnchor(int anchor) {
     ReplayedChain delta = source.get(DELTA);
-    return !delta.head().concluded()
+    return !delta.head().hasEnded()
         && BlockRules.check(
                 delta.head(),
                 delta.build(anchoredAt(anchor), List.of()),

@@ -46,7 +46,7 @@ class ChainSwapStateTest {
   private static final SwapWorld MAINNET = new SwapWorld(NetworkId.MAINNET, List.of(1, 2, 3, 5));
   private static final Hash HEAD = SwapWorld.hash("a head");
   private static final Obstacle OBSTACLE =
-      Obstacle.differs(ChainKind.ALPHA, "state_root", "aa", "bb");
+      Obstacle.ofGenesisMismatch(ChainKind.ALPHA, "state_root", "aa", "bb");
 
   /**
    * A starting step, a command, and the expected event. An empty event means that nothing happens.
@@ -136,7 +136,7 @@ class ChainSwapStateTest {
     ChainSwapState state = at(WORLD, row.from());
     SwapCommand question = question(WORLD, row.asked());
     for (ChainSwapEvent event : ((SwapDecision.Decided) state.decide(question)).events()) {
-      state = state.after(event);
+      state = state.withEvent(event);
     }
 
     assertThat(state.decide(question)).isEqualTo(SwapDecision.nothing());
@@ -145,7 +145,7 @@ class ChainSwapStateTest {
   @Test
   void theRuleOfTheInspectorAgreesWithTheTable() {
     for (ChainSwapEvent event : events(WORLD, SwapWorld.MIN_ALPHA_BLOCKS)) {
-      for (UpgradeStep step : SuccessionCheck.before(event)) {
+      for (UpgradeStep step : SuccessionCheck.allowedStepsBefore(event)) {
         assertThat(PLACES).contains(step.label());
       }
     }
@@ -155,13 +155,14 @@ class ChainSwapStateTest {
   void anObstacleIsLiftedByTheStepThatSucceeds() {
     ChainSwapState state = at(WORLD, "activated");
     state = decided(state, question(WORLD, "check obstructed"));
-    assertThat(state.shown().orElseThrow().label()).isEqualTo("blocked");
-    assertThat(state.due()).isPresent();
+    assertThat(state.upgradeForStatus().orElseThrow().label()).isEqualTo("blocked");
+    assertThat(state.findDueUpgrade()).isPresent();
 
     state = decided(state, question(WORLD, "check"));
 
-    assertThat(state.shown().orElseThrow().obstacle()).isEmpty();
-    assertThat(state.shown().orElseThrow().step()).isEqualTo(UpgradeStep.ALPHA_GENESIS_VERIFIED);
+    assertThat(state.upgradeForStatus().orElseThrow().obstacle()).isEmpty();
+    assertThat(state.upgradeForStatus().orElseThrow().step())
+        .isEqualTo(UpgradeStep.ALPHA_GENESIS_VERIFIED);
   }
 
   @Test
@@ -199,7 +200,7 @@ class ChainSwapStateTest {
     Hash lapsed = SwapWorld.hash("lapsed");
     ChainSwapState state =
         at(WORLD, "activated")
-            .after(new Preflighted(lapsed, WORLD.sourceId(), WORLD.targetId(), 40));
+            .withEvent(new Preflighted(lapsed, WORLD.sourceId(), WORLD.targetId(), 40));
 
     assertThat(
             state.decide(
@@ -210,7 +211,8 @@ class ChainSwapStateTest {
   @Test
   void aDifferentObstacleIsJournaled() {
     ChainSwapState state = decided(at(WORLD, "activated"), question(WORLD, "check obstructed"));
-    Obstacle other = Obstacle.missing(ChainKind.DELTA, WORLD.proposal.terms().deltaParams());
+    Obstacle other =
+        Obstacle.ofMissingParameters(ChainKind.DELTA, WORLD.proposal.terms().deltaParams());
 
     SwapDecision decision =
         state.decide(
@@ -269,38 +271,38 @@ class ChainSwapStateTest {
             old,
             "trust",
             new TrustStore(
-                old.disk(), old.home(), Succession.successors(rival.terms()), old.verifier()));
+                old.disk(), old.home(), Succession.successorPins(rival.terms()), old.verifier()));
     ChainSwapState state = at(WORLD, "alpha-started");
     var command = new UpgradeProtocol.Activate(WORLD.sourceId(), rival);
 
-    assertThat(new SwapWork(old, network -> true).toDecide(state, command)).isPresent();
-    assertThat(new SwapWork(pinned, network -> true).toDecide(state, command)).isEmpty();
+    assertThat(new SwapWork(old, network -> true).performWorkFor(state, command)).isPresent();
+    assertThat(new SwapWork(pinned, network -> true).performWorkFor(state, command)).isEmpty();
   }
 
   @Test
   void handsOverOnlyAfterTheOldDeltaIsClosed() {
     ChainSwapState state = at(MAINNET, "alpha-genesis-verified");
-    assertThat(state.due()).isEmpty();
+    assertThat(state.findDueUpgrade()).isEmpty();
     assertThat(state.decide(question(MAINNET, "place"))).isEqualTo(SwapDecision.nothing());
 
     state = decided(state, question(MAINNET, "close source"));
 
-    assertThat(state.due()).isPresent();
+    assertThat(state.findDueUpgrade()).isPresent();
     assertThat(((SwapDecision.Decided) state.decide(question(MAINNET, "place"))).events())
         .hasOnlyElementsOfType(HandedOver.class)
         .hasSize(1);
     state = decided(state, question(MAINNET, "place"));
-    assertThat(state.running()).isEmpty();
+    assertThat(state.findLatestStarted()).isEmpty();
     assertThat(state.isHandedOver()).isTrue();
-    assertThat(state.due()).isEmpty();
+    assertThat(state.findDueUpgrade()).isEmpty();
   }
 
   @Test
   void aClosedSourceDoesNotHideTheNewestStep() {
     ChainSwapState state = decided(at(WORLD, "alpha-stable"), question(WORLD, "close source"));
 
-    assertThat(state.shown().orElseThrow().label()).isEqualTo("alpha-stable");
-    assertThat(state.shown().orElseThrow().sourceClosed()).isTrue();
+    assertThat(state.upgradeForStatus().orElseThrow().label()).isEqualTo("alpha-stable");
+    assertThat(state.upgradeForStatus().orElseThrow().sourceClosed()).isTrue();
   }
 
   private static Rejection rejection(SwapDecision decision) {
@@ -311,7 +313,7 @@ class ChainSwapStateTest {
   private static ChainSwapState decided(ChainSwapState state, SwapCommand command) {
     ChainSwapState after = state;
     for (ChainSwapEvent event : ((SwapDecision.Decided) state.decide(command)).events()) {
-      after = after.after(event);
+      after = after.withEvent(event);
     }
     return after;
   }
@@ -342,13 +344,13 @@ class ChainSwapStateTest {
       return state;
     }
     if (place.equals("announced")) {
-      return state.after(
+      return state.withEvent(
           new Blocked(
               world.proposal.id(), world.sourceId(), world.targetId(), SwapWorld.HEIGHT, OBSTACLE));
     }
     int last = PLACES.indexOf(place) - PLACES.indexOf("preflighted");
     for (ChainSwapEvent event : events(world, SwapWorld.MIN_ALPHA_BLOCKS).subList(0, last + 1)) {
-      state = state.after(event);
+      state = state.withEvent(event);
     }
     return state;
   }
@@ -398,14 +400,14 @@ class ChainSwapStateTest {
     ChainSwapEvent prepared = new Preflighted(other, WORLD.sourceId(), WORLD.targetId(), 50);
     ChainSwapState state =
         ChainSwapState.EMPTY
-            .after(new Blocked(one, WORLD.sourceId(), WORLD.targetId(), 40, OBSTACLE))
-            .after(prepared);
-    assertThat(state.shown().map(Upgrade::proposal)).contains(one);
+            .withEvent(new Blocked(one, WORLD.sourceId(), WORLD.targetId(), 40, OBSTACLE))
+            .withEvent(prepared);
+    assertThat(state.upgradeForStatus().map(Upgrade::proposal)).contains(one);
 
     state =
         state
-            .after(new Preflighted(one, WORLD.sourceId(), WORLD.targetId(), 40))
-            .after(new ChainSwapEvent.Dropped(one));
-    assertThat(state.shown().map(Upgrade::proposal)).contains(other);
+            .withEvent(new Preflighted(one, WORLD.sourceId(), WORLD.targetId(), 40))
+            .withEvent(new ChainSwapEvent.Dropped(one));
+    assertThat(state.upgradeForStatus().map(Upgrade::proposal)).contains(other);
   }
 }

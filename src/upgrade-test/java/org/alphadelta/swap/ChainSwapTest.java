@@ -75,7 +75,7 @@ class ChainSwapTest {
   private static final SwapWorld WORLD = new SwapWorld();
   private static final StartAlpha START =
       new StartAlpha(WORLD.target, Optional.of(WORLD.attestation(WORLD.target, 1)));
-  private static final EventCodecs CODECS = NodeEvents.codecs().and(SwapCodecs.ALL);
+  private static final EventCodecs CODECS = NodeEvents.codecs().withCodecs(SwapCodecs.ALL);
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   @TempDir private Path home;
@@ -109,7 +109,7 @@ class ChainSwapTest {
                   InstantSource.system(),
                   position -> writes.incrementAndGet(),
                   new StreamStates(JournalAnchor.EMPTY)),
-              build::runs);
+              build::canRun);
       Props disk = DispatcherSelector.fromConfig("adn-disk-dispatcher");
       swap = kit.spawn(behavior, "succession", disk);
     }
@@ -285,7 +285,7 @@ class ChainSwapTest {
     Files.delete(params);
 
     // The backoff is a multiple of the last preflight's duration, including any stall.
-    Duration patience = PATIENCE.plus(RetryBackoff.least(Duration.ofSeconds(10)));
+    Duration patience = PATIENCE.plus(RetryBackoff.minimumDelay(Duration.ofSeconds(10)));
     life.progress("blocked", patience);
     Files.write(params, content);
     life.progress("preflighted", patience);
@@ -380,9 +380,9 @@ class ChainSwapTest {
     List<String> arguments = new ArrayList<>(List.of(verb));
     arguments.addAll(List.of("--home", home.toString()));
     Typed typed = new Typed();
-    new FormatFile(new HomeLayout(home)).write(new FileDisk());
+    new FormatFile(new HomeLayout(home)).writeIfAbsent(new FileDisk());
     write(home.resolve("config").resolve("adn.conf"), "adn.network = testnet\n");
-    write(home.resolve("config").resolve("pins.json"), PinFile.text(WORLD.pins()));
+    write(home.resolve("config").resolve("pins.json"), PinFile.format(WORLD.pins()));
     CliContext context =
         new CliContext(
             typed.shell(),
@@ -392,7 +392,7 @@ class ChainSwapTest {
                 new CliContext.JournalTypes(
                     CODECS, List.of(() -> new SuccessionCheck(Ed25519.verifier())), List.of()));
     int is =
-        Commands.named(context, verb[0])
+        Commands.buildTreeFor(context, verb[0])
             .orElseGet(() -> Commands.of(context, List.of(new UpgradeCommand())))
             .execute(arguments.toArray(new String[0]));
     assertThat(is).as(typed.err()).isEqualTo(exitCode);

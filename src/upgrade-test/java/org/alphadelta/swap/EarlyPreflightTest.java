@@ -20,7 +20,7 @@ class EarlyPreflightTest {
   private final List<Hash> checked = new ArrayList<>();
   private Duration now = Duration.ZERO;
   private Duration takes = Duration.ZERO;
-  private RebuiltPair found = new RebuiltPair.Obstructed(Obstacle.room(100));
+  private RebuiltPair found = new RebuiltPair.Obstructed(Obstacle.ofLowDiskSpace(100));
   private final EarlyPreflight foresight =
       new EarlyPreflight(
           (source, proposal) -> {
@@ -32,7 +32,7 @@ class EarlyPreflightTest {
 
   private Optional<List<String>> look(Proposal... undecided) {
     return foresight
-        .look(new Supported(WORLD.sourceId(), List.of(), List.of(undecided)))
+        .runDueCheck(new Supported(WORLD.sourceId(), List.of(), List.of(undecided)))
         .map(Foreseen::obstacles);
   }
 
@@ -54,13 +54,15 @@ class EarlyPreflightTest {
   void aWarningEndsWithTheVoteAndIgnoresOtherChains() {
     look(WORLD.proposal);
 
-    assertThat(foresight.look(new Supported(WORLD.targetId(), List.of(), List.of()))).isEmpty();
+    assertThat(foresight.runDueCheck(new Supported(WORLD.targetId(), List.of(), List.of())))
+        .isEmpty();
     assertThat(look()).contains(List.of());
   }
 
   @Test
   void nothingIsCheckedBesideAProposalWithAYes() {
-    foresight.look(new Supported(WORLD.sourceId(), List.of(WORLD.proposal.id()), List.of(OTHER)));
+    foresight.runDueCheck(
+        new Supported(WORLD.sourceId(), List.of(WORLD.proposal.id()), List.of(OTHER)));
 
     assertThat(checked).isEmpty();
   }
@@ -72,7 +74,7 @@ class EarlyPreflightTest {
     look(WORLD.proposal, OTHER);
     assertThat(checked).hasSize(1);
 
-    now = now.plus(RetryBackoff.least(takes));
+    now = now.plus(RetryBackoff.minimumDelay(takes));
     look(WORLD.proposal, OTHER);
 
     assertThat(checked).containsExactlyInAnyOrder(WORLD.proposal.id(), OTHER.id());

@@ -46,7 +46,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * records but has no keys.
  */
 class ForgedJournalTest {
-  private static final EventCodecs CODECS = NodeEvents.codecs().and(SwapCodecs.ALL);
+  private static final EventCodecs CODECS = NodeEvents.codecs().withCodecs(SwapCodecs.ALL);
   private static final JournalVerifier VERIFIER =
       new JournalVerifier(
           CODECS, Ed25519.verifier(), List.of(() -> new SuccessionCheck(Ed25519.verifier())));
@@ -189,10 +189,10 @@ class ForgedJournalTest {
     HashChain chain = HashChain.start("none");
     for (JournalRecord record : WRITTEN) {
       chain = chain.stream().equals(record.stream()) ? chain : HashChain.start(record.stream());
-      Canonical event = ((EventReading.Known) CODECS.read(record)).event();
+      Canonical event = ((EventReading.Known) CODECS.decode(record)).event();
       for (Canonical each : change.apply(event)) {
-        HashLinked<Canonical> next = chain.next(each, CODECS, record.timeMillis());
-        chain = chain.after(next);
+        HashLinked<Canonical> next = chain.linkEvent(each, CODECS, record.timeMillis());
+        chain = chain.withRecord(next);
         forged.add(next.record());
       }
     }

@@ -41,7 +41,7 @@ class GoldenStoriesTest {
   private static final Path GOLDEN =
       Path.of(System.getProperty("adn.basedir", "."), "src/test/resources/golden/stories.txt");
 
-  private static final EventCodecs CODECS = NodeEvents.codecs().and(SwapCodecs.ALL);
+  private static final EventCodecs CODECS = NodeEvents.codecs().withCodecs(SwapCodecs.ALL);
 
   private final Map<String, String> stories = new LinkedHashMap<>();
 
@@ -52,7 +52,7 @@ class GoldenStoriesTest {
   /** Adds an explanation and checks that its sentences cite existing events. */
   private void tell(String title, List<JournalRecord> journal, Teller teller) {
     RecordSource source = RecordSource.of(journal);
-    Story story = teller.tell(source, Story.named(CODECS, source));
+    Story story = teller.tell(source, Story.codecsWithNetworks(CODECS, source));
     List<EventId> known = journal.stream().map(JournalRecord::id).toList();
     assertThat(story.sentences())
         .as(title)
@@ -95,15 +95,15 @@ class GoldenStoriesTest {
     tell(
         "joined",
         JournalBook.upgraded(),
-        (source, codecs) -> NodeStories.join(Optional.empty(), source, codecs));
+        (source, codecs) -> NodeStories.explainJoin(Optional.empty(), source, codecs));
     tell(
         "stopped",
         JournalBook.handedOver(),
-        (source, codecs) -> NodeStories.stop(Optional.empty(), source, codecs));
+        (source, codecs) -> NodeStories.explainStop(Optional.empty(), source, codecs));
     tell(
         "killed",
         JournalBook.stayed(),
-        (source, codecs) -> NodeStories.stop(Optional.empty(), source, codecs));
+        (source, codecs) -> NodeStories.explainStop(Optional.empty(), source, codecs));
     StringBuilder all = new StringBuilder();
     stories.forEach((title, story) -> all.append("# " + title + "\n" + story + "\n\n"));
     if (Boolean.getBoolean("adn.docs.write")) {
@@ -124,7 +124,7 @@ class GoldenStoriesTest {
   void anUpgradedNodeAndALaterJoinerHaveTheGenesisInCommon() {
     GenesisPairId target =
         JournalBook.upgraded().stream()
-            .map(record -> ((EventReading.Known) CODECS.read(record)).event())
+            .map(record -> ((EventReading.Known) CODECS.decode(record)).event())
             .filter(PairStarted.class::isInstance)
             .map(event -> ((PairStarted) event).target())
             .findFirst()
@@ -154,11 +154,12 @@ class GoldenStoriesTest {
                     new ChainSwapEvent.AlphaStarted(
                         old, new GenesisPairId(NetworkId.TESTNET, 0, Histories.CHAIN, old)))));
     assertThat(
-            Story.named(CODECS, journal).sentence(first("governor", Histories.governor().get(1))))
+            Story.codecsWithNetworks(CODECS, journal)
+                .describe(first("governor", Histories.governor().get(1))))
         .contains("axtest1");
   }
 
   private static JournalRecord first(String stream, Canonical event) {
-    return HashChain.start(stream).next(event, CODECS, 0).record();
+    return HashChain.start(stream).linkEvent(event, CODECS, 0).record();
   }
 }

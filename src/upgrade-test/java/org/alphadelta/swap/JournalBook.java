@@ -49,7 +49,7 @@ final class JournalBook {
   private static final Obstacle FULL =
       Obstacle.of(Obstacle.Kind.DISK_FAILED, "chains", "no space left", "1 GiB");
 
-  private static final EventCodecs CODECS = NodeEvents.codecs().and(SwapCodecs.ALL);
+  private static final EventCodecs CODECS = NodeEvents.codecs().withCodecs(SwapCodecs.ALL);
   private static final BallotCount NONE = BallotCount.NONE;
   private static final BallotCount GOVERNORS = new BallotCount(3, 1, 0);
   private static final BallotCount PUBLICS = new BallotCount(1, 0, 0);
@@ -327,9 +327,10 @@ final class JournalBook {
           };
       HashChain end = ends.getOrDefault(stream, HashChain.start(stream));
       HashLinked<Canonical> plain =
-          end.next(event, CODECS, millis, subject -> Optional.ofNullable(causes.get(subject)));
-      HashLinked<Canonical> next = blockMillis > 0 ? plain.dated(blockMillis, CODECS) : plain;
-      ends.put(stream, end.after(next));
+          end.linkEvent(event, CODECS, millis, subject -> Optional.ofNullable(causes.get(subject)));
+      HashLinked<Canonical> next =
+          blockMillis > 0 ? plain.withBlockTime(blockMillis, CODECS) : plain;
+      ends.put(stream, end.withRecord(next));
       records.add(next.record());
       next.record()
           .correlation()

@@ -121,7 +121,7 @@ class KillAnywhereTest {
     assertThat(expected.operations()).isGreaterThan(20);
     long first = 1 + (fault.ordinal() + 3L * upgrade.validator()) % EVERY;
     for (long operation = first; operation <= expected.operations(); operation += EVERY) {
-      FaultyDisk disk = settled.copy().strike(operation, fault);
+      FaultyDisk disk = settled.copy().scheduleFault(operation, fault);
       List<ChainSwapEvent> journal = new ArrayList<>();
       runUntilKilled(upgrade, disk, journal, Integer.MAX_VALUE);
 
@@ -156,7 +156,8 @@ class KillAnywhereTest {
     List<ChainSwapEvent> journal = new ArrayList<>();
     Saga saga = new Saga(upgrade.world(), upgrade.machine(disk), journal).run();
     assertThat(saga.upgrade().step()).isEqualTo(upgrade.end());
-    return new Expectation(upgrade, before, Saga.files(disk, HOME), journal, disk.operations());
+    return new Expectation(
+        upgrade, before, Saga.files(disk, HOME), journal, disk.countOperations());
   }
 
   /**
@@ -199,11 +200,11 @@ class KillAnywhereTest {
             (path, content) -> {
               if (path.equals(new HomeLayout(HOME).signingOrigin())) {
                 assertThat(
-                        CheckedFile.content(files.getOrDefault(path, Bytes.EMPTY))
+                        CheckedFile.verifyAndStripHeader(files.getOrDefault(path, Bytes.EMPTY))
                             .orElseThrow()
                             .utf8())
                     .as(what + ": the origin only gains the new chains")
-                    .startsWith(CheckedFile.content(content).orElseThrow().utf8());
+                    .startsWith(CheckedFile.verifyAndStripHeader(content).orElseThrow().utf8());
               } else if (!path.equals(pointer) && !path.equals(marked)) {
                 assertThat(files.get(path)).as(what + ": " + path).isEqualTo(content);
               }

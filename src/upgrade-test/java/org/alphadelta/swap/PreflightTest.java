@@ -56,7 +56,7 @@ class PreflightTest {
 
   private List<Check> genesis() throws Exception {
     return new Preflight(environment, 1, true)
-        .genesisChecks(WORLD.sourceId(), WORLD.proposal.terms());
+        .runGenesisChecks(WORLD.sourceId(), WORLD.proposal.terms());
   }
 
   private static Answer answer(List<Check> checks, String name) {
@@ -66,7 +66,7 @@ class PreflightTest {
   @Test
   void aPreparedMachineIsReady() throws Exception {
     assertThat(genesis()).extracting(Check::answer).containsOnly(Answer.OK);
-    assertThat(new Preflight(environment, 1, true).machineChecks())
+    assertThat(new Preflight(environment, 1, true).runMachineChecks())
         .extracting(Check::answer)
         .containsOnly(Answer.OK);
   }
@@ -77,11 +77,11 @@ class PreflightTest {
     Path aside = home.resolve("aside");
     Files.move(signing, aside);
     Files.writeString(signing, "no folder");
-    assertThat(answer(new Preflight(environment, 1, true).machineChecks(), "home"))
+    assertThat(answer(new Preflight(environment, 1, true).runMachineChecks(), "home"))
         .isEqualTo(Answer.FAILS);
     Files.delete(signing);
     Files.move(aside, signing);
-    assertThat(answer(new Preflight(environment, 1, true).machineChecks(), "home"))
+    assertThat(answer(new Preflight(environment, 1, true).runMachineChecks(), "home"))
         .isEqualTo(Answer.OK);
     try (var files = Files.walk(home)) {
       assertThat(files.map(Path::toString)).noneMatch(name -> name.endsWith(".new"));
@@ -91,12 +91,15 @@ class PreflightTest {
   @Test
   void aBuildThatCannotRunTheTargetFails() {
     assertThat(
-            Preflight.build(BuildInfo.Kind.DEV::runs, Optional.empty(), WORLD.proposal.terms())
+            Preflight.checkBuild(
+                    BuildInfo.Kind.DEV::canRun, Optional.empty(), WORLD.proposal.terms())
                 .answer())
         .isEqualTo(Answer.FAILS);
     assertThat(
-            Preflight.build(
-                    BuildInfo.Kind.NETWORK_UPGRADES::runs, Optional.empty(), WORLD.proposal.terms())
+            Preflight.checkBuild(
+                    BuildInfo.Kind.NETWORK_UPGRADES::canRun,
+                    Optional.empty(),
+                    WORLD.proposal.terms())
                 .answer())
         .isEqualTo(Answer.OK);
   }
@@ -107,13 +110,13 @@ class PreflightTest {
     ProposalTerms terms = new SwapWorld(NetworkId.MAINNET, List.of(1, 2, 3, 5)).proposal.terms();
     Optional<Launcher> launcher = Optional.of(new Launcher(home.resolve("adn")));
 
-    Check without = Preflight.build(BuildInfo.Kind.NETWORK_UPGRADES::runs, launcher, terms);
+    Check without = Preflight.checkBuild(BuildInfo.Kind.NETWORK_UPGRADES::canRun, launcher, terms);
     assertThat(without.answer()).isEqualTo(Answer.FAILS);
     assertThat(without.detail()).contains(" at " + home.resolve("mainnet/adn.jar"));
 
     Files.createDirectories(home.resolve(installed).getParent());
     Files.createFile(home.resolve(installed));
-    assertThat(Preflight.build(BuildInfo.Kind.NETWORK_UPGRADES::runs, launcher, terms))
+    assertThat(Preflight.checkBuild(BuildInfo.Kind.NETWORK_UPGRADES::canRun, launcher, terms))
         .isEqualTo(new Check("build", Answer.OK, "hands over to the build for mainnet"));
   }
 
@@ -158,7 +161,8 @@ class PreflightTest {
   @Test
   void aProposalOfAnotherSourceFailsWithTheDifferingField() throws Exception {
     List<Check> checks =
-        new Preflight(environment, 1, true).genesisChecks(WORLD.targetId(), WORLD.proposal.terms());
+        new Preflight(environment, 1, true)
+            .runGenesisChecks(WORLD.targetId(), WORLD.proposal.terms());
 
     Check genesis = checks.get(2);
     assertThat(genesis.answer()).isEqualTo(Answer.FAILS);
@@ -173,7 +177,7 @@ class PreflightTest {
 
     Check genesis =
         new Preflight(environment, 1, true)
-            .genesisChecks(WORLD.sourceId(), WORLD.terms(target, SwapWorld.MIN_ALPHA_BLOCKS))
+            .runGenesisChecks(WORLD.sourceId(), WORLD.terms(target, SwapWorld.MIN_ALPHA_BLOCKS))
             .get(2);
 
     assertThat(genesis.answer()).isEqualTo(Answer.FAILS);
@@ -182,7 +186,7 @@ class PreflightTest {
 
   @Test
   void aFullDiskFails() {
-    List<Check> checks = new Preflight(environment, Integer.MAX_VALUE, true).machineChecks();
+    List<Check> checks = new Preflight(environment, Integer.MAX_VALUE, true).runMachineChecks();
 
     assertThat(answer(checks, "disk")).isEqualTo(Answer.FAILS);
     assertThat(answer(checks, "home")).isEqualTo(Answer.OK);
@@ -191,7 +195,7 @@ class PreflightTest {
   private ProposalTerms pinned(GenesisParameters alpha) {
     WORLD.pin(environment, alpha);
     return WORLD.terms(
-        GenesisGenerator.pair(
+        GenesisGenerator.generatePair(
             alpha, WORLD.target.delta().parameters(), Optional.of(WORLD.sourceId().alpha())),
         SwapWorld.MIN_ALPHA_BLOCKS);
   }
@@ -200,7 +204,8 @@ class PreflightTest {
   private Answer agreed(ProposalTerms terms) throws Exception {
     Answer answer =
         answer(
-            new Preflight(environment, 1, true).genesisChecks(WORLD.sourceId(), terms), "genesis");
+            new Preflight(environment, 1, true).runGenesisChecks(WORLD.sourceId(), terms),
+            "genesis");
     assertThat(
             new GenesisRebuild(environment.disk(), environment.home())
                 .rebuild(WORLD.sourceId().alpha(), terms)
@@ -228,7 +233,7 @@ class PreflightTest {
             files::write);
     files.write(outline);
     AccountsRoot accounts = new AccountsRoot(outline.root(), count);
-    files.checked(accounts);
+    files.markValidated(accounts);
     return pinned(WORLD.target.alpha().parameters().with(accounts));
   }
 
@@ -236,13 +241,15 @@ class PreflightTest {
   void accountsThatDoNotFitOnTheDiskFailBothPreflights() throws Exception {
     SwapFiles node = new SwapFiles(environment);
     ProposalTerms few = withAccounts(10_000);
-    assertThat(node.preflight(WORLD.sourceId(), few)).isInstanceOf(RebuiltPair.Ready.class);
+    assertThat(node.runPreflight(WORLD.sourceId(), few)).isInstanceOf(RebuiltPair.Ready.class);
 
     ProposalTerms many = withAccounts(home.toFile().getTotalSpace() / 100);
-    assertThat(node.preflight(WORLD.sourceId(), many)).asString().contains("too little free space");
+    assertThat(node.runPreflight(WORLD.sourceId(), many))
+        .asString()
+        .contains("too little free space");
     assertThat(
             answer(
-                new Preflight(environment, 1, true).genesisChecks(WORLD.sourceId(), many),
+                new Preflight(environment, 1, true).runGenesisChecks(WORLD.sourceId(), many),
                 "accounts"))
         .isEqualTo(Answer.FAILS);
   }
@@ -250,9 +257,9 @@ class PreflightTest {
   @Test
   void inheritedAccountsNeedNoSpaceOnTheVolumeOfTheSourceChains() {
     GenesisPair target =
-        GenesisGenerator.pair(
-            WORLD.target.alpha().parameters().inheriting(),
-            WORLD.target.delta().parameters().inheriting(),
+        GenesisGenerator.generatePair(
+            WORLD.target.alpha().parameters().withInheritedAccounts(),
+            WORLD.target.delta().parameters().withInheritedAccounts(),
             Optional.of(WORLD.sourceId().alpha()));
     Map<Bytes, Bytes> accounts = new HashMap<>();
     for (int i = 0; i < 10_000; i++) {
@@ -264,8 +271,9 @@ class PreflightTest {
     }
 
     assertThat(AccountEstimate.of(blocks)).isBetween(9_500L, 10_500L);
-    assertThat(new SwapFiles(environment).storesMib(WORLD.sourceId(), target)).isZero();
-    assertThat(new SwapFiles(environment).storesMib(WORLD.sourceId(), WORLD.target)).isZero();
+    assertThat(new SwapFiles(environment).totalStoreSpaceMib(WORLD.sourceId(), target)).isZero();
+    assertThat(new SwapFiles(environment).totalStoreSpaceMib(WORLD.sourceId(), WORLD.target))
+        .isZero();
   }
 
   @Test

@@ -75,7 +75,7 @@ class ReadingTheJournalTest {
         JournalBook.WORLD.key(7),
         Passphrase.of("a passphrase"),
         new SecureRandom());
-    new FormatFile(new HomeLayout(home)).write(new FileDisk());
+    new FormatFile(new HomeLayout(home)).writeIfAbsent(new FileDisk());
     Files.writeString(home.resolve("config/adn.conf"), "adn.network = testnet\n");
   }
 

@@ -21,7 +21,7 @@ class RemovedStreamTest {
     List<String> lines =
         JournalBook.upgraded().stream()
             .filter(record -> !record.stream().equals(stream))
-            .map(record -> RecordJson.exported(record).toString())
+            .map(record -> RecordJson.toExportJson(record).toString())
             .toList();
     Path file = Files.write(directory.resolve("export.jsonl"), lines);
     Typed typed = new Typed();

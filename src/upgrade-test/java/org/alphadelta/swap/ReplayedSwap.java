@@ -23,23 +23,23 @@ public final class ReplayedSwap {
     this.work = new SwapWork(environment, network -> true);
     this.journal = journal;
     this.node = node;
-    journal.forEach(event -> state = state.after(event));
-    work.afterRecovery(state).forEach(node);
+    journal.forEach(event -> state = state.withEvent(event));
+    work.restoreAfterReplay(state).forEach(node);
   }
 
   public void handle(UpgradeProtocol.Command command) {
     SwapDecision decision =
-        work.toDecide(state, command)
-            .map(question -> state.decide(question, work.occasion()))
+        work.performWorkFor(state, command)
+            .map(question -> state.decide(question, work.lastRetryTrigger()))
             .orElseGet(SwapDecision::nothing);
     if (decision instanceof SwapDecision.Decided(List<ChainSwapEvent> events)) {
       journal.addAll(events);
-      events.forEach(event -> state = state.after(event));
-      work.after(state, events).forEach(node);
+      events.forEach(event -> state = state.withEvent(event));
+      work.onEventsPersisted(state, events).forEach(node);
     }
   }
 
   public Optional<Upgrade> upgrade() {
-    return state.line().stream().findFirst();
+    return state.activatedUpgrades().stream().findFirst();
   }
 }

@@ -68,11 +68,11 @@ final class Saga {
   /** Runs from startup until no work is left. */
   Saga run() {
     for (ChainSwapEvent event : journal) {
-      state = state.after(event);
+      state = state.withEvent(event);
     }
-    tell(work.afterRecovery(state));
+    tell(work.restoreAfterReplay(state));
     mailbox.add(new Prepare(world.sourceId(), world.proposal));
-    goOn(SwapWork.goesOn(state, List.of()));
+    goOn(SwapWork.canContinueImmediately(state, List.of()));
     drain();
     mailbox.add(new Activate(world.sourceId(), world.certificate));
     drain();
@@ -84,8 +84,8 @@ final class Saga {
   /** Runs only the recovery. The caller then plays the part of the node. */
   Saga alone() {
     obeyed = false;
-    journal.forEach(event -> state = state.after(event));
-    tell(work.afterRecovery(state));
+    journal.forEach(event -> state = state.withEvent(event));
+    tell(work.restoreAfterReplay(state));
     return this;
   }
 
@@ -94,11 +94,11 @@ final class Saga {
   }
 
   Duration lastPreflight() {
-    return work.lastPreflight(state);
+    return work.lastPreflightDuration(state);
   }
 
   Upgrade upgrade() {
-    return state.upgrade(world.proposal.id()).orElseThrow();
+    return state.findUpgrade(world.proposal.id()).orElseThrow();
   }
 
   /** Delivers one command and all commands that result from it. */
@@ -118,16 +118,16 @@ final class Saga {
 
   private void handle(Command command) {
     SwapDecision decision =
-        work.toDecide(state, command)
-            .map(question -> state.decide(question, work.occasion()))
+        work.performWorkFor(state, command)
+            .map(question -> state.decide(question, work.lastRetryTrigger()))
             .orElseGet(SwapDecision::nothing);
     switch (decision) {
       case SwapDecision.Refused refused -> throw new AssertionError(refused.rejection().sentence());
       case SwapDecision.Contradicted both -> throw new AssertionError(both.sentence());
       case SwapDecision.Decided(List<ChainSwapEvent> events) when events.isEmpty() -> {
         if (command instanceof Retry) {
-          tell(work.unanswered(state));
-          mailbox.addAll(work.preparations(state));
+          tell(work.retryPendingInstructions(state));
+          mailbox.addAll(work.resetPreflights(state));
         }
       }
       case SwapDecision.Decided(List<ChainSwapEvent> events) -> persist(events);
@@ -137,14 +137,14 @@ final class Saga {
   private void persist(List<ChainSwapEvent> events) {
     for (ChainSwapEvent event : events) {
       journal.add(event);
-      state = state.after(event);
+      state = state.withEvent(event);
       if (journal.size() == killAfter) {
         throw new FaultyDisk.Crash(
             "after event " + killAfter + ", " + event.getClass().getSimpleName());
       }
     }
-    tell(work.after(state, events));
-    goOn(SwapWork.goesOn(state, events));
+    tell(work.onEventsPersisted(state, events));
+    goOn(SwapWork.canContinueImmediately(state, events));
     boolean blocked = events.stream().anyMatch(e -> e instanceof ChainSwapEvent.Blocked);
     if (blocked && retries++ == 0) {
       mailbox.add(new Retry(Occasion.TIME));
@@ -161,7 +161,9 @@ final class Saga {
     orders.addAll(told);
     for (Notification notification : obeyed ? told : List.<Notification>of()) {
       if (notification instanceof RetireSource) {
-        state.line().forEach(files::leave); // as the old chain's signer does
+        state
+            .activatedUpgrades()
+            .forEach(files::writeAlphaTerminalMark); // as the old chain's signer does
       }
       if (notification instanceof StartAlpha) {
         for (long height = 1; height <= SwapWorld.MIN_ALPHA_BLOCKS; height++) {

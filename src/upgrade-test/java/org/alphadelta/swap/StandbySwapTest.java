@@ -46,7 +46,10 @@ class StandbySwapTest {
               node.getRef(),
               machine,
               new UpgradeProtocol.Holder(
-                  () -> List.of(Journaled.start(ChainSwap.STREAM, journal, ChainSwapState::after)),
+                  () ->
+                      List.of(
+                          Journaled.initialState(
+                              ChainSwap.STREAM, journal, ChainSwapState::withEvent)),
                   why -> unready = why),
               network -> runsTarget));
 
@@ -56,7 +59,7 @@ class StandbySwapTest {
 
     assertThat(readUntil(UpgradeStep.PREFLIGHTED)).isEmpty();
     assertThat(readUntil(UpgradeStep.ALPHA_GENESIS_VERIFIED)).containsExactly(RETIRE);
-    assertThat(new CertificateStore(disk, LAYOUT).all()).containsExactly(WORLD.certificate);
+    assertThat(new CertificateStore(disk, LAYOUT).readAll()).containsExactly(WORLD.certificate);
     assertThat(disk.exists(LAYOUT.genesis(WORLD.targetId()))).isFalse();
     assertThat(readUntil(UpgradeStep.DELTA_GENESIS_VERIFIED)).containsExactly(RETIRE, ALPHA);
     assertThat(pointer.read()).contains(WORLD.targetId());
@@ -118,8 +121,8 @@ class StandbySwapTest {
   }
 
   private List<Notification> readUntil(UpgradeStep step) {
-    while (journal.known().stream().noneMatch(upgrade -> upgrade.step() == step)) {
-      journal = journal.after(unread.removeFirst());
+    while (journal.knownUpgrades().stream().noneMatch(upgrade -> upgrade.step() == step)) {
+      journal = journal.withEvent(unread.removeFirst());
     }
     return poll(Occasion.TIME);
   }

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 
 class SwapCodecsTest {
   private static final SwapWorld WORLD = new SwapWorld();
-  private static final EventCodecs CODECS = NodeEvents.codecs().and(SwapCodecs.ALL);
+  private static final EventCodecs CODECS = NodeEvents.codecs().withCodecs(SwapCodecs.ALL);
 
   private static List<ChainSwapEvent> everyEvent() {
     List<ChainSwapEvent> events = new ArrayList<>(ChainSwapStateTest.events(WORLD, 3));
@@ -53,9 +53,9 @@ class SwapCodecsTest {
   void everyEventComesBackFromItsBytes() {
     HashChain chain = HashChain.start(ChainSwap.STREAM);
     for (ChainSwapEvent event : everyEvent()) {
-      JournalRecord record = chain.next(event, CODECS, 1).record();
+      JournalRecord record = chain.linkEvent(event, CODECS, 1).record();
 
-      EventReading reading = CODECS.read(record);
+      EventReading reading = CODECS.decode(record);
 
       assertThat(reading).isInstanceOf(EventReading.Known.class);
       assertThat(((EventReading.Known) reading).event()).isEqualTo(event);
@@ -85,7 +85,7 @@ class SwapCodecsTest {
         .containsExactlyInAnyOrder(ChainSwapEvent.class.getPermittedSubclasses());
   }
 
-  private static final EventCodecs ALL = NodeEvents.codecs().and(SwapCodecs.ALL);
+  private static final EventCodecs ALL = NodeEvents.codecs().withCodecs(SwapCodecs.ALL);
 
   @Test
   void theWholeStoryOfAnUpgradeIsSound() {
@@ -118,13 +118,13 @@ class SwapCodecsTest {
     SuccessionCheck check = new SuccessionCheck(Ed25519.verifier());
     boolean isLeaving = false;
     for (ChainSwapEvent event : ChainSwapStateTest.events(WORLD, SwapWorld.MIN_ALPHA_BLOCKS)) {
-      check.see(
-          HashChain.start(ChainSwap.STREAM).next(event, CODECS, 1).record(), event, any -> {});
+      check.checkEvent(
+          HashChain.start(ChainSwap.STREAM).linkEvent(event, CODECS, 1).record(), event, any -> {});
       isLeaving =
           event instanceof ChainSwapEvent.Activated
               || (isLeaving && !(event instanceof ChainSwapEvent.SourceClosed));
 
-      assertThat(check.unclosed()).hasSize(isLeaving ? 1 : 0);
+      assertThat(check.unclosedSources()).hasSize(isLeaving ? 1 : 0);
     }
   }
 
@@ -133,10 +133,11 @@ class SwapCodecsTest {
     SuccessionCheck check = new SuccessionCheck(Ed25519.verifier());
     HashChain chain = HashChain.start(ChainSwap.STREAM);
     for (Canonical before : before()) {
-      check.see(HashChain.start("before").next(before, ALL, 1).record(), before, wrong::add);
+      check.checkEvent(
+          HashChain.start("before").linkEvent(before, ALL, 1).record(), before, wrong::add);
     }
     for (ChainSwapEvent event : story) {
-      check.see(chain.next(event, CODECS, 1).record(), event, wrong::add);
+      check.checkEvent(chain.linkEvent(event, CODECS, 1).record(), event, wrong::add);
     }
     return wrong;
   }

@@ -71,11 +71,11 @@ class SwapFilesTest {
     WORLD.pin(environment, other.alpha().parameters());
     ProposalTerms right = WORLD.proposal.terms();
     ProposalTerms wrong = Records.with(right, "alphaParams", other.alpha().parameters().cid());
-    long operations = disk.operations();
+    long operations = disk.countOperations();
 
-    RebuiltPair check = new SwapFiles(environment).preflight(WORLD.sourceId(), wrong);
+    RebuiltPair check = new SwapFiles(environment).runPreflight(WORLD.sourceId(), wrong);
 
-    assertThat(disk.operations()).isEqualTo(operations);
+    assertThat(disk.countOperations()).isEqualTo(operations);
     Obstacle obstacle = ((RebuiltPair.Obstructed) check).obstacle();
     assertThat(obstacle.kind()).isEqualTo(Obstacle.Kind.GENESIS_DIFFERS);
     assertThat(obstacle.subject()).isEqualTo("alpha parameters");
@@ -97,7 +97,7 @@ class SwapFilesTest {
     assertThat(disk.exists(LAYOUT.signState(alpha, new ValidatorId(first.publicKey())))).isTrue();
     assertThat(disk.exists(LAYOUT.signState(alpha, new ValidatorId(WORLD.key(1).publicKey()))))
         .isFalse();
-    assertThat(new SwapFiles(environment).attestation(saga.upgrade()))
+    assertThat(new SwapFiles(environment).readAttestation(saga.upgrade()))
         .map(signed -> signed.attestation().governor())
         .contains(WORLD.key(1).publicKey());
   }
@@ -112,7 +112,7 @@ class SwapFilesTest {
             "deltaHeader",
             Records.with(right.deltaHeader(), "stateRoot", SwapWorld.hash("another state")));
 
-    RebuiltPair check = new SwapFiles(environment).rebuild(WORLD.sourceId(), wrong);
+    RebuiltPair check = new SwapFiles(environment).rebuildGenesis(WORLD.sourceId(), wrong);
 
     Obstacle obstacle = ((RebuiltPair.Obstructed) check).obstacle();
     assertThat(obstacle.subject()).isEqualTo("delta state_root");
@@ -125,7 +125,7 @@ class SwapFilesTest {
     ProposalTerms right = WORLD.proposal.terms();
     ProposalTerms wrong = Records.with(right, "deltaExpectedHash", SwapWorld.hash("another delta"));
 
-    RebuiltPair check = new SwapFiles(environment).rebuild(WORLD.sourceId(), wrong);
+    RebuiltPair check = new SwapFiles(environment).rebuildGenesis(WORLD.sourceId(), wrong);
 
     assertThat(((RebuiltPair.Obstructed) check).obstacle().subject()).isEqualTo("delta hash");
   }
@@ -177,10 +177,10 @@ class SwapFilesTest {
   @Test
   void aFlippedBitInAParameterFileBlocksByName() {
     NodeEnvironment environment = settled(WORLD, 1);
-    disk.flip(LAYOUT.parameters(WORLD.proposal.terms().alphaParams()), 5, 3);
+    disk.flipBit(LAYOUT.parameters(WORLD.proposal.terms().alphaParams()), 5, 3);
 
     RebuiltPair check =
-        new SwapFiles(environment).preflight(WORLD.sourceId(), WORLD.proposal.terms());
+        new SwapFiles(environment).runPreflight(WORLD.sourceId(), WORLD.proposal.terms());
 
     assertThat(((RebuiltPair.Obstructed) check).obstacle().kind())
         .isEqualTo(Obstacle.Kind.PARAMETERS_DAMAGED);
@@ -189,14 +189,14 @@ class SwapFilesTest {
   @Test
   void aFullDiskIsFoundDaysBefore() {
     NodeEnvironment environment = settled(WORLD, 1);
-    disk.fill(1000);
+    disk.limitFreeSpace(1000);
 
     RebuiltPair check =
-        new SwapFiles(environment).preflight(WORLD.sourceId(), WORLD.proposal.terms());
+        new SwapFiles(environment).runPreflight(WORLD.sourceId(), WORLD.proposal.terms());
 
     assertThat(((RebuiltPair.Obstructed) check).obstacle().kind())
         .isEqualTo(Obstacle.Kind.DISK_FAILED);
-    disk.fill(Long.MAX_VALUE);
+    disk.limitFreeSpace(Long.MAX_VALUE);
     assertThat(Saga.files(disk, LAYOUT.temporary())).isEmpty();
   }
 
@@ -219,7 +219,8 @@ class SwapFilesTest {
   }
 
   private static RebuiltPair foreseen(NodeEnvironment environment) {
-    return new SwapWork(environment, network -> true).preflight(WORLD.sourceId(), WORLD.proposal);
+    return new SwapWork(environment, network -> true)
+        .runPreflight(WORLD.sourceId(), WORLD.proposal);
   }
 
   /** For every directory, the operator is warned before the chain decides. */
@@ -241,7 +242,7 @@ class SwapFilesTest {
 
       RebuiltPair check =
           new SwapFiles(WORLD.machine(refusing, HOME, 1))
-              .preflight(WORLD.sourceId(), WORLD.proposal.terms());
+              .runPreflight(WORLD.sourceId(), WORLD.proposal.terms());
 
       Obstacle obstacle = ((RebuiltPair.Obstructed) check).obstacle();
       assertThat(obstacle.kind()).isEqualTo(Obstacle.Kind.DISK_FAILED);
@@ -264,7 +265,7 @@ class SwapFilesTest {
         .contains(
             new RetireSource(WORLD.sourceId(), SwapWorld.HEIGHT),
             new StartAlpha(WORLD.target, Optional.of(WORLD.attestation(WORLD.target, 1))));
-    assertThat(new CertificateStore(disk, LAYOUT).all()).containsExactly(WORLD.certificate);
+    assertThat(new CertificateStore(disk, LAYOUT).readAll()).containsExactly(WORLD.certificate);
   }
 
   @Test
@@ -296,7 +297,7 @@ class SwapFilesTest {
   void aGovernorThatAttestedAnotherPairIsBlockedBeforeAnyWrite() {
     NodeEnvironment environment = settled(WORLD, 1);
     new AttestationSlot(disk, LAYOUT, NetworkId.TESTNET, 1, WORLD.key(1).publicKey())
-        .record(WORLD.attestation(WORLD.otherTarget(), 1));
+        .saveIfAbsent(WORLD.attestation(WORLD.otherTarget(), 1));
 
     Saga saga = new Saga(WORLD, environment, journal).run();
 
@@ -319,7 +320,9 @@ class SwapFilesTest {
         .noneMatch(o -> o instanceof StartAlpha start && start.attestation().isPresent());
     HomeLayout home = onDisk(real);
     Files.createDirectories(home.validatorKey());
-    assertThat(new SigningFolder(home).lacking()).as("what stops the next start").isEmpty();
+    assertThat(new SigningFolder(home).findMissingStates())
+        .as("what stops the next start")
+        .isEmpty();
   }
 
   /** Copies the same files to the real disk. */
@@ -337,7 +340,7 @@ class SwapFilesTest {
     NodeEnvironment environment = settled(WORLD, 1);
     assertThatThrownBy(() -> new Saga(WORLD, environment, journal, 2).run())
         .hasMessageContaining("Activated");
-    SignRecord marked = oldAlpha().stoppedAfter(SwapWorld.HEIGHT);
+    SignRecord marked = oldAlpha().withTerminalMark(SwapWorld.HEIGHT);
     assertThat(oldAlpha()).isNotEqualTo(marked);
 
     new Saga(WORLD, environment, journal).alone();

@@ -142,7 +142,7 @@ final class SwapWorld {
 
   /** Sets up a home that runs the source chain as this validator and has both parameter files. */
   void settle(NodeEnvironment environment) {
-    new ChainDirectory(environment.disk(), environment.home(), sourceId()).ensure(source);
+    new ChainDirectory(environment.disk(), environment.home(), sourceId()).createIfAbsent(source);
     new ChainPointer(environment.disk(), environment.home()).pointAt(sourceId());
     for (ChainKind kind : ChainKind.values()) {
       write(
@@ -157,7 +157,7 @@ final class SwapWorld {
               var origin =
                   new SigningOrigin(environment.disk(), environment.home(), keys.identity());
               origin.declareNew();
-              origin.start(sourceId());
+              origin.tryInitializeState(sourceId());
             });
     pin(environment, target.alpha().parameters());
     pin(environment, target.delta().parameters());
@@ -261,7 +261,7 @@ final class SwapWorld {
             alpha.deltaMinAlphaBlocks(),
             alpha.committee(),
             accounts);
-    return GenesisGenerator.pair(
+    return GenesisGenerator.generatePair(
         richer, target.delta().parameters(), Optional.of(source.alpha().hash()));
   }
 
@@ -299,7 +299,7 @@ final class SwapWorld {
 
   private GenesisPair pair(
       NetworkId network, int generation, Committee members, Optional<Hash> predecessor) {
-    return GenesisGenerator.pair(
+    return GenesisGenerator.generatePair(
         parameters(network, generation, ChainKind.ALPHA, members),
         parameters(network, generation, ChainKind.DELTA, members),
         predecessor);

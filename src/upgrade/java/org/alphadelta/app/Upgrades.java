@@ -47,7 +47,7 @@ public final class Upgrades {
 
   /** Returns the initial state of the event-sourced upgrade actor, for replaying its journal. */
   public static List<Journaled<?, ?>> actors() {
-    return List.of(ChainSwap.start());
+    return List.of(ChainSwap.initialState());
   }
 
   /** Returns the {@code adn upgrade} commands. */

@@ -55,8 +55,8 @@ public final class ChainSwap extends JournaledBehavior<Command, ChainSwapEvent, 
   private final RetryBackoff backoff = new RetryBackoff();
 
   /** Returns the actor's initial, empty state, onto which its journal events are replayed. */
-  public static Journaled<ChainSwapEvent, ChainSwapState> start() {
-    return Journaled.start(STREAM, ChainSwapState.EMPTY, ChainSwapState::after);
+  public static Journaled<ChainSwapEvent, ChainSwapState> initialState() {
+    return Journaled.initialState(STREAM, ChainSwapState.EMPTY, ChainSwapState::withEvent);
   }
 
   public static Behavior<Command> create(
@@ -75,18 +75,18 @@ public final class ChainSwap extends JournaledBehavior<Command, ChainSwapEvent, 
       ActorRef<Notification> node,
       SwapWork work,
       Journaling journaling) {
-    super(start(), journaling);
+    super(initialState(), journaling);
     this.context = context;
     this.timers = timers;
     this.node = node;
     this.work = work;
-    this.earlyPreflight = new EarlyPreflight(work::preflight, MonotonicClock.system());
+    this.earlyPreflight = new EarlyPreflight(work::runPreflight, MonotonicClock.system());
   }
 
   @Override
-  protected void recovered(ChainSwapState state) {
-    work.afterRecovery(state).forEach(node::tell);
-    proceed(state, List.of());
+  protected void onRecovered(ChainSwapState state) {
+    work.restoreAfterReplay(state).forEach(node::tell);
+    scheduleNextStep(state, List.of());
   }
 
   @Override
@@ -94,49 +94,50 @@ public final class ChainSwap extends JournaledBehavior<Command, ChainSwapEvent, 
       Journaled<ChainSwapEvent, ChainSwapState> journal, Command command) {
     ChainSwapState state = journal.state();
     SwapDecision decision =
-        work.toDecide(state, command)
-            .map(toDecide -> state.decide(toDecide, work.occasion()))
+        work.performWorkFor(state, command)
+            .map(toDecide -> state.decide(toDecide, work.lastRetryTrigger()))
             .orElseGet(SwapDecision::nothing);
     return switch (decision) {
       case SwapDecision.Refused(Rejection rejection) -> {
-        refused(rejection);
+        logRefusal(rejection);
         yield Effect().none();
       }
       case SwapDecision.Contradicted contradicted -> {
-        refused(contradicted);
-        work.keep(contradicted);
+        logRefusal(contradicted);
+        work.storeContradictingCertificate(contradicted);
         throw new UnsafeState(contradicted.sentence());
       }
       case SwapDecision.Decided(List<ChainSwapEvent> events) when events.isEmpty() -> {
-        repeat(state, command);
+        resendNotifications(state, command);
         yield Effect().none();
       }
       case SwapDecision.Decided(List<ChainSwapEvent> events) ->
-          persist(journal, events, after -> act(after, events));
+          persist(journal, events, after -> onEventsPersisted(after, events));
     };
   }
 
-  private void act(ChainSwapState state, List<ChainSwapEvent> events) {
-    work.after(state, events).forEach(node::tell);
-    proceed(state, events);
+  private void onEventsPersisted(ChainSwapState state, List<ChainSwapEvent> events) {
+    work.onEventsPersisted(state, events).forEach(node::tell);
+    scheduleNextStep(state, events);
   }
 
   /**
    * Handles a command that produced no new events. The notifications that belong to the command are
    * sent to the node again, because it may have missed them.
    */
-  private void repeat(ChainSwapState state, Command command) {
+  private void resendNotifications(ChainSwapState state, Command command) {
     switch (command) {
       case Retry retry -> {
-        work.unanswered(state).forEach(node::tell);
-        work.preparations(state).forEach(context.getSelf()::tell);
+        work.retryPendingInstructions(state).forEach(node::tell);
+        work.resetPreflights(state).forEach(context.getSelf()::tell);
         scheduleRetry(state);
       }
-      case Activate activate -> SwapWork.answer(state, activate).ifPresent(node::tell);
+      case Activate activate ->
+          SwapWork.replyForRepeatedActivation(state, activate).ifPresent(node::tell);
       case Prepare prepare -> {}
       case Supported supported -> {
-        node.tell(work.shown(state));
-        earlyPreflight.look(supported).ifPresent(this::warn);
+        node.tell(work.statusNotification(state));
+        earlyPreflight.runDueCheck(supported).ifPresent(this::reportObstacles);
       }
       case ChainAdvanced advanced -> {}
       case DeltaClosed closed -> {}
@@ -144,14 +145,14 @@ public final class ChainSwap extends JournaledBehavior<Command, ChainSwapEvent, 
     }
   }
 
-  private void warn(Foreseen found) {
+  private void reportObstacles(Foreseen found) {
     found.obstacles().forEach(LogCode.UPGRADE_OBSTACLE::log);
     node.tell(found);
   }
 
-  private void proceed(ChainSwapState state, List<ChainSwapEvent> events) {
+  private void scheduleNextStep(ChainSwapState state, List<ChainSwapEvent> events) {
     backoff.reset();
-    if (SwapWork.goesOn(state, events)) {
+    if (SwapWork.canContinueImmediately(state, events)) {
       context.getSelf().tell(new Retry(Occasion.TIME));
     } else {
       scheduleRetry(state);
@@ -159,12 +160,13 @@ public final class ChainSwap extends JournaledBehavior<Command, ChainSwapEvent, 
   }
 
   private void scheduleRetry(ChainSwapState state) {
-    if (!state.unfinished().isEmpty()) {
-      timers.startSingleTimer(new Retry(Occasion.TIME), backoff.next(work.lastPreflight(state)));
+    if (!state.unfinishedUpgrades().isEmpty()) {
+      timers.startSingleTimer(
+          new Retry(Occasion.TIME), backoff.nextDelay(work.lastPreflightDuration(state)));
     }
   }
 
-  private void refused(Rejection rejection) {
+  private void logRefusal(Rejection rejection) {
     LogCode.UPGRADE_REFUSED.log("activation refused: {}", rejection.sentence());
   }
 }

@@ -65,7 +65,7 @@ public final class ChainSwapState {
     this.newest = newest;
   }
 
-  public Optional<Upgrade> upgrade(Hash proposal) {
+  public Optional<Upgrade> findUpgrade(Hash proposal) {
     return Optional.ofNullable(upgrades.get(proposal));
   }
 
@@ -73,46 +73,46 @@ public final class ChainSwapState {
    * Returns the upgrade to show in the node's status. A blocked upgrade takes priority. Otherwise
    * it is the upgrade that made progress most recently.
    */
-  public Optional<Upgrade> shown() {
-    return known().stream()
+  public Optional<Upgrade> upgradeForStatus() {
+    return knownUpgrades().stream()
         .filter(u -> u.obstacle().isPresent())
         .findFirst()
-        .or(() -> newest.flatMap(this::upgrade))
-        .or(() -> pending().findFirst())
-        .or(() -> line().reversed().stream().findFirst());
+        .or(() -> newest.flatMap(this::findUpgrade))
+        .or(() -> pendingUpgrades().findFirst())
+        .or(() -> activatedUpgrades().reversed().stream().findFirst());
   }
 
   /**
    * Returns the upgrades that the chain has approved, in order of approval, followed by the
    * proposed upgrades that may still be approved.
    */
-  public List<Upgrade> known() {
-    return Stream.concat(line().stream(), pending()).toList();
+  public List<Upgrade> knownUpgrades() {
+    return Stream.concat(activatedUpgrades().stream(), pendingUpgrades()).toList();
   }
 
-  private Stream<Upgrade> pending() {
-    return prepared().stream().filter(u -> leaving(u.source()).isEmpty());
+  private Stream<Upgrade> pendingUpgrades() {
+    return unactivatedUpgrades().stream().filter(u -> findActivatedFrom(u.source()).isEmpty());
   }
 
   /**
    * Returns the upgrades that were approved and that this validator has begun or finished, oldest
    * first.
    */
-  public List<Upgrade> line() {
-    return line.stream().map(this::known).toList();
+  public List<Upgrade> activatedUpgrades() {
+    return line.stream().map(this::requireUpgrade).toList();
   }
 
   /**
    * Returns the oldest approved upgrade whose next step can be taken now, without waiting for a
    * block or a message.
    */
-  public Optional<Upgrade> due() {
-    return line().stream()
+  public Optional<Upgrade> findDueUpgrade() {
+    return activatedUpgrades().stream()
         .filter(
             u ->
                 switch (u.step()) {
                   case ACTIVATED, ALPHA_STABLE, DELTA_GENESIS_VERIFIED -> true;
-                  case ALPHA_GENESIS_VERIFIED -> !u.isHandover() || u.sourceClosed();
+                  case ALPHA_GENESIS_VERIFIED -> !u.isMainnetHandover() || u.sourceClosed();
                   case ANNOUNCED,
                       PREFLIGHTED,
                       ALPHA_STARTED,
@@ -128,16 +128,18 @@ public final class ChainSwapState {
    * Returns the latest upgrade whose new chains this node has started. An upgrade to mainnet never
    * counts, because a different build of adn runs those chains.
    */
-  public Optional<Upgrade> running() {
-    return line().stream().filter(u -> u.step().isStarted()).reduce((earlier, later) -> later);
+  public Optional<Upgrade> findLatestStarted() {
+    return activatedUpgrades().stream()
+        .filter(u -> u.step().isStarted())
+        .reduce((earlier, later) -> later);
   }
 
   /**
    * Returns the approved upgrade that moves this validator from the Alpha and Delta chains {@code
    * source} to new chains, if there is one. The upgrade may still be in progress.
    */
-  public Optional<Upgrade> leaving(GenesisPairId source) {
-    return line().stream().filter(u -> u.source().equals(source)).findFirst();
+  public Optional<Upgrade> findActivatedFrom(GenesisPairId source) {
+    return activatedUpgrades().stream().filter(u -> u.source().equals(source)).findFirst();
   }
 
   /**
@@ -146,8 +148,8 @@ public final class ChainSwapState {
    * for one upgrade can have different signers.
    */
   public boolean isActivatedBy(GenesisPairId source, UpgradeCertificate certificate) {
-    return leaving(source)
-        .map(Upgrade::proof)
+    return findActivatedFrom(source)
+        .map(Upgrade::requireCertificate)
         .filter(
             known ->
                 known.proposal().equals(certificate.proposal())
@@ -160,11 +162,11 @@ public final class ChainSwapState {
    * build of adn must run this node's home directory from now on.
    */
   public boolean isHandedOver() {
-    return line().stream().anyMatch(u -> u.step() == UpgradeStep.HANDED_OVER);
+    return activatedUpgrades().stream().anyMatch(u -> u.step() == UpgradeStep.HANDED_OVER);
   }
 
   /** Returns the upgrades that still have work left. */
-  public List<Upgrade> unfinished() {
+  public List<Upgrade> unfinishedUpgrades() {
     return upgrades.values().stream().filter(Upgrade::isUnfinished).toList();
   }
 
@@ -172,7 +174,7 @@ public final class ChainSwapState {
    * Returns the proposed upgrades that are not approved yet, but for which this machine has already
    * run its advance checks (the preflight). Upgrades that failed the checks are included.
    */
-  public List<Upgrade> prepared() {
+  public List<Upgrade> unactivatedUpgrades() {
     return upgrades.values().stream().filter(u -> !u.step().isActivated()).toList();
   }
 
@@ -198,35 +200,36 @@ public final class ChainSwapState {
     };
   }
 
-  public ChainSwapState after(ChainSwapEvent event) {
+  public ChainSwapState withEvent(ChainSwapEvent event) {
     return switch (event) {
       case Preflighted e ->
           with(
-              Upgrade.expected(
+              Upgrade.ofProposal(
                   e.proposal(),
                   e.source(),
                   e.target(),
                   e.activationHeight(),
                   UpgradeStep.PREFLIGHTED));
-      case Activated e -> activated(e);
+      case Activated e -> withActivation(e);
       case AlphaGenesisVerified e ->
-          with(known(e.proposal()).at(UpgradeStep.ALPHA_GENESIS_VERIFIED));
-      case AlphaStarted e -> with(known(e.proposal()).at(UpgradeStep.ALPHA_STARTED));
-      case AlphaStable e -> with(known(e.proposal()).at(UpgradeStep.ALPHA_STABLE));
+          with(requireUpgrade(e.proposal()).withStep(UpgradeStep.ALPHA_GENESIS_VERIFIED));
+      case AlphaStarted e -> with(requireUpgrade(e.proposal()).withStep(UpgradeStep.ALPHA_STARTED));
+      case AlphaStable e -> with(requireUpgrade(e.proposal()).withStep(UpgradeStep.ALPHA_STABLE));
       case DeltaGenesisVerified e ->
-          with(known(e.proposal()).at(UpgradeStep.DELTA_GENESIS_VERIFIED));
-      case DeltaStarted e -> with(known(e.proposal()).at(UpgradeStep.DELTA_STARTED));
-      case Completed e -> with(known(e.proposal()).at(UpgradeStep.COMPLETED));
+          with(requireUpgrade(e.proposal()).withStep(UpgradeStep.DELTA_GENESIS_VERIFIED));
+      case DeltaStarted e -> with(requireUpgrade(e.proposal()).withStep(UpgradeStep.DELTA_STARTED));
+      case Completed e -> with(requireUpgrade(e.proposal()).withStep(UpgradeStep.COMPLETED));
       case SourceClosed e ->
-          new ChainSwapState(put(upgrades, known(e.proposal()).closed()), line, newest);
-      case Blocked e -> with(blocked(e));
-      case HandedOver e -> with(known(e.proposal()).at(UpgradeStep.HANDED_OVER));
-      case Resumed e -> with(known(e.proposal()).resumed());
+          new ChainSwapState(
+              copyAndPut(upgrades, requireUpgrade(e.proposal()).withSourceClosed()), line, newest);
+      case Blocked e -> with(toBlockedUpgrade(e));
+      case HandedOver e -> with(requireUpgrade(e.proposal()).withStep(UpgradeStep.HANDED_OVER));
+      case Resumed e -> with(requireUpgrade(e.proposal()).withoutObstacle());
       case Dropped e -> without(e.proposal());
     };
   }
 
-  private ChainSwapState activated(Activated e) {
+  private ChainSwapState withActivation(Activated e) {
     Upgrade upgrade =
         new Upgrade(
             e.proposal(),
@@ -240,24 +243,24 @@ public final class ChainSwapState {
     List<Hash> longer = new ArrayList<>(line);
     longer.add(e.proposal());
     return new ChainSwapState(
-        put(upgrades, upgrade), List.copyOf(longer), Optional.of(e.proposal()));
+        copyAndPut(upgrades, upgrade), List.copyOf(longer), Optional.of(e.proposal()));
   }
 
-  private Upgrade blocked(Blocked e) {
-    return upgrade(e.proposal())
+  private Upgrade toBlockedUpgrade(Blocked e) {
+    return findUpgrade(e.proposal())
         .orElseGet(
             () ->
-                Upgrade.expected(
+                Upgrade.ofProposal(
                     e.proposal(),
                     e.source(),
                     e.target(),
                     e.activationHeight(),
                     UpgradeStep.ANNOUNCED))
-        .blockedBy(e.obstacle());
+        .withObstacle(e.obstacle());
   }
 
   private ChainSwapState with(Upgrade upgrade) {
-    return new ChainSwapState(put(upgrades, upgrade), line, Optional.of(upgrade.proposal()));
+    return new ChainSwapState(copyAndPut(upgrades, upgrade), line, Optional.of(upgrade.proposal()));
   }
 
   private ChainSwapState without(Hash proposal) {
@@ -267,14 +270,15 @@ public final class ChainSwapState {
         Collections.unmodifiableSortedMap(fewer), line, newest.filter(fewer::containsKey));
   }
 
-  private static SortedMap<Hash, Upgrade> put(SortedMap<Hash, Upgrade> map, Upgrade upgrade) {
+  private static SortedMap<Hash, Upgrade> copyAndPut(
+      SortedMap<Hash, Upgrade> map, Upgrade upgrade) {
     SortedMap<Hash, Upgrade> copy = new TreeMap<>(map);
     copy.put(upgrade.proposal(), upgrade);
     return Collections.unmodifiableSortedMap(copy);
   }
 
-  private Upgrade known(Hash proposal) {
-    return upgrade(proposal)
+  private Upgrade requireUpgrade(Hash proposal) {
+    return findUpgrade(proposal)
         .orElseThrow(
             () ->
                 new UnsafeState(

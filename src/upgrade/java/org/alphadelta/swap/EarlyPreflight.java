@@ -54,7 +54,7 @@ final class EarlyPreflight {
    * not changed. No check runs while this validator has a Yes vote on an open proposal, because
    * checking other proposals could delay the upgrade that it voted for.
    */
-  Optional<Foreseen> look(Supported now) {
+  Optional<Foreseen> runDueCheck(Supported now) {
     Foreseen before = findings(now.source());
     List<Hash> ids = now.undecided().stream().map(Proposal::id).toList();
     watched
@@ -68,11 +68,11 @@ final class EarlyPreflight {
         .filter(entry -> entry.source.equals(now.source()) && now.proposals().isEmpty())
         .min(Comparator.comparingLong(entry -> entry.dueMillis))
         .filter(entry -> Math.max(entry.dueMillis, restsUntilMillis) <= clock.millis())
-        .ifPresent(this::check);
+        .ifPresent(this::runPreflight);
     return Optional.of(findings(now.source())).filter(after -> !after.equals(before));
   }
 
-  private void check(Watched entry) {
+  private void runPreflight(Watched entry) {
     long began = clock.millis();
     entry.obstacle =
         switch (preflight.apply(entry.source, entry.proposal)) {
@@ -80,8 +80,8 @@ final class EarlyPreflight {
           case RebuiltPair.Ready ready -> Optional.empty();
         };
     Duration took = Duration.ofMillis(clock.millis() - began);
-    entry.dueMillis = clock.millis() + entry.backoff.next(took).toMillis();
-    restsUntilMillis = clock.millis() + RetryBackoff.least(took).toMillis();
+    entry.dueMillis = clock.millis() + entry.backoff.nextDelay(took).toMillis();
+    restsUntilMillis = clock.millis() + RetryBackoff.minimumDelay(took).toMillis();
   }
 
   private Foreseen findings(GenesisPairId source) {
@@ -89,11 +89,12 @@ final class EarlyPreflight {
         source,
         watched.values().stream()
             .filter(entry -> entry.source.equals(source))
-            .flatMap(entry -> entry.obstacle.map(why -> sentence(entry.proposal, why)).stream())
+            .flatMap(
+                entry -> entry.obstacle.map(why -> describeObstacle(entry.proposal, why)).stream())
             .toList());
   }
 
-  private static String sentence(Proposal proposal, Obstacle obstacle) {
+  private static String describeObstacle(Proposal proposal, Obstacle obstacle) {
     return "if you vote Yes on proposal "
         + proposal.id().brief()
         + ", the upgrade will be blocked on this machine: "

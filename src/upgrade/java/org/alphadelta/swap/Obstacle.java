@@ -89,10 +89,10 @@ public record Obstacle(
   }
 
   static Obstacle of(Kind kind, String subject, String found, String expected) {
-    return new Obstacle(kind, cut(subject), cut(found), cut(expected));
+    return new Obstacle(kind, truncate(subject), truncate(found), truncate(expected));
   }
 
-  static Obstacle missing(ChainKind chain, Cid cid) {
+  static Obstacle ofMissingParameters(ChainKind chain, Cid cid) {
     return of(Kind.PARAMETERS_MISSING, chain + " parameters", "no file", cid.toString());
   }
 
@@ -101,7 +101,7 @@ public record Obstacle(
    * list of accounts is incomplete. The node handles this like a missing parameter file and fetches
    * the rest from peers.
    */
-  static Obstacle missing(ChainKind chain, Cid cid, AccountsRoot accounts) {
+  static Obstacle ofMissingAccounts(ChainKind chain, Cid cid, AccountsRoot accounts) {
     return of(
         Kind.PARAMETERS_MISSING,
         chain + " parameters",
@@ -109,7 +109,7 @@ public record Obstacle(
         cid.toString());
   }
 
-  static Obstacle damaged(ChainKind chain, Cid cid, String reason) {
+  static Obstacle ofDamagedParameters(ChainKind chain, Cid cid, String reason) {
     return of(
         Kind.PARAMETERS_DAMAGED,
         chain + " parameters",
@@ -117,38 +117,38 @@ public record Obstacle(
         cid.toString());
   }
 
-  static Obstacle malformed(ChainKind chain, String found) {
+  static Obstacle ofMalformedParameters(ChainKind chain, String found) {
     return of(
         Kind.PARAMETERS_MALFORMED, chain + " parameters", found, "genesis parameters of " + chain);
   }
 
-  static Obstacle genesis(Rejection rejection) {
+  static Obstacle ofInvalidGenesis(Rejection rejection) {
     return rejection instanceof GenesisDifference field
-        ? differs(field.kind(), field.field(), field.is(), field.expected())
+        ? ofGenesisMismatch(field.kind(), field.field(), field.is(), field.expected())
         : of(Kind.GENESIS_IMPOSSIBLE, rejection.code(), rejection.found(), rejection.expected());
   }
 
   /** Creates the obstacle for new chains whose version of the rules this build lacks. */
-  static Obstacle rules(Rejection unknown) {
+  static Obstacle ofUnknownRules(Rejection unknown) {
     return of(Kind.OTHER_BUILD, "build", unknown.message(), "");
   }
 
-  static Obstacle differs(ChainKind chain, String field, String is, String wanted) {
+  static Obstacle ofGenesisMismatch(ChainKind chain, String field, String is, String wanted) {
     return of(Kind.GENESIS_DIFFERS, chain + " " + field, is, wanted);
   }
 
-  static Obstacle attested(GenesisPairId earlier, GenesisPairId wanted) {
+  static Obstacle ofConflictingAttestation(GenesisPairId earlier, GenesisPairId wanted) {
     return of(Kind.OTHER_ATTESTED, "attestation", earlier.toString(), wanted.toString());
   }
 
-  static Obstacle signer(String reason) {
+  static Obstacle ofAwaitedSigner(String reason) {
     return of(Kind.SIGNER_AWAITED, "attestation", reason.replaceFirst("\\.$", ""), "");
   }
 
   /**
    * Creates the obstacle for new chains on which the validator may have signed before a recovery.
    */
-  static Obstacle barred(GenesisPairId target) {
+  static Obstacle ofRecoveryNeeded(GenesisPairId target) {
     return of(
         Kind.RECOVERY_NEEDED,
         "signing state",
@@ -160,10 +160,10 @@ public record Obstacle(
    * Creates the obstacle for a failed disk. An obstacle is public, so it has neither the home's
    * path nor the system's message.
    */
-  static Obstacle disk(HomeLayout home, DiskFailure failure) {
+  static Obstacle ofDiskFailure(HomeLayout home, DiskFailure failure) {
     return of(
         Kind.DISK_FAILED,
-        failure.operation() + " " + home.nameOf(failure.file()),
+        failure.operation() + " " + home.publicNameOf(failure.file()),
         failure.kind().toString(),
         "a writable disk with free space and free inodes");
   }
@@ -172,7 +172,7 @@ public record Obstacle(
    * Creates the obstacle for too little disk space. Its text omits the current free space, because
    * a text that changed on every check would be written to the journal each time.
    */
-  static Obstacle room(long neededMib) {
+  static Obstacle ofLowDiskSpace(long neededMib) {
     return of(
         Kind.DISK_FAILED,
         "chains",
@@ -205,8 +205,8 @@ public record Obstacle(
    * Mainnet is never an obstacle here, because the node exits at the end of that upgrade and the
    * mainnet build continues.
    */
-  static Optional<Obstacle> ofBuild(Predicate<NetworkId> runs, GenesisPairId target) {
-    return runs.test(target.network()) || Upgrade.isHandover(target)
+  static Optional<Obstacle> checkRunningBuild(Predicate<NetworkId> runs, GenesisPairId target) {
+    return runs.test(target.network()) || Upgrade.isMainnetHandover(target)
         ? Optional.empty()
         : Optional.of(
             of(
@@ -220,7 +220,7 @@ public record Obstacle(
    * Returns an obstacle if this machine's clock is so far off that this validator and the others
    * would reject each other's blocks.
    */
-  static Optional<Obstacle> ofClock(long aheadMillis) {
+  static Optional<Obstacle> checkClock(long aheadMillis) {
     if (Math.abs(aheadMillis) <= BlockExecutor.MAX_DRIFT_MILLIS) {
       return Optional.empty();
     }
@@ -238,11 +238,11 @@ public record Obstacle(
    * leads to. For mainnet, the launcher that started this node (if any) must have the mainnet jar.
    * Any other network must be supported by this build.
    */
-  static Optional<Obstacle> ofBuilds(
+  static Optional<Obstacle> checkInstalledBuilds(
       Predicate<NetworkId> runs, Optional<Launcher> launcher, GenesisPairId target) {
-    return Upgrade.isHandover(target)
+    return Upgrade.isMainnetHandover(target)
         ? launcher
-            .flatMap(Launcher::lacksMainnet)
+            .flatMap(Launcher::findMissingMainnetJar)
             .map(
                 jar ->
                     of(
@@ -250,7 +250,7 @@ public record Obstacle(
                         "build",
                         "no mainnet/adn.jar beside the launcher",
                         "the mainnet build"))
-        : ofBuild(runs, target);
+        : checkRunningBuild(runs, target);
   }
 
   @Override
@@ -263,7 +263,7 @@ public record Obstacle(
     return kind.label() + " at " + subject + ": " + Rejection.describe(found, expected);
   }
 
-  private static String cut(String text) {
+  private static String truncate(String text) {
     return text.length() <= MAX_CHARACTERS ? text : text.substring(0, MAX_CHARACTERS);
   }
 }

@@ -55,11 +55,11 @@ public record Preflight(NodeEnvironment environment, int freeSpaceMib, boolean i
 
   public record Check(String name, Answer answer, String detail) {}
 
-  public List<Check> machineChecks() {
+  public List<Check> runMachineChecks() {
     List<Check> checks = new ArrayList<>();
     HomeLayout home = environment.home();
-    checks.add(written(home));
-    for (Path volume : Volumes.of(home)) {
+    checks.add(checkWritable(home));
+    for (Path volume : Volumes.oneFolderPerVolume(home)) {
       long free = Volumes.freeBytes(volume) / MIB;
       checks.add(
           new Check(
@@ -71,19 +71,19 @@ public record Preflight(NodeEnvironment environment, int freeSpaceMib, boolean i
   }
 
   /** After an upgrade to mainnet the old chains move to the archive, which may need a copy. */
-  private Optional<Check> archiveProblem() {
+  private Optional<Check> findArchiveProblem() {
     List<GenesisPairId> pairs =
         GenesisFiles.read(environment.disk(), environment.home()).pairs().stream()
             .map(GenesisSummary::pair)
             .toList();
-    return MainnetHandover.archiveProblem(environment.disk(), environment.home(), pairs)
+    return MainnetHandover.findArchiveProblem(environment.disk(), environment.home(), pairs)
         .map(problem -> new Check("archive", Answer.FAILS, String.join(" ", problem.lines())));
   }
 
-  private Check written(HomeLayout home) {
+  private Check checkWritable(HomeLayout home) {
     WriteProbe probe = new WriteProbe(environment.disk(), home, WriteProbe.OF_COMMAND);
     try {
-      probe.clear();
+      probe.deleteLeftovers();
       probe.run(1);
       return new Check("home", Answer.OK, "every folder of " + home.root() + " can be written");
     } catch (DiskFailure failure) {
@@ -96,7 +96,7 @@ public record Preflight(NodeEnvironment environment, int freeSpaceMib, boolean i
    * Checks that adn can run the network that a proposed upgrade leads to. For mainnet, the separate
    * mainnet build must be installed. Any other network must be supported by this build.
    */
-  public static Check build(
+  public static Check checkBuild(
       Predicate<NetworkId> runs, Optional<Launcher> launcher, ProposalTerms terms) {
     NetworkId target = terms.targetNetwork();
     String good = runs.test(target) ? "runs " + target : "hands over to the build for " + target;
@@ -104,11 +104,11 @@ public record Preflight(NodeEnvironment environment, int freeSpaceMib, boolean i
     // An obstacle is public, so it lacks the path.
     String place =
         launcher
-            .filter(any -> Upgrade.isHandover(chains))
-            .flatMap(Launcher::lacksMainnet)
+            .filter(any -> Upgrade.isMainnetHandover(chains))
+            .flatMap(Launcher::findMissingMainnetJar)
             .map(jar -> " at " + jar)
             .orElse("");
-    return Obstacle.ofBuilds(runs, launcher, chains)
+    return Obstacle.checkInstalledBuilds(runs, launcher, chains)
         .map(obstacle -> new Check("build", Answer.FAILS, obstacle.sentence() + place))
         .orElseGet(() -> new Check("build", Answer.OK, good));
   }
@@ -118,15 +118,15 @@ public record Preflight(NodeEnvironment environment, int freeSpaceMib, boolean i
    * genesis blocks are generated. A missing file is fetched from the IPFS gateways, but not stored.
    * With both files, it rebuilds the genesis and checks the disk space.
    */
-  public List<Check> genesisChecks(GenesisPairId source, ProposalTerms terms)
+  public List<Check> runGenesisChecks(GenesisPairId source, ProposalTerms terms)
       throws IOException, InterruptedException {
     List<Check> checks = new ArrayList<>();
-    if (Upgrade.isHandover(UpgradeCertificates.successor(terms))) {
-      archiveProblem().ifPresent(checks::add);
+    if (Upgrade.isMainnetHandover(UpgradeCertificates.successor(terms))) {
+      findArchiveProblem().ifPresent(checks::add);
     }
     Map<Cid, ParameterStore.Reading> found = new HashMap<>();
-    checks.add(pinned("alpha parameters", terms.alphaParams(), found));
-    checks.add(pinned("delta parameters", terms.deltaParams(), found));
+    checks.add(checkParameterFile("alpha parameters", terms.alphaParams(), found));
+    checks.add(checkParameterFile("delta parameters", terms.deltaParams(), found));
     if (!found.keySet().containsAll(terms.parameterFiles())
         || checks.stream().anyMatch(c -> c.answer() == Answer.FAILS)) {
       checks.add(
@@ -139,12 +139,12 @@ public record Preflight(NodeEnvironment environment, int freeSpaceMib, boolean i
     SwapFiles files = new SwapFiles(environment);
     Rebuild rebuild =
         new Rebuild(environment, cid -> found.getOrDefault(cid, new ParameterStore.Absent()));
-    switch (rebuild.check(source, terms)) {
+    switch (rebuild.rebuildAndVerify(source, terms)) {
       case RebuiltPair.Ready ready -> {
         checks.add(new Check("genesis", Answer.OK, "rebuilt as expected: " + ready.pair().id()));
 
         files
-            .spaceShortage(source, ready.pair())
+            .checkDiskSpace(source, ready.pair())
             .ifPresent(full -> checks.add(new Check("accounts", Answer.FAILS, full.sentence())));
       }
       case RebuiltPair.Obstructed(Obstacle obstacle) ->
@@ -158,24 +158,24 @@ public record Preflight(NodeEnvironment environment, int freeSpaceMib, boolean i
   }
 
   /** Checks a parameter file, and adds it to {@code found} if it matches its content id. */
-  private Check pinned(String name, Cid cid, Map<Cid, ParameterStore.Reading> found)
+  private Check checkParameterFile(String name, Cid cid, Map<Cid, ParameterStore.Reading> found)
       throws IOException, InterruptedException {
     Path file = environment.home().parameters(cid);
     if (!Files.exists(file)) {
-      return fetched(name, cid, found);
+      return fetchFromGateways(name, cid, found);
     }
     if (Files.size(file) > GenesisParameters.MAX_FILE_BYTES) {
       return new Check(name, Answer.FAILS, "found " + Files.size(file) + " bytes, expected " + cid);
     }
     Bytes content = Bytes.of(Files.readAllBytes(file));
-    if (!cid.names(content)) {
+    if (!cid.matches(content)) {
       return new Check(name, Answer.FAILS, "found " + Cid.ofContent(content) + ", expected " + cid);
     }
     found.put(cid, new ParameterStore.Found(content));
     return new Check(name, Answer.OK, cid.toString());
   }
 
-  private Check fetched(String name, Cid cid, Map<Cid, ParameterStore.Reading> found)
+  private Check fetchFromGateways(String name, Cid cid, Map<Cid, ParameterStore.Reading> found)
       throws InterruptedException {
     List<String> details = new ArrayList<>(List.of("found no file, expected " + cid));
     Optional<Gateways.Fetched> file =

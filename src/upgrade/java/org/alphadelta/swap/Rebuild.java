@@ -34,13 +34,13 @@ final class Rebuild {
     this.state = new StateFiles(environment.disk(), environment.home().state());
   }
 
-  RebuiltPair check(GenesisPairId source, ProposalTerms terms) {
-    return switch (read(ChainKind.ALPHA, terms.alphaParams())) {
+  RebuiltPair rebuildAndVerify(GenesisPairId source, ProposalTerms terms) {
+    return switch (readParameters(ChainKind.ALPHA, terms.alphaParams())) {
       case Obstructed alpha -> new RebuiltPair.Obstructed(alpha.obstacle());
       case Found alpha ->
-          switch (read(ChainKind.DELTA, terms.deltaParams())) {
+          switch (readParameters(ChainKind.DELTA, terms.deltaParams())) {
             case Obstructed delta -> new RebuiltPair.Obstructed(delta.obstacle());
-            case Found delta -> compare(source, terms, alpha.value(), delta.value());
+            case Found delta -> generateAndCompare(source, terms, alpha.value(), delta.value());
           };
     };
   }
@@ -51,45 +51,48 @@ final class Rebuild {
 
   private record Obstructed(Obstacle obstacle) implements Parameters {}
 
-  private Parameters read(ChainKind kind, Cid cid) {
+  private Parameters readParameters(ChainKind kind, Cid cid) {
     return switch (files.apply(cid)) {
-      case ParameterStore.Absent absent -> new Obstructed(Obstacle.missing(kind, cid));
+      case ParameterStore.Absent absent -> new Obstructed(Obstacle.ofMissingParameters(kind, cid));
       case ParameterStore.Damaged damaged ->
-          new Obstructed(Obstacle.damaged(kind, cid, damaged.reason()));
+          new Obstructed(Obstacle.ofDamagedParameters(kind, cid, damaged.reason()));
       case ParameterStore.Found found ->
           switch (GenesisParameters.CODEC.decode(found.content())) {
             case Decoded.Malformed<GenesisParameters>(var rejection) ->
                 new Obstructed(
-                    Obstacle.malformed(kind, "a malformed file (" + rejection.sentence() + ")"));
+                    Obstacle.ofMalformedParameters(
+                        kind, "a malformed file (" + rejection.sentence() + ")"));
             case Decoded.Ok<GenesisParameters>(GenesisParameters value) when value.kind() == kind ->
                 value
                     .stored()
-                    .filter(accounts -> !state.has(accounts))
-                    .<Parameters>map(it -> new Obstructed(Obstacle.missing(kind, cid, it)))
+                    .filter(accounts -> !state.hasValidatedAccounts(accounts))
+                    .<Parameters>map(
+                        it -> new Obstructed(Obstacle.ofMissingAccounts(kind, cid, it)))
                     .orElseGet(() -> new Found(value));
             case Decoded.Ok<GenesisParameters>(GenesisParameters value) ->
-                new Obstructed(Obstacle.malformed(kind, "genesis parameters of " + value.kind()));
+                new Obstructed(
+                    Obstacle.ofMalformedParameters(kind, "genesis parameters of " + value.kind()));
           };
     };
   }
 
-  private static RebuiltPair compare(
+  private static RebuiltPair generateAndCompare(
       GenesisPairId source, ProposalTerms terms, GenesisParameters alpha, GenesisParameters delta) {
-    GenesisPair pair = GenesisGenerator.pair(alpha, delta, Optional.of(source.alpha()));
+    GenesisPair pair = GenesisGenerator.generatePair(alpha, delta, Optional.of(source.alpha()));
     return GenesisGenerator.firstDifference(pair.alpha().header(), terms.alphaHeader())
         .or(() -> GenesisGenerator.firstDifference(pair.delta().header(), terms.deltaHeader()))
         .or(() -> GenesisGenerator.check(pair))
-        .map(Obstacle::genesis)
-        .or(() -> sameHash(ChainKind.ALPHA, pair.alpha().hash(), terms.alphaExpectedHash()))
-        .or(() -> sameHash(ChainKind.DELTA, pair.delta().hash(), terms.deltaExpectedHash()))
-        .or(() -> pair.checkRulesKnown().map(Obstacle::rules))
+        .map(Obstacle::ofInvalidGenesis)
+        .or(() -> checkHash(ChainKind.ALPHA, pair.alpha().hash(), terms.alphaExpectedHash()))
+        .or(() -> checkHash(ChainKind.DELTA, pair.delta().hash(), terms.deltaExpectedHash()))
+        .or(() -> pair.checkRulesKnown().map(Obstacle::ofUnknownRules))
         .<RebuiltPair>map(RebuiltPair.Obstructed::new)
         .orElseGet(() -> new RebuiltPair.Ready(pair));
   }
 
-  private static Optional<Obstacle> sameHash(ChainKind kind, Hash is, Hash wanted) {
+  private static Optional<Obstacle> checkHash(ChainKind kind, Hash is, Hash wanted) {
     return is.equals(wanted)
         ? Optional.empty()
-        : Optional.of(Obstacle.differs(kind, "hash", is.hex(), wanted.hex()));
+        : Optional.of(Obstacle.ofGenesisMismatch(kind, "hash", is.hex(), wanted.hex()));
   }
 }

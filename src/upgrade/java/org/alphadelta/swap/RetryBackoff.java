@@ -28,10 +28,10 @@ final class RetryBackoff {
    * Returns the delay before the next retry, and doubles the delay for the retry after it. {@code
    * took} is the duration of the last attempt; a slow attempt lengthens the delay.
    */
-  Duration next(Duration took) {
+  Duration nextDelay(Duration took) {
     Duration pause = next;
-    next = shorter(next.multipliedBy(2), LONGEST);
-    Duration least = least(took);
+    next = min(next.multipliedBy(2), LONGEST);
+    Duration least = minimumDelay(took);
     return pause.compareTo(least) < 0 ? least : pause;
   }
 
@@ -39,11 +39,11 @@ final class RetryBackoff {
    * Returns the minimum delay before an upgrade is retried. It is {@link #SHARE} times {@code
    * took}, the duration of the last attempt.
    */
-  static Duration least(Duration took) {
+  static Duration minimumDelay(Duration took) {
     return took.multipliedBy(SHARE);
   }
 
-  private static Duration shorter(Duration one, Duration other) {
+  private static Duration min(Duration one, Duration other) {
     return one.compareTo(other) < 0 ? one : other;
   }
 }

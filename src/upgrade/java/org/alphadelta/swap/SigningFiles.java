@@ -34,7 +34,7 @@ record SigningFiles(NodeEnvironment environment) {
    * if the key has already signed a different genesis. Does nothing for an upgrade to mainnet,
    * because the mainnet build signs later.
    */
-  Optional<Obstacle> attest(Upgrade upgrade, GenesisPair pair, Signer key) {
+  Optional<Obstacle> attestIfGovernor(Upgrade upgrade, GenesisPair pair, Signer key) {
     boolean governor =
         upgrade
             .terms()
@@ -42,20 +42,22 @@ record SigningFiles(NodeEnvironment environment) {
             .role(key.publicKey())
             .filter(r -> r == Role.GOVERNOR)
             .isPresent();
-    if (!governor || upgrade.isHandover()) {
+    if (!governor || upgrade.isMainnetHandover()) {
       return Optional.empty();
     }
     AttestationSlot.Outcome outcome;
     try {
-      outcome = slot(upgrade.target(), key).attest(pair, key);
+      outcome = attestationSlot(upgrade.target(), key).attest(pair, key);
     } catch (SignerUnavailable | SignerRefused notNow) {
-      return Optional.of(Obstacle.signer(String.valueOf(notNow.getMessage())));
+      return Optional.of(Obstacle.ofAwaitedSigner(String.valueOf(notNow.getMessage())));
     }
     return switch (outcome) {
       case AttestationSlot.Recorded recorded -> Optional.empty();
       case AttestationSlot.KeyMissing missing -> Optional.empty();
       case AttestationSlot.Refused refused ->
-          Optional.of(Obstacle.attested(refused.earlier().attestation().pair(), upgrade.target()));
+          Optional.of(
+              Obstacle.ofConflictingAttestation(
+                  refused.earlier().attestation().pair(), upgrade.target()));
     };
   }
 
@@ -65,16 +67,17 @@ record SigningFiles(NodeEnvironment environment) {
   }
 
   /** Returns a reason to block the upgrade if the last recovery has barred the new chains. */
-  Optional<Obstacle> makeSignStates(Upgrade upgrade, ValidatorId validator) {
+  Optional<Obstacle> createSignStates(Upgrade upgrade, ValidatorId validator) {
     var origin = new SigningOrigin(environment.disk(), environment.home(), validator);
     if (origin.mustHaveStates(upgrade.target())) {
       requireSignStates(upgrade, validator);
     }
-    if (!origin.startNode(upgrade.target(), environment.keys().orElseThrow().areRemote())) {
-      if (origin.sinceMillis() > 0) {
-        return Optional.of(Obstacle.barred(upgrade.target()));
+    if (!origin.tryInitializeNodeStates(
+        upgrade.target(), environment.keys().orElseThrow().areRemote())) {
+      if (origin.recoveryCutoffMillis() > 0) {
+        return Optional.of(Obstacle.ofRecoveryNeeded(upgrade.target()));
       }
-      throw new StoreDamage(environment.home().signingOrigin(), 0, origin.advice());
+      throw new StoreDamage(environment.home().signingOrigin(), 0, origin.recoveryAdvice());
     }
     // A crash may have come between a rename and the sync of its directory, so always sync.
     environment.disk().syncDirectory(environment.home().signing());
@@ -98,7 +101,7 @@ record SigningFiles(NodeEnvironment environment) {
     void run(FileSignState state) throws IOException;
   }
 
-  void signState(ChainId chain, ValidatorId validator, OnSignState action) {
+  void runOnSignState(ChainId chain, ValidatorId validator, OnSignState action) {
     var state = new FileSignState(environment.disk(), environment.home(), chain, validator);
     try {
       action.run(state);
@@ -112,7 +115,7 @@ record SigningFiles(NodeEnvironment environment) {
     }
   }
 
-  private AttestationSlot slot(GenesisPairId pair, Signer key) {
+  private AttestationSlot attestationSlot(GenesisPairId pair, Signer key) {
     return new AttestationSlot(
         environment.disk(), environment.home(), pair.network(), pair.generation(), key.publicKey());
   }
@@ -121,7 +124,7 @@ record SigningFiles(NodeEnvironment environment) {
    * Returns this validator's key in the committee of the upgrade's new chains, if it holds one.
    * Otherwise returns empty, and the node follows the new chains without signing.
    */
-  Optional<Signer> signer(Upgrade upgrade) {
+  Optional<Signer> findTargetSigner(Upgrade upgrade) {
     return environment.validatorIn(upgrade.terms().successor());
   }
 
@@ -129,7 +132,7 @@ record SigningFiles(NodeEnvironment environment) {
    * Returns this validator's signature over the genesis hashes of the upgrade's new chains, if it
    * has made one.
    */
-  Optional<SignedAttestation> attestation(Upgrade upgrade) {
-    return signer(upgrade).flatMap(key -> slot(upgrade.target(), key).read());
+  Optional<SignedAttestation> readAttestation(Upgrade upgrade) {
+    return findTargetSigner(upgrade).flatMap(key -> attestationSlot(upgrade.target(), key).read());
   }
 }

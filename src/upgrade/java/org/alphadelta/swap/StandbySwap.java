@@ -70,14 +70,14 @@ public final class StandbySwap {
     return Behaviors.withTimers(
         timers -> {
           StandbySwap swap = new StandbySwap(node, environment, holder, runs);
-          swap.files.clearProbes();
+          swap.files.deleteProbeFiles();
           node.tell(new UpgradeProtocol.Recovered(Optional.empty()));
-          swap.poll(Occasion.TIME);
+          swap.pollHolderJournal(Occasion.TIME);
           timers.startTimerWithFixedDelay(new Retry(Occasion.TIME), POLL_INTERVAL);
           return Behaviors.receiveMessage(
               command -> {
                 if (command instanceof Retry(Occasion occasion)) {
-                  swap.poll(occasion);
+                  swap.pollHolderJournal(occasion);
                 }
                 return Behaviors.same();
               });
@@ -86,16 +86,16 @@ public final class StandbySwap {
 
   /** Returns whether a validator's journal has the whole upgrade to a pair. */
   public static boolean hasCompleted(List<Journaled<?, ?>> journal, GenesisPairId target) {
-    return state(journal).line().stream()
+    return swapStateOf(journal).activatedUpgrades().stream()
         .anyMatch(one -> one.target().equals(target) && one.step() == UpgradeStep.COMPLETED);
   }
 
-  private static ChainSwapState state(List<Journaled<?, ?>> journal) {
-    return Journaled.find(journal, ChainSwapState.class).orElse(ChainSwapState.EMPTY);
+  private static ChainSwapState swapStateOf(List<Journaled<?, ?>> journal) {
+    return Journaled.findState(journal, ChainSwapState.class).orElse(ChainSwapState.EMPTY);
   }
 
-  private void poll(Occasion occasion) {
-    ChainSwapState state = state(holder.journal().get());
+  private void pollHolderJournal(Occasion occasion) {
+    ChainSwapState state = swapStateOf(holder.journal().get());
     boolean isDue = !isDone && (occasion != Occasion.TIME || ++polls % RETRY_POLLS == 0);
     if (!isDue && seen.equals(Optional.of(state))) {
       return;
@@ -103,8 +103,8 @@ public final class StandbySwap {
     seen = Optional.of(state);
     isDone = true;
     Optional<String> unready = Optional.empty();
-    for (Upgrade upgrade : state.known()) {
-      Optional<Obstacle> obstacle = follow(upgrade);
+    for (Upgrade upgrade : state.knownUpgrades()) {
+      Optional<Obstacle> obstacle = mirrorUpgradeStep(upgrade);
       obstacle
           .flatMap(Obstacle::missingFile)
           .ifPresent(cid -> node.tell(new UpgradeProtocol.FetchParameters(cid)));
@@ -115,24 +115,26 @@ public final class StandbySwap {
       }
     }
     holder.unready().accept(unready);
-    node.tell(work.shown(state));
+    node.tell(work.statusNotification(state));
   }
 
-  private Optional<Obstacle> follow(Upgrade upgrade) {
+  private Optional<Obstacle> mirrorUpgradeStep(Upgrade upgrade) {
     if (!upgrade.step().isActivated()) {
       Optional<Proposal> proposal =
-          Journaled.find(holder.journal().get(), GovernorState.class).stream()
+          Journaled.findState(holder.journal().get(), GovernorState.class).stream()
               .flatMap(governor -> governor.openOrApproved().stream())
               .filter(one -> one.id().equals(upgrade.proposal()))
               .findFirst();
       isDone &= proposal.isPresent();
-      return proposal.flatMap(one -> obstacle(work.preflight(upgrade.source(), one)));
+      return proposal.flatMap(one -> obstacleOf(work.runPreflight(upgrade.source(), one)));
     }
     node.tell(new UpgradeProtocol.RetireSource(upgrade.source(), upgrade.activationHeight()));
-    return upgrade.step().isStarted() ? open(upgrade) : obstacle(work.check(upgrade));
+    return upgrade.step().isStarted()
+        ? openTargetChains(upgrade)
+        : obstacleOf(work.storeCertificateAndRebuild(upgrade));
   }
 
-  private Optional<Obstacle> open(Upgrade upgrade) {
+  private Optional<Obstacle> openTargetChains(Upgrade upgrade) {
     ChainPointer pointer = new ChainPointer(environment.disk(), environment.home());
     GenesisPairId target = upgrade.target();
     boolean isMissed =
@@ -140,12 +142,14 @@ public final class StandbySwap {
             && !environment.disk().exists(environment.home().genesis(target));
     Optional<Obstacle> obstacle =
         !isMissed && pointer.read().equals(Optional.of(upgrade.source()))
-            ? obstacle(work.check(upgrade)).or(() -> files.place(upgrade))
+            ? obstacleOf(work.storeCertificateAndRebuild(upgrade))
+                .or(() -> files.writeTargetFiles(upgrade))
             : Optional.empty();
     Optional<GenesisPairId> here = pointer.read();
     isDone &= here.filter(pair -> !target.isLaterThan(pair)).isPresent();
     if (here.equals(Optional.of(target))) {
-      node.tell(new UpgradeProtocol.StartAlpha(files.stored(target), Optional.empty()));
+      node.tell(
+          new UpgradeProtocol.StartAlpha(files.readVerifiedGenesis(target), Optional.empty()));
       if (upgrade.step().compareTo(UpgradeStep.DELTA_STARTED) >= 0) {
         node.tell(new UpgradeProtocol.StartDelta(target));
       }
@@ -153,7 +157,7 @@ public final class StandbySwap {
     return obstacle;
   }
 
-  private static Optional<Obstacle> obstacle(RebuiltPair check) {
+  private static Optional<Obstacle> obstacleOf(RebuiltPair check) {
     return check instanceof RebuiltPair.Obstructed(Obstacle found)
         ? Optional.of(found)
         : Optional.empty();

@@ -76,21 +76,21 @@ public final class SuccessionCheck implements SemanticCheck {
   }
 
   @Override
-  public void see(JournalRecord record, Canonical event, Consumer<String> wrong) {
-    governance.see(record, event);
+  public void checkEvent(JournalRecord record, Canonical event, Consumer<String> wrong) {
+    governance.onEvent(record, event);
     if (event instanceof GenesisEvent genesis) {
       accepted.add(genesis.pair());
     } else if (event instanceof RatifierEvent decision) {
       decisions.put(decision.proposal(), decision);
     } else if (event instanceof ChainSwapEvent step) {
-      claim(record.id(), step);
-      order(step, wrong);
-      content(step, wrong);
+      recordBlockClaim(record.id(), step);
+      checkStepOrder(step, wrong);
+      checkContent(step, wrong);
     }
   }
 
   @Override
-  public void end(Findings findings) {
+  public void finish(Findings findings) {
     for (Activated activated : activations.values()) {
       governance.compare(activated.certificate(), findings);
     }
@@ -102,12 +102,12 @@ public final class SuccessionCheck implements SemanticCheck {
    * the new pair are valid, because the file is changed before that event is written.
    */
   @Override
-  public Set<GenesisPairId> running() {
+  public Set<GenesisPairId> possiblyRunningPairs() {
     return running;
   }
 
   @Override
-  public Set<Hash> unclosed() {
+  public Set<Hash> unclosedSources() {
     return activations.values().stream()
         .filter(upgrade -> !closed.contains(upgrade.proposal()))
         .map(upgrade -> upgrade.source().alpha())
@@ -115,7 +115,7 @@ public final class SuccessionCheck implements SemanticCheck {
   }
 
   @Override
-  public List<BlockClaim> blocks() {
+  public List<BlockClaim> blockClaims() {
     return blocks;
   }
 
@@ -124,7 +124,7 @@ public final class SuccessionCheck implements SemanticCheck {
     return activations.values().stream().map(Activated::certificate).toList();
   }
 
-  private void claim(EventId at, ChainSwapEvent event) {
+  private void recordBlockClaim(EventId at, ChainSwapEvent event) {
     Optional<Activated> before = Optional.ofNullable(activations.get(event.proposal()));
     Optional<Hash> source = before.map(a -> a.source().alpha());
     Optional<Hash> target = before.map(a -> a.certificate().terms().alphaExpectedHash());
@@ -157,10 +157,10 @@ public final class SuccessionCheck implements SemanticCheck {
     }
   }
 
-  private void order(ChainSwapEvent event, Consumer<String> wrong) {
+  private void checkStepOrder(ChainSwapEvent event, Consumer<String> wrong) {
     Optional<UpgradeStep> before = Optional.ofNullable(steps.get(event.proposal()));
-    Set<UpgradeStep> allowed = before(event);
-    boolean first = before.isEmpty() && mayBegin(event);
+    Set<UpgradeStep> allowed = allowedStepsBefore(event);
+    boolean first = before.isEmpty() && canBeFirstEvent(event);
     if (!first && before.filter(allowed::contains).isEmpty()) {
       wrong.accept(
           event.getClass().getSimpleName()
@@ -169,18 +169,18 @@ public final class SuccessionCheck implements SemanticCheck {
               + " is not allowed after "
               + before.map(UpgradeStep::label).orElse("nothing"));
     }
-    steps.put(event.proposal(), next(event, before));
+    steps.put(event.proposal(), stepAfter(event, before));
   }
 
-  private static boolean mayBegin(ChainSwapEvent event) {
+  private static boolean canBeFirstEvent(ChainSwapEvent event) {
     return event instanceof Preflighted || event instanceof Activated || event instanceof Blocked;
   }
 
   /** Returns the steps that an upgrade may be in immediately before this event. */
-  static Set<UpgradeStep> before(ChainSwapEvent event) {
+  static Set<UpgradeStep> allowedStepsBefore(ChainSwapEvent event) {
     return switch (event) {
-      case Preflighted e -> upTo(UpgradeStep.PREFLIGHTED);
-      case Activated e -> upTo(UpgradeStep.PREFLIGHTED);
+      case Preflighted e -> stepsUpTo(UpgradeStep.PREFLIGHTED);
+      case Activated e -> stepsUpTo(UpgradeStep.PREFLIGHTED);
       case AlphaGenesisVerified e -> Set.of(UpgradeStep.ACTIVATED);
       case AlphaStarted e -> Set.of(UpgradeStep.ALPHA_GENESIS_VERIFIED);
       case AlphaStable e -> Set.of(UpgradeStep.ALPHA_STARTED);
@@ -188,18 +188,18 @@ public final class SuccessionCheck implements SemanticCheck {
       case DeltaStarted e -> Set.of(UpgradeStep.DELTA_GENESIS_VERIFIED);
       case Completed e -> Set.of(UpgradeStep.DELTA_STARTED);
       case SourceClosed e -> EnumSet.range(UpgradeStep.ACTIVATED, UpgradeStep.COMPLETED);
-      case Blocked e -> upTo(UpgradeStep.ALPHA_GENESIS_VERIFIED);
-      case Resumed e -> upTo(UpgradeStep.ALPHA_GENESIS_VERIFIED);
-      case Dropped e -> upTo(UpgradeStep.PREFLIGHTED);
+      case Blocked e -> stepsUpTo(UpgradeStep.ALPHA_GENESIS_VERIFIED);
+      case Resumed e -> stepsUpTo(UpgradeStep.ALPHA_GENESIS_VERIFIED);
+      case Dropped e -> stepsUpTo(UpgradeStep.PREFLIGHTED);
       case HandedOver e -> Set.of(UpgradeStep.ALPHA_GENESIS_VERIFIED);
     };
   }
 
-  private static Set<UpgradeStep> upTo(UpgradeStep last) {
+  private static Set<UpgradeStep> stepsUpTo(UpgradeStep last) {
     return EnumSet.range(UpgradeStep.ANNOUNCED, last);
   }
 
-  private static UpgradeStep next(ChainSwapEvent event, Optional<UpgradeStep> before) {
+  private static UpgradeStep stepAfter(ChainSwapEvent event, Optional<UpgradeStep> before) {
     return switch (event) {
       case Preflighted e -> UpgradeStep.PREFLIGHTED;
       case Activated e -> UpgradeStep.ACTIVATED;
@@ -217,14 +217,14 @@ public final class SuccessionCheck implements SemanticCheck {
     };
   }
 
-  private void content(ChainSwapEvent event, Consumer<String> wrong) {
+  private void checkContent(ChainSwapEvent event, Consumer<String> wrong) {
     Optional<Activated> activation = Optional.ofNullable(activations.get(event.proposal()));
     switch (event) {
-      case Activated e -> activated(e, wrong);
+      case Activated e -> checkActivation(e, wrong);
       case AlphaGenesisVerified e ->
           activation.ifPresent(
               a ->
-                  same(
+                  checkEqual(
                       "alpha genesis",
                       e.alpha(),
                       a.certificate().terms().alphaExpectedHash(),
@@ -232,7 +232,7 @@ public final class SuccessionCheck implements SemanticCheck {
       case DeltaGenesisVerified e ->
           activation.ifPresent(
               a ->
-                  same(
+                  checkEqual(
                       "delta genesis",
                       e.delta(),
                       a.certificate().terms().deltaExpectedHash(),
@@ -274,20 +274,20 @@ public final class SuccessionCheck implements SemanticCheck {
     }
   }
 
-  private void activated(Activated e, Consumer<String> wrong) {
+  private void checkActivation(Activated e, Consumer<String> wrong) {
     activations.put(e.proposal(), e);
     GenesisPairId successor = UpgradeCertificates.successor(e.certificate().terms());
     running = Set.of(e.source(), successor);
-    certified(e, wrong);
+    checkCertificate(e, wrong);
     accepted.add(successor);
     if (!sources.add(e.source().alpha())) {
       wrong.accept("a second activation is recorded for " + e.source());
     }
-    same("certificate of proposal", e.certificate().proposal(), e.proposal(), wrong);
-    same("certified block", e.certificate().activation().hash(), e.block(), wrong);
+    checkEqual("certificate of proposal", e.certificate().proposal(), e.proposal(), wrong);
+    checkEqual("certified block", e.certificate().activation().hash(), e.block(), wrong);
     RatifierEvent decision = decisions.get(e.proposal());
     if (decision instanceof RatifierEvent.ProposalApproved approved) {
-      same("approving block", approved.block(), e.block(), wrong);
+      checkEqual("approving block", approved.block(), e.block(), wrong);
     } else if (decision != null
         || !(e.chosen() || e.certificate().terms().alphaHeader().inherits())) {
       wrong.accept(
@@ -295,7 +295,7 @@ public final class SuccessionCheck implements SemanticCheck {
     }
   }
 
-  private void certified(Activated e, Consumer<String> wrong) {
+  private void checkCertificate(Activated e, Consumer<String> wrong) {
     UpgradeCertificate certificate = e.certificate();
     SortedSet<PublicKey> keys = certificate.founders().keys(Role.GOVERNOR);
     if (keys.isEmpty()) {
@@ -313,7 +313,7 @@ public final class SuccessionCheck implements SemanticCheck {
     }
   }
 
-  private static void same(String what, Hash is, Hash expected, Consumer<String> wrong) {
+  private static void checkEqual(String what, Hash is, Hash expected, Consumer<String> wrong) {
     if (!is.equals(expected)) {
       wrong.accept(what + ": found " + is + ", expected " + expected);
     }

@@ -25,7 +25,7 @@ import org.alphadelta.swap.ChainSwapEvent.SourceClosed;
  */
 public final class SwapCodecs {
   public static final List<EventCodec<?>> ALL =
-      EventCodec.family(
+      EventCodec.allWithSubject(
           (ChainSwapEvent event) -> Correlation.upgrade(event.proposal()),
           List.of(
               new EventCodec<>(
@@ -113,7 +113,7 @@ public final class SwapCodecs {
                       lenientFormat(
                           "The upgrade of proposal %s resumed %s. It had been blocked by %s.",
                           e.proposal().brief(),
-                          UpgradeStatusText.of(e.occasion()),
+                          UpgradeStatusText.describe(e.occasion()),
                           e.obstacle().sentence())),
               new EventCodec<>(
                   "succession.dropped.1",

@@ -79,8 +79,8 @@ public final class SwapFiles {
    * Rebuilds the Alpha and Delta genesis blocks of an upgrade proposal from its parameter files,
    * and compares every field with the proposal.
    */
-  public RebuiltPair rebuild(GenesisPairId source, ProposalTerms terms) {
-    return rebuild.check(source, terms);
+  public RebuiltPair rebuildGenesis(GenesisPairId source, ProposalTerms terms) {
+    return rebuild.rebuildAndVerify(source, terms);
   }
 
   /**
@@ -88,11 +88,11 @@ public final class SwapFiles {
    * and checks the free disk space. It also writes a test file to every directory that the upgrade
    * needs.
    */
-  public RebuiltPair preflight(GenesisPairId source, ProposalTerms terms) {
+  public RebuiltPair runPreflight(GenesisPairId source, ProposalTerms terms) {
     try {
-      RebuiltPair check = rebuild(source, terms);
+      RebuiltPair check = rebuildGenesis(source, terms);
       if (check instanceof RebuiltPair.Ready ready) {
-        Optional<Obstacle> full = spaceShortage(source, ready.pair());
+        Optional<Obstacle> full = checkDiskSpace(source, ready.pair());
         if (full.isPresent()) {
           return new RebuiltPair.Obstructed(full.get());
         }
@@ -100,7 +100,7 @@ public final class SwapFiles {
       }
       return check;
     } catch (DiskFailure failure) {
-      return new RebuiltPair.Obstructed(reportDisk(failure));
+      return new RebuiltPair.Obstructed(logDiskObstacle(failure));
     }
   }
 
@@ -109,23 +109,25 @@ public final class SwapFiles {
    * space is estimated from the number of accounts, because a test write of that size would be too
    * slow.
    */
-  Optional<Obstacle> spaceShortage(GenesisPairId source, GenesisPair target) {
-    long stores = storesMib(source, target);
+  Optional<Obstacle> checkDiskSpace(GenesisPairId source, GenesisPair target) {
+    long stores = totalStoreSpaceMib(source, target);
     if (stores == 0) {
       return Optional.empty();
     }
     long needed = stores + FreeSpaceCheck.FLOOR_MIB;
     long free = Volumes.freeBytes(environment.home().chains()) >> 20;
-    return free < needed ? Optional.of(Obstacle.room(needed)) : Optional.empty();
+    return free < needed ? Optional.of(Obstacle.ofLowDiskSpace(needed)) : Optional.empty();
   }
 
   /** Returns the disk space, in MiB, that the new chains need for accounts that are not listed. */
-  long storesMib(GenesisPairId source, GenesisPair target) {
-    return Stream.of(ChainKind.values()).mapToLong(kind -> storeMib(source, target, kind)).sum();
+  long totalStoreSpaceMib(GenesisPairId source, GenesisPair target) {
+    return Stream.of(ChainKind.values())
+        .mapToLong(kind -> storeSpaceMib(source, target, kind))
+        .sum();
   }
 
   /** Inherited accounts take space only on another volume, which no hard link can reach. */
-  private long storeMib(GenesisPairId source, GenesisPair target, ChainKind kind) {
+  private long storeSpaceMib(GenesisPairId source, GenesisPair target, ChainKind kind) {
     GenesisParameters parameters = target.of(kind).parameters();
     Path pages = new StoreFiles(environment.home().blocks(source, kind)).pages();
     boolean copies =
@@ -140,8 +142,8 @@ public final class SwapFiles {
    * Deletes the test files that the node writes to check its directories before an upgrade. They
    * are left behind if the process is killed during that check.
    */
-  void clearProbes() {
-    probe.clear();
+  void deleteProbeFiles() {
+    probe.deleteLeftovers();
   }
 
   /**
@@ -149,10 +151,10 @@ public final class SwapFiles {
    * upgrade starts from. The governors are read from this node's stored genesis of those chains, or
    * else from the operator's list of trusted governors.
    */
-  public UpgradeVerdict verify(GenesisPairId source, UpgradeCertificate certificate) {
+  public UpgradeVerdict verifyCertificate(GenesisPairId source, UpgradeCertificate certificate) {
     Pins trusted =
         directory(source)
-            .genesis()
+            .readGenesis()
             .map(
                 g ->
                     new Pins(
@@ -163,8 +165,8 @@ public final class SwapFiles {
   }
 
   /** Durably stores an upgrade certificate, the proof that an upgrade was approved. */
-  public void keep(UpgradeCertificate certificate) {
-    certificates.keep(certificate);
+  public void storeCertificate(UpgradeCertificate certificate) {
+    certificates.save(certificate);
     environment.disk().syncDirectory(environment.home().certificates());
   }
 
@@ -172,12 +174,12 @@ public final class SwapFiles {
    * Stores the certificate that proves an upgrade's approval. Then rebuilds the new Alpha and Delta
    * genesis blocks and compares them with the approved proposal.
    */
-  public RebuiltPair check(Upgrade upgrade) {
+  public RebuiltPair storeCertificateAndRebuild(Upgrade upgrade) {
     try {
-      keep(upgrade.proof());
-      return rebuild(upgrade.source(), upgrade.terms());
+      storeCertificate(upgrade.requireCertificate());
+      return rebuildGenesis(upgrade.source(), upgrade.terms());
     } catch (DiskFailure failure) {
-      return new RebuiltPair.Obstructed(obstacle(failure));
+      return new RebuiltPair.Obstructed(toObstacleOrThrow(failure));
     }
   }
 
@@ -185,14 +187,14 @@ public final class SwapFiles {
    * Writes the files that the upgrade's new Alpha and Delta chains need before they can start.
    * Returns the reason why the upgrade is blocked, or empty on success.
    */
-  public Optional<Obstacle> place(Upgrade upgrade) {
+  public Optional<Obstacle> writeTargetFiles(Upgrade upgrade) {
     try {
-      return switch (rebuild(upgrade.source(), upgrade.terms())) {
+      return switch (rebuildGenesis(upgrade.source(), upgrade.terms())) {
         case RebuiltPair.Obstructed obstructed -> Optional.of(obstructed.obstacle());
-        case RebuiltPair.Ready ready -> place(upgrade, ready.pair());
+        case RebuiltPair.Ready ready -> writeTargetFiles(upgrade, ready.pair());
       };
     } catch (DiskFailure failure) {
-      return Optional.of(obstacle(failure));
+      return Optional.of(toObstacleOrThrow(failure));
     }
   }
 
@@ -203,8 +205,8 @@ public final class SwapFiles {
    *
    * @throws StoreDamage if a signing state of the new chains is missing
    */
-  public void ensure(Upgrade upgrade) {
-    keep(upgrade.proof());
+  public void restoreMissingFiles(Upgrade upgrade) {
+    storeCertificate(upgrade.requireCertificate());
     signing.identity().ifPresent(key -> signing.requireSignStates(upgrade, key));
     restoreGenesis(upgrade)
         .ifPresent(
@@ -215,7 +217,7 @@ public final class SwapFiles {
                       + " is missing and cannot be rebuilt: "
                       + obstacle.sentence());
             });
-    pointAt(upgrade.target());
+    advanceChainPointer(upgrade.target());
   }
 
   /**
@@ -235,9 +237,9 @@ public final class SwapFiles {
     if (directory(upgrade.target()).exists()) {
       return Optional.empty();
     }
-    return switch (rebuild(upgrade.source(), upgrade.terms())) {
+    return switch (rebuildGenesis(upgrade.source(), upgrade.terms())) {
       case RebuiltPair.Ready ready -> {
-        directory(upgrade.target()).ensure(ready.pair());
+        directory(upgrade.target()).createIfAbsent(ready.pair());
         yield Optional.empty();
       }
       case RebuiltPair.Obstructed obstructed -> Optional.of(obstructed.obstacle());
@@ -249,25 +251,25 @@ public final class SwapFiles {
    * the height at which the upgrade was approved. Call this only while no chain is running. On a
    * running chain, the chain's signer makes this change itself.
    */
-  void leave(Upgrade upgrade) {
+  void writeAlphaTerminalMark(Upgrade upgrade) {
     signing
         .identity()
         .ifPresent(
             key ->
-                signing.signState(
+                signing.runOnSignState(
                     upgrade.source().chain(ChainKind.ALPHA),
                     key,
                     state -> {
                       if (state.exists()) {
-                        state.change(record -> record.stoppedAfter(upgrade.activationHeight()));
+                        state.update(record -> record.withTerminalMark(upgrade.activationHeight()));
                       }
                     }));
   }
 
-  public GenesisPair stored(GenesisPairId pair) {
+  public GenesisPair readVerifiedGenesis(GenesisPairId pair) {
     GenesisPair genesis =
         directory(pair)
-            .genesis()
+            .readGenesis()
             .orElseThrow(
                 () -> new UnsafeState("the genesis of " + pair + " is missing from its directory"));
     Optional<Rejection> broken = GenesisGenerator.check(genesis);
@@ -282,16 +284,16 @@ public final class SwapFiles {
    *
    * @throws StoreDamage if that genesis does not refer to the genesis of the new Alpha chain
    */
-  public Hash delta(Upgrade upgrade) {
-    return stored(upgrade.target()).delta().hash();
+  public Hash readDeltaGenesisHash(Upgrade upgrade) {
+    return readVerifiedGenesis(upgrade.target()).delta().hash();
   }
 
   /**
    * Returns this validator's signature over the genesis hashes of the upgrade's new chains, if it
    * has made one.
    */
-  public Optional<SignedAttestation> attestation(Upgrade upgrade) {
-    return signing.attestation(upgrade);
+  public Optional<SignedAttestation> readAttestation(Upgrade upgrade) {
+    return signing.readAttestation(upgrade);
   }
 
   /**
@@ -299,31 +301,31 @@ public final class SwapFiles {
    * the home directory. They include {@code upgrade-info.json} and {@code chains/current}, which
    * names the chains to run. Returns the reason for a failure, or empty on success.
    */
-  public Optional<Obstacle> handOver(Upgrade upgrade) {
+  public Optional<Obstacle> writeMainnetHandoverFiles(Upgrade upgrade) {
     try {
-      keep(upgrade.proof());
+      storeCertificate(upgrade.requireCertificate());
       Optional<Obstacle> missing = restoreGenesis(upgrade);
       if (missing.isPresent()) {
         return missing;
       }
       AtomicFile info = new AtomicFile(environment.disk(), environment.home().upgradeInfo());
-      Bytes content = UpgradeInfo.text(upgrade);
+      Bytes content = UpgradeInfo.encodeJson(upgrade);
       if (info.read(INFO_LIMIT).filter(content::equals).isEmpty()) {
         info.replace(content);
       }
       // Write chains/current last. Without upgrade-info.json, this build would refuse a current
       // pair on a network that it cannot run.
-      pointAt(upgrade.target());
+      advanceChainPointer(upgrade.target());
       return Optional.empty();
     } catch (DiskFailure failure) {
-      return Optional.of(obstacle(failure));
+      return Optional.of(toObstacleOrThrow(failure));
     }
   }
 
-  private Optional<Obstacle> place(Upgrade upgrade, GenesisPair pair) {
-    Optional<Signer> signer = signing.signer(upgrade);
+  private Optional<Obstacle> writeTargetFiles(Upgrade upgrade, GenesisPair pair) {
+    Optional<Signer> signer = signing.findTargetSigner(upgrade);
     if (signer.isPresent()) {
-      Optional<Obstacle> obstacle = signing.attest(upgrade, pair, signer.get());
+      Optional<Obstacle> obstacle = signing.attestIfGovernor(upgrade, pair, signer.get());
       if (obstacle.isPresent()) {
         return obstacle;
       }
@@ -331,23 +333,23 @@ public final class SwapFiles {
     // Keys outside the target committee need signing states too, or the next start would mistake
     // the disk for an older copy.
     Optional<Obstacle> barred =
-        signing.identity().flatMap(key -> signing.makeSignStates(upgrade, key));
+        signing.identity().flatMap(key -> signing.createSignStates(upgrade, key));
     if (barred.isPresent()) {
       return barred;
     }
-    directory(upgrade.target()).ensure(pair);
+    directory(upgrade.target()).createIfAbsent(pair);
     environment.disk().syncDirectory(environment.home().pair(upgrade.target()));
-    if (upgrade.isHandover()) {
+    if (upgrade.isMainnetHandover()) {
       // Test the disk now. The last files are written after HandedOver, when an obstacle can no
       // longer be journaled.
       probe.run(1);
     } else {
-      pointAt(upgrade.target());
+      advanceChainPointer(upgrade.target());
     }
     return Optional.empty();
   }
 
-  private void pointAt(GenesisPairId pair) {
+  private void advanceChainPointer(GenesisPairId pair) {
     // Never set chains/current to an older pair. Certificates may already have led the node to a
     // later pair.
     pointer.pointAtUnless(to -> to.equals(pair) || to.isLaterThan(pair), pair);
@@ -363,15 +365,15 @@ public final class SwapFiles {
    * retry succeeds. A failed sync is rethrown and stops the node, because the content on disk is
    * then unknown.
    */
-  private Obstacle obstacle(DiskFailure failure) {
-    if (failure.isOfSync()) {
+  private Obstacle toObstacleOrThrow(DiskFailure failure) {
+    if (failure.isSyncFailure()) {
       throw failure;
     }
-    return reportDisk(failure);
+    return logDiskObstacle(failure);
   }
 
-  private Obstacle reportDisk(DiskFailure failure) {
+  private Obstacle logDiskObstacle(DiskFailure failure) {
     LogCode.STORAGE_WRITE_FAILED.log("the upgrade cannot use the disk: {}", failure.getMessage());
-    return Obstacle.disk(environment.home(), failure);
+    return Obstacle.ofDiskFailure(environment.home(), failure);
   }
 }

@@ -31,36 +31,36 @@ import org.alphadelta.swap.ChainSwapEvent.SourceClosed;
 record SwapRules(ChainSwapState state) {
   SwapDecision decide(SwapCommand command) {
     return switch (command) {
-      case SwapCommand.Prepare c -> prepare(c);
-      case SwapCommand.KeepSupported c -> keepSupported(c);
-      case SwapCommand.Activate c -> activate(c);
-      case SwapCommand.CheckGenesis c -> checkGenesis(c);
-      case SwapCommand.Place c -> place(c);
-      case SwapCommand.Advance c -> advance(c);
+      case SwapCommand.Prepare c -> decidePreflight(c);
+      case SwapCommand.KeepSupported c -> dropUnsupported(c);
+      case SwapCommand.Activate c -> decideActivation(c);
+      case SwapCommand.CheckGenesis c -> onGenesisChecked(c);
+      case SwapCommand.Place c -> onTargetFilesWritten(c);
+      case SwapCommand.Advance c -> onChainAdvanced(c);
       case SwapCommand.VerifyDelta c ->
-          at(c.proposal(), UpgradeStep.ALPHA_STABLE)
+          findUpgradeAtStep(c.proposal(), UpgradeStep.ALPHA_STABLE)
               .map(u -> SwapDecision.of(new DeltaGenesisVerified(c.proposal(), c.delta())))
               .orElseGet(SwapDecision::nothing);
       case SwapCommand.StartDelta c ->
-          at(c.proposal(), UpgradeStep.DELTA_GENESIS_VERIFIED)
+          findUpgradeAtStep(c.proposal(), UpgradeStep.DELTA_GENESIS_VERIFIED)
               .map(u -> SwapDecision.of(new DeltaStarted(c.proposal(), u.target())))
               .orElseGet(SwapDecision::nothing);
       case SwapCommand.CloseSource c ->
           state
-              .leaving(c.source())
+              .findActivatedFrom(c.source())
               .filter(u -> !u.sourceClosed())
               .map(u -> SwapDecision.of(new SourceClosed(u.proposal(), c.height(), c.block())))
               .orElseGet(SwapDecision::nothing);
     };
   }
 
-  private SwapDecision prepare(SwapCommand.Prepare c) {
-    if (state.leaving(c.source()).isPresent()) {
+  private SwapDecision decidePreflight(SwapCommand.Prepare c) {
+    if (state.findActivatedFrom(c.source()).isPresent()) {
       return SwapDecision.nothing();
     }
     GenesisPairId target = UpgradeCertificates.successor(c.terms());
     long height = c.terms().activationHeight();
-    Optional<Upgrade> before = state.upgrade(c.proposal());
+    Optional<Upgrade> before = state.findUpgrade(c.proposal());
     return switch (c.check()) {
       case RebuiltPair.Ready ready ->
           before.filter(u -> u.obstacle().isEmpty()).isPresent()
@@ -74,9 +74,9 @@ record SwapRules(ChainSwapState state) {
     };
   }
 
-  private SwapDecision keepSupported(SwapCommand.KeepSupported c) {
+  private SwapDecision dropUnsupported(SwapCommand.KeepSupported c) {
     return new SwapDecision.Decided(
-        state.prepared().stream()
+        state.unactivatedUpgrades().stream()
             .filter(u -> u.source().equals(c.source()) && !c.proposals().contains(u.proposal()))
             .<ChainSwapEvent>map(u -> new Dropped(u.proposal()))
             .toList());
@@ -90,13 +90,13 @@ record SwapRules(ChainSwapState state) {
     Optional<ChainSwapEvent> resumed =
         events.stream()
             .findFirst()
-            .filter(SwapRules::overcomes)
-            .flatMap(first -> state.upgrade(first.proposal()))
+            .filter(SwapRules::clearsObstacle)
+            .flatMap(first -> state.findUpgrade(first.proposal()))
             .flatMap(u -> u.obstacle().map(o -> new Resumed(u.proposal(), o, occasion)));
     return Stream.concat(resumed.stream(), events.stream()).toList();
   }
 
-  private static boolean overcomes(ChainSwapEvent event) {
+  private static boolean clearsObstacle(ChainSwapEvent event) {
     return switch (event) {
       case Preflighted e -> true;
       case AlphaGenesisVerified e -> true;
@@ -114,12 +114,13 @@ record SwapRules(ChainSwapState state) {
     };
   }
 
-  private SwapDecision activate(SwapCommand.Activate c) {
+  private SwapDecision decideActivation(SwapCommand.Activate c) {
     UpgradeCertificate certificate = c.certificate();
     if (c.verdict() instanceof UpgradeVerdict.Refused(Rejection why)) {
       return new SwapDecision.Refused(why);
     }
-    Optional<UpgradeCertificate> before = state.leaving(c.source()).map(Upgrade::proof);
+    Optional<UpgradeCertificate> before =
+        state.findActivatedFrom(c.source()).map(Upgrade::requireCertificate);
     if (before.isPresent()) {
       return UpgradeCertificates.contradict(before.get(), certificate)
           ? new SwapDecision.Contradicted(before.get(), certificate)
@@ -143,29 +144,29 @@ record SwapRules(ChainSwapState state) {
             c.chosen()));
   }
 
-  private SwapDecision checkGenesis(SwapCommand.CheckGenesis c) {
-    return at(c.proposal(), UpgradeStep.ACTIVATED)
+  private SwapDecision onGenesisChecked(SwapCommand.CheckGenesis c) {
+    return findUpgradeAtStep(c.proposal(), UpgradeStep.ACTIVATED)
         .map(
             u ->
                 switch (c.check()) {
                   case RebuiltPair.Ready ready ->
                       SwapDecision.of(
                           new AlphaGenesisVerified(c.proposal(), ready.pair().alpha().hash()));
-                  case RebuiltPair.Obstructed obstructed -> block(u, obstructed.obstacle());
+                  case RebuiltPair.Obstructed obstructed -> blockUpgrade(u, obstructed.obstacle());
                 })
         .orElseGet(SwapDecision::nothing);
   }
 
-  private SwapDecision place(SwapCommand.Place c) {
-    Optional<Upgrade> upgrade = at(c.proposal(), UpgradeStep.ALPHA_GENESIS_VERIFIED);
+  private SwapDecision onTargetFilesWritten(SwapCommand.Place c) {
+    Optional<Upgrade> upgrade = findUpgradeAtStep(c.proposal(), UpgradeStep.ALPHA_GENESIS_VERIFIED);
     if (upgrade.isEmpty()) {
       return SwapDecision.nothing();
     }
     Upgrade u = upgrade.get();
     if (c.obstacle().isPresent()) {
-      return block(u, c.obstacle().get());
+      return blockUpgrade(u, c.obstacle().get());
     }
-    if (!u.isHandover()) {
+    if (!u.isMainnetHandover()) {
       return SwapDecision.of(new AlphaStarted(u.proposal(), u.target()));
     }
     return u.sourceClosed()
@@ -173,9 +174,9 @@ record SwapRules(ChainSwapState state) {
         : SwapDecision.nothing();
   }
 
-  private SwapDecision advance(SwapCommand.Advance c) {
+  private SwapDecision onChainAdvanced(SwapCommand.Advance c) {
     Optional<Upgrade> upgrade =
-        state.line().stream().filter(u -> u.target().equals(c.pair())).findFirst();
+        state.activatedUpgrades().stream().filter(u -> u.target().equals(c.pair())).findFirst();
     if (upgrade.isEmpty()) {
       return SwapDecision.nothing();
     }
@@ -198,14 +199,14 @@ record SwapRules(ChainSwapState state) {
    * Returns the event that marks an upgrade as blocked by {@code obstacle}. Returns no event if the
    * upgrade is already blocked by the same obstacle.
    */
-  private static SwapDecision block(Upgrade u, Obstacle obstacle) {
+  private static SwapDecision blockUpgrade(Upgrade u, Obstacle obstacle) {
     return u.obstacle().filter(obstacle::equals).isPresent()
         ? SwapDecision.nothing()
         : SwapDecision.of(
             new Blocked(u.proposal(), u.source(), u.target(), u.activationHeight(), obstacle));
   }
 
-  private Optional<Upgrade> at(Hash proposal, UpgradeStep step) {
-    return state.upgrade(proposal).filter(u -> u.step() == step);
+  private Optional<Upgrade> findUpgradeAtStep(Hash proposal, UpgradeStep step) {
+    return state.findUpgrade(proposal).filter(u -> u.step() == step);
   }
 }

@@ -101,28 +101,29 @@ final class SwapWork {
    * upgrades, and returns the notifications that tell the node which chains to run. The node starts
    * no chain before it receives them.
    */
-  List<Notification> afterRecovery(ChainSwapState state) {
-    Optional<Upgrade> running = state.running().filter(last -> !files.hasJoinedAfter(last));
-    files.clearProbes();
-    state.line().forEach(files::leave);
+  List<Notification> restoreAfterReplay(ChainSwapState state) {
+    Optional<Upgrade> running =
+        state.findLatestStarted().filter(last -> !files.hasJoinedAfter(last));
+    files.deleteProbeFiles();
+    state.activatedUpgrades().forEach(files::writeAlphaTerminalMark);
     if (!state.isHandedOver()) {
-      running.ifPresent(files::ensure);
+      running.ifPresent(files::restoreMissingFiles);
     }
     List<Notification> orders = new ArrayList<>();
     orders.add(new Recovered(running.map(Upgrade::target)));
-    for (Upgrade upgrade : state.line()) {
-      orders.add(retire(upgrade));
+    for (Upgrade upgrade : state.activatedUpgrades()) {
+      orders.add(retireSourceNotification(upgrade));
       if (running.filter(upgrade::equals).isPresent()) {
-        orders.add(startAlpha(upgrade));
+        orders.add(startAlphaNotification(upgrade));
         if (upgrade.step().compareTo(UpgradeStep.DELTA_STARTED) >= 0) {
           orders.add(new StartDelta(upgrade.target()));
         }
       }
       if (upgrade.step() == UpgradeStep.HANDED_OVER) {
-        handOver(upgrade).ifPresent(orders::add);
+        tryMainnetHandover(upgrade).ifPresent(orders::add);
       }
     }
-    orders.add(shown(state));
+    orders.add(statusNotification(state));
     return orders;
   }
 
@@ -130,23 +131,23 @@ final class SwapWork {
    * Returns the notifications to resend to the node: instructions that have not taken effect yet,
    * and requests for missing files.
    */
-  List<Notification> unanswered(ChainSwapState state) {
+  List<Notification> retryPendingInstructions(ChainSwapState state) {
     List<Notification> orders = new ArrayList<>();
-    for (Upgrade upgrade : state.line()) {
+    for (Upgrade upgrade : state.activatedUpgrades()) {
       if (!upgrade.sourceClosed()) {
-        orders.add(retire(upgrade));
-        findClosing(upgrade).ifPresent(orders::add);
+        orders.add(retireSourceNotification(upgrade));
+        prepareClosingBlockSearch(upgrade).ifPresent(orders::add);
       }
       if (upgrade.step() == UpgradeStep.ALPHA_STARTED) {
-        orders.add(startAlpha(upgrade));
+        orders.add(startAlphaNotification(upgrade));
       } else if (upgrade.step() == UpgradeStep.DELTA_STARTED) {
         orders.add(new StartDelta(upgrade.target()));
       } else if (upgrade.step() == UpgradeStep.HANDED_OVER) {
-        handOver(upgrade).ifPresent(orders::add);
+        tryMainnetHandover(upgrade).ifPresent(orders::add);
       }
     }
-    state.unfinished().forEach(u -> orders.addAll(lacking(u)));
-    orders.add(shown(state));
+    state.unfinishedUpgrades().forEach(u -> orders.addAll(missingFileRequests(u)));
+    orders.add(statusNotification(state));
     return orders;
   }
 
@@ -155,16 +156,17 @@ final class SwapWork {
    * the reply tells the node again that this validator is leaving the old chains. Otherwise there
    * is no reply.
    */
-  static Optional<Notification> answer(ChainSwapState state, Activate repeated) {
-    return state.leaving(repeated.source()).map(SwapWork::retire);
+  static Optional<Notification> replyForRepeatedActivation(
+      ChainSwapState state, Activate repeated) {
+    return state.findActivatedFrom(repeated.source()).map(SwapWork::retireSourceNotification);
   }
 
-  Notification shown(ChainSwapState state) {
+  Notification statusNotification(ChainSwapState state) {
     List<Progress> all =
-        state.known().stream().map(upgrade -> progress(upgrade, List.of())).toList();
+        state.knownUpgrades().stream().map(upgrade -> toProgress(upgrade, List.of())).toList();
     return state
-        .shown()
-        .<Notification>map(upgrade -> progress(upgrade, all))
+        .upgradeForStatus()
+        .<Notification>map(upgrade -> toProgress(upgrade, all))
         .orElseGet(NoUpgrade::new);
   }
 
@@ -172,20 +174,22 @@ final class SwapWork {
    * Returns the {@link Prepare} requests of the upgrades that are not approved yet. The actor sends
    * them to itself on each retry, to check again that this machine could carry out those upgrades.
    */
-  List<Prepare> preparations(ChainSwapState state) {
+  List<Prepare> resetPreflights(ChainSwapState state) {
     checked.clear();
-    return pending(state);
+    return pendingPreparations(state);
   }
 
-  private List<Prepare> pending(ChainSwapState state) {
-    return prepared.values().stream().filter(p -> state.leaving(p.source()).isEmpty()).toList();
+  private List<Prepare> pendingPreparations(ChainSwapState state) {
+    return prepared.values().stream()
+        .filter(p -> state.findActivatedFrom(p.source()).isEmpty())
+        .toList();
   }
 
   /**
    * Returns what triggered the latest retry of an upgrade: the timer, the operator, or the arrival
    * of a parameter file.
    */
-  Occasion occasion() {
+  Occasion lastRetryTrigger() {
     return occasion;
   }
 
@@ -194,17 +198,17 @@ final class SwapWork {
    * A slow check lengthens the delay before the next retry. Returns zero if no proposal is waiting
    * for approval, because the next retry then skips that check.
    */
-  Duration lastPreflight(ChainSwapState state) {
-    return pending(state).isEmpty() ? Duration.ZERO : lastPreflight;
+  Duration lastPreflightDuration(ChainSwapState state) {
+    return pendingPreparations(state).isEmpty() ? Duration.ZERO : lastPreflight;
   }
 
   /**
    * Does the file work and signature checks for an actor command. Returns the results as a {@link
    * SwapCommand} for {@link ChainSwapState} to decide, or empty if there is nothing to decide.
    */
-  Optional<SwapCommand> toDecide(ChainSwapState state, Command command) {
+  Optional<SwapCommand> performWorkFor(ChainSwapState state, Command command) {
     return switch (command) {
-      case Prepare c -> prepare(state, c);
+      case Prepare c -> runPreflightIfDue(state, c);
       case Supported c -> {
         prepared
             .values()
@@ -216,13 +220,13 @@ final class SwapWork {
           state.isActivatedBy(c.source(), c.certificate())
                   // Retired keys cannot dispute an upgrade that this validator has carried out.
                   || (environment.pins().retires(c.source())
-                      && state.leaving(c.source()).isPresent())
+                      && state.findActivatedFrom(c.source()).isPresent())
               ? Optional.empty()
               : Optional.of(
                   new SwapCommand.Activate(
                       c.source(),
                       c.certificate(),
-                      files.verify(c.source(), c.certificate()),
+                      files.verifyCertificate(c.source(), c.certificate()),
                       environment
                           .validatorIn(c.certificate().committee())
                           .or(environment::validator)
@@ -238,7 +242,7 @@ final class SwapWork {
       }
       case Retry c -> {
         occasion = c.occasion();
-        yield state.due().map(this::step);
+        yield state.findDueUpgrade().map(this::performNextStep);
       }
     };
   }
@@ -247,30 +251,30 @@ final class SwapWork {
    * Returns the notifications to send after {@code events} were persisted. {@code state} already
    * includes these events.
    */
-  List<Notification> after(ChainSwapState state, List<ChainSwapEvent> events) {
+  List<Notification> onEventsPersisted(ChainSwapState state, List<ChainSwapEvent> events) {
     List<Notification> orders = new ArrayList<>();
     for (ChainSwapEvent event : events) {
       if (event instanceof Dropped) {
-        orders.add(shown(state));
+        orders.add(statusNotification(state));
         continue;
       }
-      Upgrade upgrade = state.upgrade(event.proposal()).orElseThrow();
+      Upgrade upgrade = state.findUpgrade(event.proposal()).orElseThrow();
       switch (event) {
-        case Activated e -> orders.add(retire(upgrade));
-        case AlphaStarted e -> orders.add(startAlpha(upgrade));
+        case Activated e -> orders.add(retireSourceNotification(upgrade));
+        case AlphaStarted e -> orders.add(startAlphaNotification(upgrade));
         case DeltaStarted e -> orders.add(new StartDelta(e.target()));
-        case HandedOver e -> handOver(upgrade).ifPresent(orders::add);
+        case HandedOver e -> tryMainnetHandover(upgrade).ifPresent(orders::add);
         case Preflighted e -> {}
         case AlphaGenesisVerified e -> {}
         case AlphaStable e -> {}
         case DeltaGenesisVerified e -> {}
         case Completed e -> {}
         case SourceClosed e -> {}
-        case Blocked e -> orders.addAll(lacking(upgrade));
+        case Blocked e -> orders.addAll(missingFileRequests(upgrade));
         case Resumed e -> {}
         case Dropped e -> {}
       }
-      orders.add(shown(state));
+      orders.add(statusNotification(state));
     }
     return orders;
   }
@@ -280,16 +284,17 @@ final class SwapWork {
    * It should not if the events say that the upgrade is blocked, or if the step must wait for a
    * block or a message.
    */
-  static boolean goesOn(ChainSwapState state, List<ChainSwapEvent> events) {
-    return state.due().isPresent() && events.stream().noneMatch(e -> e instanceof Blocked);
+  static boolean canContinueImmediately(ChainSwapState state, List<ChainSwapEvent> events) {
+    return state.findDueUpgrade().isPresent()
+        && events.stream().noneMatch(e -> e instanceof Blocked);
   }
 
   /**
    * Stores an upgrade certificate that contradicts one accepted earlier for the same chain.
    * Together the two are evidence of a fork.
    */
-  void keep(SwapDecision.Contradicted contradicted) {
-    files.keep(contradicted.second());
+  void storeContradictingCertificate(SwapDecision.Contradicted contradicted) {
+    files.storeCertificate(contradicted.second());
   }
 
   /**
@@ -297,32 +302,35 @@ final class SwapWork {
    * timer, and the check runs at most once per retry. It is repeated because files can be lost and
    * the disk can fill up before the upgrade is approved.
    */
-  private Optional<SwapCommand> prepare(ChainSwapState state, Prepare c) {
+  private Optional<SwapCommand> runPreflightIfDue(ChainSwapState state, Prepare c) {
     Hash proposal = c.proposal().id();
     prepared.put(proposal, c);
-    if (state.leaving(c.source()).isPresent() || !checked.add(proposal)) {
+    if (state.findActivatedFrom(c.source()).isPresent() || !checked.add(proposal)) {
       return Optional.empty();
     }
     long began = clock.nanos();
-    RebuiltPair check = preflight(c.source(), c.proposal());
+    RebuiltPair check = runPreflight(c.source(), c.proposal());
     lastPreflight = Duration.ofNanos(clock.nanos() - began);
     return Optional.of(new SwapCommand.Prepare(c.source(), proposal, c.proposal().terms(), check));
   }
 
   /** Checks whether this machine could carry out a proposal. */
-  RebuiltPair preflight(GenesisPairId source, Proposal proposal) {
-    return Obstacle.ofBuilds(
+  RebuiltPair runPreflight(GenesisPairId source, Proposal proposal) {
+    return Obstacle.checkInstalledBuilds(
             runs, Launcher.ofProcess(), UpgradeCertificates.successor(proposal.terms()))
-        .or(() -> Obstacle.ofClock(clockAheadMillis))
+        .or(() -> Obstacle.checkClock(clockAheadMillis))
         .<RebuiltPair>map(RebuiltPair.Obstructed::new)
-        .orElseGet(() -> files.preflight(source, proposal.terms()));
+        .orElseGet(() -> files.runPreflight(source, proposal.terms()));
   }
 
-  private SwapCommand step(Upgrade due) {
+  private SwapCommand performNextStep(Upgrade due) {
     return switch (due.step()) {
-      case ACTIVATED -> new SwapCommand.CheckGenesis(due.proposal(), check(due));
-      case ALPHA_GENESIS_VERIFIED -> new SwapCommand.Place(due.proposal(), files.place(due));
-      case ALPHA_STABLE -> new SwapCommand.VerifyDelta(due.proposal(), files.delta(due));
+      case ACTIVATED ->
+          new SwapCommand.CheckGenesis(due.proposal(), storeCertificateAndRebuild(due));
+      case ALPHA_GENESIS_VERIFIED ->
+          new SwapCommand.Place(due.proposal(), files.writeTargetFiles(due));
+      case ALPHA_STABLE ->
+          new SwapCommand.VerifyDelta(due.proposal(), files.readDeltaGenesisHash(due));
       case DELTA_GENESIS_VERIFIED -> new SwapCommand.StartDelta(due.proposal());
       case ANNOUNCED, PREFLIGHTED, ALPHA_STARTED, DELTA_STARTED, COMPLETED, HANDED_OVER ->
           throw new UnsafeState("no action is due in step " + due.step());
@@ -330,43 +338,44 @@ final class SwapWork {
   }
 
   /** Stores the certificate, and checks that this machine can build and run the target chains. */
-  RebuiltPair check(Upgrade due) {
-    return Obstacle.ofBuild(runs, due.target())
+  RebuiltPair storeCertificateAndRebuild(Upgrade due) {
+    return Obstacle.checkRunningBuild(runs, due.target())
         .<RebuiltPair>map(RebuiltPair.Obstructed::new)
-        .orElseGet(() -> files.check(due));
+        .orElseGet(() -> files.storeCertificateAndRebuild(due));
   }
 
-  private Notification startAlpha(Upgrade upgrade) {
-    return new StartAlpha(files.stored(upgrade.target()), files.attestation(upgrade));
+  private Notification startAlphaNotification(Upgrade upgrade) {
+    return new StartAlpha(
+        files.readVerifiedGenesis(upgrade.target()), files.readAttestation(upgrade));
   }
 
-  private Optional<Notification> findClosing(Upgrade upgrade) {
-    return upgrade.isHandover()
+  private Optional<Notification> prepareClosingBlockSearch(Upgrade upgrade) {
+    return upgrade.isMainnetHandover()
             && upgrade.step() == UpgradeStep.ALPHA_GENESIS_VERIFIED
             && upgrade.terms().alphaHeader().inherits()
-            && check(upgrade) instanceof RebuiltPair.Ready ready
+            && storeCertificateAndRebuild(upgrade) instanceof RebuiltPair.Ready ready
         ? Optional.of(new UpgradeProtocol.FindClosing(ready.pair()))
         : Optional.empty();
   }
 
-  private Optional<Notification> handOver(Upgrade upgrade) {
-    notHandedOver = files.handOver(upgrade);
+  private Optional<Notification> tryMainnetHandover(Upgrade upgrade) {
+    notHandedOver = files.writeMainnetHandoverFiles(upgrade);
     return notHandedOver.isPresent()
         ? Optional.empty()
         : Optional.of(new HandOver(upgrade.proposal()));
   }
 
-  private static Notification retire(Upgrade upgrade) {
+  private static Notification retireSourceNotification(Upgrade upgrade) {
     return new RetireSource(upgrade.source(), upgrade.activationHeight());
   }
 
-  private static List<Notification> lacking(Upgrade upgrade) {
+  private static List<Notification> missingFileRequests(Upgrade upgrade) {
     return upgrade.obstacle().flatMap(Obstacle::missingFile).stream()
         .<Notification>map(FetchParameters::new)
         .toList();
   }
 
-  private Progress progress(Upgrade upgrade, List<Progress> all) {
+  private Progress toProgress(Upgrade upgrade, List<Progress> all) {
     return new Progress(
         upgrade.proposal(),
         upgrade.step(),
@@ -375,7 +384,7 @@ final class SwapWork {
             .obstacle()
             .or(() -> upgrade.step() == UpgradeStep.HANDED_OVER ? notHandedOver : Optional.empty())
             .map(Obstacle::sentence),
-        UpgradeStatusText.of(upgrade),
+        UpgradeStatusText.describe(upgrade),
         all.stream().filter(other -> !other.proposal().equals(upgrade.proposal())).toList());
   }
 }

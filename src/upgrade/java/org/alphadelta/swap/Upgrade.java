@@ -37,7 +37,7 @@ public record Upgrade(
   }
 
   /** Creates an upgrade that is proposed but not approved yet, and so has no certificate. */
-  static Upgrade expected(
+  static Upgrade ofProposal(
       Hash proposal,
       GenesisPairId source,
       GenesisPairId target,
@@ -60,7 +60,7 @@ public record Upgrade(
    * @throws UnsafeState if the upgrade has not been approved yet
    */
   public ProposalTerms terms() {
-    return proof().terms();
+    return requireCertificate().terms();
   }
 
   /**
@@ -68,7 +68,7 @@ public record Upgrade(
    *
    * @throws UnsafeState if the upgrade has not been approved yet
    */
-  public UpgradeCertificate proof() {
+  public UpgradeCertificate requireCertificate() {
     return certificate.orElseThrow(
         () ->
             new UnsafeState(
@@ -79,11 +79,11 @@ public record Upgrade(
    * Returns whether this upgrade leads to mainnet. If so, this process does not run the new chains.
    * It exits, and the mainnet build of adn takes over the home.
    */
-  public boolean isHandover() {
-    return isHandover(target);
+  public boolean isMainnetHandover() {
+    return isMainnetHandover(target);
   }
 
-  static boolean isHandover(GenesisPairId target) {
+  static boolean isMainnetHandover(GenesisPairId target) {
     return target.network() == NetworkId.MAINNET;
   }
 
@@ -101,24 +101,24 @@ public record Upgrade(
     return step != UpgradeStep.COMPLETED || !sourceClosed;
   }
 
-  Upgrade at(UpgradeStep next) {
-    return at(next, Optional.empty());
+  Upgrade withStep(UpgradeStep next) {
+    return withStep(next, Optional.empty());
   }
 
-  private Upgrade at(UpgradeStep next, Optional<Obstacle> blocked) {
+  private Upgrade withStep(UpgradeStep next, Optional<Obstacle> blocked) {
     return new Upgrade(
         proposal, source, target, activationHeight, next, blocked, certificate, sourceClosed);
   }
 
-  Upgrade resumed() {
-    return at(step);
+  Upgrade withoutObstacle() {
+    return withStep(step);
   }
 
-  Upgrade blockedBy(Obstacle why) {
-    return at(step, Optional.of(why));
+  Upgrade withObstacle(Obstacle why) {
+    return withStep(step, Optional.of(why));
   }
 
-  Upgrade closed() {
+  Upgrade withSourceClosed() {
     return new Upgrade(
         proposal, source, target, activationHeight, step, obstacle, certificate, true);
   }

@@ -15,19 +15,19 @@ final class UpgradeInfo {
 
   private UpgradeInfo() {}
 
-  static Bytes text(Upgrade upgrade) {
+  static Bytes encodeJson(Upgrade upgrade) {
     ObjectNode json = JSON.createObjectNode();
     json.put("proposal_id", upgrade.proposal().hex());
     json.put("activation_height", String.valueOf(upgrade.activationHeight()));
-    json.put("activation_block", upgrade.proof().activation().hash().hex());
-    json.set("source", pair(upgrade.source()));
-    json.set("target", pair(upgrade.target()));
+    json.put("activation_block", upgrade.requireCertificate().activation().hash().hex());
+    json.set("source", toJson(upgrade.source()));
+    json.set("target", toJson(upgrade.target()));
     json.put("build", upgrade.target().network().label());
     json.put("certificates", "signing/certificates");
     return Bytes.utf8(json.toPrettyString().replace("\r\n", "\n") + "\n");
   }
 
-  private static ObjectNode pair(GenesisPairId pair) {
+  private static ObjectNode toJson(GenesisPairId pair) {
     ObjectNode json = JSON.createObjectNode();
     json.put("network", pair.network().label());
     json.put("generation", pair.generation());

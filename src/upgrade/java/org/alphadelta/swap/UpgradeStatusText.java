@@ -13,7 +13,7 @@ public final class UpgradeStatusText {
    * Describes what triggered the retry that unblocked an upgrade, such as "after an automatic
    * retry". The text completes the sentence "The upgrade resumed ...".
    */
-  static String of(Occasion occasion) {
+  static String describe(Occasion occasion) {
     return switch (occasion) {
       case TIME -> "after an automatic retry";
       case OPERATOR -> "after the operator requested a retry";
@@ -21,7 +21,7 @@ public final class UpgradeStatusText {
     };
   }
 
-  public static String of(Upgrade upgrade) {
+  public static String describe(Upgrade upgrade) {
     Optional<Obstacle> obstacle = upgrade.obstacle();
     if (obstacle.isPresent()) {
       return (upgrade.step().isActivated() ? "Activated, then blocked: " : "Preflight failed: ")
@@ -44,7 +44,7 @@ public final class UpgradeStatusText {
               "The chain approved the upgrade at height %s; rebuilding the genesis of %s.",
               upgrade.activationHeight(), target);
       case ALPHA_GENESIS_VERIFIED ->
-          upgrade.isHandover() && !upgrade.sourceClosed()
+          upgrade.isMainnetHandover() && !upgrade.sourceClosed()
               ? "The genesis of " + target + " is verified; waiting for the old Delta to close."
               : "The genesis of " + target + " is verified; preparing its directory.";
       case ALPHA_STARTED ->

@@ -38,13 +38,13 @@ record WriteProbe(Disk disk, HomeLayout home, String name) {
   void run(long genesisBytes) {
     for (Path folder : folders()) {
       if (disk.exists(folder)) {
-        write(folder.resolve(name), folder.equals(home.chains()) ? genesisBytes : 1);
+        writeAndDelete(folder.resolve(name), folder.equals(home.chains()) ? genesisBytes : 1);
       }
     }
   }
 
   /** Deletes any test files that were left behind when a process was killed during {@link #run}. */
-  void clear() {
+  void deleteLeftovers() {
     folders().forEach(folder -> disk.delete(folder.resolve(name)));
   }
 
@@ -58,7 +58,7 @@ record WriteProbe(Disk disk, HomeLayout home, String name) {
     return Stream.concat(always, apart).toList();
   }
 
-  private void write(Path probe, long bytes) {
+  private void writeAndDelete(Path probe, long bytes) {
     disk.delete(probe);
     try (DiskFile file = disk.create(probe)) {
       for (long at = 0; at < bytes; at += PART_BYTES) {

@@ -66,57 +66,60 @@ public final class ConsoleFiles {
   public List<HttpOperation> endpoints() {
     Answer modeFile = Answer.immutable(Map.of("mode", mode.name().toLowerCase(Locale.ROOT)));
     List<HttpOperation> all = new ArrayList<>();
-    all.add(HttpOperation.get("/", "The web console", call -> page()).withAnyQuery());
+    all.add(HttpOperation.get("/", "The web console", call -> servePage()).withAnyQuery());
     all.add(HttpOperation.get("/console/mode.json", "Its mode", call -> modeFile));
     StringBuilder template = new StringBuilder("/console");
     for (int depth = 1; depth <= MAX_DEPTH; depth++) {
       template.append("/{name").append(depth).append('}');
-      all.add(HttpOperation.get(template.toString(), "A file", call -> file(call)));
+      all.add(HttpOperation.get(template.toString(), "A file", call -> serveFile(call)));
     }
     return all;
   }
 
-  private Answer page() {
-    return cached(PAGE).orElseGet(ConsoleFiles::notFound);
+  private Answer servePage() {
+    return findOrLoad(PAGE).orElseGet(ConsoleFiles::notFound);
   }
 
-  private Answer file(Call call) {
+  private Answer serveFile(Call call) {
     List<String> names = call.segments().subList(1, call.segments().size());
     // The page's relative links work only at the root.
     if (names.contains(PAGE) || !names.stream().allMatch(NAME.asMatchPredicate())) {
       return notFound();
     }
-    return cached(String.join("/", names)).orElseGet(ConsoleFiles::notFound);
+    return findOrLoad(String.join("/", names)).orElseGet(ConsoleFiles::notFound);
   }
 
   /** Returns where the class path has a file, whose name is relative to {@code /console/}. */
-  static String resource(String name) {
+  static String resourcePath(String name) {
     return (name.startsWith("webjars/") ? LIBRARIES : OWN_FILES) + name;
   }
 
-  private Optional<Answer> cached(String name) {
-    return Optional.ofNullable(files.computeIfAbsent(name, same -> answer(name).orElse(null)));
+  private Optional<Answer> findOrLoad(String name) {
+    return Optional.ofNullable(
+        files.computeIfAbsent(name, same -> loadResponse(name).orElse(null)));
   }
 
-  private static Optional<Answer> answer(String name) {
+  private static Optional<Answer> loadResponse(String name) {
     String type = MEDIA_TYPES.get(name.substring(name.lastIndexOf('.') + 1));
     if (type == null) {
       return Optional.empty();
     }
     if (name.equals(SAVED_VERIFIER)) {
       return Optional.of(
-          Answer.immutable(type, Bytes.utf8(VerifierFiles.savedPage()))
-              .with("Content-Disposition", "attachment; filename=" + SAVED_VERIFIER));
+          Answer.immutable(type, Bytes.utf8(VerifierFiles.buildSavedPage()))
+              .withHeader("Content-Disposition", "attachment; filename=" + SAVED_VERIFIER));
     }
     return read(name)
-        .map(content -> Answer.immutable(type, content).with("Content-Security-Policy", POLICY));
+        .map(
+            content ->
+                Answer.immutable(type, content).withHeader("Content-Security-Policy", POLICY));
   }
 
   private static Optional<Bytes> read(String name) {
     if (name.equals(VerifierFiles.LIBRARIES)) {
-      return Optional.of(Bytes.utf8(VerifierFiles.module(name)));
+      return Optional.of(Bytes.utf8(VerifierFiles.readModule(name)));
     }
-    try (InputStream content = ConsoleFiles.class.getResourceAsStream(resource(name))) {
+    try (InputStream content = ConsoleFiles.class.getResourceAsStream(resourcePath(name))) {
       return content == null ? Optional.empty() : Optional.of(Bytes.of(content.readAllBytes()));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -127,6 +130,6 @@ public final class ConsoleFiles {
     return Problem.of(Status.NOT_FOUND, "no-such-route", "another path", "a file of the console")
         .withDetail("The console has no such file.")
         .withHint("The console's address is /.")
-        .answer();
+        .toAnswer();
   }
 }

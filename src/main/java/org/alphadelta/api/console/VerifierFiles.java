@@ -48,20 +48,20 @@ public final class VerifierFiles {
   private VerifierFiles() {}
 
   /** Opens a route to local files if the saved page reads it, and returns others unchanged. */
-  public static HttpOperation admit(HttpOperation route) {
-    return ROUTES.contains(route.contract().id()) ? route.openToFiles() : route;
+  public static HttpOperation openToSavedPage(HttpOperation route) {
+    return ROUTES.contains(route.contract().id()) ? route.withFileOriginAllowed() : route;
   }
 
   /** Returns the verifier as one HTML page that holds all its modules as readable text. */
-  public static String savedPage() {
+  public static String buildSavedPage() {
     Map<String, String> modules = new LinkedHashMap<>();
-    collect("verifier/saved.js", modules);
-    String style = text("console.css") + text("verifier/verifier.css");
-    String loader = text("verifier/loader.js");
+    collectModules("verifier/saved.js", modules);
+    String style = readResource("console.css") + readResource("verifier/verifier.css");
+    String loader = readResource("verifier/loader.js");
     String policy =
         "default-src 'none'; base-uri 'none'; form-action 'none'; connect-src http: https:;"
-            + (" script-src blob: " + hashSource(loader) + "; style-src " + hashSource(style));
-    return text("verifier/saved.html")
+            + (" script-src blob: " + cspHash(loader) + "; style-src " + cspHash(style));
+    return readResource("verifier/saved.html")
         .replace("{policy}", policy)
         .replace("{style}", style)
         .replace("{loader}", loader)
@@ -71,35 +71,36 @@ public final class VerifierFiles {
   /**
    * Returns a module, with each of its {@code include} lines replaced by the file that it names.
    */
-  static String module(String name) {
+  static String readModule(String name) {
     return INCLUDE
-        .matcher(text(name.equals(LIBRARIES) ? WEBJARS : name))
-        .replaceAll(line -> Matcher.quoteReplacement(text(line.group(1))));
+        .matcher(readResource(name.equals(LIBRARIES) ? WEBJARS : name))
+        .replaceAll(line -> Matcher.quoteReplacement(readResource(line.group(1))));
   }
 
   /** Adds a module and everything that it imports, each as an element that browsers do not run. */
-  private static void collect(String name, Map<String, String> modules) {
+  private static void collectModules(String name, Map<String, String> modules) {
     if (modules.containsKey(name)) {
       return;
     }
-    String source = module(name);
+    String source = readModule(name);
     checkState(!BREAKS_OUT_OF_SCRIPT.matcher(source).find(), "%s cannot be embedded", name);
     modules.put(name, "<script type=\"text/plain\" id=\"" + name + "\">\n" + source + "</script>");
     IMPORT
         .matcher(source)
         .results()
-        .forEach(found -> collect(URI.create(name).resolve(found.group(1)).toString(), modules));
+        .forEach(
+            found -> collectModules(URI.create(name).resolve(found.group(1)).toString(), modules));
   }
 
-  private static String hashSource(String text) {
+  private static String cspHash(String text) {
     byte[] hash = Sha256.plain(Bytes.utf8(text)).bytes().toArray();
     return "'sha256-" + Base64.getEncoder().encodeToString(hash) + "'";
   }
 
   /** Reads a file of the console, with the line ends that browsers hash. */
-  private static String text(String name) {
+  private static String readResource(String name) {
     try {
-      var file = Resources.getResource(VerifierFiles.class, ConsoleFiles.resource(name));
+      var file = Resources.getResource(VerifierFiles.class, ConsoleFiles.resourcePath(name));
       return Resources.toString(file, UTF_8).replace("\r\n", "\n");
     } catch (IOException e) {
       throw new UncheckedIOException(e);

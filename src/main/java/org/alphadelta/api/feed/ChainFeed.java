@@ -53,32 +53,32 @@ final class ChainFeed {
     this.scope = scope;
     this.withProofs = withProofs;
     this.index = view.accountIndex().orElseThrow(FeedProblems::indexOff);
-    this.last = lastCounting(view);
+    this.last = lastCountingHeight(view);
     this.position = from.equals(Position.END) ? Position.after(last) : from;
     if (Position.after(last).isBefore(position)) {
       throw FeedProblems.behind(view);
     }
     this.heights =
         (scope.newestFirst()
-                ? index.downFrom(scope.owner(), Math.min(last, position.height()))
-                : upwards())
+                ? index.heightsDownFrom(scope.owner(), Math.min(last, position.height()))
+                : startAscendingScan())
             .iterator();
   }
 
   /** Returns the height of the newest block that counts. */
-  static long lastCounting(LedgerView view) {
+  static long lastCountingHeight(LedgerView view) {
     return view.splitHeight().orElse(view.height());
   }
 
-  private LongStream upwards() {
+  private LongStream startAscendingScan() {
     long first = position.isBalance() ? position.height() + 1 : position.height();
     if (position.isBalance()) {
-      ready.add(balance(position.height()));
+      ready.add(balanceItem(position.height()));
     }
     if (first > last) {
       return LongStream.empty();
     }
-    LongStream found = index.upFrom(scope.owner(), first);
+    LongStream found = index.heightsUpFrom(scope.owner(), first);
     requireKept(first);
     return found.takeWhile(height -> height <= last);
   }
@@ -111,19 +111,19 @@ final class ChainFeed {
   }
 
   /** Moves past the next entry, and returns it with {@code cursor} moved likewise. */
-  FeedEntryJson take(FeedCursor cursor) {
+  FeedEntryJson takeEntry(FeedCursor cursor) {
     Item item = ready.remove();
-    position = scope.past(item.at());
-    return item.json().apply(cursor.with(kind(), position).text(scope));
+    position = scope.positionAfter(item.at());
+    return item.json().apply(cursor.with(kind(), position).format(scope));
   }
 
   /** Reads until there is an entry, or else moves the position as far as this node has blocks. */
-  void fill() {
+  void readUntilEntry() {
     while (needsBlock()) {
       if (heights.hasNext()) {
-        read(heights.nextLong());
+        readBlockEntries(heights.nextLong());
       } else if (scope.newestFirst()) {
-        reachFloor();
+        endAtIndexFloor();
       } else {
         isDrained = true;
         position = Position.after(last);
@@ -131,24 +131,24 @@ final class ChainFeed {
     }
   }
 
-  private void reachFloor() {
+  private void endAtIndexFloor() {
     isDrained = true;
     Position floor = Position.after(index.floor());
     position = floor.isBefore(position) ? floor : position;
     if (position.equals(Position.after(0)) && !view.genesis().header().inherits()) {
-      ready.add(balance(0));
+      ready.add(balanceItem(0));
     }
   }
 
   /** Returns why a drained feed has not reached the genesis or the split, if it has not. */
-  Optional<ProblemException> shortfall() {
+  Optional<ProblemException> findMissingHistory() {
     if (scope.newestFirst()) {
-      return Position.after(0).isBefore(position) ? Optional.of(notKept()) : Optional.empty();
+      return Position.after(0).isBefore(position) ? Optional.of(notKeptError()) : Optional.empty();
     }
-    return view.split().isEmpty() ? Optional.of(FeedProblems.behind(view)) : Optional.empty();
+    return view.splitProof().isEmpty() ? Optional.of(FeedProblems.behind(view)) : Optional.empty();
   }
 
-  private void read(long height) {
+  private void readBlockEntries(long height) {
     BitSet newAccounts = index.newAccounts(height);
     Optional<CommittedBlock> found = view.block(height);
     requireKept(height);
@@ -162,7 +162,7 @@ final class ChainFeed {
     for (int i = 0; i < size; i++) {
       Position at = new Position(height, scope.newestFirst() ? size - 1 - i : i);
       SignedTransaction signed = block.transactions().get(at.index());
-      if (scope.awaits(position, at) && AccountIndex.parties(signed).contains(scope.owner())) {
+      if (scope.isUnread(position, at) && AccountIndex.parties(signed).contains(scope.owner())) {
         var transfer = (Payload.TransferPublic) signed.transaction().payload();
         long fee = transfer.fee(view.parametersAt(height), newAccounts.get(at.index()));
         ready.add(
@@ -181,11 +181,11 @@ final class ChainFeed {
     }
   }
 
-  private Item balance(long height) {
-    return new Item(Position.balance(height), 0, cursor -> balance(cursor, height));
+  private Item balanceItem(long height) {
+    return new Item(Position.balance(height), 0, cursor -> readBalanceEntry(cursor, height));
   }
 
-  private BalanceEntryJson balance(String cursor, long height) {
+  private BalanceEntryJson readBalanceEntry(String cursor, long height) {
     ChainIdJson chain = ChainIdJson.of(view.chain());
     Optional<Long> listed = view.genesis().parameters().listedBalance(scope.owner());
     if (height == 0 && listed.isPresent()) {
@@ -212,11 +212,11 @@ final class ChainFeed {
 
   private void requireKept(long height) {
     if (height <= index.floor()) {
-      throw notKept();
+      throw notKeptError();
     }
   }
 
-  private ProblemException notKept() {
+  private ProblemException notKeptError() {
     return FeedProblems.notKept(
         "the transfers of " + view.chain() + " up to block " + index.floor());
   }

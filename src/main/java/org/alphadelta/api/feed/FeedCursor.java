@@ -44,7 +44,7 @@ public record FeedCursor(
     }
 
     /** Returns the position of a reader that has just received the entry at {@code entry}. */
-    public Position past(Position entry) {
+    public Position positionAfter(Position entry) {
       if (newestFirst) {
         return entry;
       }
@@ -54,7 +54,7 @@ public record FeedCursor(
     }
 
     /** Returns whether a reader at {@code reader} has yet to receive the entry at {@code entry}. */
-    public boolean awaits(Position reader, Position entry) {
+    public boolean isUnread(Position reader, Position entry) {
       return entry.isBefore(reader) == newestFirst;
     }
   }
@@ -98,7 +98,7 @@ public record FeedCursor(
         : of(target.chain(), target.inherits() ? Position.after(0) : Position.balance(0));
   }
 
-  public Position on(ChainKind kind) {
+  public Position positionOn(ChainKind kind) {
     return kind == ChainKind.ALPHA ? alpha : delta;
   }
 
@@ -114,7 +114,7 @@ public record FeedCursor(
   }
 
   /** Returns the form that clients see. It ends in a checksum of itself and the scope. */
-  public String text(Scope scope) {
+  public String format(Scope scope) {
     String place =
         lenientFormat(
             "%s.%s.%s.%s-%s.%s-%s",
@@ -125,7 +125,7 @@ public record FeedCursor(
     return place + "." + Sha256.plain(scope.owner.bytes(), Bytes.utf8(covered)).brief();
   }
 
-  /** Parses {@link #text}. Returns empty if the text is damaged or of another scope. */
+  /** Parses {@link #format}. Returns empty if the text is damaged or of another scope. */
   public static Optional<FeedCursor> parse(String whole, Scope scope) {
     String text = whole.split(SUFFIX, 2)[0];
     Matcher parts = FORM.matcher(text);
@@ -140,15 +140,15 @@ public record FeedCursor(
                       network,
                       Digits.toInt(parts.group(2)),
                       parts.group(3),
-                      position(parts, 4),
-                      position(parts, 6)))
-          .filter(cursor -> cursor.text(scope).equals(text));
+                      parsePosition(parts, 4),
+                      parsePosition(parts, 6)))
+          .filter(cursor -> cursor.format(scope).equals(text));
     } catch (IllegalArgumentException tooLarge) {
       return Optional.empty();
     }
   }
 
-  private static Position position(Matcher parts, int group) {
+  private static Position parsePosition(Matcher parts, int group) {
     return new Position(Digits.toLong(parts.group(group)), Digits.toInt(parts.group(group + 1)));
   }
 }

@@ -51,35 +51,37 @@ final class FeedPage {
   }
 
   /** Returns the start of the whole feed, in the scope's order. */
-  FeedCursor start() {
+  FeedCursor startCursor() {
     if (scope.newestFirst()) {
-      LedgerView alpha = open(pairs.getFirst(), ChainKind.ALPHA);
-      return alpha.split().isPresent() && unfinished(pairs.getFirst()).isEmpty()
-          ? upgrade(alpha)
+      LedgerView alpha = requireView(pairs.getFirst(), ChainKind.ALPHA);
+      return alpha.splitProof().isPresent() && findChainBeforeSplit(pairs.getFirst()).isEmpty()
+          ? addUpgradeEntry(alpha)
           : FeedCursor.of(alpha.chain(), Position.END);
     }
-    LedgerView oldest = open(pairs.getLast(), ChainKind.ALPHA);
+    LedgerView oldest = requireView(pairs.getLast(), ChainKind.ALPHA);
     if (oldest.genesis().header().predecessor().isPresent()) {
-      throw lacksPredecessor(oldest);
+      throw missingPredecessorError(oldest);
     }
     return FeedCursor.of(oldest.chain(), Position.balance(0));
   }
 
-  FeedCursor genesis() {
+  FeedCursor genesisCursor() {
     return FeedCursor.of(pairs.getFirst().chain(ChainKind.ALPHA), Position.balance(0));
   }
 
-  FeedCursor now() {
-    FeedCursor cursor = genesis();
+  FeedCursor latestCursor() {
+    FeedCursor cursor = genesisCursor();
     for (ChainKind kind : scope.kinds()) {
       cursor =
-          cursor.with(kind, Position.balance(ChainFeed.lastCounting(open(pairs.getFirst(), kind))));
+          cursor.with(
+              kind,
+              Position.balance(ChainFeed.lastCountingHeight(requireView(pairs.getFirst(), kind))));
     }
     return cursor;
   }
 
   FeedJson read(FeedCursor from, int limit, boolean withProofs) {
-    GenesisPairId pair = pairOf(from);
+    GenesisPairId pair = requirePair(from);
     if (scope.newestFirst() && !pair.equals(pairs.getFirst())) {
       requireFinished(pair);
     }
@@ -87,32 +89,32 @@ final class FeedPage {
         scope.kinds().stream()
             .flatMap(
                 kind ->
-                    view(pair, kind)
-                        .map(view -> new ChainFeed(view, scope, from.on(kind), withProofs))
+                    findView(pair, kind)
+                        .map(view -> new ChainFeed(view, scope, from.positionOn(kind), withProofs))
                         .stream())
             .toList();
-    boolean isDrained = merge(chains, from, limit);
-    FeedCursor reached = reached(chains, from);
+    boolean isDrained = mergeEntries(chains, from, limit);
+    FeedCursor reached = currentCursor(chains, from);
     if (!isDrained) {
-      return page(reached, true);
+      return toJson(reached, true);
     }
     try {
-      return finish(pair, chains, reached);
+      return finishGeneration(pair, chains, reached);
     } catch (ProblemException obstacle) {
       if (entries.isEmpty() && reached.equals(from)) {
         throw obstacle;
       }
       // The client gets what comes before the obstacle, and the refusal with its next request.
-      return page(reached, true);
+      return toJson(reached, true);
     }
   }
 
   /** Takes entries in the order of their blocks' times. Returns false if the page is full first. */
-  private boolean merge(List<ChainFeed> chains, FeedCursor from, int limit) {
+  private boolean mergeEntries(List<ChainFeed> chains, FeedCursor from, int limit) {
     Comparator<ChainFeed> byTime = Comparator.comparingLong(ChainFeed::nextTimeMillis);
     int proofBytes = 0;
-    while (entries.size() < limit && proofBytes < MAX_PROOF_BYTES && mayFill(chains)) {
-      chains.forEach(ChainFeed::fill);
+    while (entries.size() < limit && proofBytes < MAX_PROOF_BYTES && hasWorkBudget(chains)) {
+      chains.forEach(ChainFeed::readUntilEntry);
       Optional<ChainFeed> next =
           chains.stream()
               .filter(ChainFeed::hasEntry)
@@ -120,7 +122,7 @@ final class FeedPage {
       if (next.isEmpty()) {
         return true;
       }
-      entries.add(next.get().take(reached(chains, from)));
+      entries.add(next.get().takeEntry(currentCursor(chains, from)));
       if (entries.getLast() instanceof TransferEntryJson transfer) {
         proofBytes +=
             transfer.proof().flatMap(InclusionProofJson::certificate).map(Bytes::length).orElse(0);
@@ -129,12 +131,12 @@ final class FeedPage {
     return false;
   }
 
-  private static boolean mayFill(List<ChainFeed> chains) {
+  private static boolean hasWorkBudget(List<ChainFeed> chains) {
     return chains.stream().mapToInt(ChainFeed::work).sum() < MAX_WORK
         || chains.stream().noneMatch(ChainFeed::needsBlock);
   }
 
-  private static FeedCursor reached(List<ChainFeed> chains, FeedCursor from) {
+  private static FeedCursor currentCursor(List<ChainFeed> chains, FeedCursor from) {
     FeedCursor cursor = from;
     for (ChainFeed chain : chains) {
       cursor = cursor.with(chain.kind(), chain.position());
@@ -143,37 +145,38 @@ final class FeedPage {
   }
 
   /** Ends a page that has everything that this node can give of a generation. */
-  private FeedJson finish(GenesisPairId pair, List<ChainFeed> chains, FeedCursor reached) {
+  private FeedJson finishGeneration(
+      GenesisPairId pair, List<ChainFeed> chains, FeedCursor reached) {
     if (chains.size() < scope.kinds().size()) {
       throw FeedProblems.notOpen(scope.kinds().get(chains.size()));
     }
     Optional<ProblemException> shortfall =
-        chains.stream().flatMap(chain -> chain.shortfall().stream()).findFirst();
+        chains.stream().flatMap(chain -> chain.findMissingHistory().stream()).findFirst();
     if (shortfall.isPresent()) {
       if (scope.newestFirst() || !pair.equals(pairs.getFirst())) {
         throw shortfall.get();
       }
-      return page(reached, false);
+      return toJson(reached, false);
     }
-    LedgerView alpha = open(pair, ChainKind.ALPHA);
+    LedgerView alpha = requireView(pair, ChainKind.ALPHA);
     if (!scope.newestFirst()) {
-      return page(upgrade(alpha), true);
+      return toJson(addUpgradeEntry(alpha), true);
     }
     Optional<Hash> predecessor = alpha.genesis().header().predecessor();
     if (predecessor.isEmpty()) {
-      return page(reached, false);
+      return toJson(reached, false);
     }
     GenesisPairId source =
         pairs.stream()
             .filter(one -> one.alpha().equals(predecessor.get()))
             .findFirst()
-            .orElseThrow(() -> lacksPredecessor(alpha));
-    return page(upgrade(open(source, ChainKind.ALPHA)), true);
+            .orElseThrow(() -> missingPredecessorError(alpha));
+    return toJson(addUpgradeEntry(requireView(source, ChainKind.ALPHA)), true);
   }
 
   /** Adds the entry for the upgrade that ends an Alpha chain, and returns its cursor. */
-  private FeedCursor upgrade(LedgerView source) {
-    Header activation = source.split().orElseThrow(() -> FeedProblems.behind(source)).header();
+  private FeedCursor addUpgradeEntry(LedgerView source) {
+    Header activation = source.splitProof().orElseThrow(() -> FeedProblems.behind(source)).header();
     GenesisHeader target =
         activation
             .upgrade()
@@ -182,15 +185,15 @@ final class FeedPage {
             .terms()
             .alphaHeader();
     FeedCursor past = FeedCursor.pastUpgrade(scope, source.chain(), target);
-    entries.add(UpgradeEntryJson.of(past.text(scope), activation, target));
+    entries.add(UpgradeEntryJson.of(past.format(scope), activation, target));
     return past;
   }
 
-  private FeedJson page(FeedCursor cursor, boolean more) {
-    return new FeedJson(entries, cursor.text(scope), more);
+  private FeedJson toJson(FeedCursor cursor, boolean more) {
+    return new FeedJson(entries, cursor.format(scope), more);
   }
 
-  private GenesisPairId pairOf(FeedCursor cursor) {
+  private GenesisPairId requirePair(FeedCursor cursor) {
     for (GenesisPairId pair : pairs) {
       if (cursor.isIn(pair.chain(ChainKind.ALPHA))) {
         if (!pair.alpha().brief().equals(cursor.genesis())) {
@@ -210,31 +213,31 @@ final class FeedPage {
   }
 
   private void requireFinished(GenesisPairId pair) {
-    Optional<LedgerView> lagging = unfinished(pair);
+    Optional<LedgerView> lagging = findChainBeforeSplit(pair);
     if (lagging.isPresent()) {
       throw FeedProblems.behind(lagging.get());
     }
   }
 
   /** Returns a chain in the scope that has not reached its split on this node. */
-  private Optional<LedgerView> unfinished(GenesisPairId pair) {
+  private Optional<LedgerView> findChainBeforeSplit(GenesisPairId pair) {
     return scope.kinds().stream()
-        .map(kind -> open(pair, kind))
-        .filter(view -> view.split().isEmpty())
+        .map(kind -> requireView(pair, kind))
+        .filter(view -> view.splitProof().isEmpty())
         .findFirst();
   }
 
-  private static ProblemException lacksPredecessor(LedgerView alpha) {
+  private static ProblemException missingPredecessorError(LedgerView alpha) {
     return alpha.accountIndex().isEmpty()
         ? FeedProblems.indexOff()
         : FeedProblems.notKept("the chains before " + alpha.chain());
   }
 
-  private LedgerView open(GenesisPairId pair, ChainKind kind) {
-    return view(pair, kind).orElseThrow(() -> FeedProblems.notOpen(kind));
+  private LedgerView requireView(GenesisPairId pair, ChainKind kind) {
+    return findView(pair, kind).orElseThrow(() -> FeedProblems.notOpen(kind));
   }
 
-  private Optional<LedgerView> view(GenesisPairId pair, ChainKind kind) {
+  private Optional<LedgerView> findView(GenesisPairId pair, ChainKind kind) {
     return await(node.view(PairSelector.of(pair), kind));
   }
 }

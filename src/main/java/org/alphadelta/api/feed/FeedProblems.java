@@ -69,6 +69,6 @@ final class FeedProblems {
 
   private static ProblemException of(Status status, String code, String detail, String hint) {
     return new Problem(status, code, detail, Optional.empty(), Optional.empty(), Optional.of(hint))
-        .exception();
+        .toException();
   }
 }

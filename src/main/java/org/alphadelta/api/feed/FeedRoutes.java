@@ -24,49 +24,51 @@ public record FeedRoutes(NodePort node) {
         HttpOperation.get(
                 "/{network}/account/{address}/transfers",
                 "List an account's transfers on both chains and across upgrades",
-                this::transfers)
-            .named("listTransfers", FeedJson.class)
-            .with(
+                this::serveTransfers)
+            .withOperationId("listTransfers", FeedJson.class)
+            .withQuery(
                 "cursor",
                 "The cursor of a page or an entry, 'now' or 'genesis'. Default: the start of the feed.")
-            .with("limit", "The most entries, from 1 to 1000. Default: 100.")
-            .with("order", "'oldest' or 'newest' first. Default: oldest.")
-            .with("chain", "Only 'alpha' or 'delta'. Default: both.")
-            .with("proof", "If true, transfers and balances come with proofs."));
+            .withQuery("limit", "The most entries, from 1 to 1000. Default: 100.")
+            .withQuery("order", "'oldest' or 'newest' first. Default: oldest.")
+            .withQuery("chain", "Only 'alpha' or 'delta'. Default: both.")
+            .withQuery("proof", "If true, transfers and balances come with proofs."));
   }
 
-  private Answer transfers(Call call) {
-    Scope scope = new Scope(owner(call), call.chainQuery(), isNewestFirst(call));
-    int limit = (int) call.number("limit", DEFAULT_ENTRIES, 1, MAX_ENTRIES);
+  private Answer serveTransfers(Call call) {
+    Scope scope = new Scope(parseOwner(call), call.chainQuery(), isNewestFirst(call));
+    int limit = (int) call.queryNumber("limit", DEFAULT_ENTRIES, 1, MAX_ENTRIES);
     FeedPage page = new FeedPage(node, scope);
     FeedCursor from =
-        call.text("cursor").map(text -> cursor(text, scope, page)).orElseGet(page::start);
-    return Answer.ok(page.read(from, limit, call.flag("proof")));
+        call.queryParam("cursor")
+            .map(text -> parseCursor(text, scope, page))
+            .orElseGet(page::startCursor);
+    return Answer.ok(page.read(from, limit, call.queryFlag("proof")));
   }
 
-  private static FeedCursor cursor(String text, Scope scope, FeedPage page) {
+  private static FeedCursor parseCursor(String text, Scope scope, FeedPage page) {
     if (!scope.newestFirst() && text.equals(FeedCursor.NOW)) {
-      return page.now();
+      return page.latestCursor();
     }
     if (!scope.newestFirst() && text.equals(FeedCursor.GENESIS)) {
-      return page.genesis();
+      return page.genesisCursor();
     }
     return FeedCursor.parse(text, scope)
         .orElseThrow(
             () ->
                 Problem.malformed(
                         "cursor",
-                        Call.brief(text),
+                        Call.truncate(text),
                         "a cursor from a feed with the same account, chain and order")
-                    .exception());
+                    .toException());
   }
 
   private static boolean isNewestFirst(Call call) {
-    return switch (call.text("order").orElse("oldest")) {
+    return switch (call.queryParam("order").orElse("oldest")) {
       case "oldest" -> false;
       case "newest" -> true;
       case String other ->
-          throw Problem.malformed("order", Call.brief(other), "oldest or newest").exception();
+          throw Problem.malformed("order", Call.truncate(other), "oldest or newest").toException();
     };
   }
 
@@ -74,17 +76,17 @@ public record FeedRoutes(NodePort node) {
    * The URL of an earlier network outlasts a handover. That of a later one must not show test
    * credits.
    */
-  private PublicKey owner(Call call) {
+  private PublicKey parseOwner(Call call) {
     NetworkId running = node.network();
     Predicate<NetworkId> isReached = network -> !network.isLaterThan(running);
     String named = call.pathParam("network");
     if (!named.equals("network") && NetworkId.ofLabel(named).filter(isReached).isEmpty()) {
       throw Problem.of(
-              Status.NOT_FOUND, "other-network", Call.brief(named), "network or " + running)
-          .exception();
+              Status.NOT_FOUND, "other-network", Call.truncate(named), "network or " + running)
+          .toException();
     }
     String text = call.pathParam("address");
-    return Call.key(
+    return Call.parseKey(
         "address",
         Address.ofAnyNetwork(text).map(Address::network).filter(isReached).orElse(running),
         text);

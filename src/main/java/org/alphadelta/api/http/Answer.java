@@ -56,16 +56,16 @@ public record Answer(
   /** Returns a response for a resource that never changes, with a hash of the body as its ETag. */
   public static Answer immutable(String contentType, Bytes body) {
     String tag = "\"" + Sha256.plain(body).hex().substring(0, 32) + "\"";
-    return of(Status.OK, contentType, body).with(ETAG, tag);
+    return of(Status.OK, contentType, body).withHeader(ETAG, tag);
   }
 
-  public Answer with(String header, String value) {
+  public Answer withHeader(String header, String value) {
     SequencedMap<String, String> all = new LinkedHashMap<>(headers);
     all.put(header, value);
     return new Answer(status, contentType, body, all, sequel, awaitable);
   }
 
-  public Answer followedBy(EventStream.Sequel next) {
+  public Answer withSequel(EventStream.Sequel next) {
     return new Answer(status, contentType, body, headers, Optional.of(next), awaitable);
   }
 
@@ -77,7 +77,7 @@ public record Answer(
    * Returns a 304 if {@code If-None-Match} matches the ETag, and otherwise this response (RFC 9110,
    * 13.1.2).
    */
-  Answer unless(Optional<String> ifNoneMatch) {
+  Answer orNotModified(Optional<String> ifNoneMatch) {
     boolean known =
         ifNoneMatch.isPresent()
             && headers.containsKey(ETAG)

@@ -15,7 +15,7 @@ public final class BindFailure extends RuntimeException {
     super(
         lenientFormat(
             "cannot listen on %s: %s. If this persists, choose a free port and an address of this machine.",
-            ListenAddress.text(host, port), reason(cause)),
+            ListenAddress.format(host, port), describeCause(cause)),
         cause);
   }
 
@@ -24,10 +24,10 @@ public final class BindFailure extends RuntimeException {
    * name can begin to resolve. Only a port that this user may not bind is a configuration mistake.
    */
   public int exitCode() {
-    return reason(this).contains("Permission denied") ? ExitCode.USAGE : ExitCode.NOT_READY;
+    return describeCause(this).contains("Permission denied") ? ExitCode.USAGE : ExitCode.NOT_READY;
   }
 
-  private static String reason(Throwable failure) {
+  private static String describeCause(Throwable failure) {
     for (Throwable at = failure; at != null; at = at.getCause()) {
       if (at instanceof BindException || at instanceof UnknownHostException) {
         return String.valueOf(at.getMessage());

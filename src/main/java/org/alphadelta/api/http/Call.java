@@ -88,7 +88,7 @@ public record Call(
     query = Map.copyOf(query);
   }
 
-  Call at(Map<String, String> parameters) {
+  Call withPathParams(Map<String, String> parameters) {
     return new Call(
         method,
         segments,
@@ -104,7 +104,7 @@ public record Call(
   }
 
   /** Returns this request as that of an admin token. */
-  public Call by(Caller known, RequestDeadline due) {
+  public Call withCaller(Caller known, RequestDeadline due) {
     return new Call(
         method,
         segments,
@@ -119,7 +119,7 @@ public record Call(
         turn);
   }
 
-  Call in(Turn taken) {
+  Call withTurn(Turn taken) {
     return new Call(
         method,
         segments,
@@ -159,13 +159,13 @@ public record Call(
     return value;
   }
 
-  public Hash hash(String name) {
-    return parsed(name, pathParam(name), "64 hexadecimal digits", Hash::ofHex);
+  public Hash pathHash(String name) {
+    return parseOrReject(name, pathParam(name), "64 hexadecimal digits", Hash::ofHex);
   }
 
   public ChainKind chain() {
     return ChainKind.ofLabel(pathParam("chain"))
-        .orElseThrow(() -> unknownChain(Status.NOT_FOUND, pathParam("chain")).exception());
+        .orElseThrow(() -> unknownChain(Status.NOT_FOUND, pathParam("chain")).toException());
   }
 
   /**
@@ -173,35 +173,35 @@ public record Call(
    * its path or in {@code ?network=}, if any.
    */
   public Optional<String> network() {
-    return Optional.ofNullable(path.get("network")).or(() -> text("network"));
+    return Optional.ofNullable(path.get("network")).or(() -> queryParam("network"));
   }
 
   /** Returns the chain named by {@code ?chain=}, if any. */
   public Optional<ChainKind> chainQuery() {
-    return text("chain")
+    return queryParam("chain")
         .map(
             found ->
                 ChainKind.ofLabel(found)
-                    .orElseThrow(() -> unknownChain(Status.BAD_REQUEST, found).exception()));
+                    .orElseThrow(() -> unknownChain(Status.BAD_REQUEST, found).toException()));
   }
 
   /**
    * Returns true for {@code ?name} and {@code ?name=true}, and false for {@code ?name=false} or no
    * such parameter.
    */
-  public boolean flag(String name) {
-    return switch (text(name).orElse("false")) {
+  public boolean queryFlag(String name) {
+    return switch (queryParam(name).orElse("false")) {
       case "", "true" -> true;
       case "false" -> false;
-      case String other -> throw Problem.malformed(name, other, "true or false").exception();
+      case String other -> throw Problem.malformed(name, other, "true or false").toException();
     };
   }
 
-  public long number(String name, long fallback, long least, long most) {
-    return text(name).map(found -> number(name, found, least, most)).orElse(fallback);
+  public long queryNumber(String name, long fallback, long least, long most) {
+    return queryParam(name).map(found -> parseNumber(name, found, least, most)).orElse(fallback);
   }
 
-  public Optional<String> text(String name) {
+  public Optional<String> queryParam(String name) {
     return Optional.ofNullable(query.get(name));
   }
 
@@ -209,7 +209,7 @@ public record Call(
    * Parses the JSON request body into a record. An invalid field causes an error response with the
    * code {@code malformed-FIELD}, where FIELD is the field's name.
    */
-  public <T extends Record> T json(Class<T> type) {
+  public <T extends Record> T parseBody(Class<T> type) {
     JsonNode json = MissingNode.getInstance();
     try {
       json = Json.parse(body.utf8());
@@ -221,25 +221,25 @@ public record Call(
         if (jsonKey(field).equals(e.field())) {
           JsonNode value = json.path(e.field());
           String text = value.isTextual() ? value.textValue() : value.toString();
-          String found = value.isMissingNode() ? "no field " + e.field() : brief(text);
-          throw Problem.malformed(e.field(), found, Json.describe(field)).exception();
+          String found = value.isMissingNode() ? "no field " + e.field() : truncate(text);
+          throw Problem.malformed(e.field(), found, Json.describe(field)).toException();
         }
       }
       throw Problem.malformed(
               "body", body.length() + " bytes", "a JSON object without repeated fields")
-          .exception();
+          .toException();
     }
   }
 
   /** With a mistyped {@code memo} ignored, the node would sign another transfer than was meant. */
   private static void requireKnownKeys(JsonNode json, Class<? extends Record> type) {
-    List<String> known = Json.list(List.of(type.getRecordComponents()), Call::jsonKey);
+    List<String> known = Json.mapList(List.of(type.getRecordComponents()), Call::jsonKey);
     json.forEachEntry(
         (key, value) -> {
           if (!known.contains(key)) {
             throw Problem.malformed(
-                    "body", "the field " + brief(key), "only " + String.join(", ", known))
-                .exception();
+                    "body", "the field " + truncate(key), "only " + String.join(", ", known))
+                .toException();
           }
         });
   }
@@ -252,35 +252,37 @@ public record Call(
    * Parses a public key from a request. The text is either an account address of {@code network} or
    * 64 hexadecimal digits.
    */
-  public static PublicKey key(String name, NetworkId network, String text) {
+  public static PublicKey parseKey(String name, NetworkId network, String text) {
     return text.length() == 2 * PublicKey.LENGTH && text.chars().allMatch(HexFormat::isHexDigit)
         ? PublicKey.ofHex(text)
-        : parsed(name, text, "an address of " + network, t -> Address.parse(network, t).key());
+        : parseOrReject(
+            name, text, "an address of " + network, t -> Address.parse(network, t).key());
   }
 
-  public static long number(String name, String found, long least, long most) {
+  public static long parseNumber(String name, String found, long least, long most) {
     String form = "a whole number from " + least + " to " + most;
-    long value = parsed(name, found, form, Digits::toLong);
+    long value = parseOrReject(name, found, form, Digits::toLong);
     if (value < least || value > most) {
-      throw Problem.malformed(name, found, form).exception();
+      throw Problem.malformed(name, found, form).toException();
     }
     return value;
   }
 
-  public static <T> T parsed(String name, String found, String form, Function<String, T> parser) {
+  public static <T> T parseOrReject(
+      String name, String found, String form, Function<String, T> parser) {
     try {
       return parser.apply(found);
     } catch (IllegalArgumentException e) {
-      throw Problem.malformed(name, brief(found), form).exception();
+      throw Problem.malformed(name, truncate(found), form).toException();
     }
   }
 
   /** Truncates a client's input to 100 characters, for use in an error message. */
-  public static String brief(String found) {
+  public static String truncate(String found) {
     return found.length() <= 100 ? found : found.substring(0, 100) + "...";
   }
 
   private static Problem unknownChain(Status status, String found) {
-    return Problem.of(status, "unknown-chain", brief(found), "alpha or delta");
+    return Problem.of(status, "unknown-chain", truncate(found), "alpha or delta");
   }
 }

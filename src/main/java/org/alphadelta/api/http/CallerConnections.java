@@ -26,7 +26,7 @@ final class CallerConnections {
    * Returns whether a connection's request may go on. If the caller is at its limit, its longest
    * idle connection is closed. If none is idle, the request is refused.
    */
-  synchronized boolean admit(ClientConnection connection, Call.Caller caller) {
+  synchronized boolean tryAdmit(ClientConnection connection, Call.Caller caller) {
     callers.remove(connection);
     callers.keySet().removeIf(other -> !other.isOpen());
     List<ClientConnection> own =
@@ -35,7 +35,7 @@ final class CallerConnections {
     for (int i = 0; i < own.size() && !hasRoom; i++) {
       hasRoom = own.get(i).evict();
     }
-    if (!hasRoom || !connection.identify()) {
+    if (!hasRoom || !connection.markIdentified()) {
       return false;
     }
     callers.put(connection, caller.name());

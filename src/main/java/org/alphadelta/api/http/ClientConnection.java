@@ -97,7 +97,7 @@ final class ClientConnection extends SocketChannelEndPoint {
     this.connector = connector;
     this.gateway = connector.gateway;
     this.isFromProxy = gateway.policy().proxies().contains(peer);
-    this.client = gateway.policy().proxies().client(peer);
+    this.client = gateway.policy().proxies().resolveClient(peer);
     this.unchargedBytes = connector.hasTls ? HANDSHAKE_BYTES : 0;
     this.deadlines = connector.deadlines;
     this.slot = new Slot(client.range(), false, Activity.AWAITING_CLIENT, CLOCK.nanos());
@@ -105,7 +105,7 @@ final class ClientConnection extends SocketChannelEndPoint {
         new CyclicTimeout(connector.getScheduler()) {
           @Override
           public void onTimeoutExpired() {
-            expire();
+            onDeadline();
           }
         };
   }
@@ -115,11 +115,11 @@ final class ClientConnection extends SocketChannelEndPoint {
   }
 
   /** Returns the client of a request with these forwarding headers. */
-  Client client(Optional<String> forwardedFor, Optional<String> forwarded) {
+  Client resolveClient(Optional<String> forwardedFor, Optional<String> forwarded) {
     if (!isFromProxy && (forwardedFor.isPresent() || forwarded.isPresent())) {
       gateway.reportUntrustedProxy(peer);
     }
-    return gateway.policy().proxies().client(peer, forwardedFor, forwarded);
+    return gateway.policy().proxies().resolveClient(peer, forwardedFor, forwarded);
   }
 
   boolean isFromProxy() {
@@ -166,12 +166,12 @@ final class ClientConnection extends SocketChannelEndPoint {
    * Records that the client is authorized. When the server must close a connection to make room for
    * a new client, it picks authorized connections last.
    */
-  void trust() {
-    slot = slot.trusted();
+  void markTrusted() {
+    slot = slot.asTrusted();
   }
 
   /** Records that an admin token has been shown. Returns false if the connection is evicted. */
-  boolean identify() {
+  boolean markIdentified() {
     synchronized (lock) {
       isIdentified = true;
       return !isEvicted;
@@ -183,9 +183,9 @@ final class ClientConnection extends SocketChannelEndPoint {
     return isIdentified;
   }
 
-  void now(Activity activity) {
+  void setActivity(Activity activity) {
     synchronized (lock) {
-      slot = slot.now(activity, CLOCK.nanos());
+      slot = slot.withActivity(activity, CLOCK.nanos());
       if (activity == Activity.QUEUED && (isDismissed || !isOpen())) {
         Thread.currentThread().interrupt();
       } else if (activity == Activity.SERVED || (isDismissed && isOpen())) {
@@ -201,34 +201,34 @@ final class ClientConnection extends SocketChannelEndPoint {
   @Override
   public void onOpen() {
     super.onOpen();
-    enter(Phase.IDLE);
+    enterPhase(Phase.IDLE);
   }
 
   /** Handles a request whose head has been read, then starts the wait for the next request. */
   void handle(Client sender, Work request) throws IOException {
-    enter(Phase.HANDLING);
+    enterPhase(Phase.HANDLING);
     chargeTo(sender);
-    payForReading();
-    interruptibly(
+    throttleReading();
+    runInterruptibly(
         () -> {
-          gateway.awaitReading(client);
+          gateway.awaitReadAllowance(client);
           request.run();
         });
-    now(Activity.AWAITING_CLIENT);
+    setActivity(Activity.AWAITING_CLIENT);
     if (isFromProxy) {
       chargeTo(Client.remote(peer));
     }
-    enter(isOutputShutdown() ? Phase.CLOSING : Phase.IDLE);
+    enterPhase(isOutputShutdown() ? Phase.CLOSING : Phase.IDLE);
   }
 
   private void chargeTo(Client next) {
     client = next;
-    slot = slot.of(next);
+    slot = slot.withClient(next);
   }
 
-  private void payForReading() throws IOException {
+  private void throttleReading() throws IOException {
     for (; unchargedBytes >= BYTES_PER_CHARGE; unchargedBytes -= BYTES_PER_CHARGE) {
-      interruptibly(() -> gateway.awaitReading(client));
+      runInterruptibly(() -> gateway.awaitReadAllowance(client));
     }
   }
 
@@ -240,7 +240,7 @@ final class ClientConnection extends SocketChannelEndPoint {
   public int fill(ByteBuffer buffer) throws IOException {
     // The client behind a proxy pays for a request's head once that head has named the client.
     if (!isFromProxy || phase == Phase.HANDLING) {
-      payForReading();
+      throttleReading();
     }
     if (missedHeadDeadline()) {
       // Jetty cannot be asked to respond to an incomplete head. NUL is illegal anywhere in a head,
@@ -253,7 +253,7 @@ final class ClientConnection extends SocketChannelEndPoint {
       // A tiny read costs a system call too. The charge for a request covers its first read.
       unchargedBytes += phase == Phase.IDLE ? read : Math.max(read, BYTES_PER_CHARGE / 2);
       if (phase == Phase.IDLE) {
-        enter(Phase.HEAD);
+        enterPhase(Phase.HEAD);
       }
     }
     return read;
@@ -273,7 +273,7 @@ final class ClientConnection extends SocketChannelEndPoint {
       }
       isEvicted = true;
     }
-    if (sendBusy()) {
+    if (trySendBusy()) {
       close();
     } else {
       abort();
@@ -281,7 +281,7 @@ final class ClientConnection extends SocketChannelEndPoint {
     return true;
   }
 
-  private boolean sendBusy() {
+  private boolean trySendBusy() {
     synchronized (lock) {
       if (isResponding || connector.hasTls) {
         return false;
@@ -323,7 +323,7 @@ final class ClientConnection extends SocketChannelEndPoint {
     super.onClose(cause);
   }
 
-  private void enter(Phase next) {
+  private void enterPhase(Phase next) {
     synchronized (lock) {
       phase = next;
       isResponding &= next != Phase.IDLE;
@@ -343,10 +343,10 @@ final class ClientConnection extends SocketChannelEndPoint {
     }
   }
 
-  private void expire() {
+  private void onDeadline() {
     synchronized (lock) {
       if (phase == Phase.HEAD && !connector.hasTls) {
-        enter(Phase.LATE);
+        enterPhase(Phase.LATE);
         Thread.startVirtualThread(getFillInterest()::fillable);
       } else if (phase != Phase.HANDLING) {
         Thread.startVirtualThread(this::close);
@@ -358,7 +358,7 @@ final class ClientConnection extends SocketChannelEndPoint {
    * Runs {@code work}, and interrupts it if the connection closes meanwhile. The request of a
    * closed connection therefore does not keep waiting in a queue.
    */
-  private void interruptibly(Work work) throws IOException {
+  private void runInterruptibly(Work work) throws IOException {
     Thread outer;
     synchronized (lock) {
       if (!isOpen()) {

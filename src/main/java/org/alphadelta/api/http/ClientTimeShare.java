@@ -54,12 +54,12 @@ final class ClientTimeShare {
   }
 
   /**
-   * Blocks until the rate limit allows a request from this client to be served. Call {@link #leave}
-   * afterwards.
+   * Blocks until the rate limit allows a request from this client to be served. Call {@link
+   * #releaseAndCharge} afterwards.
    *
    * @throws InterruptedIOException if the client's connection is closed meanwhile
    */
-  void take(Client client) throws InterruptedIOException {
+  void acquire(Client client) throws InterruptedIOException {
     if (client.isLocal()) {
       return;
     }
@@ -71,7 +71,7 @@ final class ClientTimeShare {
       while (!isFirst(ticket) || nextNanos - clock.nanos() > 0) {
         ticket.awaitNanos(isFirst(ticket) ? nextNanos - clock.nanos() : Long.MAX_VALUE);
       }
-      waiting.remove();
+      waiting.removeNext();
       nextNanos = clock.nanos() + LONGEST_NANOS;
     } catch (InterruptedException e) {
       waiting.remove(account, ticket);
@@ -82,11 +82,11 @@ final class ClientTimeShare {
   }
 
   private boolean isFirst(Condition ticket) {
-    return waiting.first().equals(ticket);
+    return waiting.peek().equals(ticket);
   }
 
-  /** Charges for the work since {@link #take}, which may delay the next request. */
-  void leave(Client client, long workNanos) {
+  /** Charges for the work since {@link #acquire}, which may delay the next request. */
+  void releaseAndCharge(Client client, long workNanos) {
     if (client.isLocal()) {
       return;
     }
@@ -102,7 +102,7 @@ final class ClientTimeShare {
 
   private void wakeFirstAndUnlock() {
     if (!waiting.isEmpty()) {
-      waiting.first().signal();
+      waiting.peek().signal();
     }
     lock.unlock();
   }

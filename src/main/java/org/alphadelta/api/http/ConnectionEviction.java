@@ -41,16 +41,16 @@ public record ConnectionEviction(int total, int perAddress) {
    * @param sinceNanos when the current activity began, on a monotonic clock
    */
   record Slot(AddressRange from, boolean isTrusted, Activity activity, long sinceNanos) {
-    Slot now(Activity next, long nanos) {
+    Slot withActivity(Activity next, long nanos) {
       boolean keepsWaiting = next == Activity.STREAMING && activity == next;
       return keepsWaiting ? this : new Slot(from, isTrusted, next, nanos);
     }
 
-    Slot of(Client client) {
+    Slot withClient(Client client) {
       return new Slot(client.range(), isTrusted, activity, sinceNanos);
     }
 
-    Slot trusted() {
+    Slot asTrusted() {
       return new Slot(from, true, activity, sinceNanos);
     }
   }
@@ -63,7 +63,7 @@ public record ConnectionEviction(int total, int perAddress) {
    * fraction of the process's file descriptors. {@code descriptors} is the number that the process
    * may open.
    */
-  ConnectionEviction among(long descriptors) {
+  ConnectionEviction cappedByDescriptors(long descriptors) {
     int most = (int) Math.max(PART, Math.min(total, descriptors / PART));
     return new ConnectionEviction(most, Math.min(perAddress, most));
   }
@@ -77,17 +77,17 @@ public record ConnectionEviction(int total, int perAddress) {
    * Returns the connection that must be closed to make room for a new client, or empty if no
    * connection limit is reached.
    */
-  <C> Optional<C> victim(Map<C, Slot> taken, AddressRange newcomer) {
+  <C> Optional<C> findVictim(Map<C, Slot> taken, AddressRange newcomer) {
     Map<AddressRange, Integer> counts = new HashMap<>();
     taken.values().forEach(slot -> counts.merge(slot.from(), 1, Integer::sum));
     if (counts.getOrDefault(newcomer, 0) >= perAddress) {
-      return first(taken, newcomer);
+      return findVictimFrom(taken, newcomer);
     }
     return taken.size() < total
         ? Optional.empty()
         : counts.entrySet().stream()
             .max(Map.Entry.comparingByValue())
-            .flatMap(busiest -> first(taken, busiest.getKey()));
+            .flatMap(busiest -> findVictimFrom(taken, busiest.getKey()));
   }
 
   /**
@@ -95,7 +95,7 @@ public record ConnectionEviction(int total, int perAddress) {
    * its client to send or read since before the time {@code nanos}. Returns empty if no connection
    * qualifies.
    */
-  static <C> Optional<C> waitingSince(Map<C, Slot> taken, long nanos) {
+  static <C> Optional<C> findIdleSince(Map<C, Slot> taken, long nanos) {
     return taken.entrySet().stream()
         .filter(
             entry ->
@@ -106,7 +106,7 @@ public record ConnectionEviction(int total, int perAddress) {
         .map(Map.Entry::getKey);
   }
 
-  private static <C> Optional<C> first(Map<C, Slot> taken, AddressRange from) {
+  private static <C> Optional<C> findVictimFrom(Map<C, Slot> taken, AddressRange from) {
     List<Map.Entry<C, Slot>> candidates = new ArrayList<>(taken.entrySet());
     candidates.removeIf(entry -> !entry.getValue().from().equals(from));
     return candidates.stream().min(Map.Entry.comparingByValue(ORDER)).map(Map.Entry::getKey);

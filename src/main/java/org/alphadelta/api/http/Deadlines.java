@@ -25,7 +25,7 @@ record Deadlines(Duration idle, Duration head, Duration body, Duration write, in
           Duration.ofSeconds(10),
           64 * 1024);
 
-  Duration toWrite(int bytes) {
+  Duration writeTimeout(int bytes) {
     return write.plusMillis(1_000L * bytes / bytesPerSecond);
   }
 }

@@ -56,16 +56,16 @@ public record EventStream(HttpGateway gateway, Exchange exchange) {
    * IOException if the client disconnects. The caller has already sent the first batch of events,
    * and {@code first} is the position at which that batch ended.
    */
-  void follow(Sequel first) throws IOException {
+  void streamEvents(Sequel first) throws IOException {
     exchange.write(RECONNECT_AFTER_A_SECOND, false);
     Sequel at = first;
-    while (awaitNews(at)) {
+    while (awaitNewEvents(at)) {
       Sequel next = gateway.sendEvents(exchange, at);
       if (next.lastEventId().equals(at.lastEventId())) {
         // The node is busy or the journal did not respond. The next attempt resumes at the same
         // event.
         exchange.write(KEEP_ALIVE, false);
-        pause();
+        sleepAndCheckClient();
       }
       at = next;
     }
@@ -78,10 +78,10 @@ public record EventStream(HttpGateway gateway, Exchange exchange) {
   }
 
   /** Returns true once there may be new events, or false if the stream must end. */
-  private boolean awaitNews(Sequel at) throws IOException {
+  private boolean awaitNewEvents(Sequel at) throws IOException {
     Duration silence = Duration.ZERO;
     while (!mustEnd() && !at.hasNews().getAsBoolean()) {
-      pause();
+      sleepAndCheckClient();
       silence = silence.plus(POLL_INTERVAL);
       if (silence.compareTo(LONGEST_SILENCE) >= 0) {
         exchange.write(KEEP_ALIVE, false);
@@ -95,14 +95,14 @@ public record EventStream(HttpGateway gateway, Exchange exchange) {
    * Sleeps for one poll interval. Then throws an IOException if the client has disconnected or has
    * sent any data, which a client of an event stream must not do.
    */
-  private void pause() throws IOException {
-    exchange.connection().now(Activity.STREAMING);
+  private void sleepAndCheckClient() throws IOException {
+    exchange.connection().setActivity(Activity.STREAMING);
     try {
       Thread.sleep(POLL_INTERVAL);
     } catch (InterruptedException e) {
       throw new InterruptedIOException("the connection was closed");
     }
-    if (exchange.hasInput()) {
+    if (exchange.pollInput()) {
       throw new EOFException("the client has left the event stream");
     }
   }

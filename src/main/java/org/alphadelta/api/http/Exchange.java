@@ -84,7 +84,7 @@ final class Exchange {
   }
 
   Client client() {
-    return connection.client(header(FORWARDED_FOR), header(FORWARDED));
+    return connection.resolveClient(header(FORWARDED_FOR), header(FORWARDED));
   }
 
   /** Returns whether a proxy seems to have relayed the request. nginx uses HTTP/1.0 by default. */
@@ -100,7 +100,7 @@ final class Exchange {
   }
 
   /** Returns whether the client has disconnected or has sent more data. It does not block. */
-  boolean hasInput() throws IOException {
+  boolean pollInput() throws IOException {
     return plaintext.fill(BufferUtil.allocate(1)) != 0;
   }
 
@@ -109,9 +109,9 @@ final class Exchange {
    * connection, or has gone on to another request. If so, the connection ends after the response.
    * The request body cannot be read after this call.
    */
-  boolean isAbandoned() throws IOException {
+  boolean detectAbandonment() throws IOException {
     discardBody();
-    boolean isAbandoned = hasInput();
+    boolean isAbandoned = pollInput();
     if (isAbandoned) {
       body = BodyState.FAILED;
     }
@@ -127,7 +127,7 @@ final class Exchange {
     return route;
   }
 
-  void matched(HttpOperation operation) {
+  void onRouteMatched(HttpOperation operation) {
     route = Optional.of(operation.template());
     if (operation.isOpenToFiles()) {
       HttpFields.Mutable headers = response.getHeaders();
@@ -154,16 +154,16 @@ final class Exchange {
    *
    * @throws ProblemException if the method, transfer encoding or URL is not acceptable
    */
-  Call call(Optional<String> lastEventId) {
+  Call parseCall(Optional<String> lastEventId) {
     if (HttpMethod.fromString(request.getMethod()) == null) {
-      throw malformed(Status.NOT_IMPLEMENTED, "The HTTP method is unknown. Use GET or POST.");
+      throw malformedError(Status.NOT_IMPLEMENTED, "The HTTP method is unknown. Use GET or POST.");
     }
     boolean isHttp11 = request.getConnectionMetaData().getHttpVersion() == HttpVersion.HTTP_1_1;
     if (header("Transfer-Encoding")
         .filter(e -> !isHttp11 || !e.equalsIgnoreCase("chunked"))
         .isPresent()) {
       body = BodyState.FAILED;
-      throw malformed(
+      throw malformedError(
           Status.NOT_IMPLEMENTED, "The only supported Transfer-Encoding is chunked, in HTTP/1.1.");
     }
     String contentType =
@@ -172,31 +172,32 @@ final class Exchange {
             .orElse("none");
     return new Call(
         request.getMethod(),
-        segments(),
+        parsePath(),
         Map.of(),
-        query(),
+        parseQuery(),
         contentType,
         Bytes.EMPTY,
         lastEventId,
         connection().client().isLocal());
   }
 
-  private List<String> segments() {
+  private List<String> parsePath() {
     try {
       return Stream.of(request.getHttpURI().getPath().split("/", -1))
           .skip(1)
           .map(segment -> URLDecoder.decode(segment.replace("+", "%2B"), StandardCharsets.UTF_8))
           .toList();
     } catch (IllegalArgumentException e) {
-      throw malformed(Status.BAD_REQUEST, "The path has an invalid percent-encoding.");
+      throw malformedError(Status.BAD_REQUEST, "The path has an invalid percent-encoding.");
     }
   }
 
-  private Map<String, String> query() {
+  private Map<String, String> parseQuery() {
     Map<String, String> query = new TreeMap<>();
     for (Fields.Field field : Request.extractQueryParameters(request)) {
       if (field.hasMultipleValues()) {
-        throw malformed(Status.BAD_REQUEST, "A query parameter is repeated. Give each only once.");
+        throw malformedError(
+            Status.BAD_REQUEST, "A query parameter is repeated. Give each only once.");
       }
       query.put(field.getName(), field.getValue());
     }
@@ -208,24 +209,24 @@ final class Exchange {
    *
    * @throws ProblemException if the body is malformed, late or longer than {@code maxBytes}
    */
-  Bytes body(int maxBytes) throws IOException {
+  Bytes readBody(int maxBytes) throws IOException {
     ByteArrayOutputStream content = new ByteArrayOutputStream();
     if (request.getLength() <= maxBytes) {
-      read(content, maxBytes);
+      copyBody(content, maxBytes);
     }
     if (body != BodyState.READ) {
-      throw Problem.bodyTooLarge(maxBytes).exception();
+      throw Problem.bodyTooLarge(maxBytes).toException();
     }
     return Bytes.of(content.toByteArray());
   }
 
   /** Copies the body to {@code target} until it ends or exceeds {@code maxBytes}. */
-  private void read(OutputStream target, long maxBytes) throws IOException {
+  private void copyBody(OutputStream target, long maxBytes) throws IOException {
     long deadline = CLOCK.nanos() + connection.deadlines().body().toNanos();
     long left = maxBytes;
     body = BodyState.PARTLY_READ;
     while (body == BodyState.PARTLY_READ && left >= 0) {
-      Content.Chunk chunk = nextChunk(deadline);
+      Content.Chunk chunk = awaitChunk(deadline);
       left -= chunk.remaining();
       BufferUtil.writeTo(chunk.getByteBuffer(), target);
       if (chunk.isLast() && left >= 0) {
@@ -235,12 +236,13 @@ final class Exchange {
     }
   }
 
-  private Content.Chunk nextChunk(long deadline) throws IOException {
+  private Content.Chunk awaitChunk(long deadline) throws IOException {
     while (deadline - CLOCK.nanos() > 0) {
       Content.Chunk chunk = request.read();
       if (Content.Chunk.isFailure(chunk)) {
         body = BodyState.FAILED;
-        throw malformed(Status.BAD_REQUEST, "The request body is incomplete or badly chunked.");
+        throw malformedError(
+            Status.BAD_REQUEST, "The request body is incomplete or badly chunked.");
       }
       if (chunk != null) {
         return chunk;
@@ -256,7 +258,7 @@ final class Exchange {
       }
     }
     body = BodyState.FAILED;
-    throw tooSlow("body-too-slow", "body", connection.deadlines().body()).exception();
+    throw timeoutProblem("body-too-slow", "body", connection.deadlines().body()).toException();
   }
 
   /**
@@ -266,7 +268,7 @@ final class Exchange {
   private void discardBody() throws IOException {
     if (body == BodyState.PARTLY_READ || (body == BodyState.UNREAD && header("Expect").isEmpty())) {
       try {
-        read(OutputStream.nullOutputStream(), MAX_DISCARDED_BYTES);
+        copyBody(OutputStream.nullOutputStream(), MAX_DISCARDED_BYTES);
       } catch (ProblemException e) {
         // The response is sent anyway, and the connection ends after it.
       }
@@ -278,15 +280,15 @@ final class Exchange {
     body = BodyState.FAILED;
     Problem problem;
     if (isLate) {
-      problem = tooSlow("malformed-request", "headers", connection.deadlines().head());
+      problem = timeoutProblem("malformed-request", "headers", connection.deadlines().head());
     } else if (status == Status.UNEXPECTED.code()) {
       problem =
           Problem.of(Status.UNEXPECTED, "unexpected", "The node failed to handle the request.");
     } else {
-      String detail = "The request is not valid HTTP/1.1: " + Call.brief(reason);
-      problem = malformed(Status.BAD_REQUEST, detail).problem();
+      String detail = "The request is not valid HTTP/1.1: " + Call.truncate(reason);
+      problem = malformedError(Status.BAD_REQUEST, detail).problem();
     }
-    send(problem.answer());
+    send(problem.toAnswer());
   }
 
   /**
@@ -294,7 +296,7 @@ final class Exchange {
    * events with {@link #write}.
    */
   void send(Answer answer) throws IOException {
-    connection.now(Activity.AWAITING_CLIENT);
+    connection.setActivity(Activity.AWAITING_CLIENT);
     discardBody();
     boolean isStream = answer.sequel().isPresent();
     response.setStatus(answer.status().code());
@@ -318,9 +320,9 @@ final class Exchange {
 
   /** Writes content, and resets the connection if the client does not read it in time. */
   void write(Bytes content, boolean isLast) throws IOException {
-    connection.now(Activity.AWAITING_CLIENT);
+    connection.setActivity(Activity.AWAITING_CLIENT);
     connection.beginResponse();
-    long deadline = CLOCK.nanos() + connection.deadlines().toWrite(content.length()).toNanos();
+    long deadline = CLOCK.nanos() + connection.deadlines().writeTimeout(content.length()).toNanos();
     byte[] bytes = content.toArray();
     int from = 0;
     try {
@@ -336,12 +338,12 @@ final class Exchange {
     }
   }
 
-  private static Problem tooSlow(String code, String part, Duration limit) {
+  private static Problem timeoutProblem(String code, String part, Duration limit) {
     String detail = "The request " + part + " did not arrive within " + limit.toMillis() + " ms.";
     return Problem.of(Status.REQUEST_TIMEOUT, code, detail);
   }
 
-  private static ProblemException malformed(Status status, String detail) {
-    return Problem.of(status, "malformed-request", detail).exception();
+  private static ProblemException malformedError(Status status, String detail) {
+    return Problem.of(status, "malformed-request", detail).toException();
   }
 }

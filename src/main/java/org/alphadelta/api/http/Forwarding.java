@@ -21,17 +21,17 @@ public final class Forwarding {
         new AdminRequest(
             call.method().equals("HEAD") ? "GET" : call.method(),
             call.segments(),
-            Json.list(
+            Json.mapList(
                 call.query().entrySet(),
                 one -> new AdminRequest.QueryParameter(one.getKey(), one.getValue())),
             call.contentType(),
             call.body(),
             call.caller().map(Call.Caller::name).orElse(""),
             call.caller().map(Call.Caller::machine).orElse(""));
-    return switch (holder.forward(request, untilRevoked(call))) {
+    return switch (holder.forward(request, revocableDeadline(call))) {
       case HolderPort.AdminResponse response ->
           Answer.of(Status.of(response.status()), response.contentType(), response.body());
-      case HolderPort.Unanswered why -> problem(why).answer();
+      case HolderPort.Unanswered why -> toProblem(why).toAnswer();
     };
   }
 
@@ -39,14 +39,14 @@ public final class Forwarding {
    * Returns the call's deadline, which also passes when its token is revoked. The holder knows no
    * tokens, and a request may wait seconds for a holder.
    */
-  private static RequestDeadline untilRevoked(Call call) {
+  private static RequestDeadline revocableDeadline(Call call) {
     BooleanSupplier isValid = call.caller().orElseThrow().isValid();
     MonotonicClock clock = call.deadline().clock();
     return new RequestDeadline(
         () -> isValid.getAsBoolean() ? clock.nanos() : Long.MAX_VALUE, call.deadline().atMillis());
   }
 
-  private static Problem problem(HolderPort.Unanswered why) {
+  private static Problem toProblem(HolderPort.Unanswered why) {
     return switch (why) {
       case NO_HOLDER ->
           Problem.of(
@@ -67,7 +67,7 @@ public final class Forwarding {
     Map<String, String> query = new TreeMap<>();
     request.query().forEach(one -> query.put(one.name(), one.value()));
     Answer answer =
-        answer(
+        dispatch(
             routes,
             new Call(
                 request.method(),
@@ -86,14 +86,14 @@ public final class Forwarding {
         answer.status().code(), answer.contentType(), answer.body());
   }
 
-  private static Answer answer(RouteTable routes, Call call) {
+  private static Answer dispatch(RouteTable routes, Call call) {
     if (!(routes.find(call.method(), call.segments()) instanceof RouteTable.Found.Route route)) {
       return RouteTable.notFound(call);
     }
     int maxBytes = route.operation().body().maxBytes();
     // Like a port, this ignores a body where the route takes none.
     return maxBytes > 0 && call.body().length() > maxBytes
-        ? Problem.bodyTooLarge(maxBytes).answer()
-        : routes.answer(route.operation(), call.at(route.parameters()));
+        ? Problem.bodyTooLarge(maxBytes).toAnswer()
+        : routes.runHandler(route.operation(), call.withPathParams(route.parameters()));
   }
 }

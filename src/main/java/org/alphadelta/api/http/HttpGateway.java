@@ -38,7 +38,7 @@ public final class HttpGateway {
           "The node is busy with other requests. Try again in a second.");
 
   /** A whole 503 response, for a connection that is closed to make room. */
-  static final Bytes BUSY_RESPONSE = withoutJetty(BUSY.answer());
+  static final Bytes BUSY_RESPONSE = encodeRawResponse(BUSY.toAnswer());
 
   /**
    * An admin request is begun within this time of its arrival, or never. It outlasts a takeover.
@@ -69,15 +69,15 @@ public final class HttpGateway {
   /** Checks one header of a request. Returns the error response, or empty to admit the request. */
   @FunctionalInterface
   public interface Gate {
-    Optional<Answer> refuse(Optional<String> value);
+    Optional<Answer> findRefusal(Optional<String> value);
 
     /** Returns whom the header identifies, on a port that has admin tokens. */
-    default Optional<Call.Caller> caller(Optional<String> value) {
+    default Optional<Call.Caller> findCaller(Optional<String> value) {
       return Optional.empty();
     }
 
     /** Returns the name of the header. */
-    default String header() {
+    default String headerName() {
       return "Authorization";
     }
   }
@@ -117,7 +117,7 @@ public final class HttpGateway {
    * @param headers returns the value of a request header by its name
    */
   public Answer answerUnlimited(Call call, Function<String, Optional<String>> headers) {
-    Optional<Answer> refused = gate.refuse(headers.apply(gate.header()));
+    Optional<Answer> refused = gate.findRefusal(headers.apply(gate.headerName()));
     if (refused.isPresent()) {
       return refused.get();
     }
@@ -126,10 +126,11 @@ public final class HttpGateway {
     }
 
     Call identified =
-        gate.caller(headers.apply(gate.header()))
-            .map(caller -> call.by(caller, RequestDeadline.after(TIME_TO_BEGIN)))
+        gate.findCaller(headers.apply(gate.headerName()))
+            .map(caller -> call.withCaller(caller, RequestDeadline.after(TIME_TO_BEGIN)))
             .orElse(call);
-    Answer answer = routes.answer(route.operation(), identified.at(route.parameters()));
+    Answer answer =
+        routes.runHandler(route.operation(), identified.withPathParams(route.parameters()));
     return WaitingRequests.awaitUnlimited(answer, headers.apply(WaitingRequests.PREFER));
   }
 
@@ -149,9 +150,9 @@ public final class HttpGateway {
    * Blocks until the rate limit allows one more request, or one more kilobyte, to be read from this
    * client.
    */
-  void awaitReading(Client client) throws InterruptedIOException {
-    reading.take(client);
-    reading.leave(client, 0);
+  void awaitReadAllowance(Client client) throws InterruptedIOException {
+    reading.acquire(client);
+    reading.releaseAndCharge(client, 0);
   }
 
   /**
@@ -161,18 +162,18 @@ public final class HttpGateway {
    */
   void respond(Exchange exchange) throws IOException {
     try {
-      Optional<EventStream.Sequel> sequel = sendFirst(exchange);
+      Optional<EventStream.Sequel> sequel = sendFirstResponse(exchange);
       if (sequel.isPresent() && !exchange.isHead()) {
-        new EventStream(this, exchange).follow(sequel.get());
+        new EventStream(this, exchange).streamEvents(sequel.get());
       }
     } finally {
-      requests.leave(exchange.connection());
+      requests.release(exchange.connection());
     }
   }
 
-  private Optional<EventStream.Sequel> sendFirst(Exchange exchange) throws IOException {
+  private Optional<EventStream.Sequel> sendFirstResponse(Exchange exchange) throws IOException {
     try {
-      Answer answer = waits.awaitOutcome(timedAnswer(exchange), exchange);
+      Answer answer = waits.awaitOutcome(dispatchWithMetrics(exchange), exchange);
       // An EventSource that reconnects would take an error status as final.
       boolean isReconnecting =
           exchange.header("Last-Event-ID").isPresent()
@@ -181,7 +182,7 @@ public final class HttpGateway {
           isReconnecting && answer.status().isTemporary() ? EventStream.reconnectLater() : answer);
       return answer.sequel();
     } finally {
-      large.sent(exchange);
+      large.release(exchange);
     }
   }
 
@@ -191,40 +192,40 @@ public final class HttpGateway {
    */
   EventStream.Sequel sendEvents(Exchange exchange, EventStream.Sequel at) throws IOException {
     try {
-      Answer part = answer(exchange, Optional.of(at.lastEventId()));
+      Answer part = dispatch(exchange, Optional.of(at.lastEventId()));
       EventStream.Sequel next = part.sequel().orElse(at);
       if (!next.lastEventId().equals(at.lastEventId())) {
         exchange.write(part.body(), false);
       }
       return next;
     } finally {
-      large.sent(exchange);
+      large.release(exchange);
     }
   }
 
-  private Answer timedAnswer(Exchange exchange) throws IOException {
+  private Answer dispatchWithMetrics(Exchange exchange) throws IOException {
     long start = MonotonicClock.system().nanos();
-    Answer answer = answer(exchange, exchange.header("Last-Event-ID"));
+    Answer answer = dispatch(exchange, exchange.header("Last-Event-ID"));
     long nanos = MonotonicClock.system().nanos() - start;
-    metrics.ifPresent(http -> http.answered(exchange.route(), answer.status().code(), nanos));
+    metrics.ifPresent(http -> http.recordResponse(exchange.route(), answer.status().code(), nanos));
     return answer;
   }
 
-  private Answer answer(Exchange exchange, Optional<String> lastEventId) throws IOException {
-    Optional<Answer> refused = gate.refuse(exchange.header(gate.header()));
+  private Answer dispatch(Exchange exchange, Optional<String> lastEventId) throws IOException {
+    Optional<Answer> refused = gate.findRefusal(exchange.header(gate.headerName()));
     if (refused.isPresent()) {
       return refused.get();
     }
-    Optional<Call.Caller> caller = gate.caller(exchange.header(gate.header()));
-    if (caller.isPresent() && !callers.admit(exchange.connection(), caller.get())) {
+    Optional<Call.Caller> caller = gate.findCaller(exchange.header(gate.headerName()));
+    if (caller.isPresent() && !callers.tryAdmit(exchange.connection(), caller.get())) {
       return tooManyConnections(caller.get());
     }
-    exchange.connection().trust();
+    exchange.connection().markTrusted();
     if (exchange.isAllowedPreflight()) {
       return Answer.of(Status.NO_CONTENT, "", Bytes.EMPTY);
     }
     try {
-      Call call = exchange.call(lastEventId);
+      Call call = exchange.parseCall(lastEventId);
       String method = exchange.isHead() ? "GET" : call.method();
       return switch (routes.find(method, call.segments())) {
         case RouteTable.Found.NotFound() -> RouteTable.notFound(call);
@@ -232,34 +233,36 @@ public final class HttpGateway {
             RouteTable.wrongMethod(call.method(), allowed);
         case RouteTable.Found.Route(HttpOperation operation, Map<String, String> parameters) ->
             (caller.isPresent()
-                    ? serveCaller(caller.get(), operation, call.at(parameters), exchange)
-                    : handle(operation, call.at(parameters), exchange))
-                .unless(exchange.header("If-None-Match"));
+                    ? serveAdminRequest(
+                        caller.get(), operation, call.withPathParams(parameters), exchange)
+                    : servePublicRequest(operation, call.withPathParams(parameters), exchange))
+                .orNotModified(exchange.header("If-None-Match"));
       };
     } catch (ProblemException e) {
-      return e.problem().answer();
+      return e.problem().toAnswer();
     } catch (InterruptedIOException e) {
       if (exchange.connection().isDismissed() && exchange.connection().isOpen()) {
-        return BUSY.answer();
+        return BUSY.toAnswer();
       }
       throw new InterruptedIOException("the connection was closed");
     }
   }
 
-  private Answer handle(HttpOperation operation, Call call, Exchange exchange) throws IOException {
-    exchange.matched(operation);
-    if (!operation.isVital() && !requests.enter(exchange.connection())) {
-      return overloaded(policy.requestsPerClient());
+  private Answer servePublicRequest(HttpOperation operation, Call call, Exchange exchange)
+      throws IOException {
+    exchange.onRouteMatched(operation);
+    if (!operation.isVital() && !requests.tryAcquire(exchange.connection())) {
+      return tooManyRequests(policy.requestsPerClient());
     }
     Call whole =
         operation.body().maxBytes() == 0 ? call : readBody(operation.body(), call, exchange);
     ClientConnection connection = exchange.connection();
     return operation.isVital()
-        ? checkHealth(operation, whole, connection)
+        ? serveHealthCheck(operation, whole, connection)
         : turns.serve(
             connection.client(),
-            connection::now,
-            turn -> runHandler(operation, whole.in(turn), exchange));
+            connection::setActivity,
+            turn -> runHandler(operation, whole.withTurn(turn), exchange));
   }
 
   private Answer runHandler(HttpOperation operation, Call call, Exchange exchange) {
@@ -267,41 +270,41 @@ public final class HttpGateway {
       // From now on an eviction must not send a 503, which says that nothing was done.
       exchange.connection().beginResponse();
     }
-    return limitLarge(routes.answer(operation, call), exchange);
+    return limitLargeResponse(routes.runHandler(operation, call), exchange);
   }
 
-  private Answer checkHealth(HttpOperation operation, Call call, ClientConnection connection)
+  private Answer serveHealthCheck(HttpOperation operation, Call call, ClientConnection connection)
       throws InterruptedIOException {
-    connection.now(Activity.SERVED);
-    vital.take(connection.client());
+    connection.setActivity(Activity.SERVED);
+    vital.acquire(connection.client());
     long start = MonotonicClock.system().nanos();
     try {
-      return routes.answer(operation, call);
+      return routes.runHandler(operation, call);
     } finally {
-      vital.leave(connection.client(), MonotonicClock.system().nanos() - start);
+      vital.releaseAndCharge(connection.client(), MonotonicClock.system().nanos() - start);
     }
   }
 
-  private Answer serveCaller(
+  private Answer serveAdminRequest(
       Call.Caller caller, HttpOperation operation, Call head, Exchange exchange)
       throws IOException {
-    exchange.matched(operation);
-    Call call = head.by(caller, exchange.deadline(TIME_TO_BEGIN));
+    exchange.onRouteMatched(operation);
+    Call call = head.withCaller(caller, exchange.deadline(TIME_TO_BEGIN));
     try {
       if (operation.body().maxBytes() > 0) {
         call = readBody(operation.body(), call, exchange);
       }
     } catch (ProblemException malformed) {
-      return operation.handler().refuse(call, malformed.problem());
+      return operation.handler().onMalformed(call, malformed.problem());
     }
     // The process cannot see how long a request has waited in the socket, as it does during a
     // freeze. If its caller has given up meanwhile, it may have ordered the same thing elsewhere.
-    if (operation.method() == HttpOperation.Method.POST && exchange.isAbandoned()) {
-      call = call.by(caller, exchange.deadline(Duration.ZERO));
+    if (operation.method() == HttpOperation.Method.POST && exchange.detectAbandonment()) {
+      call = call.withCaller(caller, exchange.deadline(Duration.ZERO));
     }
-    exchange.connection().now(Activity.SERVED);
-    Answer answer = routes.answer(operation, call);
-    return caller.isOwner() ? answer : limitLarge(answer, exchange);
+    exchange.connection().setActivity(Activity.SERVED);
+    Answer answer = routes.runHandler(operation, call);
+    return caller.isOwner() ? answer : limitLargeResponse(answer, exchange);
   }
 
   private static Call readBody(HttpOperation.Body body, Call call, Exchange exchange)
@@ -311,11 +314,11 @@ public final class HttpGateway {
       throw Problem.of(
               Status.UNSUPPORTED_MEDIA_TYPE,
               "wrong-content-type",
-              Call.brief(call.contentType()),
+              Call.truncate(call.contentType()),
               expected)
-          .exception();
+          .toException();
     }
-    return call.withBody(exchange.body(body.maxBytes()));
+    return call.withBody(exchange.readBody(body.maxBytes()));
   }
 
   private static Answer tooManyConnections(Call.Caller caller) {
@@ -325,25 +328,25 @@ public final class HttpGateway {
             "This token has "
                 + CallerConnections.limit(caller)
                 + " requests in progress, so nothing was done. Send fewer at a time.")
-        .answer()
-        .with("Connection", "close");
+        .toAnswer()
+        .withHeader("Connection", "close");
   }
 
-  private static Answer overloaded(int pending) {
+  private static Answer tooManyRequests(int pending) {
     return Problem.of(
             Status.TOO_MANY_REQUESTS,
             "overloaded",
             pending + " requests from this address are already pending. Try again in a second.")
-        .answer();
+        .toAnswer();
   }
 
-  private Answer limitLarge(Answer answer, Exchange exchange) {
-    return answer.body().length() <= LargeAnswers.BYTES || large.begin(exchange)
+  private Answer limitLargeResponse(Answer answer, Exchange exchange) {
+    return answer.body().length() <= LargeAnswers.BYTES || large.tryAcquire(exchange)
         ? answer
-        : BUSY.answer();
+        : BUSY.toAnswer();
   }
 
-  private static Bytes withoutJetty(Answer answer) {
+  private static Bytes encodeRawResponse(Answer answer) {
     StringBuilder text =
         new StringBuilder("HTTP/1.1 " + answer.status().code() + " " + answer.status().title());
     text.append("\r\nConnection: close\r\nContent-Type: ").append(answer.contentType());

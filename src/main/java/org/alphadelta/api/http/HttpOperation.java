@@ -69,8 +69,8 @@ public record HttpOperation(
     Answer handle(Call call);
 
     /** Answers a request whose query or body the port has found malformed. */
-    default Answer refuse(Call call, Problem problem) {
-      return problem.answer();
+    default Answer onMalformed(Call call, Problem problem) {
+      return problem.toAnswer();
     }
   }
 
@@ -89,39 +89,40 @@ public record HttpOperation(
   }
 
   /** Sets the OpenAPI operation id, and the Java record types that the JSON response may have. */
-  public HttpOperation named(String id, Class<?>... responses) {
-    return with(new Contract(id, contract.request(), List.of(responses), contract.mediaType()));
+  public HttpOperation withOperationId(String id, Class<?>... responses) {
+    return withContract(
+        new Contract(id, contract.request(), List.of(responses), contract.mediaType()));
   }
 
   /** Declares the Java record type of the JSON request body, for the OpenAPI document. */
-  public HttpOperation accepting(Class<?> request) {
-    return with(
+  public HttpOperation withRequestType(Class<?> request) {
+    return withContract(
         new Contract(
             contract.id(), Optional.of(request), contract.responses(), contract.mediaType()));
   }
 
   /** Declares the media type of a response that is not JSON, for the OpenAPI document. */
-  public HttpOperation producing(String type) {
-    return with(
+  public HttpOperation withResponseMediaType(String type) {
+    return withContract(
         new Contract(contract.id(), contract.request(), contract.responses(), Optional.of(type)));
   }
 
-  public HttpOperation handledBy(Handler other) {
+  public HttpOperation withHandler(Handler other) {
     return new HttpOperation(
         method, template, summary, queries, body, isVital, isOpenToFiles, other, contract);
   }
 
-  public HttpOperation summarized(String text) {
+  public HttpOperation withSummary(String text) {
     return new HttpOperation(
         method, template, text, queries, body, isVital, isOpenToFiles, handler, contract);
   }
 
-  private HttpOperation with(Contract changed) {
+  private HttpOperation withContract(Contract changed) {
     return new HttpOperation(
         method, template, summary, queries, body, isVital, isOpenToFiles, handler, changed);
   }
 
-  public HttpOperation with(String query, String meaning) {
+  public HttpOperation withQuery(String query, String meaning) {
     List<Query> all = new ArrayList<>(queries);
     all.add(new Query(query, meaning));
     return new HttpOperation(
@@ -133,8 +134,8 @@ public record HttpOperation(
    * first genesis is generation 0, and each new genesis adds one. With this parameter, a client can
    * query the chains that the network ran before an upgrade.
    */
-  public HttpOperation ofGeneration() {
-    return with(
+  public HttpOperation withGenerationQuery() {
+    return withQuery(
         "generation", "An earlier generation that this node still stores. Default: the latest.");
   }
 
@@ -143,18 +144,19 @@ public record HttpOperation(
    * genesis had been replaced) to this route. With them, a client can query the chains that the
    * node ran before an upgrade.
    */
-  public HttpOperation ofPair() {
-    return ofGeneration()
-        .with("network", "A network that this node ran earlier. Default: the current network.");
+  public HttpOperation withPairQueries() {
+    return withGenerationQuery()
+        .withQuery(
+            "network", "A network that this node ran earlier. Default: the current network.");
   }
 
   /** Lets a route accept every query parameter. */
   public HttpOperation withAnyQuery() {
-    return with(Query.ANY, "Ignored.");
+    return withQuery(Query.ANY, "Ignored.");
   }
 
   /** Marks this route as a health check, which bypasses the request queue. */
-  public HttpOperation vital() {
+  public HttpOperation asHealthCheck() {
     return new HttpOperation(
         method, template, summary, queries, body, true, isOpenToFiles, handler, contract);
   }
@@ -163,7 +165,7 @@ public record HttpOperation(
    * Lets pages with the origin {@code null} read this route's responses (CORS). Local files have
    * that origin, but any website can take it too, in a sandboxed frame.
    */
-  public HttpOperation openToFiles() {
+  public HttpOperation withFileOriginAllowed() {
     return new HttpOperation(
         method, template, summary, queries, body, isVital, true, handler, contract);
   }
@@ -174,8 +176,8 @@ public record HttpOperation(
 
   public List<String> pathParams() {
     return templateSegments().stream()
-        .filter(HttpOperation::isPlace)
-        .map(HttpOperation::placeName)
+        .filter(HttpOperation::isPlaceholder)
+        .map(HttpOperation::placeholderName)
         .toList();
   }
 
@@ -190,8 +192,8 @@ public record HttpOperation(
     Map<String, String> places = new TreeMap<>();
     for (int i = 0; i < wanted.size(); i++) {
       String want = wanted.get(i);
-      if (isPlace(want)) {
-        places.put(placeName(want), segments.get(i));
+      if (isPlaceholder(want)) {
+        places.put(placeholderName(want), segments.get(i));
       } else if (!want.equals(segments.get(i))) {
         return Optional.empty();
       }
@@ -199,11 +201,11 @@ public record HttpOperation(
     return Optional.of(places);
   }
 
-  private static boolean isPlace(String segment) {
+  private static boolean isPlaceholder(String segment) {
     return segment.startsWith("{");
   }
 
-  private static String placeName(String segment) {
+  private static String placeholderName(String segment) {
     return segment.substring(1, segment.length() - 1);
   }
 }

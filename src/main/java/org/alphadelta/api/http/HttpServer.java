@@ -57,15 +57,15 @@ public final class HttpServer implements HttpPort {
           @Override
           public boolean handle(Request request, Response response, Callback callback) {
             Exchange exchange = new Exchange(request, response);
-            return run(exchange, () -> gateway.respond(exchange), callback);
+            return runExchange(exchange, () -> gateway.respond(exchange), callback);
           }
         };
     List<String> origins = gateway.policy().origins();
-    jetty.setHandler(origins.isEmpty() ? routes : crossOrigin(origins, routes));
+    jetty.setHandler(origins.isEmpty() ? routes : withCors(origins, routes));
   }
 
   /** Adds the CORS headers for these origins. Cookies and other credentials are not allowed. */
-  private static Handler crossOrigin(List<String> origins, Handler routes) {
+  private static Handler withCors(List<String> origins, Handler routes) {
     CrossOriginHandler cors = new CrossOriginHandler();
     cors.setAllowedOriginPatterns(
         origins.stream()
@@ -93,14 +93,16 @@ public final class HttpServer implements HttpPort {
    */
   private static Server newJetty() {
     return new Server(
-        threads(Runtime.version()), new ScheduledExecutorScheduler("http-deadlines", true), null);
+        createThreadPool(Runtime.version()),
+        new ScheduledExecutorScheduler("http-deadlines", true),
+        null);
   }
 
   /**
    * Returns virtual threads from Java 24 on. Before that, a selector or a monitor pins the carrier
    * thread (JEP 491), and a small machine has too few carriers for that.
    */
-  static ThreadPool threads(Runtime.Version java) {
+  static ThreadPool createThreadPool(Runtime.Version java) {
     if (java.feature() >= 24) {
       return new VirtualThreadPool(0);
     }
@@ -173,7 +175,7 @@ public final class HttpServer implements HttpPort {
   }
 
   /** Returns the number of open connections that count towards the connection limit. */
-  int connections() {
+  int countConnections() {
     return connector.slots().size();
   }
 
@@ -187,10 +189,12 @@ public final class HttpServer implements HttpPort {
     Exchange exchange = new Exchange(request, response);
     boolean isLate = exchange.connection().missedHeadDeadline();
     String reason = String.valueOf(request.getAttribute(ErrorHandler.ERROR_MESSAGE));
-    return run(exchange, () -> exchange.reject(response.getStatus(), reason, isLate), callback);
+    return runExchange(
+        exchange, () -> exchange.reject(response.getStatus(), reason, isLate), callback);
   }
 
-  private static boolean run(Exchange exchange, ClientConnection.Work work, Callback callback) {
+  private static boolean runExchange(
+      Exchange exchange, ClientConnection.Work work, Callback callback) {
     try {
       exchange.connection().handle(exchange.client(), work);
       callback.succeeded();

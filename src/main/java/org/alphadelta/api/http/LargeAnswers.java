@@ -27,9 +27,9 @@ final class LargeAnswers {
 
   /**
    * Asks for permission to send a large response, since only a few may be in progress at once. If
-   * the result is true, the caller must call {@link #sent} after sending.
+   * the result is true, the caller must call {@link #release} after sending.
    */
-  synchronized boolean begin(Exchange exchange) {
+  synchronized boolean tryAcquire(Exchange exchange) {
     long now = clock.nanos();
     if (sending.size() >= MAX) {
       Iterator<Map.Entry<Exchange, Long>> all = sending.entrySet().iterator();
@@ -44,7 +44,7 @@ final class LargeAnswers {
     return true;
   }
 
-  synchronized void sent(Exchange exchange) {
+  synchronized void release(Exchange exchange) {
     sending.remove(exchange);
   }
 }

@@ -67,15 +67,15 @@ public record Problem(
     return new Problem(status, code, detail, actual, expected, Optional.of(text));
   }
 
-  public ProblemException exception() {
+  public ProblemException toException() {
     return new ProblemException(this);
   }
 
-  public Answer answer() {
-    return Answer.of(status, Answer.PROBLEM_JSON, Json.write(json()));
+  public Answer toAnswer() {
+    return Answer.of(status, Answer.PROBLEM_JSON, Json.write(toJson()));
   }
 
-  public ProblemJson json() {
+  public ProblemJson toJson() {
     String type = "urn:adn:problem:" + code;
     return new ProblemJson(
         type, status.title(), status.code(), detail, code, actual, expected, hint);

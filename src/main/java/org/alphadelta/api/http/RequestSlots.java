@@ -21,8 +21,8 @@ final class RequestSlots {
     this.perClient = policy.requestsPerClient();
   }
 
-  /** Returns whether the connection's request holds a slot, which {@link #leave} frees. */
-  synchronized boolean enter(ClientConnection connection) {
+  /** Returns whether the connection's request holds a slot, which {@link #release} frees. */
+  synchronized boolean tryAcquire(ClientConnection connection) {
     if (inProgress.contains(connection)) {
       return true; // the next batch of an event stream
     }
@@ -37,13 +37,13 @@ final class RequestSlots {
       inProgress.stream()
           .filter(other -> !other.isDismissed())
           .forEach(other -> taken.put(other, other.slot()));
-      eviction.victim(taken, client.range()).ifPresent(ClientConnection::dismiss);
+      eviction.findVictim(taken, client.range()).ifPresent(ClientConnection::dismiss);
     }
     inProgress.add(connection);
     return true;
   }
 
-  synchronized void leave(ClientConnection connection) {
+  synchronized void release(ClientConnection connection) {
     inProgress.remove(connection);
   }
 }

@@ -63,28 +63,28 @@ public final class RouteTable {
 
   static Answer wrongMethod(String method, String allowed) {
     return Problem.of(Status.METHOD_NOT_ALLOWED, "wrong-method", method, allowed)
-        .answer()
-        .with("Allow", allowed);
+        .toAnswer()
+        .withHeader("Allow", allowed);
   }
 
   static Answer notFound(Call call) {
     return Problem.of(
             Status.NOT_FOUND,
             "no-such-route",
-            Call.brief("/" + String.join("/", call.segments())),
+            Call.truncate("/" + String.join("/", call.segments())),
             "a route that this port serves")
         .withHint("GET /openapi.json lists the public routes")
-        .answer();
+        .toAnswer();
   }
 
   /** Runs an operation. A failure becomes an error response. */
-  Answer answer(HttpOperation operation, Call call) {
+  Answer runHandler(HttpOperation operation, Call call) {
     try {
-      return checkQueries(operation, call)
-          .map(problem -> operation.handler().refuse(call, problem))
+      return findUnknownQuery(operation, call)
+          .map(problem -> operation.handler().onMalformed(call, problem))
           .orElseGet(() -> operation.handler().handle(call));
     } catch (RuntimeException e) {
-      return answer(call, e);
+      return toErrorResponse(call, e);
     }
   }
 
@@ -96,24 +96,24 @@ public final class RouteTable {
       throw new CompletionException(e.getCause());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw Problem.of(Status.UNAVAILABLE, "busy", "The connection was closed.").exception();
+      throw Problem.of(Status.UNAVAILABLE, "busy", "The connection was closed.").toException();
     }
   }
 
-  private static Optional<Problem> checkQueries(HttpOperation operation, Call call) {
+  private static Optional<Problem> findUnknownQuery(HttpOperation operation, Call call) {
     List<String> known = operation.queries().stream().map(HttpOperation.Query::name).toList();
     for (String name : new TreeSet<>(call.query().keySet())) {
       if (!known.contains(name) && !known.contains(HttpOperation.Query.ANY)) {
         String expected = known.isEmpty() ? "no query parameters" : String.join(", ", known);
         return Optional.of(
-            Problem.of(Status.BAD_REQUEST, "unknown-query", Call.brief(name), expected));
+            Problem.of(Status.BAD_REQUEST, "unknown-query", Call.truncate(name), expected));
       }
     }
     return Optional.empty();
   }
 
   /** Returns the failure that {@link #await} has wrapped, or else {@code failure} itself. */
-  public static Throwable cause(Throwable failure) {
+  public static Throwable unwrapCause(Throwable failure) {
     return failure instanceof CompletionException && failure.getCause() != null
         ? failure.getCause()
         : failure;
@@ -130,10 +130,10 @@ public final class RouteTable {
     }
   }
 
-  private Answer answer(Call call, Throwable failure) {
-    Throwable cause = cause(failure);
+  private Answer toErrorResponse(Call call, Throwable failure) {
+    Throwable cause = unwrapCause(failure);
     if (cause instanceof ProblemException problem) {
-      return problem.problem().answer();
+      return problem.problem().toAnswer();
     }
     if (cause instanceof StoreDamage) {
       // The store has reported the damage, and the node is stopping.
@@ -141,7 +141,7 @@ public final class RouteTable {
               Status.UNEXPECTED,
               "store-damaged",
               "The node's copy of this data is damaged. Ask another node.")
-          .answer();
+          .toAnswer();
     }
     if (cause instanceof IndexUnavailable unknown) {
       return Problem.of(
@@ -150,19 +150,19 @@ public final class RouteTable {
               unknown.detail())
           .withHint(
               unknown.isBuilding() ? "Try again later, or ask another node." : "Ask another node.")
-          .answer();
+          .toAnswer();
     }
     if (cause instanceof StoreClosed) {
       return Problem.of(
               Status.UNAVAILABLE,
               "node-silent",
               "The chain has just stopped on this node. Try again in a few seconds.")
-          .answer();
+          .toAnswer();
     }
     if (cause instanceof JournalUnavailable away) {
       return Problem.of(Status.UNAVAILABLE, "journal-unavailable", away.kind().toString())
           .withHint("Try again later, or ask another machine.")
-          .answer();
+          .toAnswer();
     }
     logFailure(call, cause);
     if (cause instanceof TimeoutException) {
@@ -170,17 +170,17 @@ public final class RouteTable {
               Status.UNAVAILABLE,
               "node-silent",
               "The node did not respond in time. Try again in a few seconds.")
-          .answer();
+          .toAnswer();
     }
     if (cause instanceof JournalDamage damage) {
       return Problem.of(Status.UNEXPECTED, JournalDamage.CODE, damage.kind().toString())
           .withHint("Stop the node and run 'adn journal verify'.")
-          .answer();
+          .toAnswer();
     }
     return Problem.of(
             Status.UNEXPECTED,
             "unexpected",
             "The node failed to handle the request. See its log for the cause.")
-        .answer();
+        .toAnswer();
   }
 }

@@ -66,7 +66,7 @@ final class SlotConnector extends ServerConnector {
     super(jetty, 1, 1, protocols(tls));
     this.hasTls = tls.isPresent();
     this.gateway = gateway;
-    this.eviction = slots.among(maxDescriptors());
+    this.eviction = slots.cappedByDescriptors(maxDescriptors());
     this.deadlines = deadlines;
     setAcceptQueueSize(BACKLOG);
     setShutdownIdleTimeout(HttpServer.DRAIN.toMillis());
@@ -113,7 +113,7 @@ final class SlotConnector extends ServerConnector {
   public void accept(int acceptorId) throws IOException {
     admitted.drainPermits();
     super.accept(acceptorId);
-    reserveSpare();
+    reserveSpareDescriptor();
     try {
       boolean unused = admitted.tryAcquire(BACKOFF.toNanos(), TimeUnit.NANOSECONDS);
     } catch (InterruptedException e) {
@@ -123,17 +123,17 @@ final class SlotConnector extends ServerConnector {
 
   @Override
   protected void doStart() throws Exception {
-    reserveSpare();
+    reserveSpareDescriptor();
     super.doStart();
   }
 
   @Override
   protected void doStop() throws Exception {
     super.doStop();
-    releaseSpare();
+    releaseSpareDescriptor();
   }
 
-  private synchronized void reserveSpare() {
+  private synchronized void reserveSpareDescriptor() {
     try {
       if (spare == null && isOpen()) {
         spare = SocketChannel.open();
@@ -143,7 +143,7 @@ final class SlotConnector extends ServerConnector {
     }
   }
 
-  private synchronized boolean releaseSpare() {
+  private synchronized boolean releaseSpareDescriptor() {
     boolean wasReserved = spare != null;
     IO.close(spare);
     spare = null;
@@ -162,7 +162,7 @@ final class SlotConnector extends ServerConnector {
     ConnectionEviction limits = opened.isFromProxy() ? eviction.forProxy() : eviction;
     Map<ClientConnection, Slot> anonymous = slots();
     anonymous.keySet().removeIf(ClientConnection::isIdentified);
-    limits.victim(anonymous, opened.slot().from()).ifPresent(ClientConnection::evict);
+    limits.findVictim(anonymous, opened.slot().from()).ifPresent(ClientConnection::evict);
     super.onEndPointOpened(opened);
     admitted.release();
     if (isShutdown()) {
@@ -180,10 +180,10 @@ final class SlotConnector extends ServerConnector {
     if (!isOpen()) {
       return false;
     }
-    if (releaseSpare()) {
+    if (releaseSpareDescriptor()) {
       return true;
     }
-    ConnectionEviction.waitingSince(slots(), clock.nanos() - GRACE.toNanos())
+    ConnectionEviction.findIdleSince(slots(), clock.nanos() - GRACE.toNanos())
         .ifPresent(ClientConnection::abort);
 
     LogCode.HTTP_ACCEPT_FAILED.log(

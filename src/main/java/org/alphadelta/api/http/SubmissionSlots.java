@@ -14,7 +14,7 @@ final class SubmissionSlots {
   private final GroupedQueue<CountDownLatch> waiting = new GroupedQueue<>();
   private int free = SLOTS;
 
-  void take(Client client) throws InterruptedException {
+  void acquire(Client client) throws InterruptedException {
     CostAccount account = CostAccount.of(client.range());
     CountDownLatch granted = new CountDownLatch(1);
     synchronized (this) {
@@ -27,12 +27,12 @@ final class SubmissionSlots {
     try {
       granted.await();
     } catch (InterruptedException e) {
-      withdraw(account, granted);
+      cancelWait(account, granted);
       throw e;
     }
   }
 
-  private synchronized void withdraw(CostAccount account, CountDownLatch granted) {
+  private synchronized void cancelWait(CostAccount account, CountDownLatch granted) {
     if (granted.getCount() == 0) {
       release();
     } else {
@@ -44,7 +44,7 @@ final class SubmissionSlots {
     if (waiting.isEmpty()) {
       free++;
     } else {
-      waiting.remove().countDown();
+      waiting.removeNext().countDown();
     }
   }
 }

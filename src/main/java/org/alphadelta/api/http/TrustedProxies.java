@@ -33,21 +33,24 @@ public record TrustedProxies(List<AddressBlock> blocks, ClientHeader header) {
   }
 
   /** Returns the client of a connection from {@code peer} before any header is known. */
-  Client client(InetAddress peer) {
+  Client resolveClient(InetAddress peer) {
     return new Client(
         AddressRange.of(peer), OWN_HOST.contains(peer.getHostAddress()) && !contains(peer));
   }
 
   /** Returns the client of a request from {@code peer} that has these header values. */
-  Client client(InetAddress peer, Optional<String> forwardedFor, Optional<String> forwarded) {
+  Client resolveClient(
+      InetAddress peer, Optional<String> forwardedFor, Optional<String> forwarded) {
     if (forwardedFor.isEmpty() && forwarded.isEmpty()) {
-      return client(peer);
+      return resolveClient(peer);
     }
     if (!contains(peer)) {
       return Client.remote(peer);
     }
-    Optional<InetAddress> first = forwardedFor.map(text -> origin(peer, fromRight(text, ',')));
-    Optional<InetAddress> second = forwarded.map(text -> origin(peer, forwardedHops(text)));
+    Optional<InetAddress> first =
+        forwardedFor.map(text -> firstUntrustedHop(peer, splitFromRight(text, ',')));
+    Optional<InetAddress> second =
+        forwarded.map(text -> firstUntrustedHop(peer, parseForwardedHops(text)));
     Optional<InetAddress> named =
         switch (header) {
           case X_FORWARDED_FOR -> first;
@@ -60,10 +63,10 @@ public record TrustedProxies(List<AddressBlock> blocks, ClientHeader header) {
   }
 
   /** Follows the hops, nearest first, as long as a trusted proxy names an address. */
-  private InetAddress origin(InetAddress peer, List<String> hops) {
+  private InetAddress firstUntrustedHop(InetAddress peer, List<String> hops) {
     InetAddress sender = peer;
     for (String hop : hops) {
-      Optional<InetAddress> previous = contains(sender) ? address(hop) : Optional.empty();
+      Optional<InetAddress> previous = contains(sender) ? parseAddress(hop) : Optional.empty();
       if (previous.isEmpty()) {
         break;
       }
@@ -72,14 +75,14 @@ public record TrustedProxies(List<AddressBlock> blocks, ClientHeader header) {
     return sender;
   }
 
-  private static List<String> forwardedHops(String text) {
-    return fromRight(text, ',').stream().map(TrustedProxies::forParameter).toList();
+  private static List<String> parseForwardedHops(String text) {
+    return splitFromRight(text, ',').stream().map(TrustedProxies::parseForParameter).toList();
   }
 
   /** Returns the value of an element's only {@code for} parameter, or else the empty string. */
-  private static String forParameter(String element) {
+  private static String parseForParameter(String element) {
     List<String> values =
-        fromRight(element, ';').stream()
+        splitFromRight(element, ';').stream()
             .filter(pair -> pair.regionMatches(true, 0, FOR, 0, FOR.length()))
             .map(pair -> pair.substring(FOR.length()).replace("\"", ""))
             .toList();
@@ -90,7 +93,7 @@ public record TrustedProxies(List<AddressBlock> blocks, ClientHeader header) {
    * Splits at separators outside quotes, and returns the last part first. Reading from the right
    * keeps a client's unclosed quote from swallowing the part that a proxy has appended.
    */
-  private static List<String> fromRight(String text, char separator) {
+  private static List<String> splitFromRight(String text, char separator) {
     List<String> parts = new ArrayList<>();
     boolean isQuoted = false;
     int end = text.length();
@@ -108,7 +111,7 @@ public record TrustedProxies(List<AddressBlock> blocks, ClientHeader header) {
   }
 
   /** Parses an IP address with an optional port. It never asks DNS. */
-  private static Optional<InetAddress> address(String hop) {
+  private static Optional<InetAddress> parseAddress(String hop) {
     try {
       return Optional.of(InetAddresses.forString(HostAndPort.fromString(hop).getHost()));
     } catch (IllegalArgumentException e) {

@@ -45,10 +45,10 @@ final class Turns {
   <T> T serve(Client client, Consumer<Activity> activity, Function<Turn, T> handler) {
     RequestTurn turn = new RequestTurn(client, activity);
     try {
-      turn.take();
+      turn.acquire();
       return handler.apply(turn);
     } finally {
-      turn.leave(0);
+      turn.releaseAndCharge(0);
     }
   }
 
@@ -65,29 +65,29 @@ final class Turns {
 
     @Override
     public <T> T await(CompletionStage<T> event) {
-      leave(0);
+      releaseAndCharge(0);
       activity.accept(Activity.QUEUED);
       try {
         T result = event.toCompletableFuture().get();
-        take();
+        acquire();
         return result;
       } catch (ExecutionException e) {
-        take();
+        acquire();
         throw new CompletionException(e.getCause());
       } catch (InterruptedException e) {
-        throw HttpGateway.BUSY.exception();
+        throw HttpGateway.BUSY.toException();
       }
     }
 
     @Override
     public <T> T submit(int transactions, Supplier<CompletionStage<T>> submission) {
       SubmissionSlots slots = client.isLocal() ? localSlots : remoteSlots;
-      leave(transactions * TRANSACTION_NANOS);
+      releaseAndCharge(transactions * TRANSACTION_NANOS);
       activity.accept(Activity.QUEUED);
       try {
-        slots.take(client);
+        slots.acquire(client);
       } catch (InterruptedException e) {
-        throw HttpGateway.BUSY.exception();
+        throw HttpGateway.BUSY.toException();
       }
       try {
         // A client that disconnects must not free the slot, because its work is still queued.
@@ -95,46 +95,46 @@ final class Turns {
         return submission.get().toCompletableFuture().join();
       } finally {
         slots.release();
-        takeAfterSubmission();
+        reacquireAfterSubmission();
       }
     }
 
     /** Without a turn the handler still reports the result, or the client might pay again. */
-    private void takeAfterSubmission() {
+    private void reacquireAfterSubmission() {
       try {
-        take();
+        acquire();
       } catch (ProblemException busy) {
         activity.accept(Activity.SERVED);
       }
     }
 
-    void take() {
+    void acquire() {
       activity.accept(Activity.QUEUED);
       try {
-        share.take(client);
+        share.acquire(client);
         try {
           isHeld = served.tryAcquire(QUEUE_SECONDS, TimeUnit.SECONDS);
         } finally {
           if (!isHeld) {
-            share.leave(client, 0);
+            share.releaseAndCharge(client, 0);
           }
         }
       } catch (InterruptedException | InterruptedIOException e) {
-        throw HttpGateway.BUSY.exception();
+        throw HttpGateway.BUSY.toException();
       }
       if (!isHeld) {
-        throw HttpGateway.BUSY.exception();
+        throw HttpGateway.BUSY.toException();
       }
       activity.accept(Activity.SERVED);
       sinceNanos = clock.nanos();
     }
 
-    void leave(long furtherWorkNanos) {
+    void releaseAndCharge(long furtherWorkNanos) {
       if (isHeld) {
         isHeld = false;
         long workNanos = clock.nanos() - sinceNanos + furtherWorkNanos;
         served.release();
-        share.leave(client, workNanos);
+        share.releaseAndCharge(client, workNanos);
       }
     }
   }

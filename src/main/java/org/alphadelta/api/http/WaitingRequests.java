@@ -69,27 +69,29 @@ public final class WaitingRequests {
     long seconds = parseSeconds(exchange.header(PREFER));
     ClientConnection connection = exchange.connection();
     Optional<Awaitable.Wait> admitted =
-        seconds == 0 ? Optional.empty() : admit(connection.client(), first.awaitable().get());
+        seconds == 0
+            ? Optional.empty()
+            : tryBeginWait(connection.client(), first.awaitable().get());
     if (admitted.isEmpty()) {
       return first;
     }
     try (Awaitable.Wait wait = admitted.get()) {
-      connection.now(Activity.STREAMING);
+      connection.setActivity(Activity.STREAMING);
       long deadline = MonotonicClock.system().nanos() + TimeUnit.SECONDS.toNanos(seconds);
       while (!wait.await(CHECK_INTERVAL.toNanos())) {
         if (MonotonicClock.system().nanos() - deadline >= 0
             || connection.isDismissed()
             || connection.isPortClosing()
-            || exchange.isAbandoned()) {
+            || exchange.detectAbandonment()) {
           break;
         }
       }
-      connection.now(Activity.SERVED);
-      return answerAfter(wait, first, seconds);
+      connection.setActivity(Activity.SERVED);
+      return responseAfterWait(wait, first, seconds);
     } catch (InterruptedException e) {
       throw new InterruptedIOException("the connection was closed");
     } finally {
-      leave(connection.client(), admitted.get());
+      removeWait(connection.client(), admitted.get());
     }
   }
 
@@ -101,22 +103,22 @@ public final class WaitingRequests {
     }
     try (Awaitable.Wait wait = first.awaitable().get().begin()) {
       wait.await(TimeUnit.SECONDS.toNanos(seconds));
-      return answerAfter(wait, first, seconds);
+      return responseAfterWait(wait, first, seconds);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return first;
     }
   }
 
-  private static Answer answerAfter(Awaitable.Wait wait, Answer first, long seconds) {
-    return wait.answer().orElse(first).with(APPLIED, "wait=" + seconds);
+  private static Answer responseAfterWait(Awaitable.Wait wait, Answer first, long seconds) {
+    return wait.answer().orElse(first).withHeader(APPLIED, "wait=" + seconds);
   }
 
   /**
    * At the total limit, the client with the most waits gives up its oldest, so that a few addresses
    * cannot make all others poll.
    */
-  private synchronized Optional<Awaitable.Wait> admit(Client client, Awaitable outcome) {
+  private synchronized Optional<Awaitable.Wait> tryBeginWait(Client client, Awaitable outcome) {
     int own = waits.getOrDefault(client, List.of()).size();
     if (!client.isLocal() && own >= perClient) {
       return Optional.empty();
@@ -136,7 +138,7 @@ public final class WaitingRequests {
     return Optional.of(wait);
   }
 
-  private synchronized void leave(Client client, Awaitable.Wait wait) {
+  private synchronized void removeWait(Client client, Awaitable.Wait wait) {
     List<Awaitable.Wait> own = waits.get(client);
     if (own != null && own.remove(wait)) {
       count--;

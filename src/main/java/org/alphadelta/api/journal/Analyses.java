@@ -75,14 +75,14 @@ final class Analyses {
   }
 
   /** All periods are cut from one result, so only a new event causes another read. */
-  MissedJson missed(long sinceMillis, long untilMillis) {
-    Map<String, Long> ends = journal.ends();
+  MissedJson pollMissedHeights(long sinceMillis, long untilMillis) {
+    Map<String, Long> ends = journal.lastSequences();
     WholeReads.Progress<MissedStory> progress = missed.poll(found -> isCurrent(found, ends));
     return new MissedJson(
         progress.state(),
         progress
             .result()
-            .map(found -> found.value().between(sinceMillis, untilMillis))
+            .map(found -> found.value().limitToPeriod(sinceMillis, untilMillis))
             .map(story -> MissedReportJson.of(story, MAX_INCIDENTS_OF_A_KIND)));
   }
 
@@ -95,8 +95,8 @@ final class Analyses {
     return Maps.filterKeys(ends, stream -> !Streams.isAudit(stream));
   }
 
-  JournalVerificationJson verification() {
-    boolean isPartial = Streams.areOnlyOfMachines(journal.ends().keySet());
+  JournalVerificationJson pollVerification() {
+    boolean isPartial = Streams.areOnlyOfMachines(journal.lastSequences().keySet());
     WholeReads.Progress<JournalVerdictJson> progress =
         verification.poll(
             found ->
@@ -114,7 +114,7 @@ final class Analyses {
         report.streams(),
         System.currentTimeMillis(),
         journal.verifiesHome() ? "home" : "records",
-        Json.list(
+        Json.mapList(
             report.findings(),
             found ->
                 new JournalFindingJson(
@@ -122,7 +122,7 @@ final class Analyses {
   }
 
   /** Fails with status 404 for an unknown topic, and with 400 if the id does not fit the topic. */
-  ExplanationJson explanation(String name, Optional<String> id) {
+  ExplanationJson pollExplanation(String name, Optional<String> id) {
     Topic topic =
         Labeled.of(Topic.class, name)
             .filter(TOPICS::contains)
@@ -131,11 +131,11 @@ final class Analyses {
                     Problem.of(
                             Status.NOT_FOUND,
                             "unknown-topic",
-                            Call.brief(name),
-                            "one of " + Json.list(TOPICS, Topic::label))
-                        .exception());
-    Question question = checked(topic, id, () -> new Question(topic, id));
-    Map<String, Long> ends = journal.ends();
+                            Call.truncate(name),
+                            "one of " + Json.mapList(TOPICS, Topic::label))
+                        .toException());
+    Question question = runOrRejectId(topic, id, () -> new Question(topic, id));
+    Map<String, Long> ends = journal.lastSequences();
     WholeReads.Progress<Explanation> progress =
         explanations
             .computeIfAbsent(
@@ -153,33 +153,33 @@ final class Analyses {
   /** Keeps the verdict and the newest sentences. */
   private Explanation explain(Question question, RecordSource records) {
     Story story =
-        checked(
+        runOrRejectId(
             question.topic(),
             question.id(),
             () -> question.answer(records, journal.codecs(), journal.blockTimes()));
     List<Story.Sentence> all = new ArrayList<>(story.sentences());
-    if (records.hasOnlyMachines()) {
+    if (records.hasOnlyMachineStreams()) {
       all.add(new Story.Sentence(JournalUnavailable.LACKING, List.of()));
     }
     int omitted = Math.max(0, all.size() - MAX_SENTENCES);
     return new Explanation(
-        Json.list(
+        Json.mapList(
             Stream.concat(all.stream().limit(1), all.stream().skip(1L + omitted)).toList(),
             CitedSentenceJson::of),
         omitted);
   }
 
   /** Turns a mistake in an id into status 400. */
-  private static <T> T checked(Topic topic, Optional<String> id, Supplier<T> work) {
+  private static <T> T runOrRejectId(Topic topic, Optional<String> id, Supplier<T> work) {
     try {
       return work.get();
     } catch (OperatorError mistake) {
       if (mistake.exitCode() != ExitCode.USAGE) {
         throw mistake;
       }
-      throw Problem.malformed("id", Call.brief(id.orElse("")), topic.form())
+      throw Problem.malformed("id", Call.truncate(id.orElse("")), topic.form())
           .withDetail(String.join(" ", mistake.lines()))
-          .exception();
+          .toException();
     }
   }
 }

@@ -57,58 +57,63 @@ public final class BrowsingRoutes {
 
   public List<HttpOperation> endpoints() {
     return List.of(
-        get("/v1/journal", "Get the journal's size and event types", call -> summary())
-            .named("getJournal", JournalSummaryJson.class),
-        get("/v1/journal/events", "Search the events of all streams", this::search)
-            .named("searchJournal", JournalEntriesJson.class)
-            .with(
+        jsonRoute("/v1/journal", "Get the journal's size and event types", call -> summary())
+            .withOperationId("getJournal", JournalSummaryJson.class),
+        jsonRoute("/v1/journal/events", "Search the events of all streams", this::search)
+            .withOperationId("searchJournal", JournalEntriesJson.class)
+            .withQuery(
                 "stream",
                 "Streams, separated by commas. Default: all, but the audit only if `type` names its events.")
-            .with("type", "Event types such as vote-cast, separated by commas. Default: all.")
-            .with("subject", "A proposal id or an Alpha genesis hash, or its first digits.")
-            .with("since_millis", "The earliest time, in Unix milliseconds.")
-            .with("until_millis", "The latest time, in Unix milliseconds.")
-            .with("text", "A part of the event's sentence. Case is ignored.")
-            .with(
+            .withQuery("type", "Event types such as vote-cast, separated by commas. Default: all.")
+            .withQuery("subject", "A proposal id or an Alpha genesis hash, or its first digits.")
+            .withQuery("since_millis", "The earliest time, in Unix milliseconds.")
+            .withQuery("until_millis", "The latest time, in Unix milliseconds.")
+            .withQuery("text", "A part of the event's sentence. Case is ignored.")
+            .withQuery(
                 "severity",
                 "The least urgent severity: critical, warning or info (default). A recovery matches if its trouble does.")
-            .with("order", "Which events come first: newest (default) or oldest.")
-            .with("cursor", "The `start` or `next` of an earlier page with the same filters.")
-            .with("limit", "The maximum number of events, up to 200. Default: 50.")
-            .with("fields", "Whether to include the decoded events. Default: false."),
-        get(
+            .withQuery("order", "Which events come first: newest (default) or oldest.")
+            .withQuery("cursor", "The `start` or `next` of an earlier page with the same filters.")
+            .withQuery("limit", "The maximum number of events, up to 200. Default: 50.")
+            .withQuery("fields", "Whether to include the decoded events. Default: false."),
+        jsonRoute(
                 "/v1/journal/streams/{stream}/events/{sequence}",
                 "Get an event with its causes and effects",
-                this::event)
-            .named("getJournalEvent", JournalDetailJson.class),
-        get(
+                this::readEventDetail)
+            .withOperationId("getJournalEvent", JournalDetailJson.class),
+        jsonRoute(
                 "/v1/journal/explain/{topic}",
                 "Explain a topic from the journal",
-                call -> analyses.explanation(call.pathParam("topic"), call.text("id")))
-            .named("explainJournal", ExplanationJson.class)
-            .with("id", "The item, as for `adn journal explain`. Default: the newest."),
-        get(
+                call -> analyses.pollExplanation(call.pathParam("topic"), call.queryParam("id")))
+            .withOperationId("explainJournal", ExplanationJson.class)
+            .withQuery("id", "The item, as for `adn journal explain`. Default: the newest."),
+        jsonRoute(
                 "/v1/journal/missed",
                 "List the incidents in which validators missed heights",
                 call ->
-                    analyses.missed(
-                        call.number("since_millis", 0, 0, Long.MAX_VALUE),
-                        call.number("until_millis", Long.MAX_VALUE, 0, Long.MAX_VALUE)))
-            .named("listMissedHeights", MissedJson.class)
-            .with("since_millis", "The earliest time, in Unix milliseconds.")
-            .with("until_millis", "The latest time, in Unix milliseconds."),
-        get("/v1/journal/verification", "Verify the journal", call -> analyses.verification())
-            .named("verifyJournal", JournalVerificationJson.class));
+                    analyses.pollMissedHeights(
+                        call.queryNumber("since_millis", 0, 0, Long.MAX_VALUE),
+                        call.queryNumber("until_millis", Long.MAX_VALUE, 0, Long.MAX_VALUE)))
+            .withOperationId("listMissedHeights", MissedJson.class)
+            .withQuery("since_millis", "The earliest time, in Unix milliseconds.")
+            .withQuery("until_millis", "The latest time, in Unix milliseconds."),
+        jsonRoute(
+                "/v1/journal/verification",
+                "Verify the journal",
+                call -> analyses.pollVerification())
+            .withOperationId("verifyJournal", JournalVerificationJson.class));
   }
 
-  private static HttpOperation get(String template, String summary, Function<Call, Record> json) {
+  private static HttpOperation jsonRoute(
+      String template, String summary, Function<Call, Record> json) {
     return HttpOperation.get(template, summary, call -> Answer.ok(json.apply(call)));
   }
 
   private JournalSummaryJson summary() {
     List<StreamEndJson> streams =
-        Json.list(
-            journal.ends().entrySet(), end -> new StreamEndJson(end.getKey(), end.getValue()));
+        Json.mapList(
+            journal.lastSequences().entrySet(),
+            end -> new StreamEndJson(end.getKey(), end.getValue()));
     return new JournalSummaryJson(
         journal.isLive() ? "node" : "home",
         streams.stream().mapToLong(StreamEndJson::last).sum(),
@@ -119,25 +124,30 @@ public final class BrowsingRoutes {
 
   private JournalEntriesJson search(Call call) {
     boolean isForward = isOldestFirst(call);
-    boolean withFields = call.flag("fields");
-    int limit = (int) call.number("limit", DEFAULT_EVENTS, 1, MAX_EVENTS);
-    SortedMap<String, Long> ends = journal.ends();
+    boolean withFields = call.queryFlag("fields");
+    int limit = (int) call.queryNumber("limit", DEFAULT_EVENTS, 1, MAX_EVENTS);
+    SortedMap<String, Long> ends = journal.lastSequences();
     Optional<JournalCursor> given =
-        call.text("cursor")
-            .map(text -> Call.parsed("cursor", text, "the cursor of a page", JournalCursor::parse));
-    EventFilter filter = filter(call);
-    requireReachable(names(call, "stream"), ends);
+        call.queryParam("cursor")
+            .map(
+                text ->
+                    Call.parseOrReject(
+                        "cursor", text, "the cursor of a page", JournalCursor::parse));
+    EventFilter filter = parseFilter(call);
+    requireReachable(parseNames(call, "stream"), ends);
     given.ifPresent(cursor -> requireReachable(cursor.older().keySet(), ends));
     RecordSource records = journal.records();
     Map<String, Long> origin = Maps.transformValues(ends, end -> isForward ? 0L : end);
     SortedMap<String, Long> position = new TreeMap<>(origin);
     List<String> diverged =
-        given.map(cursor -> resume(cursor, ends, records, position)).orElse(List.of());
+        given.map(cursor -> seekToCursor(cursor, ends, records, position)).orElse(List.of());
     position.putAll(Maps.filterKeys(origin, diverged::contains));
     JournalCursor start = JournalCursor.at(position, records);
     Map<String, Long> wanted = Maps.filterKeys(position, filter::includesWhenLimited);
     Timeline timeline =
-        isForward ? Timeline.after(records, wanted, ends) : Timeline.before(records, wanted);
+        isForward
+            ? Timeline.forwardFrom(records, wanted, ends)
+            : Timeline.backwardFrom(records, wanted);
 
     EventDetails details = new EventDetails(records, ends, journal.codecs());
     List<JournalEntryJson> found = new ArrayList<>();
@@ -149,9 +159,9 @@ public final class BrowsingRoutes {
         && timeline.hasNext()) {
       Timeline.Item item = timeline.next();
       searched += item.last() - item.at().sequence() + 1;
-      bytes += item.readable().map(record -> record.payload().length()).orElse(0);
+      bytes += item.asRecord().map(record -> record.payload().length()).orElse(0);
       if (filter.matches(item, details.codecs())) {
-        found.add(details.brief(item, withFields));
+        found.add(details.toListEntry(item, withFields));
       }
     }
     position.putAll(timeline.position());
@@ -168,81 +178,82 @@ public final class BrowsingRoutes {
    * Moves {@code position} to a client's cursor. Returns the streams whose history differs from the
    * client's.
    */
-  private List<String> resume(
+  private List<String> seekToCursor(
       JournalCursor cursor,
       Map<String, Long> ends,
       RecordSource records,
       Map<String, Long> position) {
     ends.forEach(
-        (stream, end) -> position.put(stream, Math.min(cursor.of(stream).sequence(), end)));
-    return cursor.differences(JournalCursor.at(position, records), journal.isShared());
+        (stream, end) -> position.put(stream, Math.min(cursor.bookmarkOf(stream).sequence(), end)));
+    return cursor.divergedStreams(JournalCursor.at(position, records), journal.isShared());
   }
 
   /** Unknown streams and types are allowed, and match nothing. */
-  static EventFilter filter(Call call) {
-    String text = call.text("text").orElse("");
+  static EventFilter parseFilter(Call call) {
+    String text = call.queryParam("text").orElse("");
     if (text.length() > MAX_TEXT) {
-      throw Problem.malformed("text", Call.brief(text), "at most " + MAX_TEXT + " characters")
-          .exception();
+      throw Problem.malformed("text", Call.truncate(text), "at most " + MAX_TEXT + " characters")
+          .toException();
     }
-    Optional<String> subject = call.text("subject");
+    Optional<String> subject = call.queryParam("subject");
     if (subject.isPresent() && !subject.get().matches("[0-9a-fA-F]{4,64}")) {
-      throw Problem.malformed("subject", Call.brief(subject.get()), "4 to 64 hexadecimal digits")
-          .exception();
+      throw Problem.malformed("subject", Call.truncate(subject.get()), "4 to 64 hexadecimal digits")
+          .toException();
     }
-    String severity = call.text("severity").orElse(Severity.INFO.label());
+    String severity = call.queryParam("severity").orElse(Severity.INFO.label());
     return new EventFilter(
-        names(call, "stream"),
-        names(call, "type"),
+        parseNames(call, "stream"),
+        parseNames(call, "type"),
         subject.orElse(""),
-        call.number("since_millis", 0, 0, Long.MAX_VALUE),
-        call.number("until_millis", Long.MAX_VALUE, 0, Long.MAX_VALUE),
+        call.queryNumber("since_millis", 0, 0, Long.MAX_VALUE),
+        call.queryNumber("until_millis", Long.MAX_VALUE, 0, Long.MAX_VALUE),
         text,
         Labeled.of(Severity.class, severity)
             .orElseThrow(
                 () ->
-                    Problem.malformed("severity", Call.brief(severity), "critical, warning or info")
-                        .exception()));
+                    Problem.malformed(
+                            "severity", Call.truncate(severity), "critical, warning or info")
+                        .toException()));
   }
 
-  private static Set<String> names(Call call, String parameter) {
+  private static Set<String> parseNames(Call call, String parameter) {
     return Set.copyOf(
-        Splitter.on(',').omitEmptyStrings().splitToList(call.text(parameter).orElse("")));
+        Splitter.on(',').omitEmptyStrings().splitToList(call.queryParam(parameter).orElse("")));
   }
 
   static boolean isOldestFirst(Call call) {
-    return switch (call.text("order").orElse("newest")) {
+    return switch (call.queryParam("order").orElse("newest")) {
       case "oldest" -> true;
       case "newest" -> false;
       case String other ->
-          throw Problem.malformed("order", Call.brief(other), "newest or oldest").exception();
+          throw Problem.malformed("order", Call.truncate(other), "newest or oldest").toException();
     };
   }
 
-  private JournalDetailJson event(Call call) {
+  private JournalDetailJson readEventDetail(Call call) {
     String stream = call.pathParam("stream");
-    long sequence = Call.number("sequence", call.pathParam("sequence"), 1, Long.MAX_VALUE);
+    long sequence = Call.parseNumber("sequence", call.pathParam("sequence"), 1, Long.MAX_VALUE);
     EventId id = new EventId(stream, sequence);
-    SortedMap<String, Long> ends = journal.ends();
+    SortedMap<String, Long> ends = journal.lastSequences();
     return new EventDetails(journal.records(), ends, journal.codecs())
-        .detail(id)
-        .orElseThrow(() -> unknown(id));
+        .readDetail(id)
+        .orElseThrow(() -> unknownEventError(id));
   }
 
-  private ProblemException unknown(EventId id) {
-    SortedMap<String, Long> ends = journal.ends();
+  private ProblemException unknownEventError(EventId id) {
+    SortedMap<String, Long> ends = journal.lastSequences();
     Long last = ends.get(id.stream());
     if (last == null) {
       requireReachable(Set.of(id.stream()), ends);
-      String name = Call.brief(id.stream());
+      String name = Call.truncate(id.stream());
       return Problem.of(Status.NOT_FOUND, "unknown-stream", name, "one of " + ends.keySet())
           .withDetail("The journal has no stream '" + name + "'.")
-          .exception();
+          .toException();
     }
     String range = "a number from 1 to " + last;
     return Problem.of(Status.NOT_FOUND, "unknown-event", id.toString(), range)
         .withDetail("The event " + id + " does not exist yet. Use " + range + ".")
-        .exception();
+        .toException();
   }
 
   /** Fails with status 503 if one of these streams may exist in a database that is away. */

@@ -33,33 +33,36 @@ record EventDetails(RecordSource records, Map<String, Long> ends, EventCodecs co
   private static final int MAX_PAYLOAD = 1 << 20;
 
   /** Describes an event for a list. */
-  JournalEntryJson brief(Item item, boolean withFields) {
-    return entry(item, withFields ? MAX_LISTED_PAYLOAD : -1, MAX_SENTENCE);
+  JournalEntryJson toListEntry(Item item, boolean withFields) {
+    return toEntryJson(item, withFields ? MAX_LISTED_PAYLOAD : -1, MAX_SENTENCE);
   }
 
   /** Describes one event in full. Returns empty if the journal has no such number. */
-  Optional<JournalDetailJson> detail(EventId id) {
-    return find(id).map(this::detail);
+  Optional<JournalDetailJson> readDetail(EventId id) {
+    return find(id).map(this::readDetail);
   }
 
-  private JournalDetailJson detail(Item item) {
+  private JournalDetailJson readDetail(Item item) {
     EventId id = item.at();
-    Optional<JournalRecord> record = item.readable();
+    Optional<JournalRecord> record = item.asRecord();
     EventId before = new EventId(id.stream(), id.sequence() - 1);
     EventId after = new EventId(id.stream(), id.sequence() + 1);
     return new JournalDetailJson(
-        entry(item, MAX_PAYLOAD, MAX_PAYLOAD),
+        toEntryJson(item, MAX_PAYLOAD, MAX_PAYLOAD),
         record.map(JournalRecord::manifest),
         record.map(JournalRecord::link),
         record.map(JournalRecord::previous),
         record.map(found -> found.payload().length()),
         record
-            .filter(found -> found.id().beside(id.stream()).equals(id) && isLinked(found, before))
+            .filter(
+                found ->
+                    found.id().onSameMachineAs(id.stream()).equals(id)
+                        && hasValidHashLink(found, before))
             .isPresent(),
         Optional.of(before).filter(this::exists).map(EventId::toString),
         Optional.of(after).filter(this::exists).map(EventId::toString),
-        causes(item),
-        record.map(found -> effects(id, found)).orElse(List.of()));
+        readCauses(item),
+        record.map(found -> readEffects(id, found)).orElse(List.of()));
   }
 
   private boolean exists(EventId id) {
@@ -74,44 +77,45 @@ record EventDetails(RecordSource records, Map<String, Long> ends, EventCodecs co
     return Optional.of(records.find(id).map(entry -> Item.of(id.stream(), entry)).orElse(missing));
   }
 
-  private boolean isLinked(JournalRecord record, EventId before) {
+  private boolean hasValidHashLink(JournalRecord record, EventId before) {
     Optional<Hash> previous =
         exists(before)
-            ? find(before).flatMap(Item::readable).map(JournalRecord::link)
+            ? find(before).flatMap(Item::asRecord).map(JournalRecord::link)
             : Optional.of(JournalRecord.NOTHING_BEFORE);
     return record.link().equals(record.expectedLink())
         && previous.equals(Optional.of(record.previous()));
   }
 
-  private List<JournalEntryJson> causes(Item effect) {
+  private List<JournalEntryJson> readCauses(Item effect) {
     List<JournalEntryJson> causes = new ArrayList<>();
-    Optional<Item> next = cause(effect);
+    Optional<Item> next = findCause(effect);
     while (next.isPresent() && causes.size() < MAX_RELATED) {
-      causes.add(brief(next.get(), false));
-      next = cause(next.get());
+      causes.add(toListEntry(next.get(), false));
+      next = findCause(next.get());
     }
     return causes;
   }
 
-  private Optional<Item> cause(Item effect) {
+  private Optional<Item> findCause(Item effect) {
     return effect.cause().flatMap(this::find);
   }
 
   /** Looks at one page of each stream, from about the time of the cause. */
-  private List<JournalEntryJson> effects(EventId id, JournalRecord cause) {
+  private List<JournalEntryJson> readEffects(EventId id, JournalRecord cause) {
     List<JournalEntryJson> effects = new ArrayList<>();
     if (cause.correlation().isEmpty()) {
       return effects;
     }
-    for (String stream : Sets.filter(ends.keySet(), name -> cause.id().beside(name).equals(id))) {
+    for (String stream :
+        Sets.filter(ends.keySet(), name -> cause.id().onSameMachineAs(name).equals(id))) {
       long from =
           stream.equals(id.stream())
               ? cause.sequence() + 1
-              : shortlyBefore(cause.timeMillis(), stream);
-      for (StoredEntry entry : records.page(stream, from, Timeline.PAGE)) {
-        Optional<EventId> named = entry.readable().flatMap(JournalRecord::cause);
+              : searchSequenceBefore(cause.timeMillis(), stream);
+      for (StoredEntry entry : records.readPage(stream, from, Timeline.PAGE)) {
+        Optional<EventId> named = entry.asRecord().flatMap(JournalRecord::cause);
         if (named.equals(Optional.of(cause.id())) && effects.size() < MAX_RELATED) {
-          effects.add(brief(Item.of(stream, entry), false));
+          effects.add(toListEntry(Item.of(stream, entry), false));
         }
       }
     }
@@ -119,12 +123,12 @@ record EventDetails(RecordSource records, Map<String, Long> ends, EventCodecs co
   }
 
   /** Finds by bisection a sequence number that is at most half a page before a time. */
-  private long shortlyBefore(long timeMillis, String stream) {
+  private long searchSequenceBefore(long timeMillis, String stream) {
     long low = 1;
     long high = ends.getOrDefault(stream, 0L);
     while (high - low > Timeline.PAGE / 2) {
       long middle = low + (high - low) / 2;
-      Optional<JournalRecord> record = find(new EventId(stream, middle)).flatMap(Item::readable);
+      Optional<JournalRecord> record = find(new EventId(stream, middle)).flatMap(Item::asRecord);
       if (record.filter(found -> found.timeMillis() < timeMillis).isPresent()) {
         low = middle;
       } else {
@@ -134,34 +138,34 @@ record EventDetails(RecordSource records, Map<String, Long> ends, EventCodecs co
     return low;
   }
 
-  private JournalEntryJson entry(Item item, int maxPayload, int maxSentence) {
-    Optional<JournalRecord> record = item.readable();
-    Optional<EventReading> reading = record.map(codecs::read);
+  private JournalEntryJson toEntryJson(Item item, int maxPayload, int maxSentence) {
+    Optional<JournalRecord> record = item.asRecord();
+    Optional<EventReading> reading = record.map(codecs::decode);
     return new JournalEntryJson(
         item.at().toString(),
         item.at().stream(),
         item.at().sequence(),
         record.map(JournalRecord::timeMillis).orElse(0L),
         record.map(codecs::occurredMillis).orElse(0L),
-        record.map(found -> EventCodecs.kind(found.manifest())).orElse(""),
+        record.map(found -> EventCodecs.kindOf(found.manifest())).orElse(""),
         item.severity(codecs),
         reading.map(EventReading::label).orElse("unreadable"),
-        cut(item.sentence(codecs), maxSentence),
+        truncate(item.sentence(codecs), maxSentence),
         record.flatMap(JournalRecord::correlation).map(Object::toString),
         item.cause().map(Object::toString),
         record
             .filter(found -> found.payload().length() <= maxPayload)
             .flatMap(found -> reading)
-            .flatMap(EventDetails::fields));
+            .flatMap(EventDetails::decodedFields));
   }
 
-  private static String cut(String text, int codePoints) {
+  private static String truncate(String text, int codePoints) {
     return text.codePointCount(0, text.length()) <= codePoints
         ? text
         : text.substring(0, text.offsetByCodePoints(0, codePoints)) + "...";
   }
 
-  private static Optional<Object> fields(EventReading reading) {
+  private static Optional<Object> decodedFields(EventReading reading) {
     return reading instanceof EventReading.Known known
         ? Optional.of(EventJson.of(known.event()))
         : Optional.empty();

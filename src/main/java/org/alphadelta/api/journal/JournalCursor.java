@@ -47,7 +47,7 @@ record JournalCursor(SortedMap<String, Bookmark> older) {
             older.put(
                 stream,
                 records
-                    .link(new EventId(stream, sequence))
+                    .findRecordHash(new EventId(stream, sequence))
                     .map(link -> Bookmark.of(sequence, link))
                     .orElse(Bookmark.of(sequence)));
           }
@@ -55,14 +55,14 @@ record JournalCursor(SortedMap<String, Bookmark> older) {
     return new JournalCursor(older);
   }
 
-  Bookmark of(String stream) {
+  Bookmark bookmarkOf(String stream) {
     return older.getOrDefault(stream, Bookmark.of(0));
   }
 
   /** Returns the streams in which this cursor does not name the same record as {@code actual}. */
-  List<String> differences(JournalCursor actual, boolean isShared) {
+  List<String> divergedStreams(JournalCursor actual, boolean isShared) {
     return older.keySet().stream()
-        .filter(stream -> !of(stream).isAt(actual.of(stream), isShared))
+        .filter(stream -> !bookmarkOf(stream).isAt(actual.bookmarkOf(stream), isShared))
         .toList();
   }
 

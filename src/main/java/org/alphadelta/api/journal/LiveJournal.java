@@ -44,25 +44,26 @@ public record LiveJournal(NodePort node, EventCodecs unnamed, JournalVerifier ve
   }
 
   @Override
-  public SortedMap<String, Long> ends() {
+  public SortedMap<String, Long> lastSequences() {
     if (isShared()) {
-      answer(node.journal().streams()); // the client may have seen newer events on another machine
+      await(
+          node.journal().readStreams()); // the client may have seen newer events on another machine
     }
-    return new TreeMap<>(Maps.transformValues(newest(), HashChain::sequence));
+    return new TreeMap<>(Maps.transformValues(nonEmptyStreamEnds(), HashChain::sequence));
   }
 
-  private SortedMap<String, HashChain> newest() {
+  private SortedMap<String, HashChain> nonEmptyStreamEnds() {
     return Maps.filterValues(node.journal().ends(), end -> end.sequence() > 0);
   }
 
-  private static <T> T answer(CompletionStage<T> read) {
+  private static <T> T await(CompletionStage<T> read) {
     return read.toCompletableFuture().orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
   }
 
   /** Later events are left out, because their causes may lie in a stream that was read earlier. */
   @Override
   public RecordSource records() {
-    return new Snapshot(node.journal(), newest());
+    return new Snapshot(node.journal(), nonEmptyStreamEnds());
   }
 
   private record Snapshot(JournalView journal, SortedMap<String, HashChain> ends)
@@ -78,15 +79,15 @@ public record LiveJournal(NodePort node, EventCodecs unnamed, JournalVerifier ve
     }
 
     @Override
-    public Optional<Hash> link(EventId id) {
+    public Optional<Hash> findRecordHash(EventId id) {
       HashChain end = ends.get(id.stream());
       return end != null && end.sequence() == id.sequence()
           ? Optional.of(end.link())
-          : RecordSource.super.link(id);
+          : RecordSource.super.findRecordHash(id);
     }
 
     @Override
-    public List<StoredEntry> page(String stream, long from, int most) {
+    public List<StoredEntry> readPage(String stream, long from, int most) {
       int limit =
           Math.clamp(
               ends.getOrDefault(stream, HashChain.start(stream)).sequence() - from + 1, 0, most);
@@ -95,25 +96,25 @@ public record LiveJournal(NodePort node, EventCodecs unnamed, JournalVerifier ve
         return List.of();
       }
 
-      return answer(journal.records(stream, from, limit)).stream()
+      return await(journal.readRecords(stream, from, limit)).stream()
           .<StoredEntry>map(record -> new StoredEntry.Recorded(record.sequence(), record))
           .toList();
     }
 
     @Override
     public void read(String stream, long from, Visitor visitor) {
-      List<StoredEntry> page = page(stream, from, Timeline.PAGE);
-      while (!page.isEmpty() && page.stream().allMatch(visitor::take)) {
-        page = page(stream, page.getLast().sequence() + 1, Timeline.PAGE);
+      List<StoredEntry> page = readPage(stream, from, Timeline.PAGE);
+      while (!page.isEmpty() && page.stream().allMatch(visitor::visit)) {
+        page = readPage(stream, page.getLast().sequence() + 1, Timeline.PAGE);
       }
     }
   }
 
   @Override
   public EventCodecs codecs() {
-    EventCodecs named = unnamed.on(node.network());
+    EventCodecs named = unnamed.withNetwork(node.network());
     for (NodeFeed.Chain chain : node.feed().chains()) {
-      named = named.knowing(chain.pair());
+      named = named.withPair(chain.pair());
     }
     return named;
   }
@@ -135,6 +136,6 @@ public record LiveJournal(NodePort node, EventCodecs unnamed, JournalVerifier ve
 
   @Override
   public List<String> problems() {
-    return records().hasOnlyMachines() ? List.of(JournalUnavailable.LACKING) : List.of();
+    return records().hasOnlyMachineStreams() ? List.of(JournalUnavailable.LACKING) : List.of();
   }
 }

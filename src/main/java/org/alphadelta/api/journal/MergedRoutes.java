@@ -64,18 +64,18 @@ public record MergedRoutes(
       int index = all.size();
       all.add(
           route
-              .with("origin", "A journal's name. Default: the first.")
-              .handledBy(
+              .withQuery("origin", "A journal's name. Default: the first.")
+              .withHandler(
                   call -> {
-                    Optional<String> origin = call.text("origin");
+                    Optional<String> origin = call.queryParam("origin");
                     List<HttpOperation> chosen =
                         origin.isPresent() ? routes.get(origin.get()) : first;
                     return chosen == null
                         ? Problem.malformed(
                                 "origin",
-                                Call.brief(origin.orElse("")),
+                                Call.truncate(origin.orElse("")),
                                 "one of " + routes.keySet())
-                            .answer()
+                            .toAnswer()
                         : chosen.get(index).handler().handle(call);
                   }));
     }
@@ -95,7 +95,7 @@ public record MergedRoutes(
 
   private MissedStory joinIncidents() {
     return MissedStory.of(
-        Json.list(
+        Json.mapList(
             journals.entrySet(),
             one ->
                 ObservedJournal.read(
@@ -107,9 +107,9 @@ public record MergedRoutes(
 
   private static MissedJson selectIncidents(MissedStory story, Call call) {
     MissedStory period =
-        story.between(
-            call.number("since_millis", 0, 0, Long.MAX_VALUE),
-            call.number("until_millis", Long.MAX_VALUE, 0, Long.MAX_VALUE));
+        story.limitToPeriod(
+            call.queryNumber("since_millis", 0, 0, Long.MAX_VALUE),
+            call.queryNumber("until_millis", Long.MAX_VALUE, 0, Long.MAX_VALUE));
     return new MissedJson(
         "done", Optional.of(MissedReportJson.of(period, Analyses.MAX_INCIDENTS_OF_A_KIND)));
   }
@@ -120,37 +120,39 @@ public record MergedRoutes(
         names.size() > 1 ? List.copyOf(journals.keySet()) : List.of(),
         lines.size(),
         journals.values().stream()
-            .flatMap(one -> one.ends().keySet().stream())
+            .flatMap(one -> one.lastSequences().keySet().stream())
             .distinct()
             .sorted()
             .toList(),
         journals.values().stream()
             .flatMap(one -> one.codecs().network().stream())
             .findFirst()
-            .map(network -> NamesJson.of(network, ValidatorNames.agreed(names)).names())
+            .map(network -> NamesJson.of(network, ValidatorNames.mergeUndisputed(names)).names())
             .orElse(List.of()),
         problems);
   }
 
   private LinesJson search(Call call) {
     boolean isForward = BrowsingRoutes.isOldestFirst(call);
-    EventFilter filter = BrowsingRoutes.filter(call);
-    long limit = call.number("limit", BrowsingRoutes.DEFAULT_EVENTS, 1, BrowsingRoutes.MAX_EVENTS);
-    int start = (int) call.number("cursor", isForward ? 0 : lines.size(), 0, lines.size());
+    EventFilter filter = BrowsingRoutes.parseFilter(call);
+    long limit =
+        call.queryNumber("limit", BrowsingRoutes.DEFAULT_EVENTS, 1, BrowsingRoutes.MAX_EVENTS);
+    int start = (int) call.queryNumber("cursor", isForward ? 0 : lines.size(), 0, lines.size());
     List<Line> rest =
         isForward ? lines.subList(start, lines.size()) : lines.subList(0, start).reversed();
     List<LineJson> found = new ArrayList<>();
     int searched = 0;
     while (searched < Math.min(rest.size(), BrowsingRoutes.MAX_SEARCHED) && found.size() < limit) {
       Line line = rest.get(searched++);
-      if (filter.includesWhenLimited(line.shown().item().at().stream())
+      if (filter.includesWhenLimited(line.firstCopy().item().at().stream())
           && line.matches(filter, () -> names)) {
         EventDetails details =
-            new EventDetails(RecordSource.of(List.of()), Map.of(), line.shown().origin().codecs());
+            new EventDetails(
+                RecordSource.of(List.of()), Map.of(), line.firstCopy().origin().codecs());
         found.add(
             new LineJson(
-                details.brief(line.shown().item(), false),
-                line.shown().item().readable().isPresent() ? line.occurredMillis() : 0,
+                details.toListEntry(line.firstCopy().item(), false),
+                line.firstCopy().item().asRecord().isPresent() ? line.occurredMillis() : 0,
                 line.origins(),
                 line.isDisputed()));
       }

@@ -18,9 +18,9 @@ public interface ServedJournal {
   }
 
   /** Returns the last sequence number of each stream, without reading any record. */
-  SortedMap<String, Long> ends();
+  SortedMap<String, Long> lastSequences();
 
-  /** Returns the records, at least up to the present {@link #ends}. */
+  /** Returns the records, at least up to the present {@link #lastSequences}. */
   RecordSource records();
 
   /** Returns codecs that name validators by their addresses. */

@@ -78,7 +78,7 @@ final class WholeReads {
      * @throws java.util.concurrent.CompletionException once for each run that has failed
      */
     Progress<T> poll(Predicate<Result<T>> isCurrent) {
-      start(isCurrent)
+      startIfOutdated(isCurrent)
           .ifPresent(
               started ->
                   started
@@ -86,14 +86,14 @@ final class WholeReads {
                       .completeOnTimeout(false, WAIT_MILLIS, TimeUnit.MILLISECONDS)
                       .join());
       synchronized (this) {
-        boolean isDone = collect() || result.filter(isCurrent).isPresent();
+        boolean isDone = collectResult() || result.filter(isCurrent).isPresent();
         return new Progress<>(isDone, result, read.get());
       }
     }
 
-    private synchronized Optional<CompletableFuture<Result<T>>> start(
+    private synchronized Optional<CompletableFuture<Result<T>>> startIfOutdated(
         Predicate<Result<T>> isCurrent) {
-      collect();
+      collectResult();
       if (run.isPresent() || result.filter(isCurrent).isPresent()) {
         return Optional.empty();
       }
@@ -107,7 +107,7 @@ final class WholeReads {
     }
 
     /** Takes the result of a run that has ended. Returns whether there was one. */
-    private boolean collect() {
+    private boolean collectResult() {
       Optional<CompletableFuture<Result<T>>> ended = run.filter(CompletableFuture::isDone);
       if (ended.isPresent()) {
         run = Optional.empty();
@@ -117,12 +117,12 @@ final class WholeReads {
     }
 
     private Result<T> compute() {
-      Map<String, Long> ends = journal.ends();
+      Map<String, Long> ends = journal.lastSequences();
       Pace pace = new Pace();
       RecordSource records =
           journal
               .records()
-              .onEach(
+              .withEntryCallback(
                   () -> {
                     read.incrementAndGet();
                     pace.pauseIfDue();

@@ -86,7 +86,7 @@ public interface ChainApi {
       @JsonInclude(NON_ABSENT) Optional<ParametersJson> parameters) {
     public static CommitteeJson of(NetworkId network, Committee committee) {
       List<MemberJson> members =
-          Json.list(
+          Json.mapList(
               committee.members(),
               m ->
                   new MemberJson(
@@ -98,7 +98,7 @@ public interface ChainApi {
       return new CommitteeJson(
           committee.hash(),
           committee.size(),
-          tolerance(committee.tolerates()),
+          formatTolerance(committee.toleratedFaults()),
           committee.governorBound(),
           members,
           committee.parameters().map(ParametersJson::of));
@@ -175,11 +175,15 @@ public interface ChainApi {
     public static BlockJson of(CommittedBlock committed, boolean afterSplit) {
       Block block = committed.block();
       var transactions =
-          Json.list(block.transactions(), one -> TransactionJson.of(one, afterSplit));
+          Json.mapList(block.transactions(), one -> TransactionJson.of(one, afterSplit));
       var commit =
           committed.certificate().map(own -> CommitJson.of(block.header().chain().network(), own));
       return new BlockJson(
-          block.hash(), HeaderJson.of(block.header()), transactions, commit, Json.flag(afterSplit));
+          block.hash(),
+          HeaderJson.of(block.header()),
+          transactions,
+          commit,
+          Json.trueOrAbsent(afterSplit));
     }
   }
 
@@ -211,7 +215,7 @@ public interface ChainApi {
       Bytes canonical) {
     static CommitJson of(NetworkId network, CommitCertificate c) {
       var signatures =
-          Json.list(
+          Json.mapList(
               c.signatures(),
               s -> new PrecommitJson(new Address(network, s.validator()), s.signature().bytes()));
       return new CommitJson(c.height(), c.round(), c.value(), signatures, c.canonical());
@@ -231,7 +235,7 @@ public interface ChainApi {
       Bytes canonical,
       @JsonInclude(NON_ABSENT) Optional<Boolean> afterSplit) {
     public static TransactionJson of(SignedTransaction signed, boolean afterSplit) {
-      return of(signed).marked(afterSplit);
+      return of(signed).withAfterSplit(afterSplit);
     }
 
     public static TransactionJson of(SignedTransaction signed) {
@@ -248,9 +252,16 @@ public interface ChainApi {
           Optional.empty());
     }
 
-    private TransactionJson marked(boolean isAfterSplit) {
+    private TransactionJson withAfterSplit(boolean isAfterSplit) {
       return new TransactionJson(
-          id, chain, sender, sequence, payload, signature, canonical, Json.flag(isAfterSplit));
+          id,
+          chain,
+          sender,
+          sequence,
+          payload,
+          signature,
+          canonical,
+          Json.trueOrAbsent(isAfterSplit));
     }
   }
 
@@ -297,7 +308,8 @@ public interface ChainApi {
       @JsonInclude(NON_ABSENT) Optional<InclusionProofJson> proof) {
 
     /** Adds the chain that holds the transaction, and its proof. */
-    public TransactionStatusJson on(ChainId holder, Optional<InclusionProofJson> inclusion) {
+    public TransactionStatusJson withChainAndProof(
+        ChainId holder, Optional<InclusionProofJson> inclusion) {
       return new TransactionStatusJson(
           status,
           height,
@@ -311,13 +323,13 @@ public interface ChainApi {
     }
 
     /** Returns this status for a transaction that has, or has not, missed its chain's split. */
-    public TransactionStatusJson marked(boolean afterSplit) {
+    public TransactionStatusJson withAfterSplit(boolean afterSplit) {
       return new TransactionStatusJson(
           afterSplit && height.isPresent() ? TransactionStatus.AFTER_SPLIT : status,
           height,
           block,
           index,
-          transaction.map(one -> one.marked(afterSplit)),
+          transaction.map(one -> one.withAfterSplit(afterSplit)),
           expiresInMs,
           dropped,
           chain,
@@ -425,7 +437,7 @@ public interface ChainApi {
                 change.kind(),
                 change.summary(key -> new Address(network, key).toString()),
                 change.member().map(key -> new Address(network, key)),
-                change.incoming().map(one -> new Address(network, one.key())),
+                change.incomingApplication().map(one -> new Address(network, one.key())),
                 change.newRole());
         case Payload.VoteOnChange p -> new VoteOnChangeJson(p.change(), p.ballot());
         case Payload.ConfirmSync p ->
@@ -451,7 +463,7 @@ public interface ChainApi {
           Optional.of(transfer.memo()).filter(memo -> !memo.isEmpty()),
           Optional.of(transfer.nonce()).filter(nonce -> !nonce.isEmpty()),
           Optional.of(transfer.lastValidHeight()).filter(height -> height != 0),
-          Json.flag(transfer.idempotent()),
+          Json.trueOrAbsent(transfer.idempotent()),
           Optional.of(transfer.maxFee()).filter(credits -> credits != 0));
     }
   }
@@ -481,7 +493,7 @@ public interface ChainApi {
    * Formats the number of Byzantine validators that a committee tolerates. Zero is written as
    * "none", because a zero is easy to overlook.
    */
-  static String tolerance(int faults) {
+  static String formatTolerance(int faults) {
     return faults == 0 ? "none" : Integer.toString(faults);
   }
 }

@@ -155,8 +155,9 @@ public interface FeedApi {
     /** Hashes a block once, and returns the proof for each index. */
     public static IntFunction<InclusionProofJson> of(CommittedBlock committed) {
       List<Hash> leaves =
-          Json.list(committed.block().transactions(), one -> MerkleTree.leaf(one.canonical()));
-      IntFunction<List<Hash>> paths = MerkleTree.paths(leaves);
+          Json.mapList(
+              committed.block().transactions(), one -> MerkleTree.leafHash(one.canonical()));
+      IntFunction<List<Hash>> paths = MerkleTree.auditPaths(leaves);
       Bytes header = committed.block().header().canonical();
       Optional<Bytes> certificate = committed.certificate().map(CommitCertificate::canonical);
       return index ->

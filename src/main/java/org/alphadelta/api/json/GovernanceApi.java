@@ -231,14 +231,14 @@ public interface GovernanceApi {
           t.needed(),
           t.missing(),
           t.canStillPass(),
-          Json.list(t.rules(), r -> new RuleJson(r.name(), r.need(), r.have(), r.ok())),
-          Json.list(t.committed(), key -> new Address(source, key)),
-          Json.list(t.divergent(), key -> new Address(source, key)),
-          ValidatorJson.all(source, t.stayers(), lastSeen),
+          Json.mapList(t.rules(), r -> new RuleJson(r.name(), r.need(), r.have(), r.ok())),
+          Json.mapList(t.committed(), key -> new Address(source, key)),
+          Json.mapList(t.divergent(), key -> new Address(source, key)),
+          ValidatorJson.ofCommittee(source, t.stayers(), lastSeen),
           new ToleranceJson(
-              ChainApi.tolerance(t.oldChain().faults()),
+              ChainApi.formatTolerance(t.oldChain().faults()),
               t.oldChain().members(),
-              ChainApi.tolerance(t.newChain().faults()),
+              ChainApi.formatTolerance(t.newChain().faults()),
               t.newChain().members(),
               t.newChain().governors()));
     }
@@ -251,7 +251,8 @@ public interface GovernanceApi {
   record ElectorateJson(int yes, int no, int abstain, int silent, int total) {
     static ElectorateJson of(Tally.Electorate e) {
       BallotCount votes = e.votes();
-      return new ElectorateJson(votes.yes(), votes.no(), votes.abstain(), e.silent(), e.total());
+      return new ElectorateJson(
+          votes.yes(), votes.no(), votes.abstain(), e.countNotVoted(), e.total());
     }
   }
 
@@ -279,9 +280,9 @@ public interface GovernanceApi {
    * validator sign. It is empty if the validator has signed no recent block.
    */
   record ValidatorJson(Address address, PublicKey key, Role role, Optional<Long> lastSeen) {
-    public static List<ValidatorJson> all(
+    public static List<ValidatorJson> ofCommittee(
         NetworkId network, Committee committee, Map<PublicKey, Long> lastSeen) {
-      return Json.list(
+      return Json.mapList(
           committee.members(),
           m ->
               new ValidatorJson(

@@ -82,7 +82,7 @@ public interface JournalViewApi {
   /** A sentence and the ids of the events that it is based on. */
   record CitedSentenceJson(String text, List<String> events) {
     public static CitedSentenceJson of(Story.Sentence one) {
-      return new CitedSentenceJson(one.text(), Json.list(one.events(), EventId::toString));
+      return new CitedSentenceJson(one.text(), Json.mapList(one.events(), EventId::toString));
     }
   }
 
@@ -106,7 +106,7 @@ public interface JournalViewApi {
     public static MissedReportJson of(MissedStory story, int limit) {
       List<IncidentJson> kept =
           Stream.of(Incident.Kind.values())
-              .map(story::only)
+              .map(story::incidentsOf)
               .flatMap(all -> all.stream().skip(Math.max(0, all.size() - limit)))
               .sorted(Comparator.comparingLong(one -> one.span().fromMillis()))
               .map(IncidentJson::of)
@@ -118,7 +118,7 @@ public interface JournalViewApi {
           story.endsMillis(),
           kept,
           story.incidents().size() - kept.size(),
-          Json.list(
+          Json.mapList(
               story.journals(),
               one -> new ReadJournalJson(one.origin(), one.validator(), one.knowsMisses())));
     }
@@ -160,7 +160,7 @@ public interface JournalViewApi {
           TimeSpanJson.of(one.span()),
           one.role().explainsGaps(),
           one.sentence().text(),
-          Json.list(one.events(), EventId::toString));
+          Json.mapList(one.events(), EventId::toString));
     }
   }
 
@@ -194,7 +194,7 @@ public interface JournalViewApi {
           one.span().fromMillis(),
           TimeSpanJson.of(one.span()).untilMillis(),
           one.heights().stream().flatMap(part -> part.guess().stream()).findFirst(),
-          Json.list(
+          Json.mapList(
               one.heights(),
               part ->
                   new MissedHeightsJson(
@@ -205,11 +205,12 @@ public interface JournalViewApi {
                       part.missed(),
                       part.guess())),
           one.sentence().text(),
-          Json.list(one.sentence().events(), EventId::toString),
-          Json.list(one.meanwhile().observations(), seen -> CitedSentenceJson.of(seen.sentence())),
+          Json.mapList(one.sentence().events(), EventId::toString),
+          Json.mapList(
+              one.meanwhile().observations(), seen -> CitedSentenceJson.of(seen.sentence())),
           one.origin(),
-          Json.list(one.meanwhile().observations(), ObservationJson::of),
-          Json.list(one.meanwhile().unexplained(), TimeSpanJson::of),
+          Json.mapList(one.meanwhile().observations(), ObservationJson::of),
+          Json.mapList(one.meanwhile().unexplained(), TimeSpanJson::of),
           one.remarks());
     }
   }

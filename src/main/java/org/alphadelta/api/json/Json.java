@@ -69,7 +69,7 @@ public final class Json {
   /** Bounds the memory of {@link #parseAll}. A full block has about 350,000 tokens. */
   private static final int MAX_SAVED_TOKENS = 1_000_000;
 
-  private static final ObjectMapper MAPPER = mapper();
+  private static final ObjectMapper MAPPER = createMapper();
   private static final Map<Class<?>, String> FORMS =
       Map.of(
           Hash.class,
@@ -127,7 +127,7 @@ public final class Json {
   }
 
   /** Returns the value as a JSON tree, for callers that add keys or print it themselves. */
-  public static JsonNode tree(Object value) {
+  public static JsonNode toTree(Object value) {
     return MAPPER.valueToTree(value);
   }
 
@@ -244,20 +244,22 @@ public final class Json {
     return FORMS.getOrDefault(type, "a string");
   }
 
-  private static ObjectMapper mapper() {
+  private static ObjectMapper createMapper() {
     SimpleModule values = new SimpleModule();
-    asText(values, Hash.class, Hash::hex, Hash::ofHex);
-    asText(values, PublicKey.class, PublicKey::hex, PublicKey::ofHex);
-    asText(
+    registerAsString(values, Hash.class, Hash::hex, Hash::ofHex);
+    registerAsString(values, PublicKey.class, PublicKey::hex, PublicKey::ofHex);
+    registerAsString(
         values, ValidatorId.class, ValidatorId::hex, hex -> new ValidatorId(PublicKey.ofHex(hex)));
-    asText(values, Bytes.class, Bytes::hex, Bytes::ofHex);
-    asText(values, Address.class, Address::toString, Json::address);
-    asText(values, DisplayName.class, DisplayName::text, DisplayName::new);
+    registerAsString(values, Bytes.class, Bytes::hex, Bytes::ofHex);
+    registerAsString(values, Address.class, Address::toString, Json::parseAddress);
+    registerAsString(values, DisplayName.class, DisplayName::text, DisplayName::new);
     // Jackson would also accept these request fields with white space around them.
-    values.addDeserializer(Ballot.class, parser(s -> Ballot.ofLabel(s).orElseThrow(), false));
-    values.addDeserializer(ChainKind.class, parser(s -> ChainKind.ofLabel(s).orElseThrow(), false));
-    values.addDeserializer(long.class, parser(Digits::toLong, true));
-    values.addDeserializer(Long.class, parser(Digits::toLong, true));
+    values.addDeserializer(
+        Ballot.class, stringDeserializer(s -> Ballot.ofLabel(s).orElseThrow(), false));
+    values.addDeserializer(
+        ChainKind.class, stringDeserializer(s -> ChainKind.ofLabel(s).orElseThrow(), false));
+    values.addDeserializer(long.class, stringDeserializer(Digits::toLong, true));
+    values.addDeserializer(Long.class, stringDeserializer(Digits::toLong, true));
     JsonFormat.Value string = JsonFormat.Value.forShape(JsonFormat.Shape.STRING);
     StreamReadConstraints limits =
         StreamReadConstraints.builder().maxNestingDepth(MAX_DEPTH).build();
@@ -280,9 +282,9 @@ public final class Json {
         .build();
   }
 
-  private static <T> void asText(
+  private static <T> void registerAsString(
       SimpleModule module, Class<T> type, Function<T, String> print, Function<String, T> parse) {
-    module.addDeserializer(type, parser(parse, false));
+    module.addDeserializer(type, stringDeserializer(parse, false));
     module.addSerializer(
         type,
         new ToStringSerializerBase(type) {
@@ -295,7 +297,8 @@ public final class Json {
         });
   }
 
-  private static <T> JsonDeserializer<T> parser(Function<String, T> parse, boolean allowsNumber) {
+  private static <T> JsonDeserializer<T> stringDeserializer(
+      Function<String, T> parse, boolean allowsNumber) {
     return new JsonDeserializer<>() {
       @Override
       public T deserialize(JsonParser in, DeserializationContext context) throws IOException {
@@ -307,7 +310,7 @@ public final class Json {
     };
   }
 
-  private static Address address(String text) {
+  private static Address parseAddress(String text) {
     return Stream.of(NetworkId.values())
         .filter(network -> text.startsWith(network.addressPrefix() + "1"))
         .map(network -> Address.parse(network, text))
@@ -316,12 +319,12 @@ public final class Json {
   }
 
   /** Maps each element of a collection; a shorthand for building the lists of a record. */
-  public static <T, R> List<R> list(Collection<T> values, Function<T, R> mapper) {
+  public static <T, R> List<R> mapList(Collection<T> values, Function<T, R> mapper) {
     return values.stream().map(mapper).toList();
   }
 
   /** Returns the value of a field that is either {@code true} or left out. */
-  public static Optional<Boolean> flag(boolean isSet) {
+  public static Optional<Boolean> trueOrAbsent(boolean isSet) {
     return isSet ? Optional.of(true) : Optional.empty();
   }
 }

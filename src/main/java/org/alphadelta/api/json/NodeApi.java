@@ -284,9 +284,9 @@ public interface NodeApi {
           Instant.ofEpochSecond(condition.sinceMillis() / 1000).toString(),
           condition.sentence(),
           condition.nextStep(),
-          condition.code().page(),
-          Json.list(condition.numbers(), one -> new NumberJson(one.name(), one.value())),
-          Json.list(condition.validators(), key -> new Address(network, key)),
+          condition.code().runbookPath(),
+          Json.mapList(condition.numbers(), one -> new NumberJson(one.name(), one.value())),
+          Json.mapList(condition.validators(), key -> new Address(network, key)),
           condition.cause().map(ConditionCode::label));
     }
   }

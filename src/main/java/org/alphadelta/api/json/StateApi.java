@@ -124,7 +124,7 @@ public interface StateApi {
   record ChangeProofsJson(ChainIdJson chain, int from, List<Bytes> changes) {
     public static ChangeProofsJson of(ChainId chain, int from, List<CommitteeChange> changes) {
       return new ChangeProofsJson(
-          ChainIdJson.of(chain), from, Json.list(changes, CommitteeChange::canonical));
+          ChainIdJson.of(chain), from, Json.mapList(changes, CommitteeChange::canonical));
     }
   }
 
@@ -139,10 +139,10 @@ public interface StateApi {
      *
      * @throws IllegalArgumentException if the key or the value is malformed
      */
-    public StateEntryJson<StateValueJson> entry(StateProof proof, boolean withProof) {
+    public StateEntryJson<StateValueJson> toEntryJson(StateProof proof, boolean withProof) {
       StateKey at = proof.at();
       checkArgument(
-          Mappings.normalKey(chain.network(), at).equals(at.key()),
+          Mappings.normalizeKey(chain.network(), at).equals(at.key()),
           "the key is not spelled as the chain spells it");
       return new StateEntryJson<>(
           at.program(),
@@ -150,11 +150,11 @@ public interface StateApi {
           at.key(),
           height,
           proof.value().map(value -> decode(at, value)),
-          withProof ? Optional.of(json(proof)) : Optional.empty(),
-          Json.flag(split.filter(one -> one.isBefore(height)).isPresent()));
+          withProof ? Optional.of(toProofJson(proof)) : Optional.empty(),
+          Json.trueOrAbsent(split.filter(one -> one.isBefore(height)).isPresent()));
     }
 
-    private ProofJson json(StateProof proof) {
+    private ProofJson toProofJson(StateProof proof) {
       return new ProofJson(
           ChainIdJson.of(chain),
           height,
@@ -183,7 +183,8 @@ public interface StateApi {
         case Mappings.CLOSURES -> new ClosureJson(ClosedAt.CODEC.decode(value).orThrow().height());
         case Mappings.VOTES ->
             BallotJson.of(
-                new Address(chain.network(), Mappings.voteKey(chain.network(), at.key()).voter()),
+                new Address(
+                    chain.network(), Mappings.parseVoteKey(chain.network(), at.key()).voter()),
                 CastBallot.CODEC.decode(value).orThrow());
         case Mappings.READINESS -> {
           Readiness report = Readiness.CODEC.decode(value).orThrow();

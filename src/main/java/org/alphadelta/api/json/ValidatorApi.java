@@ -184,7 +184,7 @@ public interface ValidatorApi {
           p.status(),
           address.apply(p.proposer()),
           change.member().map(address),
-          change.incoming().map(Application::key).map(address),
+          change.incomingApplication().map(Application::key).map(address),
           change.newRole(),
           change.newName(),
           change instanceof ValidatorChange.SetParameters set
@@ -193,10 +193,10 @@ public interface ValidatorApi {
           change.rationale(),
           p.createdAtHeight(),
           change.isRequest() ? Optional.empty() : Optional.of(p.votingEndsHeight()),
-          Json.list(
+          Json.mapList(
               p.votes(), v -> new ChangeVoteJson(address.apply(v.voter()), v.ballot(), v.height())),
           Optional.of(p.noticeEndsHeight()).filter(height -> height > 0),
-          Json.list(p.confirmed(), address),
+          Json.mapList(p.confirmed(), address),
           p.status() == ChangeStatus.OPEN && p.awaitsConfirmation(),
           Optional.of(p.confirmedAtHeight()).filter(height -> height > 0),
           Optional.of(p.closedAtHeight()).filter(height -> height > 0),
@@ -261,7 +261,7 @@ public interface ValidatorApi {
           p.count(Ballot.YES),
           p.count(Ballot.NO),
           governors.stream()
-              .filter(key -> p.vote(key).isEmpty())
+              .filter(key -> p.findVote(key).isEmpty())
               .map(key -> new Address(network, key))
               .toList(),
           version.map(number -> ChangeSchedule.confirmationsNeeded(committee)),
@@ -297,12 +297,12 @@ public interface ValidatorApi {
       return new OutlookJson(
           outlook.next().size(),
           outlook.next().keys(Role.GOVERNOR).size(),
-          ChainApi.tolerance(Quorum.margin(outlook.seen(), outlook.next().size())),
+          ChainApi.formatTolerance(Quorum.margin(outlook.countSeen(), outlook.next().size())),
           outlook.next().governorBound(),
-          outlook.needed(),
-          outlook.seen(),
+          outlook.quorumSize(),
+          outlook.countSeen(),
           outlook.hasQuorum(),
-          Json.list(outlook.unseen(), key -> new Address(network, key)),
+          Json.mapList(outlook.unseen(), key -> new Address(network, key)),
           outlook.lapsingChanges(),
           outlook.lapsingUpgrades());
     }

@@ -31,9 +31,9 @@ public record AccessRoutes(
       new HttpOperation.Body(List.of(Answer.JSON), 1024);
 
   /** Returns routes that only describe themselves, for an OpenAPI document. */
-  public static AccessRoutes ofNoNode() {
+  public static AccessRoutes forDocumentation() {
     return new AccessRoutes(
-        new AdminTokens(AdminTokens.draw(), "", Path.of("no-such-file")),
+        new AdminTokens(AdminTokens.generateToken(), "", Path.of("no-such-file")),
         new HomeFactsJson("", Optional.empty(), false),
         () -> new AccessApi.ProcessJson("", "", "", ""));
   }
@@ -44,12 +44,12 @@ public record AccessRoutes(
             Scope.OWNER,
             HttpOperation.get(
                     "/v1/admin/tokens", "List the admin tokens", call -> Answer.ok(tokens.list()))
-                .named("listTokens", AdminTokensJson.class)),
+                .withOperationId("listTokens", AdminTokensJson.class)),
         AdminRoute.change(
             Scope.OWNER,
             AdminRoute.post("/tokens", "Create an admin token", SMALL)
-                .named("createToken", NewTokenJson.class)
-                .accepting(TokenRequestJson.class),
+                .withOperationId("createToken", NewTokenJson.class)
+                .withRequestType(TokenRequestJson.class),
             AccessRoutes::parseCreation,
             (wanted, deadline) ->
                 Answer.accepted(tokens.create(wanted.name(), wanted.scopes(), wanted.expires()))),
@@ -57,36 +57,36 @@ public record AccessRoutes(
             Scope.OWNER,
             AdminRoute.post(
                     "/tokens/{name}/revoke", "Revoke an admin token", HttpOperation.Body.NONE)
-                .named("revokeToken", AdminTokensJson.class),
+                .withOperationId("revokeToken", AdminTokensJson.class),
             call -> new AdminCommand.RevokeToken(parseName(call.pathParam("name"))),
             (revocation, deadline) -> {
               tokens.revoke(revocation.name());
               return Answer.accepted(tokens.list());
             }),
-        AdminRoute.read(
+        AdminRoute.readOnly(
             HttpOperation.get(
                     "/v1/admin/home",
                     "Get the settings that a command would read in the home",
                     call -> Answer.ok(home))
-                .named("getHomeFacts", HomeFactsJson.class)),
+                .withOperationId("getHomeFacts", HomeFactsJson.class)),
         new AdminRoute.Query(
             Scope.OPERATE,
             HttpOperation.get(
                     "/v1/admin/process",
                     "Get the node's settings, thread stacks and recent log, for a dump",
                     call -> Answer.ok(process.get()))
-                .named("getProcess", AccessApi.ProcessJson.class)),
+                .withOperationId("getProcess", AccessApi.ProcessJson.class)),
         AdminRoute.change(
             Scope.OPERATE,
             AdminRoute.post(
                     "/backups", "Journal that the caller begins a backup", HttpOperation.Body.NONE)
-                .named("announceBackup", CallerJson.class),
+                .withOperationId("announceBackup", CallerJson.class),
             call -> new AdminCommand.AnnounceBackup(call.caller().orElseThrow().name()),
             (backup, deadline) -> Answer.accepted(new CallerJson(backup.caller()))));
   }
 
   private static AdminCommand.CreateToken parseCreation(Call call) {
-    TokenRequestJson wanted = call.json(TokenRequestJson.class);
+    TokenRequestJson wanted = call.parseBody(TokenRequestJson.class);
     return new AdminCommand.CreateToken(
         parseName(wanted.name()),
         parseScopes(wanted),
@@ -94,7 +94,7 @@ public record AccessRoutes(
             .expires()
             .map(
                 text ->
-                    Call.parsed(
+                    Call.parseOrReject(
                         "expires",
                         text,
                         "a time such as 2030-01-31T12:00:00Z",
@@ -103,7 +103,7 @@ public record AccessRoutes(
 
   private static String parseName(String name) {
     if (!name.matches(AdminTokens.NAME)) {
-      throw Problem.malformed("name", Call.brief(name), AdminTokens.NAME_FORM).exception();
+      throw Problem.malformed("name", Call.truncate(name), AdminTokens.NAME_FORM).toException();
     }
     return name;
   }
@@ -112,8 +112,8 @@ public record AccessRoutes(
     Set<Scope> most = wanted.readOnly().orElse(false) ? Set.of(Scope.READ) : Scope.NAMED;
     Collection<Scope> asked = wanted.scopes().isPresent() ? wanted.scopes().get() : most;
     if (asked.isEmpty() || !new ArrayList<>(most).containsAll(asked)) {
-      throw Problem.malformed("scopes", Call.brief(asked.toString()), "some of " + most)
-          .exception();
+      throw Problem.malformed("scopes", Call.truncate(asked.toString()), "some of " + most)
+          .toException();
     }
     return Sets.immutableEnumSet(Scope.READ, asked.toArray(Scope[]::new));
   }

@@ -61,19 +61,19 @@ final class AdminDoor {
   }
 
   /** Returns the operation that serves a route. Its summary names the scope. */
-  HttpOperation guard(AdminRoute route) {
+  HttpOperation toGuardedOperation(AdminRoute route) {
     return route
         .operation()
-        .summarized(route.operation().summary() + " (scope " + route.scope() + ")")
-        .handledBy(
+        .withSummary(route.operation().summary() + " (scope " + route.scope() + ")")
+        .withHandler(
             new HttpOperation.Handler() {
               @Override
               public Answer handle(Call call) {
-                return checkScope(route, call).orElseGet(() -> admit(route, call));
+                return checkScope(route, call).orElseGet(() -> dispatch(route, call));
               }
 
               @Override
-              public Answer refuse(Call call, Problem problem) {
+              public Answer onMalformed(Call call, Problem problem) {
                 return checkScope(route, call)
                     .orElseGet(() -> refuseMalformed(route, call, problem));
               }
@@ -88,11 +88,11 @@ final class AdminDoor {
     if (caller.scopes().contains(route.scope())) {
       return Optional.empty();
     }
-    refusals.count(caller.name());
-    return Optional.of(AdminTokens.outOfScope(caller, route.scope()).answer());
+    refusals.increment(caller.name());
+    return Optional.of(AdminTokens.outOfScope(caller, route.scope()).toAnswer());
   }
 
-  private Answer admit(AdminRoute route, Call call) {
+  private Answer dispatch(AdminRoute route, Call call) {
     return switch (route) {
       case AdminRoute.Query query -> query.operation().handler().handle(call);
       case AdminRoute.Change change -> {
@@ -102,51 +102,51 @@ final class AdminDoor {
         } catch (ProblemException malformed) {
           yield refuseMalformed(route, call, malformed.problem());
         }
-        yield journalAndCarryOut(route, call, parsed);
+        yield journalAndExecute(route, call, parsed);
       }
     };
   }
 
   private Answer refuseMalformed(AdminRoute route, Call call, Problem problem) {
     return route instanceof AdminRoute.Change
-        ? refuse(request(route, call, "", Optional.empty()), problem)
-        : problem.answer();
+        ? journalRefusal(requestEvent(route, call, "", Optional.empty()), problem)
+        : problem.toAnswer();
   }
 
-  private Answer refuse(AdminRequested request, Problem problem) {
-    Answer answer = problem.answer();
-    write(List.of(request, outcome(request, answer)), OUTCOME_TIMEOUT);
+  private Answer journalRefusal(AdminRequested request, Problem problem) {
+    Answer answer = problem.toAnswer();
+    writeJournal(List.of(request, buildOutcomeEvent(request, answer)), OUTCOME_TIMEOUT);
     return answer;
   }
 
-  private Answer journalAndCarryOut(AdminRoute route, Call call, AdminRoute.Parsed parsed) {
+  private Answer journalAndExecute(AdminRoute route, Call call, AdminRoute.Parsed parsed) {
     AdminCommand command = parsed.command();
-    AdminRequested request = request(route, call, command.detail(), command.proposal());
+    AdminRequested request = requestEvent(route, call, command.detail(), command.proposal());
     if (call.deadline().hasPassed()) {
-      return refuse(request, tooLate());
+      return journalRefusal(request, deadlineProblem());
     }
     boolean actsFirst =
         command instanceof AdminCommand.RevokeToken || command instanceof AdminCommand.SetLogLevel;
     boolean isDurable =
-        write(List.of(request), actsFirst ? Duration.ZERO : call.deadline().remaining());
+        writeJournal(List.of(request), actsFirst ? Duration.ZERO : call.deadline().remaining());
     Answer answer =
         isDurable || actsFirst
-            ? carryOut(call, parsed)
+            ? execute(call, parsed)
             : journalUnavailable("The request cannot be journaled, so nothing was done.");
     // An application is a signature that leaves in the answer. A holder's write fails once its
     // term has ended, so only a durable outcome shows that it was signed within the term.
     boolean holdsSignature =
         command instanceof AdminCommand.SignApplication && answer.status() == Status.ACCEPTED;
     boolean isOutcomeDurable =
-        write(
-            List.of(outcome(request, answer)),
+        writeJournal(
+            List.of(buildOutcomeEvent(request, answer)),
             holdsSignature ? HttpGateway.TIME_TO_BEGIN : OUTCOME_TIMEOUT);
     return holdsSignature && !isOutcomeDurable
         ? journalUnavailable("The application cannot be journaled, so it is withheld.")
         : answer;
   }
 
-  private static Answer carryOut(Call call, AdminRoute.Parsed parsed) {
+  private static Answer execute(Call call, AdminRoute.Parsed parsed) {
     if (!call.caller().orElseThrow().isValid().getAsBoolean()) {
       return AdminTokens.unauthorized();
     }
@@ -155,10 +155,10 @@ final class AdminDoor {
       Answer answer = parsed.action().get();
       return answer.status() == Status.GATEWAY_TIMEOUT ? outcomeUnknown(parsed.command()) : answer;
     } catch (RuntimeException failure) {
-      Throwable cause = RouteTable.cause(failure);
+      Throwable cause = RouteTable.unwrapCause(failure);
       // Only the node's verdict is a refusal. An interrupted wait for that verdict is not.
       if (cause instanceof ProblemException refused && !Thread.currentThread().isInterrupted()) {
-        return refused.problem().answer();
+        return refused.problem().toAnswer();
       }
       RouteTable.logFailure(call, cause);
       return outcomeUnknown(parsed.command());
@@ -168,16 +168,16 @@ final class AdminDoor {
   /** Refuses a request whose deadline has passed. Call it again after a wait, before signing. */
   static void requireTimeLeft(RequestDeadline deadline) {
     if (deadline.hasPassed()) {
-      throw tooLate().exception();
+      throw deadlineProblem().toException();
     }
   }
 
-  private static Problem tooLate() {
+  private static Problem deadlineProblem() {
     CommandResult.Refused late = new CommandResult.Refused(RequestDeadline.PASSED);
     return Problem.of(Refusals.status(late.code()), late);
   }
 
-  private static AdminRequested request(
+  private static AdminRequested requestEvent(
       AdminRoute route, Call call, String detail, Optional<Hash> proposal) {
     Call.Caller caller = call.caller().orElseThrow();
     String operation =
@@ -186,7 +186,7 @@ final class AdminDoor {
   }
 
   /** Reads the outcome from the answer, which is all that a standby gets from the holder. */
-  private AdminOutcome outcome(AdminRequested request, Answer answer) {
+  private AdminOutcome buildOutcomeEvent(AdminRequested request, Answer answer) {
     JsonNode body = Json.parse(answer.body().utf8());
     String code = body.path("code").asText(AdminEvent.UNKNOWN);
     String failure = UNDECIDED.contains(code) ? AdminEvent.UNKNOWN : code;
@@ -195,18 +195,18 @@ final class AdminDoor {
         request.machine(),
         request.operation(),
         request.detail(),
-        request.proposal().or(() -> hash(body, "change_id")),
+        request.proposal().or(() -> findHash(body, "change_id")),
         answer.status().code() < Status.BAD_REQUEST.code() ? AdminEvent.ACCEPTED : failure,
-        hash(body, "id").or(() -> hash(body, "transaction")),
+        findHash(body, "id").or(() -> findHash(body, "transaction")),
         refusals.takeUnjournaled(request.caller()));
   }
 
-  private static Optional<Hash> hash(JsonNode json, String key) {
+  private static Optional<Hash> findHash(JsonNode json, String key) {
     return Optional.ofNullable(json.path(key).textValue()).map(Hash::ofHex);
   }
 
   /** Returns whether the events are durable within the timeout. They may still become so later. */
-  private boolean write(List<AdminEvent> events, Duration timeout) {
+  private boolean writeJournal(List<AdminEvent> events, Duration timeout) {
     try {
       return Boolean.TRUE.equals(
           Uninterruptibles.getUninterruptibly(
@@ -218,10 +218,10 @@ final class AdminDoor {
 
   private static Answer journalUnavailable(String consequence) {
     String detail = consequence + " See 'adn status', and try again.";
-    return Problem.of(Status.UNAVAILABLE, "journal-unavailable", detail, "").answer();
+    return Problem.of(Status.UNAVAILABLE, "journal-unavailable", detail, "").toAnswer();
   }
 
   private static Answer outcomeUnknown(AdminCommand command) {
-    return Problem.outcomeUnknown(command.adviceIfUnknown()).answer();
+    return Problem.outcomeUnknown(command.adviceIfUnknown()).toAnswer();
   }
 }

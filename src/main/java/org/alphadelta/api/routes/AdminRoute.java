@@ -41,7 +41,7 @@ sealed interface AdminRoute {
   record Parsed(AdminCommand command, Supplier<Answer> action) {}
 
   /** Returns a route that every valid token may read. */
-  static AdminRoute read(HttpOperation operation) {
+  static AdminRoute readOnly(HttpOperation operation) {
     return new Query(Scope.READ, operation);
   }
 

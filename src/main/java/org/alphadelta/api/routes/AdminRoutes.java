@@ -2,7 +2,7 @@ package org.alphadelta.api.routes;
 
 import static org.alphadelta.api.http.RouteTable.await;
 import static org.alphadelta.api.routes.AdminRoute.change;
-import static org.alphadelta.api.routes.AdminRoute.read;
+import static org.alphadelta.api.routes.AdminRoute.readOnly;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -65,28 +65,29 @@ public record AdminRoutes(NodePort node, Optional<HolderPort> holder, AccessRout
 
   /** Returns the operations of this machine's port, which journal in this machine's journal. */
   public List<HttpOperation> endpoints() {
-    List<AdminRoute> routes = new ArrayList<>(ofValidator());
-    holder.ifPresent(to -> routes.replaceAll(route -> forwarded(to, route)));
-    routes.addAll(ofMachine());
+    List<AdminRoute> routes = new ArrayList<>(validatorRoutes());
+    holder.ifPresent(to -> routes.replaceAll(route -> withForwarding(to, route)));
+    routes.addAll(machineRoutes());
     routes.addAll(new LogRoutes(LogLevels.ofProcess()).routes());
     routes.addAll(access.routes());
-    AdminDoor door = new AdminDoor(events -> node.audit(events, false), access.tokens().refusals());
-    List<HttpOperation> all = new ArrayList<>(Json.list(routes, door::guard));
+    AdminDoor door =
+        new AdminDoor(events -> node.appendAudit(events, false), access.tokens().refusals());
+    List<HttpOperation> all = new ArrayList<>(Json.mapList(routes, door::toGuardedOperation));
     all.add(OpenApi.adminEndpoint(List.copyOf(all), door));
     return all;
   }
 
   /** Returns the operations of a cluster's holder, which journal in the validator's journal. */
   public List<HttpOperation> holderEndpoints() {
-    AdminDoor door = new AdminDoor(events -> node.audit(events, true), new ScopeRefusals());
-    return Json.list(ofValidator(), door::guard);
+    AdminDoor door = new AdminDoor(events -> node.appendAudit(events, true), new ScopeRefusals());
+    return Json.mapList(validatorRoutes(), door::toGuardedOperation);
   }
 
-  private static AdminRoute forwarded(HolderPort to, AdminRoute route) {
+  private static AdminRoute withForwarding(HolderPort to, AdminRoute route) {
     return switch (route) {
       case AdminRoute.Query query ->
           new AdminRoute.Query(
-              query.scope(), query.operation().handledBy(call -> Forwarding.send(to, call)));
+              query.scope(), query.operation().withHandler(call -> Forwarding.send(to, call)));
       case AdminRoute.Change change ->
           new AdminRoute.Change(
               change.scope(),
@@ -110,19 +111,20 @@ public record AdminRoutes(NodePort node, Optional<HolderPort> holder, AccessRout
   }
 
   /** Returns the routes that need the validator's keys or state. They run on this node. */
-  private List<AdminRoute> ofValidator() {
+  private List<AdminRoute> validatorRoutes() {
     List<AdminRoute> routes =
         List.of(
             change(
                 Scope.GOVERN,
                 post("castVote", "/votes", "Vote on a proposal", SMALL)
-                    .accepting(VoteRequestJson.class),
+                    .withRequestType(VoteRequestJson.class),
                 AdminRoutes::parseVote,
-                (vote, deadline) -> verdict(node.castVote(vote.id(), vote.ballot(), deadline))),
+                (vote, deadline) ->
+                    awaitResponse(node.castVote(vote.id(), vote.ballot(), deadline))),
             change(
                 Scope.GOVERN,
                 post("submitProposal", "/proposals", "Submit a proposal", TERMS)
-                    .accepting(ProposalRequestJson.class),
+                    .withRequestType(ProposalRequestJson.class),
                 AdminRoutes::parseProposal,
                 (proposal, deadline) ->
                     submit(new Payload.SubmitProposal(proposal.terms()), deadline)),
@@ -133,15 +135,15 @@ public record AdminRoutes(NodePort node, Optional<HolderPort> holder, AccessRout
                     "/proposals/{proposal}/withdraw",
                     "Withdraw this validator's proposal",
                     HttpOperation.Body.NONE),
-                call -> new AdminCommand.WithdrawProposal(call.hash("proposal")),
+                call -> new AdminCommand.WithdrawProposal(call.pathHash("proposal")),
                 (withdrawal, deadline) ->
                     submit(new Payload.WithdrawProposal(withdrawal.id()), deadline)),
             change(
                 Scope.PAY,
                 post("transfer", "/transfers", "Transfer credits", SMALL)
-                    .accepting(TransferRequestJson.class),
+                    .withRequestType(TransferRequestJson.class),
                 this::parseTransfer,
-                this::transfer),
+                this::submitTransfer),
             change(
                 Scope.GOVERN,
                 post(
@@ -150,7 +152,7 @@ public record AdminRoutes(NodePort node, Optional<HolderPort> holder, AccessRout
                     "Store a parameter file and serve it to peers",
                     PARAMETERS),
                 call -> new AdminCommand.PinParameters(call.body()),
-                (pin, deadline) -> verdict(node.pinParameters(pin.content(), deadline))),
+                (pin, deadline) -> awaitResponse(node.pinParameters(pin.content(), deadline))),
             change(
                 Scope.OPERATE,
                 post(
@@ -159,7 +161,7 @@ public record AdminRoutes(NodePort node, Optional<HolderPort> holder, AccessRout
                     "Retry a blocked upgrade",
                     HttpOperation.Body.NONE),
                 call -> new AdminCommand.RetryUpgrade(),
-                (retry, deadline) -> verdict(node.retryUpgrade(deadline))),
+                (retry, deadline) -> awaitResponse(node.retryUpgrade(deadline))),
             // Like a Yes, this makes the validator leave its chain.
             change(
                 Scope.GOVERN,
@@ -168,72 +170,75 @@ public record AdminRoutes(NodePort node, Optional<HolderPort> holder, AccessRout
                         "/upgrades/follow",
                         "Follow the upgrade that a certificate proves, without a Yes",
                         CERTIFICATE)
-                    .with(
+                    .withQuery(
                         "skip_closing",
                         "If true, the node leaves the source Delta without its closing block."),
                 AdminRoutes::parseFollow,
                 (follow, deadline) ->
-                    verdict(
+                    awaitResponse(
                         node.followUpgrade(follow.certificate(), follow.skipsClosing(), deadline))),
-            read(
+            readOnly(
                 HttpOperation.get(
                         "/v1/admin/holder/status",
                         "Get the status of the machine that signs",
-                        this::status)
-                    .named("getHolderStatus", StatusJson.class)));
+                        this::serveStatus)
+                    .withOperationId("getHolderStatus", StatusJson.class)));
     return Stream.concat(
             routes.stream(), new ValidatorAdminRoutes(new NodeClient(node)).routes().stream())
         .toList();
   }
 
-  private List<AdminRoute> ofMachine() {
+  private List<AdminRoute> machineRoutes() {
     return List.of(
-        read(
-            HttpOperation.get("/v1/admin/status", "Get the node's status", this::status)
-                .named("getAdminStatus", StatusJson.class)),
-        read(
-            HttpOperation.get("/v1/admin/peers", "List the peers with their addresses", this::peers)
-                .named("listAdminPeers", PeersJson.class)),
-        read(
+        readOnly(
+            HttpOperation.get("/v1/admin/status", "Get the node's status", this::serveStatus)
+                .withOperationId("getAdminStatus", StatusJson.class)),
+        readOnly(
             HttpOperation.get(
-                    "/v1/admin/journal/streams", "List the journal's streams", this::streams)
-                .named("listAdminStreams", StreamsJson.class)),
-        read(
-            JournalPage.paged(
+                    "/v1/admin/peers", "List the peers with their addresses", this::servePeers)
+                .withOperationId("listAdminPeers", PeersJson.class)),
+        readOnly(
+            HttpOperation.get(
+                    "/v1/admin/journal/streams", "List the journal's streams", this::serveStreams)
+                .withOperationId("listAdminStreams", StreamsJson.class)),
+        readOnly(
+            JournalPage.withPagingQueries(
                     HttpOperation.get(
                         "/v1/admin/journal/streams/{stream}/records",
                         "List a stream's records as canonical bytes, for verification",
-                        this::records))
-                .named("listRecords", RecordsJson.class)));
+                        this::serveRecords))
+                .withOperationId("listRecords", RecordsJson.class)));
   }
 
   private static HttpOperation post(
       String id, String path, String summary, HttpOperation.Body body) {
-    return AdminRoute.post(path, summary, body).named(id, AcceptedJson.class);
+    return AdminRoute.post(path, summary, body).withOperationId(id, AcceptedJson.class);
   }
 
   private static AdminCommand.CastVote parseVote(Call call) {
-    VoteRequestJson vote = call.json(VoteRequestJson.class);
+    VoteRequestJson vote = call.parseBody(VoteRequestJson.class);
     return new AdminCommand.CastVote(vote.proposal(), vote.ballot());
   }
 
   private static AdminCommand.SubmitProposal parseProposal(Call call) {
-    Bytes bytes = call.json(ProposalRequestJson.class).terms();
-    return new AdminCommand.SubmitProposal(ChainRoutes.decoded(ProposalTerms.CODEC.decode(bytes)));
+    Bytes bytes = call.parseBody(ProposalRequestJson.class).terms();
+    return new AdminCommand.SubmitProposal(
+        ChainRoutes.requireDecoded(ProposalTerms.CODEC.decode(bytes)));
   }
 
   private static AdminCommand.FollowUpgrade parseFollow(Call call) {
     return new AdminCommand.FollowUpgrade(
-        ChainRoutes.decoded(UpgradeCertificate.CODEC.decode(call.body())),
-        call.flag("skip_closing"));
+        ChainRoutes.requireDecoded(UpgradeCertificate.CODEC.decode(call.body())),
+        call.queryFlag("skip_closing"));
   }
 
   private AdminCommand.Transfer parseTransfer(Call call) {
-    TransferRequestJson transfer = call.json(TransferRequestJson.class);
+    TransferRequestJson transfer = call.parseBody(TransferRequestJson.class);
     Optional<PublicKey> sender =
-        transfer.from().map(text -> Call.key("from", node.network(), text));
-    Optional<Long> sequence = transfer.sequence().map(number -> atLeast(0, "sequence", number));
-    TransferPublic terms = payload(transfer);
+        transfer.from().map(text -> Call.parseKey("from", node.network(), text));
+    Optional<Long> sequence =
+        transfer.sequence().map(number -> requireAtLeast(0, "sequence", number));
+    TransferPublic terms = parsePayload(transfer);
     return new AdminCommand.Transfer(
         transfer.chain(),
         new Address(node.network(), terms.recipient()),
@@ -245,14 +250,14 @@ public record AdminRoutes(NodePort node, Optional<HolderPort> holder, AccessRout
   }
 
   private Answer submit(Payload payload, RequestDeadline deadline) {
-    return verdict(node.submit(ChainKind.ALPHA, Draft.of(payload), deadline));
+    return awaitResponse(node.signAndSubmit(ChainKind.ALPHA, Draft.of(payload), deadline));
   }
 
-  private static Answer verdict(CompletionStage<CommandResult> result) {
-    return ChainRoutes.verdict(await(result), any -> false);
+  private static Answer awaitResponse(CompletionStage<CommandResult> result) {
+    return ChainRoutes.toResponse(await(result), any -> false);
   }
 
-  private Answer transfer(AdminCommand.Transfer transfer, RequestDeadline deadline) {
+  private Answer submitTransfer(AdminCommand.Transfer transfer, RequestDeadline deadline) {
     TransferPublic terms = transfer.terms();
     TransferPublic priced =
         transfer.hasMaxFee()
@@ -261,13 +266,14 @@ public record AdminRoutes(NodePort node, Optional<HolderPort> holder, AccessRout
                 .map(view -> terms.withMaxFee(fee(terms, view)))
                 .orElse(terms);
     Draft draft = new Draft(transfer.genesis(), transfer.sender(), transfer.sequence(), priced);
-    return ChainRoutes.verdict(
-        await(node.submit(transfer.chain(), draft, deadline)),
+    return ChainRoutes.toResponse(
+        await(node.signAndSubmit(transfer.chain(), draft, deadline)),
         id -> missedSplit(transfer.chain(), id));
   }
 
   private static long fee(TransferPublic transfer, LedgerView view) {
-    return transfer.fee(view.parameters(), view.state().existing(transfer.recipient()).isEmpty());
+    return transfer.fee(
+        view.parameters(), view.state().findAccount(transfer.recipient()).isEmpty());
   }
 
   /** Asks no actor, because the answer to an accepted transfer must not fail. */
@@ -278,49 +284,52 @@ public record AdminRoutes(NodePort node, Optional<HolderPort> holder, AccessRout
         .anyMatch(chain -> chain.view().missedSplit(id));
   }
 
-  private TransferPublic payload(TransferRequestJson transfer) {
-    long amount = atLeast(1, "amount", transfer.amount());
-    PublicKey recipient = Call.key("to", node.network(), transfer.to());
+  private TransferPublic parsePayload(TransferRequestJson transfer) {
+    long amount = requireAtLeast(1, "amount", transfer.amount());
+    PublicKey recipient = Call.parseKey("to", node.network(), transfer.to());
     Bytes memo = transfer.memo().orElse(Bytes.EMPTY);
     if (memo.length() > TransferPublic.MAX_MEMO_BYTES) {
       throw Problem.malformed(
               "memo",
               memo.length() + " bytes",
               "at most " + TransferPublic.MAX_MEMO_BYTES + " bytes")
-          .exception();
+          .toException();
     }
     Bytes nonce = transfer.nonce().orElse(Bytes.EMPTY);
     boolean idempotent = transfer.idempotent().orElse(false);
     if ((idempotent || !nonce.isEmpty()) && nonce.length() != TransferPublic.NONCE_BYTES) {
       throw Problem.malformed(
               "nonce", nonce.length() + " bytes", TransferPublic.NONCE_BYTES + " bytes")
-          .exception();
+          .toException();
     }
-    long lastValidHeight = atLeast(0, "last_valid_height", transfer.lastValidHeight().orElse(0L));
-    long maxFee = atLeast(0, "max_fee", transfer.maxFee().orElse(0L));
+    long lastValidHeight =
+        requireAtLeast(0, "last_valid_height", transfer.lastValidHeight().orElse(0L));
+    long maxFee = requireAtLeast(0, "max_fee", transfer.maxFee().orElse(0L));
     return new TransferPublic(recipient, amount, memo, nonce, lastValidHeight, idempotent, maxFee);
   }
 
-  private static long atLeast(long least, String name, long value) {
-    return Call.number(name, Long.toString(value), least, Long.MAX_VALUE);
+  private static long requireAtLeast(long least, String name, long value) {
+    return Call.parseNumber(name, Long.toString(value), least, Long.MAX_VALUE);
   }
 
-  private Answer status(Call call) {
+  private Answer serveStatus(Call call) {
     return Answer.ok(NodeResponses.adminStatus(await(node.status())));
   }
 
-  private Answer peers(Call call) {
+  private Answer servePeers(Call call) {
     return Answer.ok(NodeResponses.peersWithAddresses(await(node.status())));
   }
 
-  private Answer streams(Call call) {
-    return Answer.ok(StreamsJson.of(await(node.journal().streams())));
+  private Answer serveStreams(Call call) {
+    return Answer.ok(StreamsJson.of(await(node.journal().readStreams())));
   }
 
-  private Answer records(Call call) {
+  private Answer serveRecords(Call call) {
     JournalPage page = JournalPage.read(node, call);
     return Answer.ok(
         new RecordsJson(
-            page.stream(), page.next(), Json.list(page.records(), JournalRecord::canonical)));
+            page.stream(),
+            page.nextSequence(),
+            Json.mapList(page.records(), JournalRecord::canonical)));
   }
 }

@@ -92,12 +92,12 @@ public final class AdminTokens implements HttpGateway.Gate {
           Sha256.plain(Bytes.utf8(token)));
     }
 
-    List<Scope> rights() {
+    List<Scope> effectiveScopes() {
       return scopes.orElse(readOnly.orElse(true) ? List.of(Scope.READ) : Scope.NAMED.asList());
     }
 
     boolean onlyReads() {
-      return rights().equals(List.of(Scope.READ));
+      return effectiveScopes().equals(List.of(Scope.READ));
     }
 
     boolean hasExpired(Instant now) {
@@ -155,7 +155,7 @@ public final class AdminTokens implements HttpGateway.Gate {
 
   /** Reads the named tokens for a command that does not ask the node. */
   public static AdminTokens ofFile(Path file) {
-    return new AdminTokens(draw(), "", file);
+    return new AdminTokens(generateToken(), "", file);
   }
 
   private static TokenFile read(AtomicFile file) {
@@ -173,7 +173,7 @@ public final class AdminTokens implements HttpGateway.Gate {
   }
 
   /** Returns a new random token. */
-  public static String draw() {
+  public static String generateToken() {
     byte[] token = new byte[TOKEN_BYTES];
     RANDOM.nextBytes(token);
     return HexFormat.of().formatHex(token);
@@ -188,7 +188,8 @@ public final class AdminTokens implements HttpGateway.Gate {
         .filter(this::isValid)
         .map(
             one ->
-                new Call.Caller(one.name(), machine, Set.copyOf(one.rights()), () -> isValid(one)));
+                new Call.Caller(
+                    one.name(), machine, Set.copyOf(one.effectiveScopes()), () -> isValid(one)));
   }
 
   private boolean isValid(Hashed token) {
@@ -205,15 +206,15 @@ public final class AdminTokens implements HttpGateway.Gate {
   }
 
   @Override
-  public Optional<Call.Caller> caller(Optional<String> value) {
+  public Optional<Call.Caller> findCaller(Optional<String> value) {
     return value
         .filter(header -> header.regionMatches(true, 0, SCHEME, 0, SCHEME.length()))
         .flatMap(header -> identify(header.substring(SCHEME.length()).strip()));
   }
 
   @Override
-  public Optional<Answer> refuse(Optional<String> value) {
-    return caller(value).isPresent() ? Optional.empty() : Optional.of(unauthorized());
+  public Optional<Answer> findRefusal(Optional<String> value) {
+    return findCaller(value).isPresent() ? Optional.empty() : Optional.of(unauthorized());
   }
 
   static Answer unauthorized() {
@@ -223,9 +224,9 @@ public final class AdminTokens implements HttpGateway.Gate {
             "a request without a valid token",
             "Authorization: Bearer TOKEN")
         .withHint("Use the token in the home's run/admin.json, or one from 'adn token create'.")
-        .answer()
-        .with("WWW-Authenticate", "Bearer")
-        .with("Connection", "close");
+        .toAnswer()
+        .withHeader("WWW-Authenticate", "Bearer")
+        .withHeader("Connection", "close");
   }
 
   /** Returns the refusal for a caller that lacks a scope. */
@@ -257,7 +258,7 @@ public final class AdminTokens implements HttpGateway.Gate {
                     new AdminTokenJson(
                         one.name(),
                         one.onlyReads(),
-                        one.rights(),
+                        one.effectiveScopes(),
                         one.expires(),
                         one.hasExpired(clock.instant()),
                         one.scopes().isEmpty(),
@@ -266,21 +267,22 @@ public final class AdminTokens implements HttpGateway.Gate {
   }
 
   NewTokenJson create(String name, Set<Scope> scopes, Optional<Instant> expires) {
-    String token = AccessApi.TOKEN_PREFIX + draw();
+    String token = AccessApi.TOKEN_PREFIX + generateToken();
     Hashed added = Hashed.of(name, scopes, expires, token);
     if (added.hasExpired(clock.instant())) {
       throw Problem.malformed("expires", added.expires().orElseThrow(), "a time in the future")
-          .exception();
+          .toException();
     }
     add(added); // Nobody knows the token before it is durable.
     try {
-      awaitStored("No token was created.");
+      storeAndAwait("No token was created.");
     } catch (ProblemException failure) {
       remove(added::equals);
-      var unused = store();
+      var unused = storeAsync();
       throw failure;
     }
-    return new NewTokenJson(name, added.onlyReads(), added.rights(), added.expires(), token);
+    return new NewTokenJson(
+        name, added.onlyReads(), added.effectiveScopes(), added.expires(), token);
   }
 
   private synchronized void add(Hashed token) {
@@ -312,7 +314,7 @@ public final class AdminTokens implements HttpGateway.Gate {
    */
   void revoke(String name) {
     revokeInMemory(name);
-    awaitStored("The token is revoked, but a restart may bring it back.");
+    storeAndAwait("The token is revoked, but a restart may bring it back.");
   }
 
   /**
@@ -328,7 +330,7 @@ public final class AdminTokens implements HttpGateway.Gate {
     synchronized (this) {
       unjournaled = Stream.concat(unjournaled.stream(), Stream.of(note)).toList();
     }
-    awaitStored("The token may still be valid.");
+    storeAndAwait("The token may still be valid.");
   }
 
   private void revokeInMemory(String name) {
@@ -340,7 +342,7 @@ public final class AdminTokens implements HttpGateway.Gate {
     }
     Predicate<Hashed> isMeant = one -> one.name().equals(name);
     if (!remove(isMeant) && stored.stream().noneMatch(isMeant)) {
-      throw NodeClient.unknown("token", name, "a name from 'adn token list'");
+      throw NodeClient.notFoundError("token", name, "a name from 'adn token list'");
     }
     refusals.forget(name);
   }
@@ -356,7 +358,7 @@ public final class AdminTokens implements HttpGateway.Gate {
       String detail = new AdminCommand.RevokeToken(note.name()).detail() + ", at " + note.at();
       var request =
           new AdminEvent.AdminRequested(OWNER, machine, "revoke-token", detail, Optional.empty());
-      events.addAll(List.of(request, request.ended(AdminEvent.ACCEPTED)));
+      events.addAll(List.of(request, request.toOutcome(AdminEvent.ACCEPTED)));
     }
     if (!events.isEmpty()) {
       var unused =
@@ -373,12 +375,12 @@ public final class AdminTokens implements HttpGateway.Gate {
 
   private synchronized void forgetRevocations() {
     unjournaled = List.of();
-    var unused = store();
+    var unused = storeAsync();
   }
 
-  private void awaitStored(String consequence) {
+  private void storeAndAwait(String consequence) {
     try {
-      Uninterruptibles.getUninterruptibly(store(), STORE_TIMEOUT);
+      Uninterruptibles.getUninterruptibly(storeAsync(), STORE_TIMEOUT);
     } catch (ExecutionException | TimeoutException failure) {
       String reason =
           failure.getCause() instanceof DiskFailure disk
@@ -392,11 +394,11 @@ public final class AdminTokens implements HttpGateway.Gate {
   }
 
   /** Writes the file on a thread of its own, so that a hung disk holds no lock and no request. */
-  private synchronized CompletableFuture<?> store() {
+  private synchronized CompletableFuture<?> storeAsync() {
     lastWrite =
         lastWrite.handleAsync(
             (result, earlierFailure) -> {
-              TokenFile content = content();
+              TokenFile content = toTokenFile();
               file.replace(Json.write(content), Bytes.utf8("\n"));
               stored = content.tokens();
               return true;
@@ -405,7 +407,7 @@ public final class AdminTokens implements HttpGateway.Gate {
     return lastWrite;
   }
 
-  private synchronized TokenFile content() {
+  private synchronized TokenFile toTokenFile() {
     return new TokenFile(named, Optional.of(unjournaled).filter(notes -> !notes.isEmpty()));
   }
 
@@ -414,6 +416,6 @@ public final class AdminTokens implements HttpGateway.Gate {
   }
 
   private static ProblemException refusal(Status status, String code, String detail) {
-    return Problem.of(status, code, detail, "").exception();
+    return Problem.of(status, code, detail, "").toException();
   }
 }

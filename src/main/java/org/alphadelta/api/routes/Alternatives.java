@@ -24,15 +24,15 @@ final class Alternatives {
   static List<Variant> of(Class<?> family) {
     JsonSubTypes declared = family.getDeclaredAnnotation(JsonSubTypes.class);
     return declared == null
-        ? tagged(List.of(family.getPermittedSubclasses()))
+        ? taggedVariants(List.of(family.getPermittedSubclasses()))
         : Stream.of(declared.value())
             .map(sub -> new Variant(sub.value(), sub.name(), JsonSchemas.name(sub.value())))
             .toList();
   }
 
   /** Returns variants that are written as {@link Tagged}. Elsewhere these records have no tag. */
-  static List<Variant> tagged(List<Class<?>> types) {
-    return Json.list(
+  static List<Variant> taggedVariants(List<Class<?>> types) {
+    return Json.mapList(
         types, type -> new Variant(type, Tagged.typeOf(type), "Tagged" + JsonSchemas.name(type)));
   }
 
@@ -52,7 +52,7 @@ final class Alternatives {
   }
 
   /** Adds the schema of each variant to the definitions, which must have that of its record. */
-  void define(ObjectNode definitions) {
+  void addDefinitions(ObjectNode definitions) {
     for (Variant variant : used) {
       ObjectNode schema = definitions.required(JsonSchemas.name(variant.type())).deepCopy();
       ObjectNode tag = schema.withObjectProperty("properties").putObject(TAG);

@@ -41,7 +41,7 @@ public final class BatchBody {
                 "transactions",
                 "a wrong length at index " + items.size(),
                 "each transaction after its length in 4 bytes, big endian")
-            .exception();
+            .toException();
       }
       items.add(body.slice(in.position(), in.position() + length));
       in.position(in.position() + length);

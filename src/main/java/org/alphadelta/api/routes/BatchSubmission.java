@@ -31,30 +31,30 @@ final class BatchSubmission {
   Answer handle(Call call) {
     client.requireNetwork(call);
     List<SignedTransaction> decoded = new ArrayList<>();
-    for (Bytes item : items(call)) {
+    for (Bytes item : splitBody(call)) {
       try {
-        decoded.add(ChainRoutes.decoded(SignedTransaction.CODEC.decode(item)));
+        decoded.add(ChainRoutes.requireDecoded(SignedTransaction.CODEC.decode(item)));
       } catch (ProblemException e) {
         submit(decoded, call);
-        metrics.malformed();
+        metrics.recordMalformed();
         results.add(refusal(e.problem()));
       }
     }
     submit(decoded, call);
-    return Finality.ofBatch(client, results, accepted);
+    return Finality.awaitableBatchResponse(client, results, accepted);
   }
 
-  private static List<Bytes> items(Call call) {
+  private static List<Bytes> splitBody(Call call) {
     List<Bytes> all =
         call.contentType().equals(ChainRoutes.BINARY)
             ? BatchBody.split(call.body())
-            : call.json(BatchRequestJson.class).transactions();
+            : call.parseBody(BatchRequestJson.class).transactions();
     if (all.isEmpty() || all.size() > BatchBody.MAX_TRANSACTIONS) {
       throw Problem.malformed(
               "transactions",
               all.isEmpty() ? "none" : "too many",
               "1 to " + BatchBody.MAX_TRANSACTIONS + " transactions")
-          .exception();
+          .toException();
     }
     return all;
   }
@@ -73,23 +73,23 @@ final class BatchSubmission {
           call.turn().submit(part.size(), () -> client.node().broadcastBatch(part, call.isLocal()));
       most = 2 * verdicts.size();
       for (CommandResult verdict : verdicts) {
-        results.add(result(waiting.removeFirst(), verdict));
+        results.add(recordResult(waiting.removeFirst(), verdict));
       }
     }
   }
 
-  private BatchResultJson result(SignedTransaction signed, CommandResult verdict) {
+  private BatchResultJson recordResult(SignedTransaction signed, CommandResult verdict) {
     if (verdict instanceof CommandResult.Refused refused) {
-      metrics.rejected(
+      metrics.recordRejected(
           signed.transaction().chain().kind(), MempoolMetrics.Origin.CLIENT, refused.code());
       return refusal(Problem.of(Refusals.status(refused.code()), refused));
     }
     accepted.add(signed);
     return new BatchResultJson(
-        Optional.of(signed.id()), Optional.empty(), Json.flag(client.missedSplit(signed)));
+        Optional.of(signed.id()), Optional.empty(), Json.trueOrAbsent(client.missedSplit(signed)));
   }
 
   private static BatchResultJson refusal(Problem problem) {
-    return new BatchResultJson(Optional.empty(), Optional.of(problem.json()), Optional.empty());
+    return new BatchResultJson(Optional.empty(), Optional.of(problem.toJson()), Optional.empty());
   }
 }

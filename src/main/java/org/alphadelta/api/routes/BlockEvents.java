@@ -88,24 +88,25 @@ final class BlockEvents implements EventSource {
   @Override
   public void skipToEnd(EventCursor cursor) {
     for (ChainKind kind : ChainKind.values()) {
-      followed(kind, cursor).forEach(chain -> cursor.moveTo(chain.source(), chain.view().height()));
+      chainsToStream(kind, cursor)
+          .forEach(chain -> cursor.moveTo(chain.source(), chain.view().height()));
     }
   }
 
   @Override
-  public boolean hasNews(EventCursor cursor) {
+  public boolean hasNewEvents(EventCursor cursor) {
     return Stream.of(ChainKind.values())
-        .flatMap(kind -> followed(kind, cursor).stream())
+        .flatMap(kind -> chainsToStream(kind, cursor).stream())
         .anyMatch(
             chain ->
                 chain.view().height() > chain.seen() || !cursor.sources().contains(chain.source()));
   }
 
   @Override
-  public void read(EventBatch batch) {
+  public void readInto(EventBatch batch) {
     for (ChainKind kind : ChainKind.values()) {
-      batch.beginShare();
-      List<Followed> chains = followed(kind, batch.cursor());
+      batch.beginNextSource();
+      List<Followed> chains = chainsToStream(kind, batch.cursor());
       chains.stream()
           .filter(chain -> !batch.cursor().sources().contains(chain.source()))
           .forEach(chain -> batch.cursor().moveTo(chain.source(), chain.seen()));
@@ -121,23 +122,26 @@ final class BlockEvents implements EventSource {
    * Returns the oldest chain of this kind that the cursor names, and all its successors. A cursor
    * that names none dates from before the node had opened its chains, so it continues from there.
    */
-  private List<Followed> followed(ChainKind kind, EventCursor cursor) {
+  private List<Followed> chainsToStream(ChainKind kind, EventCursor cursor) {
     List<Chain> open = feed.chains().stream().filter(c -> c.view().chain().kind() == kind).toList();
     OptionalLong oldest = cursor.sources().stream().flatMapToLong(name -> rank(kind, name)).min();
     if (oldest.isEmpty()) {
       List<Chain> run = open.stream().filter(Chain::wasCurrent).toList();
       return run.stream()
           .skip(Math.max(0, run.size() - MAX_FOLLOWED_CHAINS))
-          .map(chain -> new Followed(source(chain), chain.view(), chain.openedAt()))
+          .map(chain -> new Followed(sourceName(chain), chain.view(), chain.openedAt()))
           .toList();
     }
     return open.stream()
         .filter(c -> rank(c.pair().network(), c.pair().generation()) >= oldest.getAsLong())
-        .map(chain -> new Followed(source(chain), chain.view(), cursor.of(source(chain))))
+        .map(
+            chain ->
+                new Followed(
+                    sourceName(chain), chain.view(), cursor.lastCompleteItem(sourceName(chain))))
         .toList();
   }
 
-  private static String source(Chain chain) {
+  private static String sourceName(Chain chain) {
     GenesisPairId pair = chain.pair();
     return chain.view().chain().kind().label() + "-" + pair.network() + "-g" + pair.generation();
   }
@@ -163,12 +167,12 @@ final class BlockEvents implements EventSource {
       if (bytes >= MAX_READ_BYTES) {
         return false;
       }
-      Optional<Read> read = block(chain, height);
+      Optional<Read> read = readCachedBlock(chain, height);
       if (read.isEmpty()) {
         skipMissing(chain, height, batch);
         return false;
       }
-      if (!add(chain.source(), read.get(), batch)) {
+      if (!addBlockEvents(chain.source(), read.get(), batch)) {
         return false;
       }
       bytes += read.get().bytes();
@@ -176,7 +180,7 @@ final class BlockEvents implements EventSource {
     return true;
   }
 
-  private Optional<Read> block(Followed chain, long height) {
+  private Optional<Read> readCachedBlock(Followed chain, long height) {
     return Optional.ofNullable(
         recent
             .asMap()
@@ -186,7 +190,7 @@ final class BlockEvents implements EventSource {
                     chain
                         .view()
                         .block(height)
-                        .map(block -> summary(chain.view(), block))
+                        .map(block -> summarize(chain.view(), block))
                         .orElse(null)));
   }
 
@@ -196,7 +200,7 @@ final class BlockEvents implements EventSource {
     long stored = chain.view().height() + 1;
     while (stored - missing > 1) {
       long middle = missing + (stored - missing) / 2;
-      if (chain.view().encoded(middle).isPresent()) {
+      if (chain.view().encodedBlock(middle).isPresent()) {
         stored = middle;
       } else {
         missing = middle;
@@ -205,11 +209,11 @@ final class BlockEvents implements EventSource {
     String sentence =
         lenientFormat(
             "This node does not store the blocks %s to %s of %s.",
-            from, missing, name(chain.view().chain()));
-    batch.skip(chain.source(), missing, topics(), sentence);
+            from, missing, formatChain(chain.view().chain()));
+    batch.skipWithGapEvent(chain.source(), missing, topics(), sentence);
   }
 
-  private static boolean add(String source, Read read, EventBatch batch) {
+  private static boolean addBlockEvents(String source, Read read, EventBatch batch) {
     // A topic of its own protects clients that credit every transaction event.
     boolean afterSplit = read.head().afterSplit().isPresent();
     Topic topic = afterSplit ? Topic.AFTER_SPLIT : Topic.TRANSACTION;
@@ -220,11 +224,11 @@ final class BlockEvents implements EventSource {
         transactions + (batch.wants(Topic.HEAD) ? 1 : 0),
         index ->
             index < transactions
-                ? new EventBatch.Event(topic, transaction(read.block(), index, afterSplit))
+                ? new EventBatch.Event(topic, transactionEvent(read.block(), index, afterSplit))
                 : new EventBatch.Event(Topic.HEAD, read.head()));
   }
 
-  private static Read summary(LedgerView view, CommittedBlock committed) {
+  private static Read summarize(LedgerView view, CommittedBlock committed) {
     Block block = committed.block();
     Header header = block.header();
     int count = block.transactions().size();
@@ -237,12 +241,12 @@ final class BlockEvents implements EventSource {
             new Address(header.chain().network(), header.proposer()),
             committed.certificate().map(CommitCertificate::round),
             count,
-            Json.flag(afterSplit),
+            Json.trueOrAbsent(afterSplit),
             header.timeMillis(),
             lenientFormat(
                 "Block %s of %s is %s: %s, with %s %s.",
                 block.height(),
-                name(header.chain()),
+                formatChain(header.chain()),
                 afterSplit ? NOT_COUNTED : "final",
                 block.hash().brief(),
                 count,
@@ -250,7 +254,7 @@ final class BlockEvents implements EventSource {
     return new Read(block, head, EMPTY_BLOCK_BYTES + block.canonical().length());
   }
 
-  private static TransactionEventJson transaction(Block block, int index, boolean afterSplit) {
+  private static TransactionEventJson transactionEvent(Block block, int index, boolean afterSplit) {
     TransactionJson json = TransactionJson.of(block.transactions().get(index));
     return new TransactionEventJson(
         json.id(),
@@ -260,19 +264,19 @@ final class BlockEvents implements EventSource {
         json.sender(),
         json.sequence(),
         json.payload(),
-        Json.flag(afterSplit),
+        Json.trueOrAbsent(afterSplit),
         block.header().timeMillis(),
         lenientFormat(
             "%s %s in block %s of %s (transaction %s).%s",
             json.sender(),
-            action(json.payload()),
+            describeAction(json.payload()),
             block.height(),
-            name(block.header().chain()),
+            formatChain(block.header().chain()),
             json.id().brief(),
             afterSplit ? " It is " + NOT_COUNTED + "." : ""));
   }
 
-  private static String action(PayloadJson payload) {
+  private static String describeAction(PayloadJson payload) {
     return switch (payload) {
       case TransferJson p -> "sent " + p.amount() + " to " + p.recipient();
       case SubmitProposalJson p ->
@@ -291,7 +295,7 @@ final class BlockEvents implements EventSource {
     };
   }
 
-  private static String name(ChainId chain) {
+  private static String formatChain(ChainId chain) {
     return chain.network() + " g" + chain.generation() + " " + chain.kind();
   }
 }

@@ -57,7 +57,7 @@ final class BlockSummaries {
           committed.block().hash(),
           committed.block().header(),
           committed.certificate().map(CommitCertificate::round),
-          Json.list(signatures(committed), VoteSignature::validator),
+          Json.mapList(signatures(committed), VoteSignature::validator),
           all.size(),
           List.copyOf(all.subList(Math.max(0, all.size() - KEPT_TRANSACTIONS), all.size())));
     }
@@ -92,11 +92,11 @@ final class BlockSummaries {
    * certificate. This is only a hint, because another node's certificate for the same block may
    * list different signers.
    */
-  Map<PublicKey, Long> lastSeen(LedgerView view) {
+  Map<PublicKey, Long> readLastSignedHeights(LedgerView view) {
     Reader reader = reader(view);
     Map<PublicKey, Long> seen = new TreeMap<>();
     for (long height = view.height(); height > Math.max(0, view.height() - BLOCKS); height--) {
-      for (PublicKey signer : reader.summary(height).map(Summary::signers).orElse(List.of())) {
+      for (PublicKey signer : reader.readSummary(height).map(Summary::signers).orElse(List.of())) {
         seen.putIfAbsent(signer, height);
       }
     }
@@ -113,15 +113,16 @@ final class BlockSummaries {
     }
 
     /** Returns whether the request has done its share of work. */
-    boolean exhausted() {
+    boolean isBudgetExhausted() {
       return work >= WORK_PER_REQUEST;
     }
 
     /**
      * Returns the summary of a block, or empty if the node does not store the block. The block is
-     * read outside the cache's lock, because threads of the actors call {@link #lastSeen}.
+     * read outside the cache's lock, because threads of the actors call {@link
+     * #readLastSignedHeights}.
      */
-    Optional<Summary> summary(long height) {
+    Optional<Summary> readSummary(long height) {
       At at = new At(view.chain(), height);
       Summary known = cache.getIfPresent(at);
       if (known != null) {
@@ -136,7 +137,7 @@ final class BlockSummaries {
      * Returns a block's transactions from {@code start} to before {@code end}, or empty if it has
      * been pruned in the meantime.
      */
-    Optional<List<SignedTransaction>> transactions(Summary summary, int start, int end) {
+    Optional<List<SignedTransaction>> readTransactions(Summary summary, int start, int end) {
       int omitted = summary.transactions() - summary.newest().size();
       return start >= omitted
           ? Optional.of(summary.newest().subList(start - omitted, end - omitted))

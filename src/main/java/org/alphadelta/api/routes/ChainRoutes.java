@@ -55,92 +55,97 @@ public record ChainRoutes(NodeClient client) {
         HttpOperation.get(
                 "/{network}/{chain}/block/{block}",
                 "Get a block, and its certificate if the node has one, by height, by hash, or as 'latest'",
-                this::block)
-            .named("getBlock", BlockJson.class)
-            .producing(BINARY)
-            .with("canonical", "If true, the response is the canonical bytes instead of JSON.")
-            .ofGeneration(),
+                this::serveBlock)
+            .withOperationId("getBlock", BlockJson.class)
+            .withResponseMediaType(BINARY)
+            .withQuery("canonical", "If true, the response is the canonical bytes instead of JSON.")
+            .withGenerationQuery(),
         HttpOperation.get(
                 "/{network}/{chain}/block/{height}/proof",
                 "Get a Merkle proof that a block precedes a later one",
-                this::ancestor)
-            .named("getAncestorProof", AncestorProofJson.class)
-            .with(
+                this::serveAncestorProof)
+            .withOperationId("getAncestorProof", AncestorProofJson.class)
+            .withQuery(
                 "under",
                 "The later height. Default: the next validator change or split, or else the latest.")
-            .ofGeneration(),
-        HttpOperation.get("/{network}/{chain}/height/latest", "Get the latest height", this::latest)
-            .named("getLatestHeight", HeadJson.class)
-            .ofGeneration(),
+            .withGenerationQuery(),
+        HttpOperation.get(
+                "/{network}/{chain}/height/latest",
+                "Get the latest height",
+                this::serveLatestHeight)
+            .withOperationId("getLatestHeight", HeadJson.class)
+            .withGenerationQuery(),
         HttpOperation.get(
                 "/{network}/{chain}/committee/{height}",
                 "Get the validators of a height; 'latest' means the next block",
-                this::committee)
-            .named("getCommittee", CommitteeAtJson.class)
-            .ofGeneration(),
+                this::serveCommittee)
+            .withOperationId("getCommittee", CommitteeAtJson.class)
+            .withGenerationQuery(),
         HttpOperation.get(
                 "/{network}/{chain}/transaction/{id}",
                 "Get a transaction's status: pending, included, dropped, pruned or after-split",
-                this::transaction)
-            .named("getTransaction", TransactionStatusJson.class)
-            .with("proof", "If true, a transaction in a stored block comes with a proof.")
-            .with("generation", "Search only this generation. Default: all that this node stores."),
+                this::serveTransaction)
+            .withOperationId("getTransaction", TransactionStatusJson.class)
+            .withQuery("proof", "If true, a transaction in a stored block comes with a proof.")
+            .withQuery(
+                "generation", "Search only this generation. Default: all that this node stores."),
         HttpOperation.get(
                 "/{network}/{chain}/mempool/account/{address}",
                 "Get an account as it will be after its pending transactions",
-                this::available)
-            .named("getAvailableAccount", AvailableJson.class)
-            .ofGeneration(),
+                this::serveAvailableAccount)
+            .withOperationId("getAvailableAccount", AvailableJson.class)
+            .withGenerationQuery(),
         HttpOperation.post(
                 "/{network}/transaction/broadcast",
                 "Submit a signed transaction to the mempool",
                 new HttpOperation.Body(List.of(BINARY, Answer.JSON), BROADCAST_BYTES),
                 this::broadcast)
-            .named("broadcastTransaction", AcceptedJson.class)
-            .accepting(BroadcastRequestJson.class),
+            .withOperationId("broadcastTransaction", AcceptedJson.class)
+            .withRequestType(BroadcastRequestJson.class),
         HttpOperation.post(
                 "/{network}/transaction/batch",
                 "Submit up to 100 signed transactions, and get a result for each",
                 new HttpOperation.Body(List.of(BINARY, Answer.JSON), BROADCAST_BYTES),
                 call -> new BatchSubmission(client).handle(call))
-            .named("broadcastBatch", BatchJson.class)
-            .accepting(BatchRequestJson.class));
+            .withOperationId("broadcastBatch", BatchJson.class)
+            .withRequestType(BatchRequestJson.class));
   }
 
-  private Answer block(Call call) {
+  private Answer serveBlock(Call call) {
     String which = call.pathParam("block");
-    boolean canonical = call.flag("canonical");
+    boolean canonical = call.queryFlag("canonical");
     if (which.equals(LATEST)) {
-      LedgerView view = client.chain(call);
+      LedgerView view = client.requireChain(call);
       CommittedBlock latest = latestBlock(view);
       return canonical
           ? Answer.of(Status.OK, BINARY, latest.canonical())
-          : Answer.ok(json(view, latest));
+          : Answer.ok(toJson(view, latest));
     }
     if (which.length() == 2 * Hash.LENGTH) {
-      Hash hash = call.hash("block");
-      LedgerView view = client.chain(call);
-      CommittedBlock found = executed(view, hash);
+      Hash hash = call.pathHash("block");
+      LedgerView view = client.requireChain(call);
+      CommittedBlock found = requireExecutedBlock(view, hash);
       return canonical
           ? Answer.immutable(BINARY, found.canonical())
-          : Answer.immutable(json(view, found));
+          : Answer.immutable(toJson(view, found));
     }
-    long height = Call.number("height", which, 1, Long.MAX_VALUE);
-    LedgerView view = client.chain(call);
+    long height = Call.parseNumber("height", which, 1, Long.MAX_VALUE);
+    LedgerView view = client.requireChain(call);
     return canonical
-        ? Answer.immutable(BINARY, present(view, view.encoded(height), height))
-        : Answer.immutable(json(view, present(view, view.block(height), height)));
+        ? Answer.immutable(BINARY, requireStored(view, view.encodedBlock(height), height))
+        : Answer.immutable(toJson(view, requireStored(view, view.block(height), height)));
   }
 
   /** A view also finds blocks that were stored later, but cannot tell whether they count. */
-  private static CommittedBlock executed(LedgerView view, Hash hash) {
+  private static CommittedBlock requireExecutedBlock(LedgerView view, Hash hash) {
     return view.block(hash)
         .filter(found -> found.block().height() <= view.height())
         .orElseThrow(
-            () -> NodeClient.unknown("block", hash.hex(), "the hash of a block on this chain"));
+            () ->
+                NodeClient.notFoundError("block", hash.hex(), "the hash of a block on this chain"));
   }
 
-  private static BlockJson json(LedgerView view, CommittedBlock committed) {
+  private static BlockJson toJson(LedgerView view, CommittedBlock committed) {
     return BlockJson.of(committed, view.isAfterSplit(committed.block().height()));
   }
 
@@ -150,57 +155,62 @@ public record ChainRoutes(NodeClient client) {
             () ->
                 Problem.of(Status.NOT_FOUND, "no-block-yet", "height 0", "height 1 or more")
                     .withDetail("The chain has no blocks yet. Try again in a few seconds.")
-                    .exception());
+                    .toException());
   }
 
-  private static <T> T present(LedgerView view, Optional<T> found, long height) {
+  private static <T> T requireStored(LedgerView view, Optional<T> found, long height) {
     return found.orElseThrow(
-        () -> NodeClient.noHeight(view, height, "block", "adn.ledger.keep-blocks"));
+        () -> NodeClient.missingHeightError(view, height, "block", "adn.ledger.keep-blocks"));
   }
 
-  private Answer ancestor(Call call) {
-    long height = Call.number("height", call.pathParam("height"), 1, Long.MAX_VALUE - 1);
+  private Answer serveAncestorProof(Call call) {
+    long height = Call.parseNumber("height", call.pathParam("height"), 1, Long.MAX_VALUE - 1);
     Optional<Long> wanted =
-        call.text("under").map(text -> Call.number("under", text, height + 1, Long.MAX_VALUE));
-    LedgerView view = client.chain(call);
-    long under = wanted.orElseGet(() -> Math.max(height + 1, nextCheckpoint(view, height)));
+        call.queryParam("under")
+            .map(text -> Call.parseNumber("under", text, height + 1, Long.MAX_VALUE));
+    LedgerView view = client.requireChain(call);
+    long under =
+        wanted.orElseGet(() -> Math.max(height + 1, nextChangeOrLatestHeight(view, height)));
     long missing = under > view.height() ? under : height;
-    return Answer.ok(AncestorProofJson.of(present(view, view.prove(height, under), missing)));
+    return Answer.ok(
+        AncestorProofJson.of(requireStored(view, view.proveAncestor(height, under), missing)));
   }
 
   /** Returns the height of the next block that changes the committee, or else of the latest. */
-  private static long nextCheckpoint(LedgerView view, long height) {
+  private static long nextChangeOrLatestHeight(LedgerView view, long height) {
     return LongStream.concat(
-            view.changes(view.changeCount(height), 1).stream()
+            view.committeeChanges(view.changeCount(height), 1).stream()
                 .mapToLong(change -> change.header().height()),
             view.splitHeight().stream().filter(split -> split > height))
         .findFirst()
         .orElse(view.height());
   }
 
-  private Answer latest(Call call) {
-    LedgerView view = client.chain(call);
-    Optional<Boolean> afterSplit = Json.flag(view.isAfterSplit(view.height()));
+  private Answer serveLatestHeight(Call call) {
+    LedgerView view = client.requireChain(call);
+    Optional<Boolean> afterSplit = Json.trueOrAbsent(view.isAfterSplit(view.height()));
     return Answer.ok(
         new HeadJson(ChainIdJson.of(view.chain()), view.height(), view.headHash(), afterSplit));
   }
 
-  private Answer committee(Call call) {
+  private Answer serveCommittee(Call call) {
     String which = call.pathParam("height");
     boolean latest = which.equals(LATEST);
-    long wanted = latest ? 0 : Call.number("height", which, 1, Long.MAX_VALUE);
-    LedgerView view = client.chain(call);
+    long wanted = latest ? 0 : Call.parseNumber("height", which, 1, Long.MAX_VALUE);
+    LedgerView view = client.requireChain(call);
     long next = view.height() + 1;
     long height = latest ? next : wanted;
     Committee committee =
-        height == next ? view.nextCommittee() : present(view, past(view, height), height);
+        height == next
+            ? view.nextCommittee()
+            : requireStored(view, findPastCommittee(view, height), height);
     CommitteeJson members = CommitteeJson.of(view.chain().network(), committee);
     var json =
         new CommitteeAtJson(ChainIdJson.of(view.chain()), height, members, committee.canonical());
     return latest ? Answer.ok(json) : Answer.immutable(json);
   }
 
-  private static Optional<Committee> past(LedgerView view, long height) {
+  private static Optional<Committee> findPastCommittee(LedgerView view, long height) {
     return height < 1 || height > view.height()
         ? Optional.empty()
         : Optional.of(view.committees().at(height));
@@ -211,11 +221,11 @@ public record ChainRoutes(NodeClient client) {
    * because a block may have taken the transaction out of the mempool in between. It says "dropped"
    * or "unknown" only if every chain is sure that it lacks the transaction.
    */
-  private Answer transaction(Call call) {
-    Hash id = call.hash("id");
-    boolean withProof = call.flag("proof");
+  private Answer serveTransaction(Call call) {
+    Hash id = call.pathHash("id");
+    boolean withProof = call.queryFlag("proof");
     try {
-      Optional<Answer> found = inChain(client.chain(call), id, withProof);
+      Optional<Answer> found = findInChain(client.requireChain(call), id, withProof);
       if (found.isPresent()) {
         return found.get();
       }
@@ -223,33 +233,35 @@ public record ChainRoutes(NodeClient client) {
       // The mempool or another chain may know it. If not, the second lookup fails likewise.
     }
     Optional<TransactionStatusJson> unconfirmed =
-        call.turn().await(client.node().fate(call.chain(), id)).flatMap(this::unconfirmed);
+        call.turn()
+            .await(client.node().findTransactionFate(call.chain(), id))
+            .flatMap(this::toMempoolStatus);
     return unconfirmed
         .filter(status -> status.dropped().isEmpty())
         .map(Answer::ok)
-        .or(() -> inAnyChain(call, id, withProof))
+        .or(() -> findInAnyChain(call, id, withProof))
         .or(() -> unconfirmed.map(Answer::ok))
         .orElseThrow(() -> unknownTransaction(id));
   }
 
-  private Optional<Answer> inAnyChain(Call call, Hash id, boolean withProof) {
+  private Optional<Answer> findInAnyChain(Call call, Hash id, boolean withProof) {
     return IndexUnavailable.firstOf(
-        client.generations(call).map(view -> () -> inChain(view, id, withProof)));
+        client.viewsNewestFirst(call).map(view -> () -> findInChain(view, id, withProof)));
   }
 
-  private static Optional<Answer> inChain(LedgerView view, Hash id, boolean withProof) {
+  private static Optional<Answer> findInChain(LedgerView view, Hash id, boolean withProof) {
     return view.heightOf(id)
         .filter(height -> height <= view.height())
-        .map(height -> inBlock(view, height, id, withProof));
+        .map(height -> readInclusionResponse(view, height, id, withProof));
   }
 
-  private Optional<TransactionStatusJson> unconfirmed(TransactionFate fate) {
+  private Optional<TransactionStatusJson> toMempoolStatus(TransactionFate fate) {
     return switch (fate) {
       case TransactionFate.Pending pending ->
           Optional.of(
               TransactionStatusJson.pending(
                       TransactionJson.of(pending.transaction()), pending.remainingMillis())
-                  .marked(client.missedSplit(pending.transaction())));
+                  .withAfterSplit(client.missedSplit(pending.transaction())));
       case TransactionFate.Dropped dropped ->
           Optional.of(TransactionStatusJson.dropped(dropped.reason()));
       case TransactionFate.Included included -> Optional.empty();
@@ -264,27 +276,28 @@ public record ChainRoutes(NodeClient client) {
                 + " in the chains that it has searched.")
         .withHint(
             "It may not have reached this node, or be older than the node's records. The sender's next_sequence shows whether its sequence number is used.")
-        .exception();
+        .toException();
   }
 
-  private static Answer inBlock(LedgerView view, long height, Hash id, boolean withProof) {
+  private static Answer readInclusionResponse(
+      LedgerView view, long height, Hash id, boolean withProof) {
     boolean afterSplit = view.isAfterSplit(height);
     Optional<CommittedBlock> committed = view.block(height);
     TransactionStatusJson status =
         committed
-            .map(one -> included(one.block(), id))
+            .map(one -> includedStatus(one.block(), id))
             .orElseGet(() -> TransactionStatusJson.pruned(height, view.hash(height)))
-            .marked(afterSplit);
+            .withAfterSplit(afterSplit);
     Optional<InclusionProofJson> proof =
         committed
             .filter(one -> withProof)
             .map(one -> InclusionProofJson.of(one).apply(status.index().orElseThrow()));
-    TransactionStatusJson json = status.on(view.chain(), proof);
+    TransactionStatusJson json = status.withChainAndProof(view.chain(), proof);
     return committed.isPresent() ? Answer.immutable(json) : Answer.ok(json);
   }
 
-  private static TransactionStatusJson included(Block block, Hash id) {
-    int index = Json.list(block.transactions(), SignedTransaction::id).indexOf(id);
+  private static TransactionStatusJson includedStatus(Block block, Hash id) {
+    int index = Json.mapList(block.transactions(), SignedTransaction::id).indexOf(id);
     if (index < 0) {
       throw new IllegalStateException(
           "the transaction index points to block " + block.height() + ", which lacks " + id);
@@ -293,61 +306,63 @@ public record ChainRoutes(NodeClient client) {
     return TransactionStatusJson.included(block.height(), block.hash(), index, transaction);
   }
 
-  private Answer available(Call call) {
-    LedgerView view = client.chain(call);
-    PublicKey owner = Call.key("address", view.chain().network(), call.pathParam("address"));
+  private Answer serveAvailableAccount(Call call) {
+    LedgerView view = client.requireChain(call);
+    PublicKey owner = Call.parseKey("address", view.chain().network(), call.pathParam("address"));
     Account stored = view.state().account(owner);
-    Account after = call.turn().await(client.node().available(view.chain(), owner)).orElse(stored);
+    Account after =
+        call.turn().await(client.node().accountAfterPending(view.chain(), owner)).orElse(stored);
     boolean hasSplit = view.isAfterSplit(view.height() + 1);
-    return Answer.ok(new AvailableJson(after.balance(), after.nextSequence(), Json.flag(hasSplit)));
+    return Answer.ok(
+        new AvailableJson(after.balance(), after.nextSequence(), Json.trueOrAbsent(hasSplit)));
   }
 
   private Answer broadcast(Call call) {
     MempoolMetrics metrics = client.node().metrics().mempool();
     SignedTransaction transaction;
     try {
-      transaction = posted(call);
+      transaction = parseTransaction(call);
     } catch (ProblemException e) {
-      metrics.malformed();
+      metrics.recordMalformed();
       throw e;
     }
     client.requireNetwork(call);
     CommandResult result =
         call.turn().submit(1, () -> client.node().broadcast(transaction, call.isLocal()));
     if (result instanceof CommandResult.Refused refused) {
-      metrics.rejected(
+      metrics.recordRejected(
           transaction.transaction().chain().kind(), MempoolMetrics.Origin.CLIENT, refused.code());
-      return Problem.of(Refusals.status(refused.code()), refused).answer();
+      return Problem.of(Refusals.status(refused.code()), refused).toAnswer();
     }
-    return Finality.ofOne(client, transaction);
+    return Finality.awaitableResponse(client, transaction);
   }
 
-  private static SignedTransaction posted(Call call) {
+  private static SignedTransaction parseTransaction(Call call) {
     Bytes bytes =
         call.contentType().equals(BINARY)
             ? call.body()
-            : call.json(BroadcastRequestJson.class).transaction();
-    return decoded(SignedTransaction.CODEC.decode(bytes));
+            : call.parseBody(BroadcastRequestJson.class).transaction();
+    return requireDecoded(SignedTransaction.CODEC.decode(bytes));
   }
 
   /**
    * Returns the value that was decoded from a request's bytes. If decoding failed, throws an
    * exception that becomes an HTTP error response and says what is malformed.
    */
-  static <T> T decoded(Decoded<T> result) {
-    return result.orThrow(why -> Refusals.malformed(why).exception());
+  static <T> T requireDecoded(Decoded<T> result) {
+    return result.orThrow(why -> Refusals.malformed(why).toException());
   }
 
   /**
    * Converts the node's answer to a submission into an HTTP response. The response is 202 with the
    * id of the submitted item, or an error if the node refused the item.
    */
-  static Answer verdict(CommandResult result, Predicate<Hash> missedSplit) {
+  static Answer toResponse(CommandResult result, Predicate<Hash> missedSplit) {
     return switch (result) {
       case CommandResult.Accepted(Hash id) ->
-          Answer.accepted(new AcceptedJson(id, Json.flag(missedSplit.test(id))));
+          Answer.accepted(new AcceptedJson(id, Json.trueOrAbsent(missedSplit.test(id))));
       case CommandResult.Refused refused ->
-          Problem.of(Refusals.status(refused.code()), refused).answer();
+          Problem.of(Refusals.status(refused.code()), refused).toAnswer();
     };
   }
 }

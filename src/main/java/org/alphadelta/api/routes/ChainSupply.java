@@ -32,21 +32,21 @@ final class ChainSupply {
   }
 
   /** Does one step, and returns the newest recent result. */
-  synchronized Optional<SupplyJson> step(LedgerView view) {
+  synchronized Optional<SupplyJson> advanceCount(LedgerView view) {
     Optional<ChainState> begun = countedHeight.flatMap(view::state);
     long height = begun.isPresent() ? countedHeight.orElseThrow() : view.height();
     countedHeight = Optional.of(height);
     try {
       counter
-          .step(begun.orElseGet(view::state).trees().getFirst(), nodesPerStep)
-          .ifPresent(totals -> finish(view, height, totals));
+          .continueCount(begun.orElseGet(view::state).trees().getFirst(), nodesPerStep)
+          .ifPresent(totals -> finishCount(view, height, totals));
     } catch (IllegalArgumentException pruned) {
       countedHeight = Optional.empty();
     }
     return finished.filter(result -> view.height() - finishedAtHeight <= VALID_BLOCKS);
   }
 
-  private void finish(LedgerView view, long height, AccountTotals totals) {
+  private void finishCount(LedgerView view, long height, AccountTotals totals) {
     ChainIdJson chain = ChainIdJson.of(view.chain());
     finished =
         Optional.of(
@@ -55,7 +55,7 @@ final class ChainSupply {
                 height,
                 totals.accounts(),
                 totals.supply(),
-                Json.flag(view.isAfterSplit(height))));
+                Json.trueOrAbsent(view.isAfterSplit(height))));
     finishedAtHeight = view.height();
     countedHeight = Optional.empty();
   }

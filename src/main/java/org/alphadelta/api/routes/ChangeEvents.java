@@ -24,13 +24,13 @@ record ChangeEvents<T>(Topic topic, RecentChanges<T> changes, Function<T, Record
     implements EventSource {
   private static final int MAX_CHANGES = 50;
 
-  static EventSource peers(NodePort node) {
-    return new ChangeEvents<>(Topic.PEER, node.feed().peers(), c -> peer(node.network(), c));
+  static EventSource ofPeers(NodePort node) {
+    return new ChangeEvents<>(Topic.PEER, node.feed().peers(), c -> toPeerEvent(node.network(), c));
   }
 
-  static EventSource conditions(NodePort node) {
+  static EventSource ofConditions(NodePort node) {
     return new ChangeEvents<>(
-        Topic.CONDITION, node.feed().conditions(), c -> condition(node.network(), c));
+        Topic.CONDITION, node.feed().conditions(), c -> toConditionEvent(node.network(), c));
   }
 
   @Override
@@ -40,22 +40,22 @@ record ChangeEvents<T>(Topic topic, RecentChanges<T> changes, Function<T, Record
 
   @Override
   public void skipToEnd(EventCursor cursor) {
-    cursor.moveTo(topic.label(), changes.newest());
+    cursor.moveTo(topic.label(), changes.newestNumber());
   }
 
   @Override
-  public boolean hasNews(EventCursor cursor) {
-    return cursor.of(topic.label()) != changes.newest();
+  public boolean hasNewEvents(EventCursor cursor) {
+    return cursor.lastCompleteItem(topic.label()) != changes.newestNumber();
   }
 
   @Override
-  public void read(EventBatch batch) {
+  public void readInto(EventBatch batch) {
     String source = topic.label();
-    long seen = batch.cursor().of(source);
-    RecentChanges.Page<T> page = changes.after(seen, MAX_CHANGES);
+    long seen = batch.cursor().lastCompleteItem(source);
+    RecentChanges.Page<T> page = changes.pageAfter(seen, MAX_CHANGES);
     if (seen != 0 && seen != page.after()) {
       String why = "the node has restarted or this client has fallen behind";
-      batch.skip(
+      batch.skipWithGapEvent(
           source,
           page.after(),
           topics(),
@@ -71,7 +71,7 @@ record ChangeEvents<T>(Topic topic, RecentChanges<T> changes, Function<T, Record
     }
   }
 
-  private static ConditionEventJson condition(NetworkId network, ConditionChange change) {
+  private static ConditionEventJson toConditionEvent(NetworkId network, ConditionChange change) {
     Condition now = change.condition();
     String sentence =
         change.kind() == ConditionChange.Kind.ENDED
@@ -83,14 +83,16 @@ record ChangeEvents<T>(Topic topic, RecentChanges<T> changes, Function<T, Record
         change.kind().label(), ConditionJson.of(network, now), change.timeMillis(), sentence);
   }
 
-  private static PeerEventJson peer(NetworkId network, PeerChange change) {
+  private static PeerEventJson toPeerEvent(NetworkId network, PeerChange change) {
     PeerConnection peer = change.peer();
-    Optional<Address> validator = peer.validator().map(key -> new Address(network, key));
+    Optional<Address> validator = peer.firstValidatorKey().map(key -> new Address(network, key));
     Optional<Departure> departure = change.departure();
     String name =
         "Peer "
             + peer.nodeKey().brief()
-            + peer.member().map(key -> " of validator " + new Address(network, key)).orElse("");
+            + peer.firstMemberKey()
+                .map(key -> " of validator " + new Address(network, key))
+                .orElse("");
     return new PeerEventJson(
         departure.isPresent() ? "disconnected" : "connected",
         peer.nodeKey(),

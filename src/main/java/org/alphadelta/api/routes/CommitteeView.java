@@ -33,11 +33,11 @@ record CommitteeView(LedgerView alpha, Set<PublicKey> seen, List<NodeStatus.Chai
 
   /** Returns the view of the Alpha chain that a request names. */
   static CommitteeView read(NodeClient client, Call call) {
-    return of(client, client.chain(call, ChainKind.ALPHA));
+    return of(client, client.requireChain(call, ChainKind.ALPHA));
   }
 
   static CommitteeView ofRunning(NodeClient client) {
-    return of(client, client.running(ChainKind.ALPHA));
+    return of(client, client.requireCurrentChain(ChainKind.ALPHA));
   }
 
   /**
@@ -47,7 +47,7 @@ record CommitteeView(LedgerView alpha, Set<PublicKey> seen, List<NodeStatus.Chai
    */
   static CommitteeView of(NodeClient client, LedgerView alpha) {
     NodeStatus status = client.status();
-    Map<PublicKey, Long> signed = client.summaries().lastSeen(alpha);
+    Map<PublicKey, Long> signed = client.summaries().readLastSignedHeights(alpha);
     Set<PublicKey> seen = new TreeSet<>(signed.keySet());
     status.peers().forEach(peer -> peer.validator().ifPresent(seen::add));
     status.chains().stream()
@@ -68,9 +68,9 @@ record CommitteeView(LedgerView alpha, Set<PublicKey> seen, List<NodeStatus.Chai
   int margin(LedgerView chain) {
     return chains.stream()
         .filter(one -> one.genesis().equals(chain.chain().genesis()))
-        .mapToInt(NodeStatus.ChainProgress::margin)
+        .mapToInt(NodeStatus.ChainProgress::quorumMargin)
         .findFirst()
-        .orElse(chain.nextCommittee().tolerates());
+        .orElse(chain.nextCommittee().toleratedFaults());
   }
 
   NetworkId network() {
@@ -86,7 +86,7 @@ record CommitteeView(LedgerView alpha, Set<PublicKey> seen, List<NodeStatus.Chai
   }
 
   /** Returns a change, or fails with status 404. */
-  ChangeProposal change(Hash id) {
+  ChangeProposal requireChange(Hash id) {
     return changes()
         .get(id)
         .orElseThrow(
@@ -99,7 +99,7 @@ record CommitteeView(LedgerView alpha, Set<PublicKey> seen, List<NodeStatus.Chai
                     .withDetail("This chain has no validator change " + id + ".")
                     .withHint(
                         "`adn proposal list` and GET /v1/validators/changes list the changes.")
-                    .exception());
+                    .toException());
   }
 
   /** Returns the outlook of a change on the chain, or empty if it is neither open nor scheduled. */
@@ -114,7 +114,7 @@ record CommitteeView(LedgerView alpha, Set<PublicKey> seen, List<NodeStatus.Chai
 
   /** Returns the outlook of a new change, or empty if the chain would refuse the change. */
   Optional<ChangeOutlook> outlook(ValidatorChange change) {
-    return Optional.of(change.naming(key -> changes().newestKey(key, committee())))
+    return Optional.of(change.mapMemberKey(key -> changes().newestKey(key, committee())))
         .filter(this::isPossible)
         .map(one -> ChangeOutlook.of(one, alpha.state().governance(), committee(), seen));
   }

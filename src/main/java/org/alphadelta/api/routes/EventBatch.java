@@ -40,7 +40,7 @@ final class EventBatch {
   }
 
   /** Makes room for the next source. */
-  void beginShare() {
+  void beginNextSource() {
     shareEnd = text.length() + SHARE_CHARS;
   }
 
@@ -54,7 +54,7 @@ final class EventBatch {
   }
 
   boolean add(String source, Bookmark item, int count, IntFunction<Event> events) {
-    for (long next = cursor.part(source); next < count; next++) {
+    for (long next = cursor.sentEventsOfNextItem(source); next < count; next++) {
       if (text.length() >= shareEnd) {
         return false;
       }
@@ -71,18 +71,18 @@ final class EventBatch {
   }
 
   /** Skips the items up to {@code item}, which the node does not have, and tells the client. */
-  void skip(String source, long item, List<Topic> affected, String sentence) {
+  void skipWithGapEvent(String source, long item, List<Topic> affected, String sentence) {
     cursor.moveTo(source, item);
-    gap(affected, sentence);
+    writeGapEvent(affected, sentence);
   }
 
   /** Tells the client that its cursor has jumped. */
-  void gap(List<Topic> affected, String sentence) {
+  void writeGapEvent(List<Topic> affected, String sentence) {
     write("gap", new GapEventJson(affected.stream().filter(this::wants).toList(), sentence));
   }
 
   /** Gives a new client its first id. Some clients ignore an id that comes without data. */
-  void position() {
+  void writePositionEvent() {
     write("position", Map.of());
   }
 

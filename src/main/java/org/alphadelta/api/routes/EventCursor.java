@@ -52,7 +52,7 @@ final class EventCursor {
   }
 
   /** Returns the number of the last item that the client has in full, or 0. */
-  long of(String source) {
+  long lastCompleteItem(String source) {
     return bookmark(source).sequence();
   }
 
@@ -61,10 +61,10 @@ final class EventCursor {
   }
 
   /** Returns the last item of which the client has any event. */
-  Bookmark newest(String source) {
-    return part(source) == 0
+  Bookmark lastStartedItem(String source) {
+    return sentEventsOfNextItem(source) == 0
         ? bookmark(source)
-        : new Bookmark(of(source) + 1, bookmark(partOf(source)).history());
+        : new Bookmark(lastCompleteItem(source) + 1, bookmark(partKey(source)).history());
   }
 
   /** Returns the sources that are streams of some journal. */
@@ -79,13 +79,13 @@ final class EventCursor {
   }
 
   /** The suffix precedes a machine's name, which may itself end in it. */
-  private static String partOf(String source) {
-    return Streams.beside(source, Streams.stored(source) + PART);
+  private static String partKey(String source) {
+    return Streams.onSameMachineAs(source, Streams.withoutMachine(source) + PART);
   }
 
   /** Returns how many events of the next item the client has. */
-  long part(String source) {
-    return of(partOf(source));
+  long sentEventsOfNextItem(String source) {
+    return lastCompleteItem(partKey(source));
   }
 
   void moveTo(String source, long item) {
@@ -94,16 +94,16 @@ final class EventCursor {
 
   void moveTo(String source, Bookmark item) {
     seen.put(source, item);
-    seen.remove(partOf(source));
+    seen.remove(partKey(source));
   }
 
   void moveWithin(String source, Bookmark item, long part) {
-    seen.put(partOf(source), new Bookmark(part, item.history()));
+    seen.put(partKey(source), new Bookmark(part, item.history()));
   }
 
   void forget(String source) {
     seen.remove(source);
-    seen.remove(partOf(source));
+    seen.remove(partKey(source));
   }
 
   @Override

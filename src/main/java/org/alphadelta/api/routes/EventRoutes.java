@@ -31,8 +31,8 @@ public final class EventRoutes {
         List.of(
             new BlockEvents(node.feed()),
             new JournalEvents(node, codecs),
-            ChangeEvents.peers(node),
-            ChangeEvents.conditions(node));
+            ChangeEvents.ofPeers(node),
+            ChangeEvents.ofConditions(node));
   }
 
   public List<HttpOperation> endpoints() {
@@ -41,54 +41,62 @@ public final class EventRoutes {
             .distinct()
             .toArray(Class<?>[]::new);
     return List.of(
-        HttpOperation.get("/v1/events", "Follow the node as server-sent events", this::follow)
-            .named("followEvents", data)
-            .producing(EventStream.MEDIA_TYPE)
-            .with("topics", "Some of " + Topic.labels() + ", separated by commas. Default: all."));
+        HttpOperation.get(
+                "/v1/events", "Follow the node as server-sent events", this::serveEventBatch)
+            .withOperationId("followEvents", data)
+            .withResponseMediaType(EventStream.MEDIA_TYPE)
+            .withQuery(
+                "topics", "Some of " + Topic.labels() + ", separated by commas. Default: all."));
   }
 
   /**
    * Returns the events after the request's {@code Last-Event-ID}. Without that header, the batch is
    * one {@code position} event.
    */
-  private Answer follow(Call call) {
-    Set<Topic> topics = call.text("topics").map(EventRoutes::topics).orElse(Set.of(Topic.values()));
+  private Answer serveEventBatch(Call call) {
+    Set<Topic> topics =
+        call.queryParam("topics").map(EventRoutes::parseTopics).orElse(Set.of(Topic.values()));
     List<EventSource> chosen =
         sources.stream().filter(source -> !Collections.disjoint(source.topics(), topics)).toList();
     Optional<String> lastId = call.lastEventId().filter(id -> !id.isEmpty());
-    EventCursor cursor = lastId.map(EventRoutes::cursor).orElseGet(EventCursor::new);
+    EventCursor cursor = lastId.map(EventRoutes::parseCursor).orElseGet(EventCursor::new);
     EventBatch batch = new EventBatch(topics, cursor);
     if (lastId.isEmpty()) {
       chosen.forEach(source -> source.skipToEnd(cursor));
-      batch.position();
+      batch.writePositionEvent();
     } else {
       for (EventSource source : chosen) {
-        if (source.hasNews(cursor)) {
-          batch.beginShare();
-          source.read(batch);
+        if (source.hasNewEvents(cursor)) {
+          batch.beginNextSource();
+          source.readInto(batch);
         }
       }
     }
     var sequel =
         new EventStream.Sequel(
-            cursor.toString(), () -> chosen.stream().anyMatch(source -> source.hasNews(cursor)));
-    return Answer.of(Status.OK, EventStream.MEDIA_TYPE, batch.bytes()).followedBy(sequel);
+            cursor.toString(),
+            () -> chosen.stream().anyMatch(source -> source.hasNewEvents(cursor)));
+    return Answer.of(Status.OK, EventStream.MEDIA_TYPE, batch.bytes()).withSequel(sequel);
   }
 
-  private static EventCursor cursor(String id) {
-    return Call.parsed("last-event-id", id, "an event id from this feed", EventCursor::parse);
+  private static EventCursor parseCursor(String id) {
+    return Call.parseOrReject(
+        "last-event-id", id, "an event id from this feed", EventCursor::parse);
   }
 
-  private static Set<Topic> topics(String list) {
+  private static Set<Topic> parseTopics(String list) {
     return Stream.of(list.split(",", -1))
-        .map(name -> Labeled.of(Topic.class, name).orElseThrow(() -> unknown(Call.brief(name))))
+        .map(
+            name ->
+                Labeled.of(Topic.class, name)
+                    .orElseThrow(() -> unknownTopicError(Call.truncate(name))))
         .collect(Collectors.toSet());
   }
 
-  private static ProblemException unknown(String name) {
+  private static ProblemException unknownTopicError(String name) {
     return Problem.of(Status.BAD_REQUEST, "unknown-topic", name, "some of " + Topic.labels())
         .withDetail("Unknown topic '" + name + "'. Use some of " + Topic.labels() + ".")
         .withHint("Separate topics by commas, or leave out the parameter to get all of them.")
-        .exception();
+        .toException();
   }
 }

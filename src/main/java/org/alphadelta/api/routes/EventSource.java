@@ -10,9 +10,9 @@ interface EventSource {
   /** Moves a new client's cursor behind everything that has happened so far. */
   void skipToEnd(EventCursor cursor);
 
-  /** Returns whether {@link #read} may move the cursor. Does not block or read the disk. */
-  boolean hasNews(EventCursor cursor);
+  /** Returns whether {@link #readInto} may move the cursor. Does not block or read the disk. */
+  boolean hasNewEvents(EventCursor cursor);
 
   /** Adds the next events to a batch. May block, so it runs on the request's own thread. */
-  void read(EventBatch batch);
+  void readInto(EventBatch batch);
 }

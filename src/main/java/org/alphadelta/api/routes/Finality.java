@@ -32,8 +32,8 @@ final class Finality implements Awaitable.Wait {
   private final Function<Map<Hash, AcceptedJson>, Object> toJson;
 
   /** Returns the response to one accepted transaction, for whose block the client may wait. */
-  static Answer ofOne(NodeClient client, SignedTransaction accepted) {
-    var first = new AcceptedJson(accepted.id(), Json.flag(client.missedSplit(accepted)));
+  static Answer awaitableResponse(NodeClient client, SignedTransaction accepted) {
+    var first = new AcceptedJson(accepted.id(), Json.trueOrAbsent(client.missedSplit(accepted)));
     return Answer.accepted(first)
         .withAwaitable(
             () ->
@@ -45,12 +45,12 @@ final class Finality implements Awaitable.Wait {
    * Returns the response to a batch. The client may wait for the blocks of the {@code accepted}
    * transactions.
    */
-  static Answer ofBatch(
+  static Answer awaitableBatchResponse(
       NodeClient client, List<BatchResultJson> results, List<SignedTransaction> accepted) {
     Function<Map<Hash, AcceptedJson>, Object> toJson =
         known ->
             new BatchJson(
-                Json.list(
+                Json.mapList(
                     results,
                     first -> first.id().map(known::get).map(Finality::asResult).orElse(first)));
     return Answer.accepted(new BatchJson(results))
@@ -95,8 +95,9 @@ final class Finality implements Awaitable.Wait {
     try {
       for (TransactionWatch watch : watches) {
         client
-            .beside(watch.chain(), watch.chain().kind())
-            .ifPresent(view -> watch.ids().forEach(id -> known.put(id, describe(id, watch, view))));
+            .findSiblingChain(watch.chain(), watch.chain().kind())
+            .ifPresent(
+                view -> watch.ids().forEach(id -> known.put(id, readOutcome(id, watch, view))));
       }
     } catch (CompletionException | IndexUnavailable | StoreClosed | StoreDamage unknown) {
       // A client that gets an error for an accepted transfer may pay again.
@@ -109,13 +110,13 @@ final class Finality implements Awaitable.Wait {
    * Gives a height only if the view has it, because an older view cannot tell whether that block
    * counts.
    */
-  private static AcceptedJson describe(Hash id, TransactionWatch watch, LedgerView view) {
-    Optional<TransactionWatch.Exit> exit = watch.exit(id);
+  private static AcceptedJson readOutcome(Hash id, TransactionWatch watch, LedgerView view) {
+    Optional<TransactionWatch.Exit> exit = watch.findExit(id);
     Optional<Long> stored = exit.flatMap(left -> left.height().or(() -> view.heightOf(id)));
     Optional<Long> height = stored.filter(at -> at <= view.height());
     return new AcceptedJson(
         id,
-        Json.flag(height.map(view::isAfterSplit).orElseGet(() -> view.missedSplit(id))),
+        Json.trueOrAbsent(height.map(view::isAfterSplit).orElseGet(() -> view.missedSplit(id))),
         height,
         exit.filter(left -> stored.isEmpty())
             .flatMap(TransactionWatch.Exit::drop)
@@ -124,7 +125,7 @@ final class Finality implements Awaitable.Wait {
 
   @Override
   public void end() {
-    watches.forEach(TransactionWatch::end);
+    watches.forEach(TransactionWatch::endWait);
   }
 
   @Override

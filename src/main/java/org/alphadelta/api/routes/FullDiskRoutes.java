@@ -35,6 +35,6 @@ public final class FullDiskRoutes {
     return Problem.of(
             Status.UNAVAILABLE, "disk-full", "The node waits, because its disk is full.", "")
         .withHint(ConditionCode.DISK_LOW.nextStep())
-        .answer();
+        .toAnswer();
   }
 }

@@ -45,7 +45,7 @@ public final class GovernanceRoutes {
 
   public GovernanceRoutes(NodeClient client) {
     this.client = client;
-    this.changes = new ProposalChanges(client.node()::parameterFile);
+    this.changes = new ProposalChanges(client.node()::readParameterFile);
   }
 
   /** The most closed proposals in one response, besides the approved one. */
@@ -53,32 +53,33 @@ public final class GovernanceRoutes {
 
   public List<HttpOperation> endpoints() {
     return List.of(
-        HttpOperation.get("/v1/proposals", "List the upgrade proposals", this::proposals)
-            .named("listProposals", ProposalsJson.class)
-            .with("skip", "The number of most recently closed proposals to leave out. Default: 0.")
-            .ofPair(),
-        ofProposal("", "Get a proposal", (view, proposal) -> ProposalJson.of(proposal))
-            .named("getProposal", ProposalJson.class),
-        ofProposal("/votes", "List a proposal's votes and readiness", GovernanceRoutes::votes)
-            .named("listVotes", VotesJson.class),
-        ofProposal("/tally", "Get a proposal's tally and approval rules", this::tally)
-            .named("getTally", TallyJson.class),
-        ofProposal(
+        HttpOperation.get("/v1/proposals", "List the upgrade proposals", this::serveProposals)
+            .withOperationId("listProposals", ProposalsJson.class)
+            .withQuery(
+                "skip", "The number of most recently closed proposals to leave out. Default: 0.")
+            .withPairQueries(),
+        proposalRoute("", "Get a proposal", (view, proposal) -> ProposalJson.of(proposal))
+            .withOperationId("getProposal", ProposalJson.class),
+        proposalRoute("/votes", "List a proposal's votes and readiness", GovernanceRoutes::votes)
+            .withOperationId("listVotes", VotesJson.class),
+        proposalRoute("/tally", "Get a proposal's tally and approval rules", this::tally)
+            .withOperationId("getTally", TallyJson.class),
+        proposalRoute(
                 "/changes",
                 "Compare a proposal's target chains with its source chains",
-                this::changes)
-            .named("getProposalChanges", ChangesJson.class),
+                this::compareChains)
+            .withOperationId("getProposalChanges", ChangesJson.class),
         HttpOperation.get(
                 "/v1/proposals/{proposal}/parameters/{chain}",
                 "Get one of a proposal's two parameter files",
-                this::parameters)
-            .named("getProposalParameters", ParameterFileJson.class)
-            .ofPair());
+                this::serveParameterFile)
+            .withOperationId("getProposalParameters", ParameterFileJson.class)
+            .withPairQueries());
   }
 
-  private Answer proposals(Call call) {
-    long skip = call.number("skip", 0, 0, Integer.MAX_VALUE);
-    LedgerView alpha = client.chain(call, ChainKind.ALPHA);
+  private Answer serveProposals(Call call) {
+    long skip = call.queryNumber("skip", 0, 0, Integer.MAX_VALUE);
+    LedgerView alpha = client.requireChain(call, ChainKind.ALPHA);
     return Answer.ok(page(alpha.state().governance(), alpha.height(), skip));
   }
 
@@ -86,8 +87,8 @@ public final class GovernanceRoutes {
   static ProposalsJson page(GovernanceState state, long height, long skip) {
     SortedMap<Hash, Proposal> page = new TreeMap<>();
     if (skip == 0) {
-      state.open().forEach(open -> page.put(open.id(), open));
-      state.approved().ifPresent(approved -> page.put(approved.id(), approved));
+      state.openProposals().forEach(open -> page.put(open.id(), open));
+      state.approvedProposal().ifPresent(approved -> page.put(approved.id(), approved));
     }
     state
         .newestClosed()
@@ -96,21 +97,22 @@ public final class GovernanceRoutes {
         .map(ClosedProposal::proposal)
         .forEach(id -> page.put(id, state.proposal(id).orElseThrow()));
     Optional<Long> next = Optional.of(skip + MAX_CLOSED).filter(n -> n < state.closures().size());
-    return new ProposalsJson(height, Json.list(page.values(), ProposalJson::of), next);
+    return new ProposalsJson(height, Json.mapList(page.values(), ProposalJson::of), next);
   }
 
-  private HttpOperation ofProposal(
+  private HttpOperation proposalRoute(
       String suffix, String summary, BiFunction<LedgerView, Proposal, Record> response) {
     HttpOperation.Handler handler =
         call -> {
-          Hash id = call.hash("proposal");
-          LedgerView alpha = client.chain(call, ChainKind.ALPHA);
-          return Answer.ok(response.apply(alpha, proposal(alpha, id)));
+          Hash id = call.pathHash("proposal");
+          LedgerView alpha = client.requireChain(call, ChainKind.ALPHA);
+          return Answer.ok(response.apply(alpha, requireProposal(alpha, id)));
         };
-    return HttpOperation.get("/v1/proposals/{proposal}" + suffix, summary, handler).ofPair();
+    return HttpOperation.get("/v1/proposals/{proposal}" + suffix, summary, handler)
+        .withPairQueries();
   }
 
-  private static Proposal proposal(LedgerView view, Hash id) {
+  private static Proposal requireProposal(LedgerView view, Hash id) {
     Optional<Proposal> found = view.state().governance().proposal(id);
     String expected = "the id of a proposal on this chain";
     return found.orElseThrow(
@@ -118,30 +120,30 @@ public final class GovernanceRoutes {
             Problem.of(Status.NOT_FOUND, "unknown-proposal", id.hex(), expected)
                 .withDetail("This chain has no proposal " + id + ".")
                 .withHint("GET /v1/proposals lists the proposals.")
-                .exception());
+                .toException());
   }
 
-  private ChangesJson changes(LedgerView alpha, Proposal proposal) {
+  private ChangesJson compareChains(LedgerView alpha, Proposal proposal) {
     Optional<Genesis> delta =
-        client.beside(alpha.chain(), ChainKind.DELTA).map(LedgerView::genesis);
-    return changes.of(proposal, electorate(alpha, proposal), alpha.genesis(), delta);
+        client.findSiblingChain(alpha.chain(), ChainKind.DELTA).map(LedgerView::genesis);
+    return changes.compare(proposal, electorate(alpha, proposal), alpha.genesis(), delta);
   }
 
-  private Answer parameters(Call call) {
-    Hash id = call.hash("proposal");
+  private Answer serveParameterFile(Call call) {
+    Hash id = call.pathHash("proposal");
     ChainKind kind = call.chain();
-    ProposalTerms terms = proposal(client.chain(call, ChainKind.ALPHA), id).terms();
+    ProposalTerms terms = requireProposal(client.requireChain(call, ChainKind.ALPHA), id).terms();
     Cid cid = kind == ChainKind.ALPHA ? terms.alphaParams() : terms.deltaParams();
     return client
         .node()
-        .parameterFile(cid)
+        .readParameterFile(cid)
         .map(content -> Answer.immutable(new ParameterFileJson(cid.toString(), content)))
         .orElseGet(
             () ->
                 Problem.of(Status.NOT_FOUND, "parameters-missing", cid.toString(), "a stored file")
                     .withDetail("This node does not have the parameter file " + cid + ".")
                     .withHint("A node fetches the files of a proposal while it is open.")
-                    .answer());
+                    .toAnswer());
   }
 
   private static VotesJson votes(LedgerView view, Proposal proposal) {
@@ -160,7 +162,7 @@ public final class GovernanceRoutes {
   }
 
   private TallyJson tally(LedgerView view, Proposal proposal) {
-    Map<PublicKey, Long> seen = client.summaries().lastSeen(view);
+    Map<PublicKey, Long> seen = client.summaries().readLastSignedHeights(view);
     ChainParameters parameters = view.parametersAt(proposal.createdAtHeight());
     Tally tally =
         Tally.of(

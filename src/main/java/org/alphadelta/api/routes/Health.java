@@ -24,21 +24,21 @@ final class Health {
   private Health() {}
 
   /** Returns 200 if every check passes, and 503 otherwise. */
-  static Answer answer(NodeStatus status, boolean journalAnswered, boolean verbose) {
+  static Answer readinessResponse(NodeStatus status, boolean journalAnswered, boolean verbose) {
     List<CheckJson> checks =
         new ArrayList<>(
             List.of(
                 new CheckJson("genesis", status.genesis().verified(), status.genesis().sentence()),
-                ledger(status, ChainKind.ALPHA),
-                ledger(status, ChainKind.DELTA),
-                progress(status, ChainKind.ALPHA),
-                progress(status, ChainKind.DELTA),
-                current(status, ChainKind.ALPHA),
-                current(status, ChainKind.DELTA),
-                upgrade(status),
-                mempool(status),
+                checkLedgerOpen(status, ChainKind.ALPHA),
+                checkLedgerOpen(status, ChainKind.DELTA),
+                checkNotStalled(status, ChainKind.ALPHA),
+                checkNotStalled(status, ChainKind.DELTA),
+                checkCaughtUp(status, ChainKind.ALPHA),
+                checkCaughtUp(status, ChainKind.DELTA),
+                checkUpgradeNotBlocked(status),
+                checkMempool(status),
                 new CheckJson("journal", journalAnswered, journalAnswered ? "ok" : "no response")));
-    status.seat().map(Health::seat).ifPresent(checks::add);
+    status.seat().map(Health::checkSeat).ifPresent(checks::add);
     status.conditions().stream()
         .filter(one -> one.code() == ConditionCode.NODE_STUCK)
         .forEach(one -> checks.add(new CheckJson("responsive", false, one.sentence())));
@@ -53,10 +53,10 @@ final class Health {
     return Answer.of(ready ? Status.OK : Status.UNAVAILABLE, Answer.JSON, Json.write(json));
   }
 
-  private static CheckJson seat(SeatStatus seat) {
+  private static CheckJson checkSeat(SeatStatus seat) {
     return new CheckJson(
         "seat",
-        seat.inOrder() && seat.obstacle().isEmpty(),
+        seat.hasWorkingHolder() && seat.obstacle().isEmpty(),
         seat.sentence() + seat.obstacle().map(why -> "; " + why).orElse(""));
   }
 
@@ -64,7 +64,7 @@ final class Health {
    * Fails only while a stuck mempool refuses clients, or a peer could take this node out of
    * service. This check does wait for the condition, because a burst fills a healthy mempool too.
    */
-  private static CheckJson mempool(NodeStatus status) {
+  private static CheckJson checkMempool(NodeStatus status) {
     List<Condition> stuck =
         status.conditions().stream()
             .filter(one -> one.code() == ConditionCode.MEMPOOL_STUCK)
@@ -79,23 +79,23 @@ final class Health {
   }
 
   /** Returns the chain from which the node answers. Earlier and later chains may be open too. */
-  private static Optional<ChainProgress> chain(NodeStatus status, ChainKind kind) {
+  private static Optional<ChainProgress> findCurrentChain(NodeStatus status, ChainKind kind) {
     return status.chains().stream()
         .filter(c -> c.kind() == kind && status.pair().filter(c.pair()::equals).isPresent())
         .findFirst();
   }
 
-  private static CheckJson ledger(NodeStatus status, ChainKind kind) {
-    Optional<ChainProgress> open = chain(status, kind);
+  private static CheckJson checkLedgerOpen(NodeStatus status, ChainKind kind) {
+    Optional<ChainProgress> open = findCurrentChain(status, kind);
     return new CheckJson(
         "ledger_" + kind.label(),
         open.isPresent(),
         open.map(c -> "open at height " + c.height()).orElse("not open"));
   }
 
-  private static CheckJson current(NodeStatus status, ChainKind kind) {
+  private static CheckJson checkCaughtUp(NodeStatus status, ChainKind kind) {
     Freshness freshness =
-        chain(status, kind)
+        findCurrentChain(status, kind)
             .map(ChainProgress::freshness)
             .orElse(Freshness.of(Freshness.State.EMPTY));
     return new CheckJson("current_" + kind.label(), freshness.isCurrent(), freshness.sentence());
@@ -105,8 +105,9 @@ final class Health {
    * Returns the {@code /readyz} check for one chain. The check fails if the chain is stalled. A
    * chain that is idle because no block is due does not count as stalled.
    */
-  private static CheckJson progress(NodeStatus status, ChainKind kind) {
-    Optional<ChainProgress> stalled = chain(status, kind).filter(c -> c.liveness().stalled());
+  private static CheckJson checkNotStalled(NodeStatus status, ChainKind kind) {
+    Optional<ChainProgress> stalled =
+        findCurrentChain(status, kind).filter(c -> c.liveness().stalled());
     return new CheckJson(
         "progress_" + kind.label(),
         stalled.isEmpty(),
@@ -117,7 +118,7 @@ final class Health {
    * Returns the {@code /readyz} check that fails while an upgrade cannot continue on this node. The
    * failing health check alerts the operator before the activation height.
    */
-  private static CheckJson upgrade(NodeStatus status) {
+  private static CheckJson checkUpgradeNotBlocked(NodeStatus status) {
     Optional<String> blocked = status.upgrade().flatMap(NodeStatus.UpgradeProgress::blocked);
     return new CheckJson(
         "upgrade", blocked.isEmpty(), blocked.map(why -> "blocked: " + why).orElse("ok"));

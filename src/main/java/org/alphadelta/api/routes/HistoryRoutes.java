@@ -53,40 +53,48 @@ public record HistoryRoutes(NodeClient client) {
 
   public List<HttpOperation> endpoints() {
     return List.of(
-        get("blocks", "List blocks, the newest first", this::blocks)
-            .named("listBlocks", BlocksJson.class)
-            .with("before", BEFORE)
-            .with("limit", "The most blocks, from 1 to 100. Default: 20."),
-        get("signatures", "Show who has signed each recent block", this::signatures)
-            .named("listSignatures", SignaturesJson.class)
-            .with("limit", "The most blocks, from 1 to 100. Default: 20."),
-        get("transactions", "List the transactions in blocks, the newest first", this::transactions)
-            .named("listTransactions", TransactionsJson.class)
-            .with(
+        chainRoute("blocks", "List blocks, the newest first", this::listBlocks)
+            .withOperationId("listBlocks", BlocksJson.class)
+            .withQuery("before", BEFORE)
+            .withQuery("limit", "The most blocks, from 1 to 100. Default: 20."),
+        chainRoute("signatures", "Show who has signed each recent block", this::listSignatures)
+            .withOperationId("listSignatures", SignaturesJson.class)
+            .withQuery("limit", "The most blocks, from 1 to 100. Default: 20."),
+        chainRoute(
+                "transactions",
+                "List the transactions in blocks, the newest first",
+                this::listTransactions)
+            .withOperationId("listTransactions", TransactionsJson.class)
+            .withQuery(
                 "before", "A height, or the value of 'next' in the previous page. Default: all."));
   }
 
-  private HttpOperation get(
+  private HttpOperation chainRoute(
       String name, String summary, BiFunction<Call, LedgerView, Record> page) {
     return HttpOperation.get(
             "/{network}/{chain}/" + name,
             summary,
-            call -> Answer.ok(page.apply(call, client.chain(call))))
-        .ofGeneration();
+            call -> Answer.ok(page.apply(call, client.requireChain(call))))
+        .withGenerationQuery();
   }
 
-  private BlocksJson blocks(Call call, LedgerView view) {
+  private BlocksJson listBlocks(Call call, LedgerView view) {
     List<Summary> found = new ArrayList<>();
-    End end = walk(client.summaries().reader(view), top(call, view), limit(call), found::add);
+    End end =
+        visitBlocksDescending(
+            client.summaries().reader(view),
+            parseStartHeight(call, view),
+            parseLimit(call),
+            found::add);
     return new BlocksJson(
         ChainIdJson.of(view.chain()),
         view.height(),
-        Json.list(found, one -> block(view, one)),
+        Json.mapList(found, one -> toSummaryJson(view, one)),
         end.next(),
         end.pruned());
   }
 
-  private static BlockSummaryJson block(LedgerView view, Summary summary) {
+  private static BlockSummaryJson toSummaryJson(LedgerView view, Summary summary) {
     Header header = summary.header();
     return new BlockSummaryJson(
         header.height(),
@@ -97,12 +105,13 @@ public record HistoryRoutes(NodeClient client) {
         summary.round().map(any -> summary.signers().size()),
         summary.transactions(),
         header.upgrade(),
-        Json.flag(view.isAfterSplit(header.height())));
+        Json.trueOrAbsent(view.isAfterSplit(header.height())));
   }
 
-  private SignaturesJson signatures(Call call, LedgerView view) {
+  private SignaturesJson listSignatures(Call call, LedgerView view) {
     List<Summary> found = new ArrayList<>();
-    walk(client.summaries().reader(view), view.height(), limit(call), found::add);
+    visitBlocksDescending(
+        client.summaries().reader(view), view.height(), parseLimit(call), found::add);
     Map<Hash, Committee> committees = new LinkedHashMap<>();
     Map<ValidatorId, Member> newest = new LinkedHashMap<>();
     view.nextCommittee().members().forEach(member -> newest.put(member.id(), member));
@@ -111,12 +120,12 @@ public record HistoryRoutes(NodeClient client) {
       committees.put(hash, committee);
       committee.members().forEach(member -> newest.putIfAbsent(member.id(), member));
     }
-    List<Column> columns = Json.list(found, summary -> column(summary, committees));
+    List<Column> columns = Json.mapList(found, summary -> votesOfBlock(summary, committees));
     Set<PublicKey> current = Set.copyOf(view.nextCommittee().keys());
     List<SignerJson> rows = new ArrayList<>();
     newest.forEach(
         (id, member) -> {
-          String marks = String.join("", Json.list(columns, column -> column.mark(id)));
+          String marks = String.join("", Json.mapList(columns, column -> column.mark(id)));
           Address address = new Address(view.chain().network(), member.key());
           rows.add(
               new SignerJson(
@@ -127,16 +136,16 @@ public record HistoryRoutes(NodeClient client) {
                   marks));
         });
     return new SignaturesJson(
-        ChainIdJson.of(view.chain()), Json.list(found, one -> block(view, one)), rows);
+        ChainIdJson.of(view.chain()), Json.mapList(found, one -> toSummaryJson(view, one)), rows);
   }
 
-  private Column column(Summary summary, Map<Hash, Committee> committees) {
+  private Column votesOfBlock(Summary summary, Map<Hash, Committee> committees) {
     Header header = summary.header();
     RecentVotes votes = client.node().metrics().chains().recentVotes();
     return new Column(
         committees.getOrDefault(header.committee(), Committee.EMPTY),
         new HashSet<>(summary.signers()),
-        votes.at(header.chain(), header.height()));
+        votes.votesAt(header.chain(), header.height()));
   }
 
   /** What this node knows about the votes for one block. See {@link SignerJson} for the marks. */
@@ -153,29 +162,29 @@ public record HistoryRoutes(NodeClient client) {
     }
   }
 
-  private TransactionsJson transactions(Call call, LedgerView view) {
-    TransactionLocation before = before(call);
+  private TransactionsJson listTransactions(Call call, LedgerView view) {
+    TransactionLocation before = parseBefore(call);
     Reader reader = client.summaries().reader(view);
     List<IncludedJson> found = new ArrayList<>();
     long top = Math.min(view.height(), before.height() - (before.index() == 0 ? 1 : 0));
     ChainIdJson chain = ChainIdJson.of(view.chain());
     for (long height = top; height > 0; height--) {
-      Optional<Summary> summary = reader.summary(height);
+      Optional<Summary> summary = reader.readSummary(height);
       int size = summary.map(Summary::transactions).orElse(0);
       int end = height == before.height() ? Math.min(size, before.index()) : size;
       int start = Math.max(0, end - (BlockSummaries.KEPT_TRANSACTIONS - found.size()));
       Optional<List<SignedTransaction>> part =
-          summary.flatMap(one -> reader.transactions(one, start, end));
+          summary.flatMap(one -> reader.readTransactions(one, start, end));
       if (part.isEmpty()) {
         return new TransactionsJson(chain, view.height(), found, Optional.empty(), true);
       }
       part.get()
           .reversed()
-          .forEach(one -> found.add(included(view, summary.orElseThrow().header(), one)));
+          .forEach(one -> found.add(toIncludedJson(view, summary.orElseThrow().header(), one)));
       boolean isFull =
           found.size() == BlockSummaries.KEPT_TRANSACTIONS
               || top - height + 1 == MAX_COVERED
-              || reader.exhausted();
+              || reader.isBudgetExhausted();
       if (isFull && (start > 0 || height > 1)) {
         return new TransactionsJson(
             chain,
@@ -189,13 +198,14 @@ public record HistoryRoutes(NodeClient client) {
   }
 
   /** Parses {@code HEIGHT} or {@code HEIGHT-INDEX}. */
-  private static TransactionLocation before(Call call) {
-    String[] parts = call.text("before").orElse(Long.toString(Long.MAX_VALUE)).split("-", 2);
-    long index = parts.length == 1 ? 0 : Call.number("before", parts[1], 0, Integer.MAX_VALUE);
-    return new TransactionLocation(Call.number("before", parts[0], 1, Long.MAX_VALUE), (int) index);
+  private static TransactionLocation parseBefore(Call call) {
+    String[] parts = call.queryParam("before").orElse(Long.toString(Long.MAX_VALUE)).split("-", 2);
+    long index = parts.length == 1 ? 0 : Call.parseNumber("before", parts[1], 0, Integer.MAX_VALUE);
+    return new TransactionLocation(
+        Call.parseNumber("before", parts[0], 1, Long.MAX_VALUE), (int) index);
   }
 
-  private static IncludedJson included(
+  private static IncludedJson toIncludedJson(
       LedgerView view, Header header, SignedTransaction transaction) {
     return new IncludedJson(
         header.height(),
@@ -204,24 +214,26 @@ public record HistoryRoutes(NodeClient client) {
   }
 
   /** Visits at most {@code limit} blocks from {@code top} down. */
-  private static End walk(Reader reader, long top, long limit, Consumer<Summary> visitor) {
+  private static End visitBlocksDescending(
+      Reader reader, long top, long limit, Consumer<Summary> visitor) {
     long height = top;
     for (boolean more = true; more && height > 0; height--) {
-      Optional<Summary> summary = reader.summary(height);
+      Optional<Summary> summary = reader.readSummary(height);
       if (summary.isEmpty()) {
         return new End(Optional.empty(), true);
       }
       visitor.accept(summary.get());
-      more = top - height + 1 < limit && !reader.exhausted();
+      more = top - height + 1 < limit && !reader.isBudgetExhausted();
     }
     return new End(height > 0 ? Optional.of(height + 1) : Optional.empty(), false);
   }
 
-  private static long top(Call call, LedgerView view) {
-    return Math.min(view.height(), call.number("before", Long.MAX_VALUE, 1, Long.MAX_VALUE) - 1);
+  private static long parseStartHeight(Call call, LedgerView view) {
+    return Math.min(
+        view.height(), call.queryNumber("before", Long.MAX_VALUE, 1, Long.MAX_VALUE) - 1);
   }
 
-  private static long limit(Call call) {
-    return call.number("limit", DEFAULT_BLOCKS, 1, MAX_BLOCKS);
+  private static long parseLimit(Call call) {
+    return call.queryNumber("limit", DEFAULT_BLOCKS, 1, MAX_BLOCKS);
   }
 }

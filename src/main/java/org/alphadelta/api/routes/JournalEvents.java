@@ -77,20 +77,21 @@ record JournalEvents(NodePort node, EventCodecs codecs) implements EventSource {
   }
 
   @Override
-  public boolean hasNews(EventCursor cursor) {
-    return journal().isAvailable() && (cursor.of(UNPLACED) > 0 || !unfinished(cursor).isEmpty());
+  public boolean hasNewEvents(EventCursor cursor) {
+    return journal().isAvailable()
+        && (cursor.lastCompleteItem(UNPLACED) > 0 || !streamsToRead(cursor).isEmpty());
   }
 
   /** Returns the streams in which the client is anywhere but at the end. */
-  private List<String> unfinished(EventCursor cursor) {
+  private List<String> streamsToRead(EventCursor cursor) {
     Map<String, HashChain> ends = journal().ends();
     return Stream.concat(ends.keySet().stream(), cursor.streams())
         .distinct()
         .filter(
             stream -> {
               HashChain end = ends.getOrDefault(stream, HashChain.start(stream));
-              return cursor.part(stream) > 0
-                  || !isAt(cursor.newest(stream), end.sequence(), end.link());
+              return cursor.sentEventsOfNextItem(stream) > 0
+                  || !isAt(cursor.lastStartedItem(stream), end.sequence(), end.link());
             })
         .toList();
   }
@@ -100,13 +101,13 @@ record JournalEvents(NodePort node, EventCodecs codecs) implements EventSource {
   }
 
   @Override
-  public void read(EventBatch batch) {
+  public void readInto(EventBatch batch) {
     EventCursor cursor = batch.cursor();
-    List<String> streams = await(journal().streams());
-    if (cursor.of(UNPLACED) > 0) {
+    List<String> streams = await(journal().readStreams());
+    if (cursor.lastCompleteItem(UNPLACED) > 0) {
       cursor.forget(UNPLACED);
       skipToEnd(cursor);
-      batch.gap(topics(), "This machine could not read the journal until now.");
+      batch.writeGapEvent(topics(), "This machine could not read the journal until now.");
       return;
     }
     if (!batch.wants(Topic.JOURNAL)) {
@@ -115,44 +116,47 @@ record JournalEvents(NodePort node, EventCodecs codecs) implements EventSource {
     }
     SortedMap<String, List<StoredEntry>> pages = new TreeMap<>();
     List<String> diverged = new ArrayList<>();
-    for (String stream : unfinished(cursor)) {
+    for (String stream : streamsToRead(cursor)) {
       // The page begins with the client's own record, so that one read proves and continues its
       // history.
-      Bookmark newest = cursor.newest(stream);
+      Bookmark newest = cursor.lastStartedItem(stream);
       List<JournalRecord> page =
           streams.contains(stream)
-              ? await(journal().records(stream, Math.max(1, newest.sequence()), 1 + MAX_RECORDS))
+              ? await(
+                  journal().readRecords(stream, Math.max(1, newest.sequence()), 1 + MAX_RECORDS))
               : List.of();
       if (newest.sequence() == 0
           || (!page.isEmpty()
               && isAt(newest, page.getFirst().sequence(), page.getFirst().link()))) {
         pages.put(
-            stream, Json.list(page, record -> new StoredEntry.Recorded(record.sequence(), record)));
+            stream,
+            Json.mapList(page, record -> new StoredEntry.Recorded(record.sequence(), record)));
       } else {
         diverged.add(stream);
       }
     }
     diverged.forEach(cursor::forget);
     if (diverged.isEmpty()) {
-      send(new RecordSource.Listed(pages), batch);
+      addToBatch(new RecordSource.Listed(pages), batch);
     } else if (!diverged.stream().allMatch(Streams::isOfMachine)) {
-      batch.gap(topics(), Bookmark.gap(diverged));
+      batch.writeGapEvent(topics(), Bookmark.describeHistoryChange(diverged));
     } else if (batch.wants(Topic.JOURNAL)) {
-      batch.gap(List.of(Topic.JOURNAL), Bookmark.gap(diverged));
+      batch.writeGapEvent(List.of(Topic.JOURNAL), Bookmark.describeHistoryChange(diverged));
     }
   }
 
-  private void send(RecordSource pages, EventBatch batch) {
-    EventCodecs named = codecs.on(node.network());
+  private void addToBatch(RecordSource pages, EventBatch batch) {
+    EventCodecs named = codecs.withNetwork(node.network());
     for (GenesisPairId pair : pairs()) {
-      named = named.knowing(pair);
+      named = named.withPair(pair);
     }
     Timeline timeline =
-        Timeline.after(pages, Maps.toMap(pages.streams(), batch.cursor()::of), Map.of());
+        Timeline.forwardFrom(
+            pages, Maps.toMap(pages.streams(), batch.cursor()::lastCompleteItem), Map.of());
     for (Timeline.Item item : timeline.items().limit(MAX_RECORDS).toList()) {
       String stream = item.at().stream();
-      JournalRecord record = item.readable().orElseThrow();
-      List<EventBatch.Event> events = events(stream, record, named, batch);
+      JournalRecord record = item.asRecord().orElseThrow();
+      List<EventBatch.Event> events = toEvents(stream, record, named, batch);
       if (!batch.add(
           stream, Bookmark.of(record.sequence(), record.link()), events.size(), events::get)) {
         return;
@@ -164,23 +168,26 @@ record JournalEvents(NodePort node, EventCodecs codecs) implements EventSource {
     return node.feed().chains().stream().map(NodeFeed.Chain::pair).distinct().toList();
   }
 
-  private List<EventBatch.Event> events(
+  private List<EventBatch.Event> toEvents(
       String stream, JournalRecord record, EventCodecs named, EventBatch batch) {
     List<EventBatch.Event> events = new ArrayList<>();
-    if (!Streams.isOfMachine(stream) && named.read(record) instanceof EventReading.Known known) {
-      typed(record, known).filter(event -> batch.wants(event.topic())).ifPresent(events::add);
+    if (!Streams.isOfMachine(stream) && named.decode(record) instanceof EventReading.Known known) {
+      toTypedEvent(record, known)
+          .filter(event -> batch.wants(event.topic()))
+          .ifPresent(events::add);
     }
     if (batch.wants(Topic.JOURNAL)) {
       events.add(
           new EventBatch.Event(
-              Topic.JOURNAL, JournalRoutes.event(named, record, Optional.of(stream))));
+              Topic.JOURNAL, JournalRoutes.toEventJson(named, record, Optional.of(stream))));
     }
     return events;
   }
 
-  private Optional<EventBatch.Event> typed(JournalRecord record, EventReading.Known known) {
+  private Optional<EventBatch.Event> toTypedEvent(JournalRecord record, EventReading.Known known) {
     TypedEvents build =
-        new TypedEvents(record, known.ownMillis().orElse(record.timeMillis()), known.sentence());
+        new TypedEvents(
+            record, known.eventTimeMillis().orElse(record.timeMillis()), known.sentence());
     return switch (known.event()) {
       case GovernorEvent.ProposalRecorded e ->
           build.proposal(
@@ -203,12 +210,12 @@ record JournalEvents(NodePort node, EventCodecs codecs) implements EventSource {
       case RatifierEvent.ProposalApproved e ->
           build.upgrade(Optional.of(e.proposal()), Optional.empty());
       case GenesisEvent.GenesisAccepted e -> build.upgrade(Optional.empty(), Optional.of(e.pair()));
-      default -> step(build, known.event());
+      default -> toUpgradeStepEvent(build, known.event());
     };
   }
 
   /** Recognizes a step of a swap by its subject, because its type is not in every build. */
-  private Optional<EventBatch.Event> step(TypedEvents build, Object event) {
+  private Optional<EventBatch.Event> toUpgradeStepEvent(TypedEvents build, Object event) {
     Optional<GenesisPairId> target =
         event instanceof PairStarted started ? Optional.of(started.target()) : Optional.empty();
     return build
@@ -268,7 +275,7 @@ record JournalEvents(NodePort node, EventCodecs codecs) implements EventSource {
     }
 
     Optional<EventBatch.Event> upgrade(Optional<Hash> id, Optional<GenesisPairId> target) {
-      String kind = EventCodecs.kind(record.manifest());
+      String kind = EventCodecs.kindOf(record.manifest());
       String step = record.stream().equals(Streams.GENESIS) ? "genesis-" + kind : kind;
       return event(
           Topic.UPGRADE,

@@ -29,10 +29,10 @@ record JournalPage(String stream, long from, List<JournalRecord> records) {
   }
 
   /** Adds the paging query parameters, which {@link #read} parses, to a route. */
-  static HttpOperation paged(HttpOperation operation) {
+  static HttpOperation withPagingQueries(HttpOperation operation) {
     return operation
-        .with("from", "The first sequence number to return. Default: 1.")
-        .with(
+        .withQuery("from", "The first sequence number to return. Default: 1.")
+        .withQuery(
             "limit",
             lenientFormat(
                 "The maximum number of records, up to %s. Default: %s.",
@@ -42,21 +42,21 @@ record JournalPage(String stream, long from, List<JournalRecord> records) {
   /** Reads the requested page. Fails with a 404 problem if the stream does not exist. */
   static JournalPage read(NodePort node, Call call) {
     String stream = call.pathParam("stream");
-    long from = call.number("from", 1, 1, Long.MAX_VALUE);
-    int limit = (int) call.number("limit", DEFAULT_RECORDS, 1, MAX_RECORDS);
-    List<String> streams = await(node.journal().streams());
+    long from = call.queryNumber("from", 1, 1, Long.MAX_VALUE);
+    int limit = (int) call.queryNumber("limit", DEFAULT_RECORDS, 1, MAX_RECORDS);
+    List<String> streams = await(node.journal().readStreams());
     if (!streams.contains(stream)) {
       if (Streams.areOnlyOfMachines(streams)) {
         throw new JournalUnavailable();
       }
-      throw NodeClient.unknown("stream", stream, "one of " + String.join(", ", streams));
+      throw NodeClient.notFoundError("stream", stream, "one of " + String.join(", ", streams));
     }
     return new JournalPage(
-        stream, from, bounded(await(node.journal().records(stream, from, limit))));
+        stream, from, truncateToMaxBytes(await(node.journal().readRecords(stream, from, limit))));
   }
 
   /** Returns as many leading records as stay within {@link #MAX_BYTES}, but at least one. */
-  private static List<JournalRecord> bounded(List<JournalRecord> records) {
+  private static List<JournalRecord> truncateToMaxBytes(List<JournalRecord> records) {
     long bytes = 0;
     int count = 0;
     for (JournalRecord record : records) {
@@ -70,7 +70,7 @@ record JournalPage(String stream, long from, List<JournalRecord> records) {
   }
 
   /** Returns the sequence number at which the following page starts. */
-  long next() {
+  long nextSequence() {
     return records.isEmpty() ? from : records.getLast().sequence() + 1;
   }
 }

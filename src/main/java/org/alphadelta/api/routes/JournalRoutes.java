@@ -43,32 +43,35 @@ public final class JournalRoutes {
 
   public List<HttpOperation> endpoints() {
     return List.of(
-        HttpOperation.get("/v1/journal/streams", "List the journal's streams", this::streams)
-            .named("listStreams", StreamsJson.class),
-        JournalPage.paged(
+        HttpOperation.get("/v1/journal/streams", "List the journal's streams", this::serveStreams)
+            .withOperationId("listStreams", StreamsJson.class),
+        JournalPage.withPagingQueries(
                 HttpOperation.get(
-                    "/v1/journal/streams/{stream}/events", "List a stream's events", this::events))
-            .named("listEvents", EventsJson.class),
-        HttpOperation.get("/v1/journal/state", "Get the hash of each stream's state", this::state)
-            .named("getJournalState", StreamStatesJson.class));
+                    "/v1/journal/streams/{stream}/events",
+                    "List a stream's events",
+                    this::serveEvents))
+            .withOperationId("listEvents", EventsJson.class),
+        HttpOperation.get(
+                "/v1/journal/state", "Get the hash of each stream's state", this::serveStateHashes)
+            .withOperationId("getJournalState", StreamStatesJson.class));
   }
 
-  private Answer streams(Call call) {
-    return Answer.ok(StreamsJson.of(await(node.journal().streams())));
+  private Answer serveStreams(Call call) {
+    return Answer.ok(StreamsJson.of(await(node.journal().readStreams())));
   }
 
-  private Answer events(Call call) {
+  private Answer serveEvents(Call call) {
     // Descriptions name validators by address, and an address depends on the network.
-    EventCodecs named = codecs.on(node.network());
+    EventCodecs named = codecs.withNetwork(node.network());
     JournalPage page = JournalPage.read(node, call);
     return Answer.ok(
         new EventsJson(
             page.stream(),
-            page.next(),
-            Json.list(page.records(), r -> event(named, r, Optional.empty()))));
+            page.nextSequence(),
+            Json.mapList(page.records(), r -> toEventJson(named, r, Optional.empty()))));
   }
 
-  static EventJson event(EventCodecs named, JournalRecord record, Optional<String> stream) {
+  static EventJson toEventJson(EventCodecs named, JournalRecord record, Optional<String> stream) {
     return new EventJson(
         record.sequence(),
         record.manifest(),
@@ -79,17 +82,17 @@ public final class JournalRoutes {
         record.payload(),
         record.correlation().map(Object::toString),
         record.cause().map(Object::toString),
-        named.read(record).label(),
-        named.sentence(record),
+        named.decode(record).label(),
+        named.describe(record),
         stream);
   }
 
-  private Answer state(Call call) {
-    var json = new StreamStatesJson(Json.list(node.journal().states(), this::state));
+  private Answer serveStateHashes(Call call) {
+    var json = new StreamStatesJson(Json.mapList(node.journal().states(), this::hashStreamState));
     return Answer.ok(json);
   }
 
-  private StreamStateJson state(Journaled<?, ?> journaled) {
+  private StreamStateJson hashStreamState(Journaled<?, ?> journaled) {
     HashChain position = journaled.chain();
     Digest digest =
         digests.compute(

@@ -82,7 +82,7 @@ final class JsonSchemas {
         .forTypesInGeneral()
         .withPropertySorter((first, second) -> 0)
         .withDefinitionNamingStrategy((key, context) -> name(key.getType().getErasedType()))
-        .withCustomDefinitionProvider(this::definition);
+        .withCustomDefinitionProvider(this::customDefinition);
     config
         .forFields()
         .withPropertyNameOverrideResolver(
@@ -96,27 +96,27 @@ final class JsonSchemas {
 
   /**
    * Returns a JSON Schema reference for a record type. The schema itself is generated later, by
-   * {@link #definitions}.
+   * {@link #generateDefinitions}.
    */
-  ObjectNode of(Class<?> type) {
+  ObjectNode referenceTo(Class<?> type) {
     return builder.createSchemaReference(type);
   }
 
   /** Returns the schema of a response. Several types must be written as {@code Tagged}. */
   ObjectNode oneOf(List<Class<?>> types) {
-    List<ObjectNode> references = Json.list(types, this::of);
+    List<ObjectNode> references = Json.mapList(types, this::referenceTo);
     return types.size() == 1
         ? references.getFirst()
-        : alternatives.oneOf(Alternatives.tagged(types));
+        : alternatives.oneOf(Alternatives.taggedVariants(types));
   }
 
   /**
-   * Returns the schemas of all record types that were passed to {@link #of}. Call this method once,
-   * after the last call of {@link #of}.
+   * Returns the schemas of all record types that were passed to {@link #referenceTo}. Call this
+   * method once, after the last call of {@link #referenceTo}.
    */
-  ObjectNode definitions() {
+  ObjectNode generateDefinitions() {
     ObjectNode definitions = builder.collectDefinitions(LOCATION);
-    alternatives.define(definitions);
+    alternatives.addDefinitions(definitions);
     definitions.forEachEntry((name, schema) -> nameConstants(name, (ObjectNode) schema));
     return definitions;
   }
@@ -159,7 +159,7 @@ final class JsonSchemas {
     return type.equals(field.getType()) ? null : List.of(type);
   }
 
-  private @Nullable CustomDefinition definition(
+  private @Nullable CustomDefinition customDefinition(
       ResolvedType type, SchemaGenerationContext context) {
     ObjectNode schema = JsonNodeFactory.instance.objectNode();
     if (type.isInterface() && type.getErasedType().isSealed()) {

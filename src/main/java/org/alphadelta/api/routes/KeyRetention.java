@@ -46,24 +46,24 @@ record KeyRetention(
     List<LedgerView> followed =
         status.chains().stream()
             .filter(chain -> !chain.concluded() && chain.activity() != Activity.ARCHIVED)
-            .flatMap(chain -> client.view(PairSelector.of(chain.pair()), chain.kind()).stream())
+            .flatMap(chain -> client.findView(PairSelector.of(chain.pair()), chain.kind()).stream())
             .toList();
     return new KeyRetention(
         own,
         alpha,
-        client.beside(alpha.chain(), ChainKind.DELTA),
+        client.findSiblingChain(alpha.chain(), ChainKind.DELTA),
         followed,
         await(client.node().genesis()),
         status.conditions().stream().anyMatch(one -> one.code() == ConditionCode.NODE_BEHIND));
   }
 
-  OwnKeysJson json() {
-    return new OwnKeysJson(Json.list(own, key -> new OwnKeyJson(key, of(key))));
+  OwnKeysJson toJson() {
+    return new OwnKeysJson(Json.mapList(own, key -> new OwnKeyJson(key, reasonsToKeep(key))));
   }
 
-  private List<KeyNeedJson> of(PublicKey key) {
+  private List<KeyNeedJson> reasonsToKeep(PublicKey key) {
     if (alpha.nextCommittee().contains(key)) {
-      return List.of(member(alpha));
+      return List.of(membershipReason(alpha));
     }
     if (!isSuperseded(key)) {
       return List.of(
@@ -73,22 +73,23 @@ record KeyRetention(
     return Stream.of(
             followed.stream()
                 .filter(chain -> chain.nextCommittee().contains(key))
-                .map(KeyRetention::member),
-            when(
+                .map(KeyRetention::membershipReason),
+            reasonIf(
                 !hasLeftDelta(key),
                 "delta",
                 "Delta has not made the change yet; keep the node running"),
-            proposals(key),
-            when(
+            proposalReasons(key),
+            reasonIf(
                 !hasAttested(key),
                 "attestation",
                 "its attestation of the genesis is not stored; restart the node with this key, and see 'adn status'"),
-            Stream.concat(Stream.of(alpha), delta.stream()).flatMap(chain -> credits(chain, key)),
-            when(
+            Stream.concat(Stream.of(alpha), delta.stream())
+                .flatMap(chain -> balanceReasons(chain, key)),
+            reasonIf(
                 key.equals(own.getLast()),
                 "last-key",
                 "a validator's node needs one key to start; set adn.role = observer as the last step"),
-            when(isBehind, "behind", "this node is behind; ask again when it has caught up"))
+            reasonIf(isBehind, "behind", "this node is behind; ask again when it has caught up"))
         .flatMap(retention -> retention)
         .toList();
   }
@@ -96,13 +97,15 @@ record KeyRetention(
   /** A key that left before an upgrade is known only by a later key that these chains name. */
   private boolean isSuperseded(PublicKey key) {
     return own.subList(own.indexOf(key), own.size()).stream()
-        .anyMatch(one -> alpha.nextCommittee().contains(one) || changes().ended(one).isPresent());
+        .anyMatch(
+            one ->
+                alpha.nextCommittee().contains(one) || changes().findExitChange(one).isPresent());
   }
 
   /** Delta's committee does not tell, because Delta may not even have admitted the key yet. */
   private boolean hasLeftDelta(PublicKey key) {
     return delta.isPresent()
-        && changes().ended(key).stream()
+        && changes().findExitChange(key).stream()
             .allMatch(
                 end -> changes().deltaClosingHeight(end, delta.get().committees()).isPresent());
   }
@@ -117,9 +120,9 @@ record KeyRetention(
         .isPresent();
   }
 
-  private Stream<KeyNeedJson> proposals(PublicKey key) {
+  private Stream<KeyNeedJson> proposalReasons(PublicKey key) {
     GovernanceState state = alpha.state().governance();
-    return Stream.concat(state.open().stream(), state.approved().stream())
+    return Stream.concat(state.openProposals().stream(), state.approvedProposal().stream())
         .filter(one -> one.terms().successor().contains(key))
         .map(
             one ->
@@ -130,7 +133,7 @@ record KeyRetention(
                         + "'"));
   }
 
-  private Stream<KeyNeedJson> credits(LedgerView chain, PublicKey key) {
+  private Stream<KeyNeedJson> balanceReasons(LedgerView chain, PublicKey key) {
     Optional<PublicKey> current = own.stream().filter(alpha.nextCommittee()::contains).findFirst();
     boolean isNew = current.map(chain.state()::account).orElse(Account.EMPTY).equals(Account.EMPTY);
     // Credits that do not cover the fee cannot be moved.
@@ -139,7 +142,7 @@ record KeyRetention(
     String to =
         current.map(one -> new Address(alpha.chain().network(), one).toString()).orElse("ADDRESS");
     String kind = chain.chain().kind().label();
-    return when(
+    return reasonIf(
         amount > 0,
         "credits",
         lenientFormat(
@@ -156,7 +159,7 @@ record KeyRetention(
     return alpha.state().governance().changes();
   }
 
-  private static KeyNeedJson member(LedgerView view) {
+  private static KeyNeedJson membershipReason(LedgerView view) {
     ChainId chain = view.chain();
     return new KeyNeedJson(
         "committee",
@@ -165,7 +168,7 @@ record KeyRetention(
             chain.network(), chain.generation(), chain.kind()));
   }
 
-  private static Stream<KeyNeedJson> when(boolean applies, String code, String sentence) {
+  private static Stream<KeyNeedJson> reasonIf(boolean applies, String code, String sentence) {
     return applies ? Stream.of(new KeyNeedJson(code, sentence)) : Stream.empty();
   }
 }

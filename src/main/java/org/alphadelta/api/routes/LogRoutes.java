@@ -23,40 +23,41 @@ record LogRoutes(LogLevels levels) {
 
   List<AdminRoute> routes() {
     return List.of(
-        AdminRoute.read(
-            HttpOperation.get("/v1/admin" + PATH, "List the log levels", call -> Answer.ok(all()))
-                .named("listLogLevels", LogLevelsJson.class)),
+        AdminRoute.readOnly(
+            HttpOperation.get(
+                    "/v1/admin" + PATH, "List the log levels", call -> Answer.ok(listLevels()))
+                .withOperationId("listLogLevels", LogLevelsJson.class)),
         AdminRoute.change(
             Scope.OPERATE,
             AdminRoute.post(PATH, "Set a log level until the node's process exits", SMALL)
-                .named("setLogLevel", LogLevelsJson.class)
-                .accepting(LogLevelJson.class),
+                .withOperationId("setLogLevel", LogLevelsJson.class)
+                .withRequestType(LogLevelJson.class),
             this::parseLevel,
             (wanted, deadline) -> {
               levels.set(wanted.logger(), wanted.level());
-              return Answer.accepted(all());
+              return Answer.accepted(listLevels());
             }));
   }
 
   private AdminCommand.SetLogLevel parseLevel(Call call) {
-    LogLevelJson wanted = call.json(LogLevelJson.class);
+    LogLevelJson wanted = call.parseBody(LogLevelJson.class);
     if (!LogLevels.LEVELS.contains(wanted.level())) {
       throw Problem.malformed(
               "level", wanted.level(), "one of " + String.join(", ", LogLevels.LEVELS))
-          .exception();
+          .toException();
     }
     if (!levels.exists(wanted.logger())) {
       throw Problem.malformed(
               "logger",
               wanted.logger(),
               "adn, an area or a code of docs/reference/log-codes.md, or a library's logger")
-          .exception();
+          .toException();
     }
     return new AdminCommand.SetLogLevel(wanted.logger(), wanted.level());
   }
 
-  private LogLevelsJson all() {
+  private LogLevelsJson listLevels() {
     return new LogLevelsJson(
-        Json.list(levels.all().entrySet(), at -> new LogLevelJson(at.getKey(), at.getValue())));
+        Json.mapList(levels.all().entrySet(), at -> new LogLevelJson(at.getKey(), at.getValue())));
   }
 }

@@ -43,70 +43,75 @@ public record MappingRoutes(NodeClient client) {
                 "/{network}/program/{program}/mapping/{name}/{key}",
                 "Get a value of the chain state from one of these mappings: "
                     + String.join(", ", Mappings.of(ChainKind.ALPHA)),
-                this::value)
-            .named("getStateEntry", StateEntryJson.class)
-            .with("proof", "If true, the response has a Merkle proof against the state root.")
-            .with("height", "A recent height whose state is still stored. Default: the latest.")
-            .ofGeneration(),
+                this::serveStateEntry)
+            .withOperationId("getStateEntry", StateEntryJson.class)
+            .withQuery("proof", "If true, the response has a Merkle proof against the state root.")
+            .withQuery(
+                "height", "A recent height whose state is still stored. Default: the latest.")
+            .withGenerationQuery(),
         HttpOperation.get(
                 "/{network}/{chain}/committee-changes",
                 "Get a page of the proofs that lead from the genesis committee to the current one",
-                this::changes)
-            .named("getCommitteeChanges", ChangeProofsJson.class)
-            .with("from", "The number of changes to skip. Default: 0.")
-            .ofGeneration());
+                this::serveCommitteeChanges)
+            .withOperationId("getCommitteeChanges", ChangeProofsJson.class)
+            .withQuery("from", "The number of changes to skip. Default: 0.")
+            .withGenerationQuery());
   }
 
-  private Answer changes(Call call) {
-    long from = call.number("from", 0, 0, Integer.MAX_VALUE);
-    LedgerView view = client.chain(call);
-    return Answer.ok(ChangeProofsJson.of(view.chain(), (int) from, page(view, from)));
+  private Answer serveCommitteeChanges(Call call) {
+    long from = call.queryNumber("from", 0, 0, Integer.MAX_VALUE);
+    LedgerView view = client.requireChain(call);
+    return Answer.ok(ChangeProofsJson.of(view.chain(), (int) from, readChangePage(view, from)));
   }
 
-  private static List<CommitteeChange> page(LedgerView view, long from) {
+  private static List<CommitteeChange> readChangePage(LedgerView view, long from) {
     List<CommitteeChange> page = new ArrayList<>();
     long bytes = 0;
     List<CommitteeChange> next;
     do {
-      next = view.changes(from + page.size(), ChangePage.SIZE);
+      next = view.committeeChanges(from + page.size(), ChangePage.SIZE);
       page.addAll(next);
       bytes += next.stream().mapToLong(change -> change.canonical().length()).sum();
     } while (next.size() == ChangePage.SIZE && bytes < PAGE_BYTES);
     return page;
   }
 
-  private Answer value(Call call) {
-    ChainKind kind = chain(call.pathParam("program"));
+  private Answer serveStateEntry(Call call) {
+    ChainKind kind = chainOfProgram(call.pathParam("program"));
     String name = call.pathParam("name");
     if (!Mappings.of(kind).contains(name)) {
-      throw NodeClient.unknown("mapping", name, "one of " + String.join(", ", Mappings.of(kind)));
+      throw NodeClient.notFoundError(
+          "mapping", name, "one of " + String.join(", ", Mappings.of(kind)));
     }
-    boolean proof = call.flag("proof");
+    boolean proof = call.queryFlag("proof");
     Optional<Long> wanted =
-        call.text("height").map(found -> Call.number("height", found, 1, Long.MAX_VALUE));
-    LedgerView view = client.chain(call, kind);
+        call.queryParam("height")
+            .map(found -> Call.parseNumber("height", found, 1, Long.MAX_VALUE));
+    LedgerView view = client.requireChain(call, kind);
     long height = wanted.orElse(view.height());
     try {
-      return answer(view, height, stateKey(view.chain(), name, call.pathParam("key")), proof);
+      return readEntryResponse(
+          view, height, parseStateKey(view.chain(), name, call.pathParam("key")), proof);
     } catch (IllegalArgumentException unreadable) {
       // A new block may have pruned this state while it was being read.
-      throw view.state(height).isEmpty() ? notKept(view, height) : unreadable;
+      throw view.state(height).isEmpty() ? stateNotKeptError(view, height) : unreadable;
     }
   }
 
-  private static ProblemException notKept(LedgerView view, long height) {
-    return NodeClient.noHeight(view, height, "state", "adn.state.keep-heights");
+  private static ProblemException stateNotKeptError(LedgerView view, long height) {
+    return NodeClient.missingHeightError(view, height, "state", "adn.state.keep-heights");
   }
 
-  private static Answer answer(LedgerView view, long height, StateKey at, boolean withProof) {
-    ChainState state = view.state(height).orElseThrow(() -> notKept(view, height));
+  private static Answer readEntryResponse(
+      LedgerView view, long height, StateKey at, boolean withProof) {
+    ChainState state = view.state(height).orElseThrow(() -> stateNotKeptError(view, height));
     StateProof proof = state.prove(at).orElseThrow();
     if (proof.value().isEmpty() && !withProof) {
       String expected = "a key that has a value in " + at.mapping() + " at height " + height;
-      throw NodeClient.unknown("key", at.key(), expected);
+      throw NodeClient.notFoundError("key", at.key(), expected);
     }
-    Optional<SplitProof> split = view.isAfterSplit(height) ? view.split() : Optional.empty();
-    Hash block = view.hash(height).orElseThrow(() -> notKept(view, height));
+    Optional<SplitProof> split = view.isAfterSplit(height) ? view.splitProof() : Optional.empty();
+    Hash block = view.hash(height).orElseThrow(() -> stateNotKeptError(view, height));
     return Answer.ok(
         new Version(
                 view.chain(),
@@ -115,59 +120,61 @@ public record MappingRoutes(NodeClient client) {
                 state.root(),
                 split,
                 withProof ? view.changeCount(height) : 0)
-            .entry(proof, withProof));
+            .toEntryJson(proof, withProof));
   }
 
   /** Returns a requested key in its normal form. */
-  private static StateKey stateKey(ChainId chain, String name, String key) {
+  private static StateKey parseStateKey(ChainId chain, String name, String key) {
     NetworkId network = chain.network();
     if (name.equals(Mappings.ACCOUNT) && key.contains(":")) {
-      return receiptKey(chain, key);
+      return parseReceiptKey(chain, key);
     }
     String normal =
         switch (name) {
-          case Mappings.ACCOUNT -> new Address(network, Call.key("key", network, key)).toString();
-          case Mappings.PROPOSALS, Mappings.CLOSURES, Mappings.CHANGES -> hash(key).hex();
-          default -> text(network, voteKey(network, key));
+          case Mappings.ACCOUNT ->
+              new Address(network, Call.parseKey("key", network, key)).toString();
+          case Mappings.PROPOSALS, Mappings.CLOSURES, Mappings.CHANGES ->
+              parseProposalId(key).hex();
+          default -> formatVoteKey(network, parseVoteKey(network, key));
         };
     return new StateKey(Mappings.program(chain.kind()), name, normal);
   }
 
-  private static StateKey receiptKey(ChainId chain, String key) {
+  private static StateKey parseReceiptKey(ChainId chain, String key) {
     String[] parts = key.split(":", 2);
     if (!parts[1].matches("[0-9a-fA-F]{32}")) {
       throw Problem.malformed(
-              "key", Call.brief(key), "ADDRESS:NONCE, with a nonce of 32 hexadecimal digits")
-          .exception();
+              "key", Call.truncate(key), "ADDRESS:NONCE, with a nonce of 32 hexadecimal digits")
+          .toException();
     }
-    return Mappings.receipt(
+    return Mappings.receiptStateKey(
         chain.network(),
         chain.kind(),
-        Call.key("key", chain.network(), parts[0]),
+        Call.parseKey("key", chain.network(), parts[0]),
         Bytes.ofHex(parts[1]));
   }
 
-  private static ChainKind chain(String program) {
-    List<String> programs = Json.list(List.of(ChainKind.values()), Mappings::program);
+  private static ChainKind chainOfProgram(String program) {
+    List<String> programs = Json.mapList(List.of(ChainKind.values()), Mappings::program);
     if (!programs.contains(program)) {
-      throw NodeClient.unknown("program", program, String.join(" or ", programs));
+      throw NodeClient.notFoundError("program", program, String.join(" or ", programs));
     }
     return ChainKind.values()[programs.indexOf(program)];
   }
 
-  private static Hash hash(String key) {
-    return Call.parsed("key", key, "a proposal id of 64 hexadecimal digits", Hash::ofHex);
+  private static Hash parseProposalId(String key) {
+    return Call.parseOrReject("key", key, "a proposal id of 64 hexadecimal digits", Hash::ofHex);
   }
 
-  private static VoteKey voteKey(NetworkId network, String key) {
+  private static VoteKey parseVoteKey(NetworkId network, String key) {
     String[] parts = key.split(":", -1);
     if (parts.length != 2) {
-      throw Problem.malformed("key", Call.brief(key), "PROPOSAL_ID:ADDRESS").exception();
+      throw Problem.malformed("key", Call.truncate(key), "PROPOSAL_ID:ADDRESS").toException();
     }
-    return new VoteKey(hash(parts[0]), Call.key("key", network, parts[1]));
+    return new VoteKey(parseProposalId(parts[0]), Call.parseKey("key", network, parts[1]));
   }
 
-  private static String text(NetworkId network, VoteKey at) {
+  private static String formatVoteKey(NetworkId network, VoteKey at) {
     return at.proposal().hex() + ":" + new Address(network, at.voter());
   }
 }

@@ -131,7 +131,7 @@ final class Metrics {
           new PerChain(
               "adn_margin",
               "Number of further validators that may fail, counting only those that sign",
-              ChainProgress::margin),
+              ChainProgress::quorumMargin),
           new PerChain(
               "adn_governors_to_take_over",
               "Number of governors that can approve any validator change or upgrade",
@@ -157,19 +157,19 @@ final class Metrics {
 
   private Metrics() {}
 
-  static Answer text(NodeStatus status, ValidatorNames names, MetricSnapshots recorded) {
-    return text(snapshots(status, names, recorded));
+  static Answer render(NodeStatus status, ValidatorNames names, MetricSnapshots recorded) {
+    return render(snapshots(status, names, recorded));
   }
 
   /** Returns the metrics of a node that waits for disk space. */
   static Answer ofFullDisk(long freeBytes) {
-    return text(
+    return render(
         MetricSnapshots.of(
-            conditions(ConditionCode.DISK_LOW::equals),
+            conditionGauge(ConditionCode.DISK_LOW::equals),
             gauge(DISK_FREE.name(), DISK_FREE.help(), (double) freeBytes)));
   }
 
-  private static Answer text(MetricSnapshots snapshots) {
+  private static Answer render(MetricSnapshots snapshots) {
     PrometheusTextFormatWriter writer = PrometheusTextFormatWriter.create();
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     try {
@@ -200,7 +200,7 @@ final class Metrics {
         info(
             "adn_validator_name",
             "Name of each validator that has one, alone and beside its short address",
-            names(network, names)));
+            nameLabels(network, names)));
     status
         .identity()
         .map(id -> List.of(labels(network, id)))
@@ -225,7 +225,8 @@ final class Metrics {
             List.of(UpgradeStep.values()),
             step -> Labels.of("step", step.label()),
             step -> status.upgrade().filter(latest -> latest.step() == step).isPresent() ? 1 : 0));
-    all.add(conditions(code -> status.conditions().stream().anyMatch(one -> one.code() == code)));
+    all.add(
+        conditionGauge(code -> status.conditions().stream().anyMatch(one -> one.code() == code)));
     all.add(
         gauge(
             "adn_readiness_divergent",
@@ -249,17 +250,20 @@ final class Metrics {
                 .toList(),
             one -> labels(one.getKey()).add("reason", one.getValue().label()),
             one -> one.getKey().bar().equals(Optional.of(one.getValue())) ? 1 : 0));
-    status.seat().map(Metrics::seat).ifPresent(all::addAll);
+    status.seat().map(Metrics::seatMetrics).ifPresent(all::addAll);
     return new MetricSnapshots(all);
   }
 
-  private static List<MetricSnapshot> seat(SeatStatus seat) {
+  private static List<MetricSnapshot> seatMetrics(SeatStatus seat) {
     return List.of(
         gauge(
             "adn_seat_epoch",
             "Number of times the seat (the right to sign) was acquired or released",
             seat.epoch()),
-        gauge("adn_seat_held", "1 if this machine signs for the validator", seat.held() ? 1 : 0),
+        gauge(
+            "adn_seat_held",
+            "1 if this machine signs for the validator",
+            seat.isHeldHere() ? 1 : 0),
         CounterSnapshot.builder()
             .name("adn_seat_takeovers")
             .help("Number of times this process acquired the right to sign")
@@ -292,7 +296,7 @@ final class Metrics {
   }
 
   /** Other metrics have only the identity, so that their series outlive a new key or name. */
-  private static List<Labels> names(NetworkId network, ValidatorNames known) {
+  private static List<Labels> nameLabels(NetworkId network, ValidatorNames known) {
     ValidatorNames unmarked = known.withOwn(List.of());
     return known.names().entrySet().stream()
         .filter(named -> !known.replaced().contains(named.getKey()))
@@ -300,11 +304,11 @@ final class Metrics {
             named ->
                 labels(network, known.id(named.getKey()))
                     .add("name", named.getValue().text())
-                    .add("display", unmarked.of(new Address(network, named.getKey()))))
+                    .add("display", unmarked.format(new Address(network, named.getKey()))))
         .toList();
   }
 
-  private static GaugeSnapshot conditions(Predicate<ConditionCode> isActive) {
+  private static GaugeSnapshot conditionGauge(Predicate<ConditionCode> isActive) {
     return gauge(
         "adn_condition",
         "1 for each active condition, 0 for the others",

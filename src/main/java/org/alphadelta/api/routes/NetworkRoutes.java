@@ -41,33 +41,33 @@ public record NetworkRoutes(NodeClient client) {
 
   public List<HttpOperation> endpoints() {
     return List.of(
-        HttpOperation.get("/network/genesis", "Get the genesis blocks", this::genesis)
-            .named("getGenesis", GenesisPairJson.class, GenesisJson.class)
-            .producing(ChainRoutes.BINARY)
-            .with("chain", CHAIN)
-            .with("canonical", "If true, the response is the canonical bytes instead of JSON.")
-            .ofPair(),
-        HttpOperation.get("/network/genesis/hash", "Get the genesis hashes", this::hash)
-            .named("getGenesisHash", PairJson.class, ChainIdJson.class)
-            .with("chain", CHAIN),
+        HttpOperation.get("/network/genesis", "Get the genesis blocks", this::serveGenesis)
+            .withOperationId("getGenesis", GenesisPairJson.class, GenesisJson.class)
+            .withResponseMediaType(ChainRoutes.BINARY)
+            .withQuery("chain", CHAIN)
+            .withQuery("canonical", "If true, the response is the canonical bytes instead of JSON.")
+            .withPairQueries(),
+        HttpOperation.get("/network/genesis/hash", "Get the genesis hashes", this::serveGenesisHash)
+            .withOperationId("getGenesisHash", PairJson.class, ChainIdJson.class)
+            .withQuery("chain", CHAIN),
         HttpOperation.get(
                 "/network/genesis/certificate",
                 "Get the governors' attestations and all upgrade certificates",
-                call -> certificate(client.genesis()))
-            .named("getGenesisCertificate", GenesisCertificateJson.class)
-            .with("chain", IGNORED),
+                call -> serveCertificates(client.requireGenesis()))
+            .withOperationId("getGenesisCertificate", GenesisCertificateJson.class)
+            .withQuery("chain", IGNORED),
         HttpOperation.get(
                 "/network/governors",
                 "List the governors of the current generation",
-                call -> governors(client.genesis()))
-            .named("listGovernors", GovernorsJson.class)
-            .with("chain", IGNORED));
+                call -> serveGovernors(client.requireGenesis()))
+            .withOperationId("listGovernors", GovernorsJson.class)
+            .withQuery("chain", IGNORED));
   }
 
-  private Answer genesis(Call call) {
+  private Answer serveGenesis(Call call) {
     Optional<ChainKind> kind = call.chainQuery();
-    boolean canonical = call.flag("canonical");
-    GenesisPair pair = pair(call);
+    boolean canonical = call.queryFlag("canonical");
+    GenesisPair pair = requestedPair(call);
     if (canonical) {
       return Answer.immutable(
           ChainRoutes.BINARY,
@@ -78,32 +78,33 @@ public record NetworkRoutes(NodeClient client) {
             kind.isPresent() ? GenesisJson.of(pair.of(kind.get())) : GenesisPairJson.of(pair)));
   }
 
-  private GenesisPair pair(Call call) {
-    if (call.network().isEmpty() && call.text("generation").isEmpty()) {
-      return client.genesis().pair();
+  private GenesisPair requestedPair(Call call) {
+    if (call.network().isEmpty() && call.queryParam("generation").isEmpty()) {
+      return client.requireGenesis().pair();
     }
     return new GenesisPair(
-        client.chain(call, ChainKind.ALPHA).genesis(),
-        client.chain(call, ChainKind.DELTA).genesis());
+        client.requireChain(call, ChainKind.ALPHA).genesis(),
+        client.requireChain(call, ChainKind.DELTA).genesis());
   }
 
-  private Answer hash(Call call) {
+  private Answer serveGenesisHash(Call call) {
     Optional<ChainKind> kind = call.chainQuery();
-    GenesisPairId id = client.genesis().pair().id();
+    GenesisPairId id = client.requireGenesis().pair().id();
     return Answer.immutable(
         Tagged.of(kind.isPresent() ? ChainIdJson.of(id.chain(kind.get())) : PairJson.of(id)));
   }
 
-  private static Answer certificate(ServedGenesis served) {
+  private static Answer serveCertificates(ServedGenesis served) {
     return Answer.ok(
         new GenesisCertificateJson(
             PairJson.of(served.pair().id()),
-            Json.list(served.attestations(), AttestationJson::of),
-            newest(served.certificates())));
+            Json.mapList(served.attestations(), AttestationJson::of),
+            newestWithinSizeLimit(served.certificates())));
   }
 
   /** Leaves out the oldest certificates rather than send a response that no client reads. */
-  private static List<UpgradeCertificateJson> newest(List<UpgradeCertificate> certificates) {
+  private static List<UpgradeCertificateJson> newestWithinSizeLimit(
+      List<UpgradeCertificate> certificates) {
     List<UpgradeCertificateJson> fitting = new ArrayList<>();
     long bytes = 0;
     for (UpgradeCertificate certificate : Succession.oldestFirst(certificates).reversed()) {
@@ -117,7 +118,7 @@ public record NetworkRoutes(NodeClient client) {
     return fitting;
   }
 
-  private static Answer governors(ServedGenesis served) {
+  private static Answer serveGovernors(ServedGenesis served) {
     GenesisPairId pair = served.pair().id();
     List<PublicKey> attesters =
         served.attestations().stream()
@@ -125,11 +126,11 @@ public record NetworkRoutes(NodeClient client) {
             .map(a -> a.attestation().governor())
             .toList();
     List<GovernorJson> all =
-        Json.list(
+        Json.mapList(
             served.pair().committee().keys(Role.GOVERNOR),
             key ->
                 new GovernorJson(new Address(pair.network(), key), key, attesters.contains(key)));
-    long needed = Quorum.governanceNeeded(all.size());
+    long needed = Quorum.governanceThreshold(all.size());
     int attested = (int) all.stream().filter(GovernorJson::attested).count();
     return Answer.ok(
         new GovernorsJson(pair.network(), pair.generation(), all.size(), needed, attested, all));

@@ -48,11 +48,11 @@ public final class NodeClient {
   }
 
   /** Returns a 404 problem with the code {@code unknown-KIND} for a name that does not exist. */
-  static ProblemException unknown(String kind, String name, String expected) {
-    String found = Call.brief(name);
+  static ProblemException notFoundError(String kind, String name, String expected) {
+    String found = Call.truncate(name);
     return Problem.of(Status.NOT_FOUND, "unknown-" + kind, found, expected)
         .withDetail("Unknown " + kind + " '" + found + "'. Use " + expected + ".")
-        .exception();
+        .toException();
   }
 
   /**
@@ -61,7 +61,8 @@ public final class NodeClient {
    * @param kind what was requested: "block" or "state"
    * @param setting the configuration key that controls the pruning, which the error names as a hint
    */
-  static ProblemException noHeight(LedgerView view, long height, String kind, String setting) {
+  static ProblemException missingHeightError(
+      LedgerView view, long height, String kind, String setting) {
     String found = "height " + height;
     if (height > view.height()) {
       return Problem.of(
@@ -69,49 +70,52 @@ public final class NodeClient {
           .withDetail(
               lenientFormat(
                   "Block %s does not exist yet. The chain is at height %s.", height, view.height()))
-          .exception();
+          .toException();
     }
     return Problem.of(Status.NOT_FOUND, kind + "-not-kept", found, "a more recent height")
         .withDetail("This node no longer stores the " + kind + " at " + found + ".")
         .withHint("Ask another node, or see the setting " + setting + ".")
-        .exception();
+        .toException();
   }
 
   NodeStatus status() {
     return await(node.status());
   }
 
-  Optional<LedgerView> view(PairSelector pair, ChainKind kind) {
+  Optional<LedgerView> findView(PairSelector pair, ChainKind kind) {
     return await(node.view(pair, kind));
   }
 
   /**
    * Returns a chain of the same network and generation as {@code chain}, if the node has it open.
    */
-  Optional<LedgerView> beside(ChainId chain, ChainKind kind) {
-    return view(
+  Optional<LedgerView> findSiblingChain(ChainId chain, ChainKind kind) {
+    return findView(
         new PairSelector(Optional.of(chain.network()), Optional.of(chain.generation())), kind);
   }
 
-  /** Like {@link #chain(Call, ChainKind)}, for the chain that the request's path names. */
-  LedgerView chain(Call call) {
-    return chain(call, call.chain());
+  /** Like {@link #requireChain(Call, ChainKind)}, for the chain that the request's path names. */
+  LedgerView requireChain(Call call) {
+    return requireChain(call, call.chain());
   }
 
   /**
    * Returns the node's current chain, unless the request selects one from before an upgrade. Fails
    * with an error response if the node does not have that chain open.
    */
-  LedgerView chain(Call call, ChainKind kind) {
-    PairSelector pair = pair(call);
-    return view(pair, kind)
+  LedgerView requireChain(Call call, ChainKind kind) {
+    PairSelector pair = parsePairSelector(call);
+    return findView(pair, kind)
         .orElseThrow(
-            () -> (pair.equals(PairSelector.RUNNING) ? notOpen(kind) : notHere(pair)).exception());
+            () ->
+                (pair.equals(PairSelector.RUNNING) ? notOpenProblem(kind) : notStoredProblem(pair))
+                    .toException());
   }
 
   /** Returns the node's current chain. Fails with an error response if it is not open yet. */
-  LedgerView running(ChainKind kind) {
-    return view(PairSelector.RUNNING, kind).orElseThrow(() -> notOpen(kind).exception());
+  LedgerView requireCurrentChain(ChainKind kind) {
+    return findView(PairSelector.RUNNING, kind)
+        .orElseThrow(() -> notOpenProblem(kind).toException());
   }
 
   /** Returns {@link LedgerView#missedSplit} of a transaction's own chain. It asks no actor. */
@@ -126,8 +130,8 @@ public final class NodeClient {
    * Returns the request's chain in each stored pair that the request does not rule out, the newest
    * first.
    */
-  Stream<LedgerView> generations(Call call) {
-    PairSelector named = pair(call);
+  Stream<LedgerView> viewsNewestFirst(Call call) {
+    PairSelector named = parsePairSelector(call);
     String network = call.pathParam("network");
     Stream<PairSelector> pairs =
         named.generation().isPresent()
@@ -135,16 +139,16 @@ public final class NodeClient {
             : await(node.pairs()).stream()
                 .filter(pair -> network.equals(ANY) || network.equals(pair.network().label()))
                 .map(PairSelector::of);
-    return pairs.flatMap(pair -> view(pair, call.chain()).stream());
+    return pairs.flatMap(pair -> findView(pair, call.chain()).stream());
   }
 
-  private static Problem notOpen(ChainKind kind) {
+  private static Problem notOpenProblem(ChainKind kind) {
     return Problem.of(Status.UNAVAILABLE, "chain-not-open", kind + " is not open", "an open chain")
         .withDetail("The node has not opened the " + kind + " chain yet.")
         .withHint("GET /v1/node/status shows what the node is waiting for.");
   }
 
-  private Problem notHere(PairSelector pair) {
+  private Problem notStoredProblem(PairSelector pair) {
     if (node.isDropped(pair)) {
       return Problem.of(Status.NOT_FOUND, "chains-not-kept", pair.toString(), "a later generation")
           .withDetail("This node has left the chains of " + pair + ", and has dropped them.")
@@ -160,14 +164,17 @@ public final class NodeClient {
    * network and its generation (how often that network's genesis had been replaced). The network
    * comes from the path or from {@code ?network=}, and the generation from {@code ?generation=}.
    */
-  private PairSelector pair(Call call) {
+  private PairSelector parsePairSelector(Call call) {
     Optional<Integer> generation =
-        call.text(GENERATION)
-            .map(found -> (int) Call.number(GENERATION, found, 0, Integer.MAX_VALUE));
+        call.queryParam(GENERATION)
+            .map(found -> (int) Call.parseNumber(GENERATION, found, 0, Integer.MAX_VALUE));
     Optional<NetworkId> network =
         call.network()
             .filter(named -> !named.equals(ANY))
-            .map(named -> NetworkId.ofLabel(named).orElseThrow(() -> other(named).exception()))
+            .map(
+                named ->
+                    NetworkId.ofLabel(named)
+                        .orElseThrow(() -> otherNetworkProblem(named).toException()))
             .filter(named -> generation.isPresent() || named != node.network());
     return new PairSelector(network, generation);
   }
@@ -176,15 +183,15 @@ public final class NodeClient {
    * Returns the genesis that the node has verified and accepted. Fails with status 503 if the node
    * has no such genesis yet.
    */
-  ServedGenesis genesis() {
-    return await(node.genesis()).orElseThrow(() -> noGenesis(status().genesis()));
+  ServedGenesis requireGenesis() {
+    return await(node.genesis()).orElseThrow(() -> noGenesisError(status().genesis()));
   }
 
-  private static ProblemException noGenesis(NodeStatus.GenesisProgress progress) {
+  private static ProblemException noGenesisError(NodeStatus.GenesisProgress progress) {
     String expected = progress.needed() + " attestations of the same genesis pair";
     return Problem.of(Status.UNAVAILABLE, "genesis-not-accepted", progress.sentence(), expected)
         .withDetail("The node has not accepted a genesis yet: " + progress.sentence())
-        .exception();
+        .toException();
   }
 
   /**
@@ -194,13 +201,13 @@ public final class NodeClient {
   void requireNetwork(Call call) {
     String named = call.pathParam("network");
     if (!named.equals(ANY) && !named.equals(node.network().label())) {
-      throw other(named).exception();
+      throw otherNetworkProblem(named).toException();
     }
   }
 
-  private Problem other(String named) {
+  private Problem otherNetworkProblem(String named) {
     return Problem.of(
-            Status.NOT_FOUND, "other-network", Call.brief(named), ANY + " or " + node.network())
-        .withDetail("This node runs " + node.network() + ", not '" + Call.brief(named) + "'.");
+            Status.NOT_FOUND, "other-network", Call.truncate(named), ANY + " or " + node.network())
+        .withDetail("This node runs " + node.network() + ", not '" + Call.truncate(named) + "'.");
   }
 }

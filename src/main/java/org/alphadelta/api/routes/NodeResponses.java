@@ -70,7 +70,7 @@ final class NodeResponses {
 
   /** Returns the status for the public port, which never shows where a peer or the database is. */
   static StatusJson status(NodeStatus s) {
-    return status(s, peer -> name(s.network(), peer), PublicText::toString);
+    return status(s, peer -> formatPeer(s.network(), peer), PublicText::toString);
   }
 
   static StatusJson adminStatus(NodeStatus s) {
@@ -95,7 +95,7 @@ final class NodeResponses {
         s.phase().label(),
         s.pair().map(PairJson::of),
         new GenesisStatusJson(g.verified(), g.have(), g.needed(), g.pinned(), g.sentence(), source),
-        Json.list(s.chains(), NodeResponses::chain),
+        Json.mapList(s.chains(), NodeResponses::chain),
         s.peers().size(),
         s.peers().stream().filter(peer -> peer.stale()).map(peerName).toList(),
         s.scheduled()
@@ -104,13 +104,14 @@ final class NodeResponses {
                     new ScheduledJson(upgrade.activation(), upgrade.stale(), upgrade.activated())),
         s.upgrade().map(NodeResponses::upgrade),
         s.evidence(),
-        Json.list(s.offenders(), key -> new Address(s.network(), key)),
+        Json.mapList(s.offenders(), key -> new Address(s.network(), key)),
         conditions(s).conditions(),
         s.seat().map(seat -> seat(seat, wording)));
   }
 
   static ConditionsJson conditions(NodeStatus s) {
-    return new ConditionsJson(Json.list(s.conditions(), one -> ConditionJson.of(s.network(), one)));
+    return new ConditionsJson(
+        Json.mapList(s.conditions(), one -> ConditionJson.of(s.network(), one)));
   }
 
   static ClusterJson cluster(NodeStatus status) {
@@ -118,7 +119,7 @@ final class NodeResponses {
     return new ClusterJson(
         seat.map(s -> seat(s, PublicText::toString)),
         seat.map(s -> new DatabaseJson(s.trouble().isEmpty(), s.answerMillis(), s.asynchronous())),
-        Json.list(
+        Json.mapList(
             seat.map(s -> s.roster().takeovers()).orElse(List.of()),
             t ->
                 new TakeoverJson(
@@ -134,11 +135,11 @@ final class NodeResponses {
     return new SeatJson(
         s.machine(),
         s.holder(),
-        s.held(),
+        s.isHeldHere(),
         s.epoch(),
         s.machines(),
         wording.apply(s.sentence()),
-        Json.list(
+        Json.mapList(
             s.roster().members(),
             m ->
                 new MachineJson(
@@ -160,7 +161,7 @@ final class NodeResponses {
         c.round(),
         c.signedHeight(),
         c.committeeSize(),
-        ChainApi.tolerance(c.margin()),
+        ChainApi.formatTolerance(c.quorumMargin()),
         c.governorBound(),
         c.concluded(),
         liveness(c.pair().network(), c.liveness()));
@@ -168,7 +169,7 @@ final class NodeResponses {
 
   private static LivenessJson liveness(NetworkId network, Liveness l) {
     List<MissingJson> missing =
-        Json.list(
+        Json.mapList(
             l.missing(),
             m ->
                 new MissingJson(
@@ -177,21 +178,22 @@ final class NodeResponses {
     return new LivenessJson(
         l.stalled(),
         l.idleMillis() / 1000,
-        l.online(),
+        l.countOnline(),
         missing,
-        Json.list(l.notSigning(), key -> new Address(network, key)));
+        Json.mapList(l.notSigning(), key -> new Address(network, key)));
   }
 
   static PeersJson peers(NodeStatus s) {
-    return new PeersJson(Json.list(s.peers(), peer -> peer(s.network(), peer, Optional.empty())));
+    return new PeersJson(
+        Json.mapList(s.peers(), peer -> peer(s.network(), peer, Optional.empty())));
   }
 
   static PeersJson peersWithAddresses(NodeStatus s) {
     return new PeersJson(
-        Json.list(s.peers(), peer -> peer(s.network(), peer, Optional.of(peer.address()))));
+        Json.mapList(s.peers(), peer -> peer(s.network(), peer, Optional.of(peer.address()))));
   }
 
-  private static String name(NetworkId network, NodeStatus.ConnectedPeer p) {
+  private static String formatPeer(NetworkId network, NodeStatus.ConnectedPeer p) {
     return p.validator().map(key -> new Address(network, key).toString()).orElse(p.nodeKey().hex());
   }
 
@@ -210,7 +212,7 @@ final class NodeResponses {
   }
 
   static UpgradesJson upgrades(NodeStatus s) {
-    return new UpgradesJson(Json.list(s.upgrades(), NodeResponses::upgrade));
+    return new UpgradesJson(Json.mapList(s.upgrades(), NodeResponses::upgrade));
   }
 
   static UpgradeJson upgrade(NodeStatus.UpgradeProgress u) {
@@ -224,13 +226,14 @@ final class NodeResponses {
     return new EvidenceJson(
         offences.size(),
         offenders.map(key -> KeyJson.of(network, key)).toList(),
-        Json.list(offences, offence -> offence(KeyJson.of(network, offence.offender()), offence)));
+        Json.mapList(
+            offences, offence -> offence(KeyJson.of(network, offence.offender()), offence)));
   }
 
   private static OffenceJson offence(KeyJson offender, Offence offence) {
     return switch (offence) {
       case Offence.OnChain(ChainKind chain, Evidence evidence) ->
-          onChain(offender, chain, evidence);
+          toOffenceJson(offender, chain, evidence);
       case Offence.OnGenesis(DoubleAttestation e) ->
           new OffenceJson(
               Optional.empty(),
@@ -239,14 +242,14 @@ final class NodeResponses {
               Optional.empty(),
               Optional.empty(),
               "attestation",
-              signed(e.first()),
-              Optional.of(signed(e.second())),
+              toSignedJson(e.first()),
+              Optional.of(toSignedJson(e.second())),
               Optional.empty(),
               e.canonical());
     };
   }
 
-  private static OffenceJson onChain(KeyJson offender, ChainKind chain, Evidence evidence) {
+  private static OffenceJson toOffenceJson(KeyJson offender, ChainKind chain, Evidence evidence) {
     record Parts(
         String kind,
         String type,
@@ -257,15 +260,32 @@ final class NodeResponses {
         switch (evidence) {
           case Evidence.DoubleVote e ->
               new Parts(
-                  "double-vote", type(e.first()), signed(e.first()), signed(e.second()), null);
+                  "double-vote",
+                  voteTypeLabel(e.first()),
+                  toSignedJson(e.first()),
+                  toSignedJson(e.second()),
+                  null);
           case Evidence.DoubleProposal e ->
-              new Parts("double-proposal", "proposal", signed(e.first()), signed(e.second()), null);
+              new Parts(
+                  "double-proposal",
+                  "proposal",
+                  toSignedJson(e.first()),
+                  toSignedJson(e.second()),
+                  null);
           case Evidence.DepartedSignature e ->
               new Parts(
-                  "departed-signature", type(e.vote()), signed(e.vote()), null, e.lastHeight());
+                  "departed-signature",
+                  voteTypeLabel(e.vote()),
+                  toSignedJson(e.vote()),
+                  null,
+                  e.lastHeight());
           case Evidence.DepartedProposal e ->
               new Parts(
-                  "departed-proposal", "proposal", signed(e.proposal()), null, e.lastHeight());
+                  "departed-proposal",
+                  "proposal",
+                  toSignedJson(e.proposal()),
+                  null,
+                  e.lastHeight());
         };
     return new OffenceJson(
         Optional.of(chain),
@@ -280,22 +300,22 @@ final class NodeResponses {
         evidence.canonical());
   }
 
-  private static String type(SignedVote signed) {
+  private static String voteTypeLabel(SignedVote signed) {
     return signed.vote().type().name().toLowerCase(Locale.ROOT);
   }
 
-  private static SignedJson signed(SignedVote signed) {
+  private static SignedJson toSignedJson(SignedVote signed) {
     Optional<String> value = signed.vote().value().map(Hash::hex);
     return new SignedJson(value, Optional.empty(), signed.signature().bytes());
   }
 
-  private static SignedJson signed(SignedProposal signed) {
+  private static SignedJson toSignedJson(SignedProposal signed) {
     long validRound = signed.proposal().validRound().orElse(-1);
     String value = signed.proposal().value().hex();
     return new SignedJson(Optional.of(value), Optional.of(validRound), signed.signature().bytes());
   }
 
-  private static SignedJson signed(SignedAttestation signed) {
+  private static SignedJson toSignedJson(SignedAttestation signed) {
     GenesisPairId pair = signed.attestation().pair();
     String value = pair.alpha().hex() + "/" + pair.delta().hex();
     return new SignedJson(Optional.of(value), Optional.empty(), signed.signature().bytes());

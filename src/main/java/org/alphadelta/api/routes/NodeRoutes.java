@@ -32,78 +32,82 @@ public record NodeRoutes(NodePort node) {
 
   public List<HttpOperation> endpoints() {
     return List.of(
-        status("/v1/node/identity", "Get the node's keys", NodeResponses::identity)
-            .named("getIdentity", IdentityJson.class),
-        status("/v1/node/version", "Get the software version", NodeResponses::version)
-            .named("getVersion", VersionJson.class),
-        status("/v1/node/status", "Get the node's status", NodeResponses::status)
-            .named("getStatus", StatusJson.class),
-        status(
+        statusRoute("/v1/node/identity", "Get the node's keys", NodeResponses::identity)
+            .withOperationId("getIdentity", IdentityJson.class),
+        statusRoute("/v1/node/version", "Get the software version", NodeResponses::version)
+            .withOperationId("getVersion", VersionJson.class),
+        statusRoute("/v1/node/status", "Get the node's status", NodeResponses::status)
+            .withOperationId("getStatus", StatusJson.class),
+        statusRoute(
                 "/v1/node/conditions",
                 "List what is wrong, with next steps",
                 NodeResponses::conditions)
-            .named("listConditions", ConditionsJson.class),
-        status("/v1/node/peers", "List the connected peers", NodeResponses::peers)
-            .named("listPeers", PeersJson.class),
-        status(
+            .withOperationId("listConditions", ConditionsJson.class),
+        statusRoute("/v1/node/peers", "List the connected peers", NodeResponses::peers)
+            .withOperationId("listPeers", PeersJson.class),
+        statusRoute(
                 "/v1/cluster",
                 "Get the machines and takeovers of a clustered validator",
                 NodeResponses::cluster)
-            .named("getCluster", ClusterJson.class),
+            .withOperationId("getCluster", ClusterJson.class),
         HttpOperation.get(
-                "/v1/evidence", "List the evidence of validator misbehaviour", this::evidence)
-            .named("listEvidence", EvidenceJson.class),
-        status("/v1/upgrades", "List the upgrades on this node", NodeResponses::upgrades)
-            .named("listUpgrades", UpgradesJson.class),
+                "/v1/evidence", "List the evidence of validator misbehaviour", this::serveEvidence)
+            .withOperationId("listEvidence", EvidenceJson.class),
+        statusRoute("/v1/upgrades", "List the upgrades on this node", NodeResponses::upgrades)
+            .withOperationId("listUpgrades", UpgradesJson.class),
         HttpOperation.get(
-                "/v1/upgrades/{proposal}", "Get the progress of an upgrade", this::upgrade)
-            .named("getUpgrade", UpgradeJson.class),
+                "/v1/upgrades/{proposal}", "Get the progress of an upgrade", this::serveUpgrade)
+            .withOperationId("getUpgrade", UpgradeJson.class),
         HttpOperation.get(
-                "/livez", "Check that the node's actors and disks respond", call -> live())
-            .named("checkLive", LiveJson.class)
-            .vital(),
-        HttpOperation.get("/readyz", "Check that the node is ready to serve clients", this::ready)
-            .named("checkReady", ReadyJson.class)
-            .with("verbose", "If true, the response lists each check and each condition.")
-            .vital(),
-        HttpOperation.get("/metrics", "Get metrics in the Prometheus text format", this::metrics)
-            .named("getMetrics")
-            .producing("text/plain"));
+                "/livez", "Check that the node's actors and disks respond", call -> serveLiveness())
+            .withOperationId("checkLive", LiveJson.class)
+            .asHealthCheck(),
+        HttpOperation.get(
+                "/readyz", "Check that the node is ready to serve clients", this::serveReadiness)
+            .withOperationId("checkReady", ReadyJson.class)
+            .withQuery("verbose", "If true, the response lists each check and each condition.")
+            .asHealthCheck(),
+        HttpOperation.get(
+                "/metrics", "Get metrics in the Prometheus text format", this::serveMetrics)
+            .withOperationId("getMetrics")
+            .withResponseMediaType("text/plain"));
   }
 
-  private HttpOperation status(String template, String summary, Function<NodeStatus, Record> view) {
+  private HttpOperation statusRoute(
+      String template, String summary, Function<NodeStatus, Record> view) {
     return HttpOperation.get(
         template, summary, call -> Answer.ok(view.apply(await(node.status()))));
   }
 
-  private Answer evidence(Call call) {
+  private Answer serveEvidence(Call call) {
     return Answer.ok(NodeResponses.evidence(node.network(), await(node.evidence())));
   }
 
-  private Answer upgrade(Call call) {
-    Hash proposal = call.hash("proposal");
+  private Answer serveUpgrade(Call call) {
+    Hash proposal = call.pathHash("proposal");
     for (NodeStatus.UpgradeProgress upgrade : await(node.status()).upgrades()) {
       if (upgrade.proposal().equals(proposal)) {
         return Answer.ok(NodeResponses.upgrade(upgrade));
       }
     }
-    throw NodeClient.unknown("upgrade", proposal.hex(), "a proposal id from GET /v1/upgrades");
+    throw NodeClient.notFoundError(
+        "upgrade", proposal.hex(), "a proposal id from GET /v1/upgrades");
   }
 
-  private Answer live() {
+  private Answer serveLiveness() {
     Optional<String> reason = node.hang().filter(Hang::isDead).map(Hang::sentence);
     return reason.isEmpty()
         ? Answer.ok(new LiveJson(true, reason))
         : Answer.of(Status.UNAVAILABLE, Answer.JSON, Json.write(new LiveJson(false, reason)));
   }
 
-  private Answer ready(Call call) {
-    boolean verbose = call.flag("verbose");
-    CompletionStage<Boolean> journal = node.journalAnswers();
-    return Health.answer(await(node.status()), await(journal), verbose);
+  private Answer serveReadiness(Call call) {
+    boolean verbose = call.queryFlag("verbose");
+    CompletionStage<Boolean> journal = node.isJournalResponsive();
+    return Health.readinessResponse(await(node.status()), await(journal), verbose);
   }
 
-  private Answer metrics(Call call) {
-    return Metrics.text(await(node.status()), node.names(), node.metrics().scrape());
+  private Answer serveMetrics(Call call) {
+    return Metrics.render(await(node.status()), node.names(), node.metrics().scrape());
   }
 }

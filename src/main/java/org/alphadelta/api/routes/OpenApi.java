@@ -40,9 +40,9 @@ public final class OpenApi {
     this.operations = new ArrayList<>(others);
     operations.add(
         guard.apply(
-            HttpOperation.get(path, "Get this OpenAPI document", call -> answer())
-                .named("getOpenApi")
-                .producing(Answer.JSON)));
+            HttpOperation.get(path, "Get this OpenAPI document", call -> serveDocument())
+                .withOperationId("getOpenApi")
+                .withResponseMediaType(Answer.JSON)));
   }
 
   /**
@@ -55,7 +55,10 @@ public final class OpenApi {
 
   static HttpOperation adminEndpoint(List<HttpOperation> others, AdminDoor door) {
     return new OpenApi(
-            "/v1/admin/openapi.json", true, others, own -> door.guard(AdminRoute.read(own)))
+            "/v1/admin/openapi.json",
+            true,
+            others,
+            own -> door.toGuardedOperation(AdminRoute.readOnly(own)))
         .operations.getLast();
   }
 
@@ -63,14 +66,14 @@ public final class OpenApi {
    * Returns the OpenAPI document. It is generated on the first request, so that generating it does
    * not slow down the node's start-up.
    */
-  private synchronized Answer answer() {
+  private synchronized Answer serveDocument() {
     if (cached == null) {
-      cached = Answer.ok(document());
+      cached = Answer.ok(buildDocument());
     }
     return cached;
   }
 
-  private ObjectNode document() {
+  private ObjectNode buildDocument() {
     JsonSchemas schemas = new JsonSchemas();
     ObjectNode document = JsonNodeFactory.instance.objectNode().put("openapi", "3.1.0");
     ObjectNode info = document.putObject("info").put("version", "1");
@@ -83,9 +86,10 @@ public final class OpenApi {
       String method = operation.method().name().toLowerCase(Locale.ROOT);
       ObjectNode path =
           document.withObjectProperty("paths").withObjectProperty(operation.template());
-      describe(operation, path.putObject(method), schemas);
+      addOperation(operation, path.putObject(method), schemas);
     }
-    ObjectNode components = document.putObject("components").set("schemas", schemas.definitions());
+    ObjectNode components =
+        document.putObject("components").set("schemas", schemas.generateDefinitions());
     if (isAdmin) {
       security.addObject().putArray("token");
       components.withObject("/securitySchemes/token").put("type", "http").put("scheme", "bearer");
@@ -93,63 +97,66 @@ public final class OpenApi {
     return document;
   }
 
-  private static void describe(HttpOperation operation, ObjectNode json, JsonSchemas schemas) {
+  private static void addOperation(HttpOperation operation, ObjectNode json, JsonSchemas schemas) {
     HttpOperation.Contract contract = operation.contract();
     json.put("operationId", contract.id()).put("summary", operation.summary());
     ArrayNode parameters = json.putArray("parameters");
     for (String name : operation.pathParams()) {
-      parameter(parameters, name, "path").put("required", true);
+      addParameter(parameters, name, "path").put("required", true);
     }
     for (HttpOperation.Query query : operation.queries()) {
-      parameter(parameters, query.name(), "query").put("description", query.meaning());
+      addParameter(parameters, query.name(), "query").put("description", query.meaning());
     }
     // A generated client sends the first media type.
     List<String> types = new ArrayList<>(operation.body().contentTypes());
     types.sort(Comparator.comparing(type -> !type.equals(Answer.JSON)));
     for (String type : types) {
       ObjectNode body = json.withObjectProperty("requestBody").put("required", true);
-      content(
+      addContent(
           body,
           type,
-          type.equals(Answer.JSON) ? schemas.of(contract.request().orElseThrow()) : raw(type));
+          type.equals(Answer.JSON)
+              ? schemas.referenceTo(contract.request().orElseThrow())
+              : untypedSchema(type));
     }
     boolean isPost = operation.method() == HttpOperation.Method.POST;
-    ObjectNode success = response(json, isPost ? "202" : "200", isPost ? "Accepted" : "OK");
-    describeSuccess(contract, success, schemas);
+    ObjectNode success = addResponse(json, isPost ? "202" : "200", isPost ? "Accepted" : "OK");
+    addSuccessContent(contract, success, schemas);
     if (AWAITABLE.contains(contract.id())) {
-      describeWaiting(parameters, success);
+      addWaitHeaders(parameters, success);
     }
     if (contract.responses().contains(LiveJson.class)) {
-      ObjectNode hung = response(json, "503", "A disk or an actor has not responded for a minute");
-      content(hung, Answer.JSON, schemas.of(LiveJson.class));
-      content(hung, Answer.PROBLEM_JSON, schemas.of(ProblemJson.class));
+      ObjectNode hung =
+          addResponse(json, "503", "A disk or an actor has not responded for a minute");
+      addContent(hung, Answer.JSON, schemas.referenceTo(LiveJson.class));
+      addContent(hung, Answer.PROBLEM_JSON, schemas.referenceTo(ProblemJson.class));
     }
     if (contract.responses().contains(ReadyJson.class)) {
-      ObjectNode notReady = response(json, "503", "The node is not ready or did not respond");
-      content(notReady, Answer.JSON, schemas.of(ReadyJson.class));
-      content(notReady, Answer.PROBLEM_JSON, schemas.of(ProblemJson.class));
+      ObjectNode notReady = addResponse(json, "503", "The node is not ready or did not respond");
+      addContent(notReady, Answer.JSON, schemas.referenceTo(ReadyJson.class));
+      addContent(notReady, Answer.PROBLEM_JSON, schemas.referenceTo(ProblemJson.class));
     }
     if (INDEXED.contains(contract.id())) {
-      content(
-          response(
+      addContent(
+          addResponse(
               json,
               "503",
               "The node cannot tell, for example because of index-building or index-damaged. This never means 'not found'"),
           Answer.PROBLEM_JSON,
-          schemas.of(ProblemJson.class));
+          schemas.referenceTo(ProblemJson.class));
     }
-    content(
-        response(json, "4XX", "The request was refused"),
+    addContent(
+        addResponse(json, "4XX", "The request was refused"),
         Answer.PROBLEM_JSON,
-        schemas.of(ProblemJson.class));
-    content(
-        response(json, "5XX", "The node is unavailable or failed"),
+        schemas.referenceTo(ProblemJson.class));
+    addContent(
+        addResponse(json, "5XX", "The node is unavailable or failed"),
         Answer.PROBLEM_JSON,
-        schemas.of(ProblemJson.class));
+        schemas.referenceTo(ProblemJson.class));
   }
 
-  private static void describeWaiting(ArrayNode parameters, ObjectNode success) {
-    parameter(parameters, WaitingRequests.PREFER, "header")
+  private static void addWaitHeaders(ArrayNode parameters, ObjectNode success) {
+    addParameter(parameters, WaitingRequests.PREFER, "header")
         .put(
             "description",
             "With wait=SECONDS, the node responds once the accepted transactions are final or dropped, but waits for at most "
@@ -163,40 +170,42 @@ public final class OpenApi {
         .put("type", "string");
   }
 
-  private static void describeSuccess(
+  private static void addSuccessContent(
       HttpOperation.Contract contract, ObjectNode success, JsonSchemas schemas) {
     if (contract.mediaType().filter(EventStream.MEDIA_TYPE::equals).isPresent()) {
       success.put(
           "description", "Server-sent events. x-event-data lists the schemas of their data.");
-      success.putArray("x-event-data").addAll(Json.list(contract.responses(), schemas::of));
-      content(success, EventStream.MEDIA_TYPE, raw(EventStream.MEDIA_TYPE));
+      success
+          .putArray("x-event-data")
+          .addAll(Json.mapList(contract.responses(), schemas::referenceTo));
+      addContent(success, EventStream.MEDIA_TYPE, untypedSchema(EventStream.MEDIA_TYPE));
       return;
     }
     if (!contract.responses().isEmpty()) {
-      content(success, Answer.JSON, schemas.oneOf(contract.responses()));
+      addContent(success, Answer.JSON, schemas.oneOf(contract.responses()));
     }
-    contract.mediaType().ifPresent(type -> content(success, type, raw(type)));
+    contract.mediaType().ifPresent(type -> addContent(success, type, untypedSchema(type)));
   }
 
-  private static ObjectNode parameter(ArrayNode parameters, String name, String location) {
+  private static ObjectNode addParameter(ArrayNode parameters, String name, String location) {
     ObjectNode parameter = parameters.addObject().put("name", name).put("in", location);
     parameter.putObject("schema").put("type", "string");
     return parameter;
   }
 
-  private static ObjectNode response(ObjectNode operation, String status, String description) {
+  private static ObjectNode addResponse(ObjectNode operation, String status, String description) {
     return operation
         .withObjectProperty("responses")
         .putObject(status)
         .put("description", description);
   }
 
-  private static void content(ObjectNode message, String mediaType, ObjectNode schema) {
+  private static void addContent(ObjectNode message, String mediaType, ObjectNode schema) {
     message.withObjectProperty("content").putObject(mediaType).set("schema", schema);
   }
 
   /** Returns the OpenAPI schema for a request or response body that no Java record describes. */
-  private static ObjectNode raw(String mediaType) {
+  private static ObjectNode untypedSchema(String mediaType) {
     ObjectNode schema = JsonNodeFactory.instance.objectNode();
     if (mediaType.equals(ChainRoutes.BINARY)) {
       schema.put("format", "binary");

@@ -44,7 +44,7 @@ final class ProposalChanges {
    * Compares a proposal with its voters and the parameters under which they vote. May wait for the
    * disk.
    */
-  ChangesJson of(Proposal proposal, Committee voters, Genesis alpha, Optional<Genesis> delta) {
+  ChangesJson compare(Proposal proposal, Committee voters, Genesis alpha, Optional<Genesis> delta) {
     ProposalTerms terms = proposal.terms();
     Function<Genesis, ChainParameters> inForce =
         genesis -> voters.parametersOr(genesis.parameters().chain());
@@ -53,32 +53,32 @@ final class ProposalChanges {
         inherits(terms.alphaHeader()),
         CommitteeJson.of(terms.sourceNetwork(), voters),
         alpha.header().deltaMinAlphaBlocks(),
-        chain(Optional.of(alpha).map(inForce), terms.alphaHeader(), terms.alphaParams()),
-        chain(delta.map(inForce), terms.deltaHeader(), terms.deltaParams()));
+        compareChain(Optional.of(alpha).map(inForce), terms.alphaHeader(), terms.alphaParams()),
+        compareChain(delta.map(inForce), terms.deltaHeader(), terms.deltaParams()));
   }
 
   /** Compares one chain. {@code file} is the parameter file that {@code target} names. */
-  ChainChangesJson chain(Optional<ChainParameters> source, GenesisHeader target, Cid file) {
+  ChainChangesJson compareChain(Optional<ChainParameters> source, GenesisHeader target, Cid file) {
     Optional<ParametersJson> old = source.map(ParametersJson::of);
     return Optional.ofNullable(summaries.getIfPresent(target))
-        .or(() -> files.apply(file).map(content -> remember(target, content)))
+        .or(() -> files.apply(file).map(content -> summarizeAndCache(target, content)))
         .map(found -> new ChainChangesJson(old, found.isPresent() ? "stored" : "unusable", found))
         .orElseGet(() -> new ChainChangesJson(old, "missing", Optional.empty()));
   }
 
-  private Optional<TargetChainJson> remember(GenesisHeader target, Bytes content) {
+  private Optional<TargetChainJson> summarizeAndCache(GenesisHeader target, Bytes content) {
     Optional<TargetChainJson> summary =
         GenesisParameters.CODEC
             .decode(content)
             .toOptional()
-            .filter(parameters -> fits(parameters, target))
+            .filter(parameters -> matchesHeader(parameters, target))
             .map(ProposalChanges::summary);
     summaries.put(target, summary);
     return summary;
   }
 
   /** The chain checks only the header, so a proposer can name a file that says something else. */
-  private static boolean fits(GenesisParameters file, GenesisHeader header) {
+  private static boolean matchesHeader(GenesisParameters file, GenesisHeader header) {
     return file.network() == header.network()
         && file.generation() == header.generation()
         && file.kind() == header.kind()

@@ -12,7 +12,7 @@ final class ScopeRefusals {
   private final Map<String, Long> total = new HashMap<>();
   private final Map<String, Long> unjournaled = new HashMap<>();
 
-  synchronized void count(String token) {
+  synchronized void increment(String token) {
     total.merge(token, 1L, Long::sum);
     unjournaled.merge(token, 1L, Long::sum);
   }

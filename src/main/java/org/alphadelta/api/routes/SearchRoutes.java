@@ -36,12 +36,12 @@ public record SearchRoutes(NodePort node) {
     return List.of(
         HttpOperation.get(
                 "/v1/search", "Find a block, transaction, proposal or account", this::search)
-            .named("search", MatchesJson.class)
-            .with("q", "A height, a hash, an id, an address or a public key."));
+            .withOperationId("search", MatchesJson.class)
+            .withQuery("q", "A height, a hash, an id, an address or a public key."));
   }
 
   private Answer search(Call call) {
-    String text = Call.brief(call.text("q").orElse(""));
+    String text = Call.truncate(call.queryParam("q").orElse(""));
     List<GenesisPairId> pairs = await(node.pairs());
     List<MatchJson> matches = new ArrayList<>();
     List<IndexUnavailable> unknown = new ArrayList<>();
@@ -50,9 +50,11 @@ public record SearchRoutes(NodePort node) {
         Optional<LedgerView> view = await(node.view(PairSelector.of(pair), kind));
         view.ifPresent(
             open ->
-                readings(open, text).forEach(one -> matches.addAll(inChain(open, one, unknown))));
+                expandHashPrefix(open, text)
+                    .forEach(one -> matches.addAll(searchChain(open, one, unknown))));
         if (matches.isEmpty() && pair.equals(pairs.getFirst())) {
-          view.flatMap(open -> inMempool(open, text, unknown.isEmpty())).ifPresent(matches::add);
+          view.flatMap(open -> searchMempool(open, text, unknown.isEmpty()))
+              .ifPresent(matches::add);
         }
       }
     }
@@ -66,45 +68,49 @@ public record SearchRoutes(NodePort node) {
    * Returns the text itself, and the hashes that it may abbreviate. Fails if an index is
    * incomplete, because one hash of several would look unique.
    */
-  private static Stream<String> readings(LedgerView view, String text) {
+  private static Stream<String> expandHashPrefix(LedgerView view, String text) {
     List<Hash> hashes =
         text.matches("[0-9a-f]{8,63}")
-            ? view.completions(
+            ? view.findHashesByPrefix(
                 Bytes.ofHex(text.substring(0, text.length() / 2 * 2)), MAX_COMPLETIONS)
             : List.of();
     return Stream.concat(
         Stream.of(text), hashes.stream().map(Hash::hex).filter(hex -> hex.startsWith(text)));
   }
 
-  private static List<MatchJson> inChain(
+  private static List<MatchJson> searchChain(
       LedgerView view, String text, List<IndexUnavailable> unknown) {
     List<MatchJson> found = new ArrayList<>();
-    Optional<Hash> hash = parsed(() -> Hash.ofHex(text));
-    parsed(() -> Digits.toLong(text))
-        .or(() -> lookUp(() -> hash.flatMap(view::block), unknown).map(one -> one.block().height()))
+    Optional<Hash> hash = tryParse(() -> Hash.ofHex(text));
+    tryParse(() -> Digits.toLong(text))
+        .or(
+            () ->
+                tryIndexLookup(() -> hash.flatMap(view::block), unknown)
+                    .map(one -> one.block().height()))
         .filter(height -> height >= 1 && height <= view.height())
-        .ifPresent(height -> found.add(match("block", view, height, view.isAfterSplit(height))));
-    lookUp(() -> hash.flatMap(view::heightOf), unknown)
+        .ifPresent(
+            height -> found.add(toMatchJson("block", view, height, view.isAfterSplit(height))));
+    tryIndexLookup(() -> hash.flatMap(view::heightOf), unknown)
         .filter(height -> height <= view.height())
         .ifPresent(
             height ->
                 found.add(
-                    match(
+                    toMatchJson(
                         "transaction", view, hash.orElseThrow().hex(), view.isAfterSplit(height))));
     hash.filter(id -> view.chain().kind() == ChainKind.ALPHA)
         .filter(id -> view.state().governance().proposal(id).isPresent())
-        .ifPresent(id -> found.add(match("proposal", view, id.hex(), false)));
-    parsed(() -> Address.parse(view.chain().network(), text).key())
-        .or(() -> parsed(() -> PublicKey.ofHex(text)).filter(key -> isKnown(view, key)))
+        .ifPresent(id -> found.add(toMatchJson("proposal", view, id.hex(), false)));
+    tryParse(() -> Address.parse(view.chain().network(), text).key())
+        .or(() -> tryParse(() -> PublicKey.ofHex(text)).filter(key -> isKnown(view, key)))
         .map(key -> new Address(view.chain().network(), key))
         .ifPresent(
             address ->
-                found.add(match("account", view, address, view.isAfterSplit(view.height()))));
+                found.add(toMatchJson("account", view, address, view.isAfterSplit(view.height()))));
     return found;
   }
 
   /** A whole hash names one thing, so a match elsewhere makes up for an incomplete index. */
-  private static <T> Optional<T> lookUp(
+  private static <T> Optional<T> tryIndexLookup(
       Supplier<Optional<T>> lookup, List<IndexUnavailable> unknown) {
     try {
       return lookup.get();
@@ -122,18 +128,21 @@ public record SearchRoutes(NodePort node) {
         || view.nextCommittee().keys().contains(key);
   }
 
-  private Optional<MatchJson> inMempool(LedgerView view, String text, boolean isInNoBlock) {
-    return parsed(() -> Hash.ofHex(text))
-        .flatMap(id -> await(node.fate(view.chain().kind(), id)))
+  private Optional<MatchJson> searchMempool(LedgerView view, String text, boolean isInNoBlock) {
+    return tryParse(() -> Hash.ofHex(text))
+        .flatMap(id -> await(node.findTransactionFate(view.chain().kind(), id)))
         .filter(fate -> isInNoBlock || fate instanceof TransactionFate.Pending)
-        .map(fate -> match("transaction", view, fate.id().hex(), view.missedSplit(fate.id())));
+        .map(
+            fate -> toMatchJson("transaction", view, fate.id().hex(), view.missedSplit(fate.id())));
   }
 
-  private static MatchJson match(String kind, LedgerView view, Object id, boolean afterSplit) {
-    return new MatchJson(kind, ChainIdJson.of(view.chain()), id.toString(), Json.flag(afterSplit));
+  private static MatchJson toMatchJson(
+      String kind, LedgerView view, Object id, boolean afterSplit) {
+    return new MatchJson(
+        kind, ChainIdJson.of(view.chain()), id.toString(), Json.trueOrAbsent(afterSplit));
   }
 
-  private static <T> Optional<T> parsed(Supplier<T> parser) {
+  private static <T> Optional<T> tryParse(Supplier<T> parser) {
     try {
       return Optional.of(parser.get());
     } catch (IllegalArgumentException otherForm) {

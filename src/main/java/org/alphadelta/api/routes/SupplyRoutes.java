@@ -33,17 +33,17 @@ public final class SupplyRoutes {
         HttpOperation.get(
                 "/{network}/{chain}/supply",
                 "Get the number of accounts and the sum of their balances",
-                this::supply)
-            .named("getSupply", SupplyJson.class)
-            .ofGeneration());
+                this::serveSupply)
+            .withOperationId("getSupply", SupplyJson.class)
+            .withGenerationQuery());
   }
 
-  private Answer supply(Call call) {
-    LedgerView view = client.chain(call);
+  private Answer serveSupply(Call call) {
+    LedgerView view = client.requireChain(call);
     return chains
         .asMap()
         .computeIfAbsent(view.chain(), chain -> new ChainSupply(NODES_PER_REQUEST))
-        .step(view)
+        .advanceCount(view)
         .map(Answer::ok)
         .orElseGet(SupplyRoutes::stillCounting);
   }
@@ -52,7 +52,7 @@ public final class SupplyRoutes {
     return Problem.of(Status.UNAVAILABLE, SupplyJson.COUNTING, "a partial count", "a whole count")
         .withDetail("The node is still counting the accounts.")
         .withHint("Repeat the request at once. Each request continues the count.")
-        .answer()
-        .with("Retry-After", "0");
+        .toAnswer()
+        .withHeader("Retry-After", "0");
   }
 }

@@ -3,7 +3,7 @@ package org.alphadelta.api.routes;
 import static com.google.common.base.Strings.lenientFormat;
 import static org.alphadelta.api.http.RouteTable.await;
 import static org.alphadelta.api.routes.AdminRoute.change;
-import static org.alphadelta.api.routes.AdminRoute.read;
+import static org.alphadelta.api.routes.AdminRoute.readOnly;
 
 import java.util.List;
 import java.util.Optional;
@@ -70,54 +70,55 @@ record ValidatorAdminRoutes(NodeClient client) {
 
   List<AdminRoute> routes() {
     return List.of(
-        govern(
+        governanceRoute(
             post(
                     "/application",
                     "Sign an application to join the committee",
                     HttpOperation.Body.NONE)
-                .named("signApplication", ApplicationJson.class)
-                .with("name", "The name that the validator asks for. Default: none."),
+                .withOperationId("signApplication", ApplicationJson.class)
+                .withQuery("name", "The name that the validator asks for. Default: none."),
             call ->
-                new AdminCommand.SignApplication(call.text("name").map(ValidatorAdminRoutes::name)),
-            this::apply),
-        govern(
+                new AdminCommand.SignApplication(
+                    call.queryParam("name").map(ValidatorAdminRoutes::parseName)),
+            this::signApplication),
+        governanceRoute(
             post("/changes", "Propose a validator change", SMALL)
-                .named("proposeValidatorChange", SubmittedChangeJson.class)
-                .accepting(ChangeRequestJson.class),
+                .withOperationId("proposeValidatorChange", SubmittedChangeJson.class)
+                .withRequestType(ChangeRequestJson.class),
             ValidatorAdminRoutes::parseChange,
-            this::propose),
-        govern(
+            this::proposeChange),
+        governanceRoute(
             post("/changes/{change}/vote", "Vote on a validator change", SMALL)
-                .named("voteOnValidatorChange", SubmittedChangeJson.class)
-                .accepting(ChangeVoteRequestJson.class),
+                .withOperationId("voteOnValidatorChange", SubmittedChangeJson.class)
+                .withRequestType(ChangeVoteRequestJson.class),
             ValidatorAdminRoutes::parseVote,
             this::vote),
-        govern(
+        governanceRoute(
             post("/rotation", "Give this validator a new key", HttpOperation.Body.NONE)
-                .named("rotateKey", SubmittedChangeJson.class),
+                .withOperationId("rotateKey", SubmittedChangeJson.class),
             call -> new AdminCommand.RotateKey(),
-            (rotation, deadline) -> rotate(deadline)),
-        govern(
+            (rotation, deadline) -> rotateKey(deadline)),
+        governanceRoute(
             post("/departure", "Take this validator out of the committee", SMALL)
-                .named("leaveCommittee", SubmittedChangeJson.class)
-                .accepting(DepartureRequestJson.class),
+                .withOperationId("leaveCommittee", SubmittedChangeJson.class)
+                .withRequestType(DepartureRequestJson.class),
             call ->
                 new AdminCommand.LeaveCommittee(
-                    call.json(DepartureRequestJson.class).force().orElse(false)),
-            this::leave),
-        read(
+                    call.parseBody(DepartureRequestJson.class).force().orElse(false)),
+            this::leaveCommittee),
+        readOnly(
             HttpOperation.get(
                     "/v1/admin/validators/keys",
                     "List this validator's keys, and why each is still needed",
-                    this::ownKeys)
-                .named("listOwnKeys", OwnKeysJson.class)));
+                    this::serveOwnKeys)
+                .withOperationId("listOwnKeys", OwnKeysJson.class)));
   }
 
   private static HttpOperation post(String path, String summary, HttpOperation.Body body) {
     return AdminRoute.post("/validators" + path, summary, body);
   }
 
-  private static <C extends AdminCommand> AdminRoute govern(
+  private static <C extends AdminCommand> AdminRoute governanceRoute(
       HttpOperation operation,
       Function<Call, C> parser,
       BiFunction<C, RequestDeadline, Record> action) {
@@ -129,78 +130,87 @@ record ValidatorAdminRoutes(NodeClient client) {
           try {
             return Answer.accepted(action.apply(command, deadline));
           } catch (SignerRefused e) {
-            throw refused(e.rejection());
+            throw toException(e.rejection());
           } catch (SignerUnavailable e) {
-            throw refused(Rejection.of(CommandResult.NOT_READY, String.valueOf(e.getMessage())));
+            throw toException(
+                Rejection.of(CommandResult.NOT_READY, String.valueOf(e.getMessage())));
           }
         });
   }
 
   private static AdminCommand.ProposeChange parseChange(Call call) {
-    ChangeRequestJson asked = call.json(ChangeRequestJson.class);
+    ChangeRequestJson asked = call.parseBody(ChangeRequestJson.class);
     return Labeled.of(AdminCommand.ProposeChange.Kind.class, asked.kind())
         .map(kind -> new AdminCommand.ProposeChange(kind, asked))
         .orElseThrow(
             () ->
                 Problem.malformed(
                         "kind",
-                        Call.brief(asked.kind()),
+                        Call.truncate(asked.kind()),
                         "add, remove, replace, role or parameters")
-                    .exception());
+                    .toException());
   }
 
   private static AdminCommand.VoteOnChange parseVote(Call call) {
-    Hash id = call.hash("change");
-    ChangeVoteRequestJson vote = call.json(ChangeVoteRequestJson.class);
+    Hash id = call.pathHash("change");
+    ChangeVoteRequestJson vote = call.parseBody(ChangeVoteRequestJson.class);
     if (vote.ballot() == Ballot.ABSTAIN) {
-      throw Problem.malformed("ballot", vote.ballot().label(), "yes or no").exception();
+      throw Problem.malformed("ballot", vote.ballot().label(), "yes or no").toException();
     }
     return new AdminCommand.VoteOnChange(id, vote.ballot(), vote.force().orElse(false));
   }
 
-  private Answer ownKeys(Call call) {
-    List<PublicKey> own = Json.list(keys().all(), Signer::publicKey);
-    LedgerView alpha = client.chain(call, ChainKind.ALPHA);
-    return Answer.ok(KeyRetention.read(client, alpha, own).json());
+  private Answer serveOwnKeys(Call call) {
+    List<PublicKey> own = Json.mapList(requireKeys().all(), Signer::publicKey);
+    LedgerView alpha = client.requireChain(call, ChainKind.ALPHA);
+    return Answer.ok(KeyRetention.read(client, alpha, own).toJson());
   }
 
-  private ApplicationJson apply(AdminCommand.SignApplication command, RequestDeadline deadline) {
+  private ApplicationJson signApplication(
+      AdminCommand.SignApplication command, RequestDeadline deadline) {
     CommitteeView view = CommitteeView.ofRunning(client);
     ChainId chain = view.alpha().chain();
-    Signer key = keys().current();
+    Signer key = requireKeys().current();
     ChangeRules.checkNewKey(key.publicKey(), view.committee(), view.changes())
-        .ifPresent(ValidatorAdminRoutes::refuse);
+        .ifPresent(ValidatorAdminRoutes::throwRejection);
     AdminDoor.requireTimeLeft(deadline);
     return ApplicationJson.of(
         chain, Application.sign(chain, key, Optional.empty(), command.name()));
   }
 
-  private static DisplayName name(String text) {
+  private static DisplayName parseName(String text) {
     return DisplayName.parse(text)
         .orElseThrow(
             () ->
-                Problem.malformed("name", Call.brief(text), Json.describe(DisplayName.class))
-                    .exception());
+                Problem.malformed("name", Call.truncate(text), Json.describe(DisplayName.class))
+                    .toException());
   }
 
-  private SubmittedChangeJson propose(
+  private SubmittedChangeJson proposeChange(
       AdminCommand.ProposeChange command, RequestDeadline deadline) {
     ChangeRequestJson asked = command.asked();
     CommitteeView view = CommitteeView.ofRunning(client);
-    return submit(
+    return submitChange(
         view,
         switch (command.kind()) {
           case ADD ->
               new ValidatorChange.Add(
-                  application(asked, view), required("role", asked.role()), asked.rationale());
-          case REMOVE -> new ValidatorChange.Remove(named(asked, view), asked.rationale());
+                  requireValidApplication(asked, view),
+                  requireField("role", asked.role()),
+                  asked.rationale());
+          case REMOVE ->
+              new ValidatorChange.Remove(resolveValidator(asked, view), asked.rationale());
           case REPLACE ->
               new ValidatorChange.Replace(
-                  named(asked, view), application(asked, view), asked.rationale());
+                  resolveValidator(asked, view),
+                  requireValidApplication(asked, view),
+                  asked.rationale());
           case ROLE ->
               new ValidatorChange.SetRole(
-                  named(asked, view), required("role", asked.role()), asked.rationale());
-          case PARAMETERS -> parameters(asked);
+                  resolveValidator(asked, view),
+                  requireField("role", asked.role()),
+                  asked.rationale());
+          case PARAMETERS -> parseParameterChange(asked);
         },
         deadline);
   }
@@ -208,46 +218,48 @@ record ValidatorAdminRoutes(NodeClient client) {
   private SubmittedChangeJson vote(AdminCommand.VoteOnChange vote, RequestDeadline deadline) {
     Hash id = vote.id();
     CommitteeView view = CommitteeView.ofRunning(client);
-    ChangeProposal proposal = view.change(id);
+    ChangeProposal proposal = view.requireChange(id);
     Optional<ChangeOutlook> outlook =
         view.outlook(proposal).filter(one -> vote.ballot() == Ballot.YES);
     // If the chain would refuse the vote anyway, its reason is the more useful one.
-    if (proposal.awaitsVoteOf(self(view), view.committee())) {
+    if (proposal.awaitsVoteOf(currentKey(view), view.committee())) {
       outlook.ifPresent(one -> requireQuorum(view, one, vote.isForced()));
     }
     return response(
         view,
         id,
-        send(new Payload.VoteOnChange(id, vote.ballot()), deadline),
+        submitTransaction(new Payload.VoteOnChange(id, vote.ballot()), deadline),
         proposal.change(),
         outlook);
   }
 
-  private SubmittedChangeJson rotate(RequestDeadline deadline) {
+  private SubmittedChangeJson rotateKey(RequestDeadline deadline) {
     CommitteeView view = CommitteeView.ofRunning(client);
-    PublicKey self = self(view);
-    if (keys().in(view.committee()).isEmpty()) {
-      refuse(
+    PublicKey self = currentKey(view);
+    if (requireKeys().findSignerIn(view.committee()).isEmpty()) {
+      throwRejection(
           Rejection.of(
               "not-a-member",
               "This node holds no key of the committee, so it has none to rotate. Run `adn validator list`."));
     }
     AdminDoor.requireTimeLeft(deadline);
     Application next =
-        Application.sign(view.alpha().chain(), keys().rotation().prepare(), Optional.of(self));
-    return submit(view, new ValidatorChange.Rotate(self, next), deadline);
+        Application.sign(
+            view.alpha().chain(), requireKeys().rotation().prepareNextKey(), Optional.of(self));
+    return submitChange(view, new ValidatorChange.Rotate(self, next), deadline);
   }
 
-  private SubmittedChangeJson leave(AdminCommand.LeaveCommittee command, RequestDeadline deadline) {
+  private SubmittedChangeJson leaveCommittee(
+      AdminCommand.LeaveCommittee command, RequestDeadline deadline) {
     CommitteeView view = CommitteeView.ofRunning(client);
-    ValidatorChange leave = new ValidatorChange.Leave(self(view));
+    ValidatorChange leave = new ValidatorChange.Leave(currentKey(view));
     view.outlook(leave).ifPresent(outlook -> requireQuorum(view, outlook, command.isForced()));
-    return submit(view, leave, deadline);
+    return submitChange(view, leave, deadline);
   }
 
   private static void requireQuorum(CommitteeView view, ChangeOutlook outlook, boolean isForced) {
     if (!isForced) {
-      outlook.refusal(view.network()).ifPresent(ValidatorAdminRoutes::refuse);
+      outlook.checkQuorumSeen(view.network()).ifPresent(ValidatorAdminRoutes::throwRejection);
     }
   }
 
@@ -255,12 +267,12 @@ record ValidatorAdminRoutes(NodeClient client) {
    * Submits a change. Its id depends on the sequence number that the signing machine chooses, which
    * the transaction's id reveals.
    */
-  private SubmittedChangeJson submit(
+  private SubmittedChangeJson submitChange(
       CommitteeView view, ValidatorChange change, RequestDeadline deadline) {
     ChainId chain = view.alpha().chain();
-    PublicKey self = self(view);
+    PublicKey self = currentKey(view);
     Payload payload = new Payload.ProposeChange(change);
-    Hash transaction = send(payload, deadline);
+    Hash transaction = submitTransaction(payload, deadline);
     long first = view.alpha().state().account(self).nextSequence();
     long sequence =
         LongStream.range(first, first + MAX_PENDING)
@@ -268,7 +280,7 @@ record ValidatorAdminRoutes(NodeClient client) {
             .findFirst()
             .orElseThrow(
                 () ->
-                    refused(
+                    toException(
                         Rejection.of(
                             ID_UNKNOWN,
                             "The change was sent as transaction "
@@ -278,11 +290,12 @@ record ValidatorAdminRoutes(NodeClient client) {
         view, change.id(chain, self, sequence), transaction, change, view.outlook(change));
   }
 
-  private Hash send(Payload payload, RequestDeadline deadline) {
-    return switch (await(client.node().submit(ChainKind.ALPHA, Draft.of(payload), deadline))) {
+  private Hash submitTransaction(Payload payload, RequestDeadline deadline) {
+    return switch (await(
+        client.node().signAndSubmit(ChainKind.ALPHA, Draft.of(payload), deadline))) {
       case CommandResult.Accepted(Hash transaction) -> transaction;
       case CommandResult.Refused why ->
-          throw refused(Rejection.of(why.code(), why.found(), why.expected()));
+          throw toException(Rejection.of(why.code(), why.found(), why.expected()));
     };
   }
 
@@ -295,48 +308,51 @@ record ValidatorAdminRoutes(NodeClient client) {
     return new SubmittedChangeJson(
         id,
         transaction,
-        new Address(view.network(), self(view)),
+        new Address(view.network(), currentKey(view)),
         change.summary(key -> new Address(view.network(), key).toString()),
         outlook.map(one -> OutlookJson.of(view.network(), one)));
   }
 
   /** Returns this validator's current key. */
-  private PublicKey self(CommitteeView view) {
-    return keys().in(view.committee()).orElseGet(keys()::current).publicKey();
+  private PublicKey currentKey(CommitteeView view) {
+    return requireKeys()
+        .findSignerIn(view.committee())
+        .orElseGet(requireKeys()::current)
+        .publicKey();
   }
 
-  private ValidatorKeys keys() {
-    return client.node().keys().orElseThrow(ValidatorAdminRoutes::noKey);
+  private ValidatorKeys requireKeys() {
+    return client.node().keys().orElseThrow(ValidatorAdminRoutes::noKeyError);
   }
 
-  private static ProblemException noKey() {
-    return refused(
+  private static ProblemException noKeyError() {
+    return toException(
         Rejection.of(
             "no-validator-key",
             "This node runs without a validator key. Use the validator's node."));
   }
 
-  private PublicKey named(ChangeRequestJson asked, CommitteeView view) {
-    String text = required("validator", asked.validator());
+  private PublicKey resolveValidator(ChangeRequestJson asked, CommitteeView view) {
+    String text = requireField("validator", asked.validator());
     try {
       return view.committee()
-          .named(text)
+          .findByName(text)
           .map(Member::key)
-          .orElseGet(() -> Call.key("validator", view.network(), text));
+          .orElseGet(() -> Call.parseKey("validator", view.network(), text));
     } catch (ProblemException unknown) {
       throw Problem.malformed(
               "validator",
-              Call.brief(text),
+              Call.truncate(text),
               "an address of " + view.network() + ", a key, or a name from `adn validator list`")
-          .exception();
+          .toException();
     }
   }
 
-  private static Application application(ChangeRequestJson asked, CommitteeView view) {
-    ApplicationJson json = required("application", asked.application());
+  private static Application requireValidApplication(ChangeRequestJson asked, CommitteeView view) {
+    ApplicationJson json = requireField("application", asked.application());
     ChainId chain = view.alpha().chain();
     if (!json.chain().equals(ChainIdJson.of(chain))) {
-      refuse(
+      throwRejection(
           Rejection.of(
               "other-chain",
               lenientFormat(
@@ -351,7 +367,7 @@ record ValidatorAdminRoutes(NodeClient client) {
     }
     if (json.signature().length() != Signature.LENGTH
         || !json.application().verify(chain, Ed25519.verifier())) {
-      refuse(
+      throwRejection(
           Rejection.of(
               "bad-application",
               "The application's signature is not that of "
@@ -361,30 +377,30 @@ record ValidatorAdminRoutes(NodeClient client) {
     return json.application();
   }
 
-  private static ValidatorChange parameters(ChangeRequestJson asked) {
-    ParameterChangeJson values = required("parameters", asked.parameters());
+  private static ValidatorChange parseParameterChange(ChangeRequestJson asked) {
+    ParameterChangeJson values = requireField("parameters", asked.parameters());
     try {
       return new ValidatorChange.SetParameters(
           values.before().toParameters(), values.after().toParameters(), asked.rationale());
     } catch (IllegalArgumentException impossible) {
       throw Problem.malformed("parameters", "impossible values", "values that fit together")
           .withDetail("These parameters are impossible: " + impossible.getMessage() + ".")
-          .exception();
+          .toException();
     }
   }
 
-  private static <T> T required(String field, Optional<T> value) {
+  private static <T> T requireField(String field, Optional<T> value) {
     return value.orElseThrow(
         () ->
             Problem.malformed(field, "no field " + field, "one for this kind of change")
-                .exception());
+                .toException());
   }
 
-  private static void refuse(Rejection why) {
-    throw refused(why);
+  private static void throwRejection(Rejection why) {
+    throw toException(why);
   }
 
-  private static ProblemException refused(Rejection why) {
-    return Problem.of(Refusals.status(why.code()), new CommandResult.Refused(why)).exception();
+  private static ProblemException toException(Rejection why) {
+    return Problem.of(Refusals.status(why.code()), new CommandResult.Refused(why)).toException();
   }
 }

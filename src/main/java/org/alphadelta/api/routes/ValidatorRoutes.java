@@ -45,68 +45,70 @@ public record ValidatorRoutes(NodeClient client) {
         HttpOperation.get(
                 "/v1/validators",
                 "List the validators and the parameters of both chains",
-                this::validators)
-            .named("listValidators", ValidatorsJson.class),
+                this::serveValidators)
+            .withOperationId("listValidators", ValidatorsJson.class),
         HttpOperation.get(
                 "/v1/validators/names",
                 "List the names of present and former validators",
-                this::names)
-            .named("listValidatorNames", NamesJson.class),
+                this::serveNames)
+            .withOperationId("listValidatorNames", NamesJson.class),
         HttpOperation.get(
-                "/v1/validators/changes", "List the validator changes, newest first", this::changes)
-            .named("listValidatorChanges", ChangeListJson.class)
-            .with("status", "Only the changes with this status, such as open or effective.")
-            .with("kind", "Only the changes of this kind, such as add or parameters.")
-            .with("skip", "The number of changes to leave out. Default: 0.")
-            .ofPair(),
+                "/v1/validators/changes",
+                "List the validator changes, newest first",
+                this::serveChanges)
+            .withOperationId("listValidatorChanges", ChangeListJson.class)
+            .withQuery("status", "Only the changes with this status, such as open or effective.")
+            .withQuery("kind", "Only the changes of this kind, such as add or parameters.")
+            .withQuery("skip", "The number of changes to leave out. Default: 0.")
+            .withPairQueries(),
         HttpOperation.get(
                 "/v1/validators/changes/{change}",
                 "Get a validator change with its tally and this node's quorum check",
-                this::change)
-            .named("getValidatorChange", ChangeDetailJson.class)
-            .ofPair());
+                this::serveChange)
+            .withOperationId("getValidatorChange", ChangeDetailJson.class)
+            .withPairQueries());
   }
 
-  private Answer validators(Call call) {
+  private Answer serveValidators(Call call) {
     Optional<CommitteeView> alpha =
         client
-            .view(PairSelector.RUNNING, ChainKind.ALPHA)
+            .findView(PairSelector.RUNNING, ChainKind.ALPHA)
             .map(view -> CommitteeView.of(client, view));
     NetworkId network = client.node().network();
     ValidatorChanges changes = alpha.map(CommitteeView::changes).orElse(ValidatorChanges.EMPTY);
     return Answer.ok(
         new ValidatorsJson(
-            alpha.map(view -> members(view.alpha(), view)),
+            alpha.map(view -> listMembers(view.alpha(), view)),
             alpha.flatMap(
                 view ->
                     client
-                        .view(PairSelector.RUNNING, ChainKind.DELTA)
-                        .map(delta -> members(delta, view))),
+                        .findView(PairSelector.RUNNING, ChainKind.DELTA)
+                        .map(delta -> listMembers(delta, view))),
             changes.scheduled().map(one -> ChangeJson.of(network, one)),
-            Json.list(changes.open(), one -> ChangeJson.of(network, one))));
+            Json.mapList(changes.openChanges(), one -> ChangeJson.of(network, one))));
   }
 
-  private Answer names(Call call) {
+  private Answer serveNames(Call call) {
     return Answer.ok(NamesJson.of(client.node().network(), client.node().names()));
   }
 
-  private List<Address> namesakes(ChangeProposal proposal, NetworkId network) {
+  private List<Address> findSimilarlyNamed(ChangeProposal proposal, NetworkId network) {
     return proposal.change().newName().filter(name -> proposal.status().isPending()).stream()
         .flatMap(name -> client.node().names().keys(name::resembles).stream())
         .map(key -> new Address(network, key))
         .toList();
   }
 
-  private ChainValidatorsJson members(LedgerView chain, CommitteeView view) {
+  private ChainValidatorsJson listMembers(LedgerView chain, CommitteeView view) {
     NetworkId network = chain.chain().network();
-    Map<PublicKey, Long> lastSeen = client.summaries().lastSeen(chain);
+    Map<PublicKey, Long> lastSeen = client.summaries().readLastSignedHeights(chain);
     ValidatorChanges changes = view.changes();
     return new ChainValidatorsJson(
         ChainIdJson.of(chain.chain()),
         chain.height() + 1,
-        ChainApi.tolerance(view.margin(chain)),
+        ChainApi.formatTolerance(view.margin(chain)),
         chain.nextCommittee().governorBound(),
-        Json.list(
+        Json.mapList(
             chain.nextCommittee().members(),
             member ->
                 new CommitteeMemberJson(
@@ -115,7 +117,7 @@ public record ValidatorRoutes(NodeClient client) {
                     member.role(),
                     new Address(network, member.id().firstKey()),
                     changes
-                        .entered(member.key())
+                        .findEntryChange(member.key())
                         .flatMap(ChangeProposal::effectiveHeight)
                         .orElse(1L),
                     Optional.ofNullable(lastSeen.get(member.key())),
@@ -124,11 +126,11 @@ public record ValidatorRoutes(NodeClient client) {
         ParametersJson.of(chain.parameters()));
   }
 
-  private Answer changes(Call call) {
-    long skip = call.number("skip", 0, 0, Integer.MAX_VALUE);
-    Optional<ChangeStatus> status = call.text("status").map(ValidatorRoutes::status);
-    Optional<String> kind = call.text("kind");
-    LedgerView alpha = client.chain(call, ChainKind.ALPHA);
+  private Answer serveChanges(Call call) {
+    long skip = call.queryNumber("skip", 0, 0, Integer.MAX_VALUE);
+    Optional<ChangeStatus> status = call.queryParam("status").map(ValidatorRoutes::parseStatus);
+    Optional<String> kind = call.queryParam("kind");
+    LedgerView alpha = client.requireChain(call, ChainKind.ALPHA);
     List<ChangeJson> found =
         alpha
             .state()
@@ -147,20 +149,20 @@ public record ValidatorRoutes(NodeClient client) {
             found.size() > PAGE ? Optional.of(skip + PAGE) : Optional.empty()));
   }
 
-  private static ChangeStatus status(String text) {
+  private static ChangeStatus parseStatus(String text) {
     return Labeled.of(ChangeStatus.class, text)
         .orElseThrow(
             () ->
-                Problem.malformed("status", Call.brief(text), Json.describe(ChangeStatus.class))
-                    .exception());
+                Problem.malformed("status", Call.truncate(text), Json.describe(ChangeStatus.class))
+                    .toException());
   }
 
-  private Answer change(Call call) {
-    Hash id = call.hash("change");
+  private Answer serveChange(Call call) {
+    Hash id = call.pathHash("change");
     CommitteeView view = CommitteeView.read(client, call);
-    ChangeProposal proposal = view.change(id);
+    ChangeProposal proposal = view.requireChange(id);
     ChainId chain = view.alpha().chain();
-    Optional<LedgerView> delta = client.beside(chain, ChainKind.DELTA);
+    Optional<LedgerView> delta = client.findSiblingChain(chain, ChainKind.DELTA);
     return Answer.ok(
         new ChangeDetailJson(
             view.alpha().height(),
@@ -169,15 +171,15 @@ public record ValidatorRoutes(NodeClient client) {
                 .filter(one -> one.status() == ChangeStatus.OPEN && !one.change().isRequest())
                 .map(one -> ChangeTallyJson.of(chain.network(), one, view.committee())),
             view.outlook(proposal).map(outlook -> OutlookJson.of(chain.network(), outlook)),
-            namesakes(proposal, chain.network()),
-            delta.flatMap(one -> ownParameters(one, proposal, view)),
+            findSimilarlyNamed(proposal, chain.network()),
+            delta.flatMap(one -> findDifferingDeltaParameters(one, proposal, view)),
             delta
                 .flatMap(one -> view.changes().deltaClosingHeight(proposal, one.committees()))
                 .map(closing -> closing + 1)));
   }
 
   /** Only a genesis that was made by hand gives Delta parameters of its own. */
-  private static Optional<ParametersJson> ownParameters(
+  private static Optional<ParametersJson> findDifferingDeltaParameters(
       LedgerView delta, ChangeProposal proposal, CommitteeView view) {
     ChainParameters own = view.committee().parametersOr(delta.genesis().parameters().chain());
     return proposal.status().isPending()

@@ -42,7 +42,7 @@ import picocli.CommandLine.Parameters;
     })
 public final class BackupCommand extends CommandGroup {
 
-  static HomeCheck check(CliContext context) {
+  static HomeCheck createHomeCheck(CliContext context) {
     return new HomeCheck(
         new JournalVerifier(context.codecs(), Ed25519.verifier(), context.checks()));
   }
@@ -59,13 +59,15 @@ public final class BackupCommand extends CommandGroup {
 
     @Override
     protected int run() throws IOException {
-      progress().busy("Checking");
+      progress().showActivity("Checking");
       StoredBackup backup = StoredBackup.open(directory);
       try (ScratchFolder scratch = new ScratchFolder(Files.createTempDirectory("adn"))) {
-        backup.rehearse(scratch.path(), check(context())).forEach(doubt -> say("note: " + doubt));
+        backup
+            .checkOnScratchCopy(scratch.path(), createHomeCheck(context()))
+            .forEach(doubt -> printNote("note: " + doubt));
       }
       BackupReport report = BackupReport.of(directory, backup.manifest(), "");
-      print(report.lines("ok: " + directory), report);
+      print(report.toTable("ok: " + directory), report);
       return ExitCode.DONE;
     }
   }
@@ -84,9 +86,9 @@ public final class BackupCommand extends CommandGroup {
       HomeLayout layout = new HomeLayout(home.path());
       HomeFiles.requireAccess(layout.root());
       RestoreTarget.requireHomeOrNew(layout);
-      SharedRecords.requireNone(layout);
-      SyncedFiles.privateDirectory(layout.root());
-      try (HomeLock lock = HomeLock.require(layout)) {
+      SharedRecords.requireNotClustered(layout);
+      SyncedFiles.createPrivateDirectory(layout.root());
+      try (HomeLock lock = HomeLock.acquire(layout)) {
         record Report(String ticket) {}
         String ticket = MoveTicket.issue(layout, shell().random()).text();
         print(ticket, new Report(ticket));

@@ -76,27 +76,29 @@ final class BackupCreate extends AdnCommand {
 
   @Override
   protected int run() throws IOException, ConfigException {
-    HomeLayout existing = home.existing();
-    AdminAccess.caller(existing, shell(), Scope.OPERATE);
+    HomeLayout existing = home.requireHome();
+    AdminAccess.authorizeCaller(existing, shell(), Scope.OPERATE);
     if (moveTo.isPresent()) {
-      AdminAccess.caller(existing, shell(), Scope.GOVERN); // it hands the validator to another home
+      AdminAccess.authorizeCaller(
+          existing, shell(), Scope.GOVERN); // it hands the validator to another home
     }
     Volumes.requireLinksResolve(existing);
-    SigningHold.of(existing).requireWhole();
+    SigningHold.of(existing).requireRestoreFinished();
     requireNewDirectory();
-    NodeConfig config = HomeFiles.config(existing, context());
+    NodeConfig config = HomeFiles.loadConfig(existing, context());
     var origin =
         new BackupManifest.Origin(
             Instant.now().truncatedTo(ChronoUnit.SECONDS).toString(),
             config.network(),
-            SignStates.validator(existing),
-            SharedRecords.isMachine(existing),
+            SignStates.findValidator(existing),
+            SharedRecords.isClustered(existing),
             config.hasRemoteSigner(),
             moveTo.map(MoveTicket::parse).map(MoveTicket::text));
-    Backup backup = new Backup(new FileDisk(), existing, origin, BackupCommand.check(context()));
+    Backup backup =
+        new Backup(new FileDisk(), existing, origin, BackupCommand.createHomeCheck(context()));
     if (moveTo.isEmpty()) {
-      announce(existing);
-      write(
+      notifyRunningNode(existing);
+      writeAndReport(
           backup,
           origin.clustered()
               ? "The validator's journal and signing state are in its database. Back that up too."
@@ -106,19 +108,21 @@ final class BackupCreate extends AdnCommand {
     try (HomeLock lock = HomeFiles.lock(existing)) {
       backup.requireMovable();
       confirmation.require(shell(), existing + " will be retired, and will sign no more.");
-      write(backup, existing + " is retired. Restore the backup in the new home within 24 hours.");
+      writeAndReport(
+          backup, existing + " is retired. Restore the backup in the new home within 24 hours.");
     }
     return ExitCode.DONE;
   }
 
   /** Lets a running node journal the caller. A stuck node must not prevent its own backup. */
-  private void announce(HomeLayout existing) {
+  private void notifyRunningNode(HomeLayout existing) {
     try {
-      if (AdminFile.ofRunning(existing).isPresent()) {
-        AdminAccess.node(existing.root(), shell()).announce("/v1/admin/backups", ANNOUNCE_TIMEOUT);
+      if (AdminFile.readIfRunning(existing).isPresent()) {
+        AdminAccess.adminClient(existing.root(), shell())
+            .postEmpty("/v1/admin/backups", ANNOUNCE_TIMEOUT);
       }
     } catch (OperatorError | IOException unconfirmed) {
-      say("note: the node has not confirmed that its journal names this backup.");
+      printNote("note: the node has not confirmed that its journal names this backup.");
     }
   }
 
@@ -126,32 +130,33 @@ final class BackupCreate extends AdnCommand {
     if (Files.exists(directory, LinkOption.NOFOLLOW_LINKS)) {
       throw new FileAlreadyExistsException(directory.toString());
     }
-    if (!Files.isDirectory(folder()) || !Files.isWritable(folder())) {
+    if (!Files.isDirectory(parentDirectory()) || !Files.isWritable(parentDirectory())) {
       throw OperatorError.usage(
-          folder() + " is not a directory that this user can write. Create it, or choose another.");
+          parentDirectory()
+              + " is not a directory that this user can write. Create it, or choose another.");
     }
   }
 
-  private Path folder() {
+  private Path parentDirectory() {
     return Objects.requireNonNull(directory.toAbsolutePath().getParent());
   }
 
-  private void write(Backup backup, String next) throws IOException {
-    progress().busy("Copying and checking");
+  private void writeAndReport(Backup backup, String next) throws IOException {
+    progress().showActivity("Copying and checking");
 
-    try (ScratchFolder scratch = ScratchFolder.onTheDiskOf(folder())) {
+    try (ScratchFolder scratch = ScratchFolder.createOnDiskOf(parentDirectory())) {
       Backup.Made made = backup.writeTo(directory, scratch.path(), verifies);
       progress().erase();
       made.suspects().stream()
           .findFirst()
           .ifPresent(
               suspect ->
-                  say(
+                  printNote(
                       lenientFormat(
                           "note: %s differs from the home's file, and was not reused. Run 'adn backup verify %s'.",
                           suspect, made.earlier().orElseThrow())));
       BackupReport report = BackupReport.of(directory, made, next);
-      print(report.lines("created " + directory), report);
+      print(report.toTable("created " + directory), report);
     }
   }
 }

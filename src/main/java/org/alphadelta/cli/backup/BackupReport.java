@@ -43,7 +43,7 @@ record BackupReport(
         next);
   }
 
-  Table lines(String headline) {
+  Table toTable(String headline) {
     Optional<Address> validator =
         origin.validator().map(key -> new Address(origin.network(), key.firstKey()));
     Table table =
@@ -51,12 +51,12 @@ record BackupReport(
             .row(headline)
             .row("made", origin.created())
             .row("validator", validator.map(Address::toString).orElse("none"))
-            .optional("move to", origin.moveTo())
-            .rows("chain", Json.list(chains, one -> one.name() + " at height " + one.height()))
-            .row("content", files + " files, " + Quantities.bytes(bytes) + ", no keys")
-            .optional(
+            .rowIfPresent("move to", origin.moveTo())
+            .rows("chain", Json.mapList(chains, one -> one.name() + " at height " + one.height()))
+            .row("content", files + " files, " + Quantities.formatBytes(bytes) + ", no keys")
+            .rowIfPresent(
                 "reused",
-                reused.map(part -> Quantities.bytes(part.bytes()) + " from " + part.from()));
+                reused.map(part -> Quantities.formatBytes(part.bytes()) + " from " + part.from()));
     return next.isEmpty() ? table : table.row(next);
   }
 }

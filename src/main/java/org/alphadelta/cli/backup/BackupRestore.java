@@ -49,7 +49,7 @@ final class BackupRestore extends AdnCommand {
     HomeFiles.requireAccess(layout.root());
     RestoreTarget.requireHomeOrNew(layout);
     Optional<HomeLock.InUse> running =
-        HomeLock.heldBy(layout).or(() -> HomeLock.heldBy(layout.archive()));
+        HomeLock.findHolder(layout).or(() -> HomeLock.findHolder(layout.archive()));
     if (running.isPresent()) {
       throw OperatorError.of(ExitCode.SAFETY_STOP, running.get());
     }
@@ -57,65 +57,67 @@ final class BackupRestore extends AdnCommand {
       throw OperatorError.usage(
           layout.root() + " is part of the backup. Choose another directory.");
     }
-    progress().busy("Checking");
+    progress().showActivity("Checking");
     StoredBackup backup = StoredBackup.open(directory);
     try (ScratchFolder scratch = new ScratchFolder(Files.createTempDirectory("adn"))) {
       backup.requireCertified(scratch.path());
     }
     progress().erase();
     // Taking the lock creates files, so a first plan finds the reasons to refuse.
-    if (!plan(backup, layout).replaced().isEmpty()) {
+    if (!planRestore(backup, layout).pathsToQuarantine().isEmpty()) {
       confirmation.require(
           shell(),
           "The chains and the journal that are there will move to " + layout.quarantine() + ".");
     }
-    SyncedFiles.privateDirectory(layout.root());
-    try (HomeLock lock = HomeLock.require(layout)) {
+    SyncedFiles.createPrivateDirectory(layout.root());
+    try (HomeLock lock = HomeLock.acquire(layout)) {
       restore(backup, layout);
     }
     return ExitCode.DONE;
   }
 
   private void restore(StoredBackup backup, HomeLayout layout) throws IOException, ConfigException {
-    progress().busy("Restoring");
-    Restore restore = plan(backup, layout);
+    progress().showActivity("Restoring");
+    Restore restore = planRestore(backup, layout);
     boolean configured = Files.exists(layout.config());
     boolean pinned = Files.exists(layout.pins());
     restore.run();
     progress().erase();
     if (configured) {
-      say("note: " + layout.config() + " was already there, and is unchanged.");
+      printNote("note: " + layout.config() + " was already there, and is unchanged.");
     }
     if (!pinned && Files.exists(layout.pins())) {
-      say(
+      printNote(
           "note: the home now trusts the backup's pin file. If somebody else could have written the backup, replace the files in config/ before you start.");
     }
     restore
-        .notAMove()
+        .whyNotAMove()
         .ifPresent(
             why ->
-                say(
+                printNote(
                     "note: this backup was made for a move, but "
                         + why
                         + ". Make sure that no other home runs this validator."));
-    BackupReport report = BackupReport.of(directory, backup.manifest(), next(restore, layout));
-    print(report.lines("restored " + layout.root()), report);
+    BackupReport report =
+        BackupReport.of(directory, backup.manifest(), describeNextStep(restore, layout));
+    print(report.toTable("restored " + layout.root()), report);
   }
 
-  private Restore plan(StoredBackup backup, HomeLayout layout) throws IOException, ConfigException {
+  private Restore planRestore(StoredBackup backup, HomeLayout layout)
+      throws IOException, ConfigException {
     var to =
         new RestoreTarget(
             layout,
             layout.exists()
-                ? Optional.of(HomeFiles.config(layout, context()).network())
+                ? Optional.of(HomeFiles.loadConfig(layout, context()).network())
                 : Optional.empty(),
-            SharedRecords.isMachine(layout));
+            SharedRecords.isClustered(layout));
     try (ScratchFolder scratch = new ScratchFolder(Files.createTempDirectory("adn"))) {
       return Restore.plan(new FileDisk(), backup, to, scratch.path(), Instant.now());
     }
   }
 
-  private static String next(Restore restore, HomeLayout layout) {
+  private static String describeNextStep(Restore restore, HomeLayout layout) {
     String first =
         Files.exists(layout.nodeKey()) ? "Next, " : "Next, copy keys/ into the home and ";
     return switch (restore.outcome()) {

@@ -89,24 +89,26 @@ final class AddCommand extends AdnCommand {
 
   @Override
   protected int run() throws IOException, ConfigException, KeyFileException {
-    NodeConfig config = HomeFiles.config(home.existing(), context());
+    NodeConfig config = HomeFiles.loadConfig(home.requireHome(), context());
     HomeLayout own = config.home();
     HomeLayout created = new HomeLayout(out.orElseGet(() -> Path.of(machine)));
-    HomeFiles.requireFree(created.root());
-    ValidatorId validator = HomeFiles.validatorIdentity(config);
+    HomeFiles.requireAbsentOrEmpty(created.root());
+    ValidatorId validator = HomeFiles.readValidatorId(config);
     Database database = Database.ofValidator(config);
-    requireRoom(database, validator);
+    requireFreeMachineName(database, validator);
 
-    Map<String, String> chosen = addresses(config.settings());
+    Map<String, String> chosen = machineSettings(config.settings());
     List<Path> files =
         new ArrayList<>(
             List.of(
                 config.validatorFile(),
                 own.clusterKey(),
                 own.pins(),
-                ClusterSettings.authority(own)));
+                ClusterSettings.authorityFile(own)));
     ValidatorKeyFiles keys = own.validatorKeyFiles();
-    Stream.concat(keys.rotated().stream(), Stream.of(keys.listFile().toAbsolutePath().normalize()))
+    Stream.concat(
+            keys.listRotatedFiles().stream(),
+            Stream.of(keys.keyListFile().toAbsolutePath().normalize()))
         .map(file -> own.root().resolve(own.root().toAbsolutePath().normalize().relativize(file)))
         .forEach(files::add);
     List<String> lines =
@@ -125,29 +127,29 @@ final class AddCommand extends AdnCommand {
       }
     }
     if (config.hasRemoteSigner()) {
-      chosen.putAll(signerAddress(config.settings()));
+      chosen.putAll(signerSettings(config.settings()));
     }
     chosen.putAll(others);
-    String text = EditedConfig.with(Files.readString(own.config()), chosen);
-    NodeConfig added = ConfigLoader.check(created, text, context().settings());
+    String text = EditedConfig.withValues(Files.readString(own.config()), chosen);
+    NodeConfig added = ConfigLoader.loadFromText(created, text, context().settings());
 
-    SyncedFiles.privateDirectory(created.root());
-    new FormatFile(created).write(new FileDisk());
+    SyncedFiles.createPrivateDirectory(created.root());
+    new FormatFile(created).writeIfAbsent(new FileDisk());
     Migration migration = new Migration(created, database, validator);
-    migration.mark();
+    migration.markHomeClustered();
     for (Path file : files.stream().filter(Files::exists).distinct().toList()) {
       Path copy = created.root().resolve(own.root().relativize(file));
-      SyncedFiles.privateDirectory(copy.resolveSibling(".").normalize());
-      HomeFiles.write(copy, Files.readAllBytes(file), true);
+      SyncedFiles.createPrivateDirectory(copy.resolveSibling(".").normalize());
+      HomeFiles.createFile(copy, Files.readAllBytes(file), true);
     }
     KeyFile.write(
         created.nodeKey(),
         KeyPair.generate(shell().random()),
         Passphrase.read(config.passphraseFile()),
         shell().random());
-    migration.join(machine);
+    migration.registerMachine(machine);
     // Write the configuration last, because this file marks the directory as a complete home.
-    HomeFiles.write(created.config(), text, false);
+    HomeFiles.createFile(created.config(), text, false);
 
     lines.add(
         "It holds the "
@@ -161,20 +163,20 @@ final class AddCommand extends AdnCommand {
   }
 
   /** Fails unless the cluster exists and no running machine has the new name. */
-  private void requireRoom(Database database, ValidatorId validator) {
+  private void requireFreeMachineName(Database database, ValidatorId validator) {
     try {
       if (!database.hasValidator(validator)) {
         throw OperatorError.usage("The database holds no validator. Run 'adn cluster init' first.");
       }
       if (machine.isEmpty()
           || machine.equals(database.machine())
-          || database.overview().machines().stream()
+          || database.readOverview().machines().stream()
               .anyMatch(m -> m.runs() && m.name().equals(machine))) {
         throw OperatorError.usage(
             "The name '" + machine + "' is not free. Give each machine its own name.");
       }
     } catch (SQLException e) {
-      throw database.failure(e);
+      throw database.toOperatorError(e);
     }
   }
 
@@ -182,8 +184,8 @@ final class AddCommand extends AdnCommand {
    * Returns where the new machine listens for the signer, which is at its cluster address. On this
    * machine's host it needs another port, and only the operator knows which are free.
    */
-  private Map<String, String> signerAddress(Settings own) {
-    String host = SchemaCommand.address("--listen", listen).host();
+  private Map<String, String> signerSettings(Settings own) {
+    String host = SchemaCommand.parseAddress("--listen", listen).host();
     String port = RemoteSignerKeys.PORT.key();
     if (host.equals(own.get(ClusterKeys.HOST)) && !others.containsKey(port)) {
       throw OperatorError.usage(
@@ -198,8 +200,8 @@ final class AddCommand extends AdnCommand {
   }
 
   /** Returns the new machine's name and addresses. Its peers include this machine. */
-  private Map<String, String> addresses(Settings own) {
-    ListenAddress at = SchemaCommand.address("--listen", listen);
+  private Map<String, String> machineSettings(Settings own) {
+    ListenAddress at = SchemaCommand.parseAddress("--listen", listen);
     Map<String, String> chosen = new LinkedHashMap<>();
     chosen.put(ClusterKeys.MACHINE.key(), machine);
     chosen.put(ConfigKeys.NODE_KEY_FILE.key(), ConfigKeys.NODE_KEY_FILE.standard().orElseThrow());

@@ -114,35 +114,35 @@ final class ClusterInitCommand extends AdnCommand {
 
   @Override
   protected int run() throws IOException, ConfigException, KeyFileException {
-    HomeLayout existing = home.existing();
-    NodeConfig config = HomeFiles.config(existing, chosen(), context());
-    ValidatorId validator = HomeFiles.validatorIdentity(config);
+    HomeLayout existing = home.requireHome();
+    NodeConfig config = HomeFiles.loadConfig(existing, configOverrides(), context());
+    ValidatorId validator = HomeFiles.readValidatorId(config);
     boolean first;
     Migration migration;
     try (HomeLock lock = HomeFiles.lock(existing)) {
       Optional<Bytes> certificate = readAuthority();
-      Path kept = ClusterSettings.authority(existing);
-      checkMembership(config);
+      Path kept = ClusterSettings.authorityFile(existing);
+      requireValidMembership(config);
       Database database =
           new Database(
-              ClusterSettings.of(config, authority.orElse(kept)), ClusterKey.reader(config));
-      first = isFirst(database, validator);
+              ClusterSettings.of(config, authority.orElse(kept)), ClusterKey.lazyReader(config));
+      first = isFirstMachine(database, validator);
       migration = new Migration(existing, database, validator);
       if (first) {
         migration.requireOnlyMachine();
-        migration.requireWhole();
+        migration.requireIntactHome();
       } else {
         // Whatever fails from here on, this home must not sign alone.
-        migration.mark();
+        migration.markHomeClustered();
       }
-      ClusterKey.ensure(config, database, shell().random());
+      ClusterKey.registerOrVerify(config, database, shell().random());
       certificate.ifPresent(new AtomicFile(new FileDisk(), kept)::replace);
-      EditedConfig.write(existing, text -> EditedConfig.with(text, chosen()));
+      EditedConfig.write(existing, text -> EditedConfig.withValues(text, configOverrides()));
     }
     if (first) {
-      migration.there();
+      migration.moveIntoDatabase();
     } else {
-      migration.join(machine);
+      migration.registerMachine(machine);
     }
     List<String> lines = new ArrayList<>();
     lines.add(machine + " is now a machine of validator " + validator.hex());
@@ -161,15 +161,15 @@ final class ClusterInitCommand extends AdnCommand {
     return ExitCode.DONE;
   }
 
-  private static boolean isFirst(Database database, ValidatorId validator) {
+  private static boolean isFirstMachine(Database database, ValidatorId validator) {
     try {
       return !database.hasValidator(validator);
     } catch (SQLException e) {
-      throw database.failure(e);
+      throw database.toOperatorError(e);
     }
   }
 
-  private Map<String, String> chosen() {
+  private Map<String, String> configOverrides() {
     Map<String, String> chosen = new LinkedHashMap<>();
     chosen.put(ClusterKeys.MACHINE.key(), machine);
     chosen.put(
@@ -185,7 +185,7 @@ final class ClusterInitCommand extends AdnCommand {
                 file.toAbsolutePath().normalize().toString()));
     machines.ifPresent(value -> chosen.put(ClusterKeys.MACHINES.key(), value));
     listen
-        .map(text -> SchemaCommand.address("--listen", text))
+        .map(text -> SchemaCommand.parseAddress("--listen", text))
         .ifPresent(
             at -> {
               chosen.put(ClusterKeys.HOST.key(), at.host());
@@ -209,9 +209,9 @@ final class ClusterInitCommand extends AdnCommand {
   }
 
   /** A starting node retries a name that does not resolve. Here, it is a mistyped option. */
-  private static void checkMembership(NodeConfig config) {
+  private static void requireValidMembership(NodeConfig config) {
     try {
-      ClusterSettings.membership(config.settings());
+      ClusterSettings.membershipSettings(config.settings());
     } catch (OperatorError wrong) {
       throw new OperatorError(ExitCode.USAGE, wrong.lines());
     }

@@ -121,9 +121,9 @@ record ClusterReport(Overview overview, int unseen, boolean asynchronous) {
                 .secondsAgo()
                 .map(seconds -> String.format(Locale.ROOT, "%.1f s ago", seconds))
                 .orElse("None yet"))
-        .optional(
+        .rowIfPresent(
             "Paused", Optional.of(seat.doubt()).filter(Seat.Doubt::exists).map(Seat.Doubt::reason))
-        .optional("Halted", nonEmpty(seat.halted()));
+        .rowIfPresent("Halted", nonEmpty(seat.halted()));
   }
 
   private Table tabulateMachines() {
@@ -140,7 +140,7 @@ record ClusterReport(Overview overview, int unseen, boolean asynchronous) {
           : "Not running: last heartbeat " + Math.round(machine.secondsAgo()) + " s ago";
     }
     String reasons = String.join("; ", machine.whyNotReady());
-    if (overview.holds(machine)) {
+    if (overview.holdsSeat(machine)) {
       return reasons.isEmpty() ? "Holds the seat" : "Holds the seat, but " + reasons;
     }
     return reasons.isEmpty() ? "Ready" : "Not ready: " + reasons;
@@ -168,7 +168,7 @@ record ClusterReport(Overview overview, int unseen, boolean asynchronous) {
     Table table = new Table().rows("Warning", listWarnings());
     overview
         .replication()
-        .missing()
+        .missingStandbys()
         .forEach(
             name -> table.row("Warning", "the database's standby " + name + " is not connected"));
     overview
@@ -177,7 +177,7 @@ record ClusterReport(Overview overview, int unseen, boolean asynchronous) {
     return table;
   }
 
-  Record json() {
+  Record toJson() {
     record Machine(
         String name,
         boolean runs,
@@ -211,13 +211,13 @@ record ClusterReport(Overview overview, int unseen, boolean asynchronous) {
         List<Takeover> takeovers) {}
     Seat seat = overview.seat();
     List<Machine> machines =
-        Json.list(
+        Json.mapList(
             overview.machines(),
             m ->
                 new Machine(
                     m.name(),
                     m.runs(),
-                    overview.signs(m),
+                    overview.isSigning(m),
                     m.joined(),
                     m.lag(),
                     nonEmpty(m.trouble()),
@@ -235,9 +235,9 @@ record ClusterReport(Overview overview, int unseen, boolean asynchronous) {
         unseen,
         overview.signing().secondsAgo(),
         overview.whyNotSigning(),
-        overview.replication().missing(),
+        overview.replication().missingStandbys(),
         listWarnings(),
-        Json.list(
+        Json.mapList(
             overview.takeovers(),
             t ->
                 new Takeover(

@@ -30,7 +30,7 @@ final class ClusterStatusCommand extends AdnCommand {
 
   @Override
   protected int run() throws ConfigException {
-    NodeConfig config = HomeFiles.config(home.existing(), context());
+    NodeConfig config = HomeFiles.loadConfig(home.requireHome(), context());
     Overview overview = readOverview(config);
     int unseen =
         Math.max(0, config.settings().get(ClusterKeys.MACHINES) - overview.machines().size());
@@ -38,7 +38,7 @@ final class ClusterStatusCommand extends AdnCommand {
         config.settings().get(ClusterKeys.SYNCHRONOUS_FAILOVER)
             && overview.replication().setting().isEmpty();
     ClusterReport report = new ClusterReport(overview, unseen, asynchronous);
-    print(report.lines(), report.json());
+    print(report.lines(), report.toJson());
     return report.verdict() == ClusterReport.Verdict.IN_ORDER ? ExitCode.DONE : ExitCode.NO;
   }
 
@@ -46,9 +46,9 @@ final class ClusterStatusCommand extends AdnCommand {
     try {
       Database database = Database.ofValidator(config);
       try {
-        return database.overview();
+        return database.readOverview();
       } catch (SQLException e) {
-        throw database.failure(e);
+        throw database.toOperatorError(e);
       }
     } catch (OperatorError failure) {
       if (failure.exitCode() != ExitCode.UNREACHABLE) {

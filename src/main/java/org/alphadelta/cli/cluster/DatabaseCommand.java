@@ -16,12 +16,12 @@ abstract class DatabaseCommand extends AdnCommand {
 
   @Override
   protected final int run() throws ConfigException {
-    NodeConfig config = HomeFiles.config(home.existing(), context());
+    NodeConfig config = HomeFiles.loadConfig(home.requireHome(), context());
     Database database = Database.ofValidator(config);
     try {
       return run(database, config);
     } catch (SQLException e) {
-      throw database.failure(e);
+      throw database.toOperatorError(e);
     }
   }
 

@@ -33,14 +33,14 @@ final class LeaveCommand extends AdnCommand {
 
   @Override
   protected int run() throws IOException, ConfigException, KeyFileException {
-    HomeLayout existing = home.existing();
-    NodeConfig config = HomeFiles.config(existing, context());
-    Database database = new Database(ClusterSettings.of(config), ClusterKey.reader(config));
-    ValidatorId validator = HomeFiles.validatorIdentity(config);
+    HomeLayout existing = home.requireHome();
+    NodeConfig config = HomeFiles.loadConfig(existing, context());
+    Database database = new Database(ClusterSettings.of(config), ClusterKey.lazyReader(config));
+    ValidatorId validator = HomeFiles.readValidatorId(config);
     confirmation.require(
         shell(),
         "This machine will be the validator's only one. The other machines and this database can never sign for it again.");
-    new Migration(existing, database, validator).back();
+    new Migration(existing, database, validator).moveIntoHome();
     record Report(ValidatorId validator) {}
     print("validator " + validator.hex() + " is now stored in " + existing, new Report(validator));
     return ExitCode.DONE;

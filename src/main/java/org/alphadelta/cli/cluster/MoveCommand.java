@@ -65,16 +65,16 @@ final class MoveCommand extends DatabaseCommand {
 
   @Override
   int run(Database database, NodeConfig config) throws SQLException {
-    String caller = AdminAccess.caller(config.home(), shell(), Scope.OPERATE);
-    progress().busy("Moving the seat");
-    try (Connection open = database.watch()) {
+    String caller = AdminAccess.authorizeCaller(config.home(), shell(), Scope.OPERATE);
+    progress().showActivity("Moving the seat");
+    try (Connection open = database.openSession()) {
       MachineSession session = new MachineSession(open, machine, "");
-      session.listen();
+      session.subscribeToSeatChanges();
       Overview now = awaitReady(session);
       requireReady(now);
       if (!session.holdsSeat()) {
         SeatRequests.add(database, now.seat().epoch(), caller, machine);
-        move(database, session, now.seat().epoch());
+        moveSeat(database, session, now.seat().epoch());
       }
     }
     print(machine + " holds the seat", Map.of("machine", machine));
@@ -82,18 +82,18 @@ final class MoveCommand extends DatabaseCommand {
   }
 
   private Overview awaitReady(MachineSession session) throws SQLException {
-    Overview now = Overview.of(session.open(), heartbeats);
+    Overview now = Overview.read(session.open(), heartbeats);
     now.seat().requireMovable();
     long polls = READY_TIMEOUT.dividedBy(POLL_INTERVAL);
-    for (long poll = 0; poll < polls && trouble(now).isPresent(); poll++) {
+    for (long poll = 0; poll < polls && whyNotReady(now).isPresent(); poll++) {
       session.awaitChange(POLL_INTERVAL);
-      now = Overview.of(session.open(), heartbeats);
+      now = Overview.read(session.open(), heartbeats);
     }
     return now;
   }
 
   /** Returns why the machine should not get the seat yet. Fails if it is not running. */
-  private Optional<String> trouble(Overview now) {
+  private Optional<String> whyNotReady(Overview now) {
     Overview.Machine target =
         now.machines().stream()
             .filter(m -> m.name().equals(machine) && m.runs())
@@ -105,12 +105,12 @@ final class MoveCommand extends DatabaseCommand {
                             + machine
                             + " is not running. Start it, or choose a running machine from 'adn cluster status'."));
     return Optional.of(target.trouble())
-        .filter(why -> !why.isEmpty() && !force && !now.holds(target));
+        .filter(why -> !why.isEmpty() && !force && !now.holdsSeat(target));
   }
 
   private void requireReady(Overview now) {
     now.seat().requireMovable();
-    Optional<String> trouble = trouble(now);
+    Optional<String> trouble = whyNotReady(now);
     if (trouble.isPresent()) {
       throw OperatorError.no(
           "The seat was not moved to "
@@ -121,20 +121,20 @@ final class MoveCommand extends DatabaseCommand {
     }
   }
 
-  private void move(Database database, MachineSession session, long epoch) throws SQLException {
+  private void moveSeat(Database database, MachineSession session, long epoch) throws SQLException {
     session.askForSeat(epoch);
-    if (await(session, seat -> seat.epoch() != epoch).epoch() == epoch) {
+    if (awaitSeat(session, seat -> seat.epoch() != epoch).epoch() == epoch) {
       session.withdrawRequest();
-      requireReady(database.overview());
-      database.offer(epoch, machine);
+      requireReady(database.readOverview());
+      database.offerSeat(epoch, machine);
     }
-    long taken = await(session, seat -> !seat.holder().isEmpty()).epoch();
+    long taken = awaitSeat(session, seat -> !seat.holder().isEmpty()).epoch();
     // A machine may find only now that it lacks something, and give the seat back.
     long polls = READY_TIMEOUT.dividedBy(POLL_INTERVAL);
     for (long poll = 0; poll < polls && session.isTakingOver(taken); poll++) {
       session.awaitChange(POLL_INTERVAL);
     }
-    String holder = Database.seat(session.open()).holder();
+    String holder = Database.readSeat(session.open()).holder();
     if (!holder.equals(machine)) {
       throw OperatorError.no(
           lenientFormat(
@@ -147,10 +147,11 @@ final class MoveCommand extends DatabaseCommand {
    * Waits until the seat (the right to sign) satisfies {@code wanted} or stops changing, and
    * returns its last state.
    */
-  private static Seat await(MachineSession session, Predicate<Seat> wanted) throws SQLException {
-    Seat seat = Database.seat(session.open());
+  private static Seat awaitSeat(MachineSession session, Predicate<Seat> wanted)
+      throws SQLException {
+    Seat seat = Database.readSeat(session.open());
     while (!wanted.test(seat) && session.awaitChange(HANDOFF_TIMEOUT)) {
-      seat = Database.seat(session.open());
+      seat = Database.readSeat(session.open());
     }
     return seat;
   }

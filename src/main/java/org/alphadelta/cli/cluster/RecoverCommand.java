@@ -56,15 +56,17 @@ final class RecoverCommand extends DatabaseCommand {
     database.requireInUse();
     HomeLayout home = config.home();
     if (restored) {
-      database.pause(home, "an operator has restored the database");
+      database.pauseSigning(home, "an operator has restored the database");
     }
-    SeatPoll look = database.look(home);
-    return look.seat().doubt().exists() ? paused(database, home) : notPaused(database, look);
+    SeatPoll look = database.pollAndDetectRollback(home);
+    return look.seat().doubt().exists()
+        ? reportPaused(database, home)
+        : reportNotPaused(database, look);
   }
 
-  private int notPaused(Database database, SeatPoll look) throws SQLException {
+  private int reportNotPaused(Database database, SeatPoll look) throws SQLException {
     List<String> silent =
-        database.overview().machines().stream()
+        database.readOverview().machines().stream()
             .filter(machine -> !machine.runs())
             .map(Overview.Machine::name)
             .toList();
@@ -89,15 +91,15 @@ final class RecoverCommand extends DatabaseCommand {
     return look.isChecked() ? ExitCode.DONE : ExitCode.NO;
   }
 
-  private int paused(Database database, HomeLayout home) throws SQLException {
-    SigningRecovery found = database.recollection();
+  private int reportPaused(Database database, HomeLayout home) throws SQLException {
+    SigningRecovery found = database.readRecovery();
     Seat.Doubt doubt = found.seat().doubt();
     if (!doubt.exists()) {
-      return notPaused(database, database.look(home));
+      return reportNotPaused(database, database.pollAndDetectRollback(home));
     }
     List<String> lines = new ArrayList<>(List.of("doubt    " + doubt.reason()));
     found
-        .missing()
+        .lostPositionsByMachine()
         .forEach(
             (machine, missing) ->
                 lines.add(
@@ -111,7 +113,7 @@ final class RecoverCommand extends DatabaseCommand {
         .forEach(
             machine -> lines.add(machine + ": is not running, or has lost its home directory"));
     Map<String, String> unaccounted =
-        found.unaccounted(RollbackDetector.seen(new FileDisk(), home));
+        found.unaccountedPositions(RollbackDetector.readSeenPositions(new FileDisk(), home));
 
     unaccounted.forEach(
         (file, position) ->
@@ -123,13 +125,17 @@ final class RecoverCommand extends DatabaseCommand {
     lines.add(
         database.hasRemoteSigner()
             ? "The remote signer has every signature. Signing resumes as soon as one machine runs. A sole validator may need the last holder."
-            : found.isComplete()
+            : found.hasEnoughReports()
                 ? "No report is missing. The running machines now resume signing by themselves."
                 : "To resume signing, start the missing machines, or run 'adn signer recover --node URL'.");
 
     print(
         lines,
-        new Report(Optional.of(doubt.reason()), found.missing(), found.silent(), unaccounted));
+        new Report(
+            Optional.of(doubt.reason()),
+            found.lostPositionsByMachine(),
+            found.silent(),
+            unaccounted));
     return ExitCode.NO;
   }
 }

@@ -25,11 +25,11 @@ import picocli.CommandLine.Command;
 final class ReleaseCommand extends DatabaseCommand {
   @Override
   int run(Database database, NodeConfig config) throws SQLException {
-    String caller = AdminAccess.caller(config.home(), shell(), Scope.OPERATE);
-    Seat seat = database.poll().seat();
+    String caller = AdminAccess.authorizeCaller(config.home(), shell(), Scope.OPERATE);
+    Seat seat = database.pollSeat().seat();
     seat.requireMovable();
     SeatRequests.add(database, seat.epoch(), caller, SeatHandoff.ANY);
-    database.offer(seat.epoch(), SeatHandoff.ANY);
+    database.offerSeat(seat.epoch(), SeatHandoff.ANY);
     record Report(@Json.Numeric long epoch) {}
     print("released the seat held in epoch " + seat.epoch(), new Report(seat.epoch()));
     return ExitCode.DONE;

@@ -92,7 +92,7 @@ final class SchemaCommand extends AdnCommand {
     return ExitCode.DONE;
   }
 
-  static ListenAddress address(String option, String text) {
+  static ListenAddress parseAddress(String option, String text) {
     return PeerAddress.parse(text)
         .map(PeerAddress::address)
         .orElseThrow(

@@ -23,6 +23,8 @@ final class ServersOption {
     if (servers.isEmpty()) {
       throw OperatorError.usage("--database names no server. Give at least one host:port.");
     }
-    return servers.stream().map(text -> SchemaCommand.address("--database", text.strip())).toList();
+    return servers.stream()
+        .map(text -> SchemaCommand.parseAddress("--database", text.strip()))
+        .toList();
   }
 }

@@ -43,7 +43,7 @@ final class TrustRecordsCommand extends DatabaseCommand {
         shell(),
         "The validator will act on every file and journal record that is now in the database, whoever wrote it.");
     OldRecords.Trusted trusted =
-        old.trust(
+        old.addMissingMacs(
             config
                 .home()
                 .validatorId()

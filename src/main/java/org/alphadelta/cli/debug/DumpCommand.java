@@ -111,20 +111,21 @@ final class DumpCommand extends AdnCommand {
       StandardOutput.requireRedirected(shell());
     }
     if (directory.isPresent() && !AdminAccess.isGuest(directory.get(), shell())) {
-      HomeLayout home = HomeFiles.existing(directory.get());
-      AdminAccess.caller(home, shell(), Scope.OPERATE);
-      return writeDump(String.valueOf(home.root().getFileName()), folder -> collect(home, folder));
+      HomeLayout home = HomeFiles.requireHome(directory.get());
+      AdminAccess.authorizeCaller(home, shell(), Scope.OPERATE);
+      return writeDump(
+          String.valueOf(home.root().getFileName()), folder -> collectFromHome(home, folder));
     }
     NodeHttpClient admin =
-        AdminAccess.nodeOfEnvironment(shell())
+        AdminAccess.findClientInEnvironment(shell())
             .orElseThrow(
                 () ->
                     OperatorError.usage(
                         "Give a --home that this user can read, or set ADN_ADMIN_PORT and ADN_TOKEN_FILE."));
-    progress().busy("Asking the node");
+    progress().showActivity("Asking the node");
     // This comes first, because the node refuses it unless the token may operate.
     AccessApi.ProcessJson process = admin.get("/v1/admin/process", AccessApi.ProcessJson.class);
-    return writeDump("node", folder -> collect(admin, process, folder));
+    return writeDump("node", folder -> collectFromAdminPort(admin, process, folder));
   }
 
   private int writeDump(String node, Contents contents) throws IOException, InterruptedException {
@@ -138,11 +139,11 @@ final class DumpCommand extends AdnCommand {
         StandardOutput.writeBytes(shell(), bytes -> zip(scratch.path(), bytes));
       }
       progress().erase();
-      listMissing(new Table()).lines().forEach(this::say);
+      addMissingRows(new Table()).lines().forEach(this::printNote);
       return ExitCode.DONE;
     }
     Files.createFile(file, SyncedFiles.mode("rw-------"));
-    try (ScratchFolder scratch = ScratchFolder.onTheDiskOf(file);
+    try (ScratchFolder scratch = ScratchFolder.createOnDiskOf(file);
         OutputStream bytes = Files.newOutputStream(file)) {
       fillFolder(scratch.path(), title, contents);
       zip(scratch.path(), bytes);
@@ -151,7 +152,7 @@ final class DumpCommand extends AdnCommand {
       throw e;
     }
     record Report(String archive, List<Missing> missing) {}
-    print(listMissing(new Table().row("archive", file)), new Report(file.toString(), missing));
+    print(addMissingRows(new Table().row("archive", file)), new Report(file.toString(), missing));
     return ExitCode.DONE;
   }
 
@@ -161,13 +162,13 @@ final class DumpCommand extends AdnCommand {
    */
   private ScratchFolder createScratch() throws IOException, InterruptedException {
     if (directory.isPresent()) {
-      Path run = AtomicFile.directory(new HomeLayout(directory.get()).admin());
+      Path run = AtomicFile.parentOf(new HomeLayout(directory.get()).adminFile());
       try {
         if (run.toFile().getUsableSpace() > ROOMY_BYTES) {
-          return callWithin(ANSWER_TIMEOUT, () -> ScratchFolder.preferably(run));
+          return callWithin(ANSWER_TIMEOUT, () -> ScratchFolder.createPreferablyIn(run));
         }
       } catch (ExecutionException | TimeoutException unusable) {
-        say(
+        printNote(
             "note: the home cannot be written, so the parts are collected in the temporary directory.");
       }
     }
@@ -192,11 +193,11 @@ final class DumpCommand extends AdnCommand {
         folder.resolve("README.txt"),
         lenientFormat(
             "%s\nRead its journal with 'adn journal show --file'.\n\n%s\n",
-            title, String.join("\n", listMissing(new Table()).lines())));
+            title, String.join("\n", addMissingRows(new Table()).lines())));
     showStep("Writing the archive");
   }
 
-  private Table listMissing(Table table) {
+  private Table addMissingRows(Table table) {
     missing.forEach(one -> table.row("missing", one.part() + ": " + one.reason()));
     return table;
   }
@@ -204,19 +205,20 @@ final class DumpCommand extends AdnCommand {
   /** A dump from a container has no terminal, but somebody waits for it. */
   private void showStep(String step) {
     if (progress().isWatched()) {
-      progress().busy(step);
+      progress().showActivity(step);
     } else {
-      say(step);
+      printNote(step);
     }
   }
 
-  private void collect(NodeHttpClient admin, AccessApi.ProcessJson process, Path folder)
+  private void collectFromAdminPort(
+      NodeHttpClient admin, AccessApi.ProcessJson process, Path folder)
       throws InterruptedException {
-    add(folder.resolve("threads.txt"), to -> Files.writeString(to, process.threads()));
-    add(folder.resolve("version.txt"), to -> Files.writeString(to, process.version()));
-    add(folder.resolve("settings.txt"), to -> Files.writeString(to, process.settings()));
-    add(folder.resolve("log.txt"), to -> writeLog(process.log(), to));
-    add(
+    tryCollectPart(folder.resolve("threads.txt"), to -> Files.writeString(to, process.threads()));
+    tryCollectPart(folder.resolve("version.txt"), to -> Files.writeString(to, process.version()));
+    tryCollectPart(folder.resolve("settings.txt"), to -> Files.writeString(to, process.settings()));
+    tryCollectPart(folder.resolve("log.txt"), to -> writeLog(process.log(), to));
+    tryCollectPart(
         folder.resolve("status.json"),
         to -> Files.writeString(to, admin.get("/v1/admin/status").toPrettyString()));
     addJournal(new DumpedJournal.Writer(admin), folder.resolve(DumpedJournal.FOLDER));
@@ -227,46 +229,50 @@ final class DumpCommand extends AdnCommand {
   }
 
   private void addJournal(DumpedJournal.Writer journal, Path exports) throws InterruptedException {
-    add("journal events", exports, JOURNAL_TIMEOUT, journal::exportEvents);
-    add("the validators' names", exports, ANSWER_TIMEOUT, journal::writeNames);
+    tryCollectPart("journal events", exports, JOURNAL_TIMEOUT, journal::exportEvents);
+    tryCollectPart("the validators' names", exports, ANSWER_TIMEOUT, journal::writeNames);
   }
 
-  private void collect(HomeLayout home, Path folder) throws InterruptedException {
-    boolean isMachine = SharedRecords.isMachine(home);
+  private void collectFromHome(HomeLayout home, Path folder) throws InterruptedException {
+    boolean isMachine = SharedRecords.isClustered(home);
     String at = "--home=" + home;
-    add(folder.resolve("threads.txt"), to -> threads(home, to));
-    add(folder.resolve("version.txt"), output("version", "--verbose"));
-    add(folder.resolve("settings.txt"), to -> copySettings(home, to));
-    add(folder.resolve("settings-configured.txt"), output("config", "show", "--origin", at));
-    if (add(folder.resolve("status.txt"), output("status", at))) {
-      add(folder.resolve("status.json"), output("status", "--output=json", at));
+    tryCollectPart(folder.resolve("threads.txt"), to -> dumpThreads(home, to));
+    tryCollectPart(folder.resolve("version.txt"), commandOutputPart("version", "--verbose"));
+    tryCollectPart(folder.resolve("settings.txt"), to -> copySettings(home, to));
+    tryCollectPart(
+        folder.resolve("settings-configured.txt"),
+        commandOutputPart("config", "show", "--origin", at));
+    if (tryCollectPart(folder.resolve("status.txt"), commandOutputPart("status", at))) {
+      tryCollectPart(
+          folder.resolve("status.json"), commandOutputPart("status", "--output=json", at));
     }
     if (home.validatorId().isPresent()) {
-      add(folder.resolve("signer.txt"), output("signer", "status", at));
+      tryCollectPart(folder.resolve("signer.txt"), commandOutputPart("signer", "status", at));
     }
-    add(folder.resolve("log.txt"), to -> writeLog(RecentLog.read(home.recentLog()), to));
-    add(folder.resolve("consensus"), to -> consensusLogs(home, to));
+    tryCollectPart(folder.resolve("log.txt"), to -> writeLog(RecentLog.read(home.recentLog()), to));
+    tryCollectPart(folder.resolve("consensus"), to -> copyConsensusLogs(home, to));
     DumpedJournal.Writer journal = new DumpedJournal.Writer(home, context());
     Path exports = folder.resolve(DumpedJournal.FOLDER);
     if (isMachine) {
-      add(folder.resolve("cluster.txt"), output("cluster", "status", at));
+      tryCollectPart(folder.resolve("cluster.txt"), commandOutputPart("cluster", "status", at));
     }
     addJournal(journal, exports);
-    add(
+    tryCollectPart(
         "the journal's signature",
         exports,
         JOURNAL_TIMEOUT,
         to -> journal.sign(to, home, context()));
-    add(folder.resolve("archive.jsonl"), to -> DumpedJournal.Writer.exportArchive(home, to));
-    add(folder.resolve("verify.txt"), output("journal", "verify", at));
+    tryCollectPart(
+        folder.resolve("archive.jsonl"), to -> DumpedJournal.Writer.exportArchive(home, to));
+    tryCollectPart(folder.resolve("verify.txt"), commandOutputPart("journal", "verify", at));
   }
 
-  private boolean add(Path place, Part part) throws InterruptedException {
-    return add(String.valueOf(place.getFileName()), place, ANSWER_TIMEOUT, part);
+  private boolean tryCollectPart(Path place, Part part) throws InterruptedException {
+    return tryCollectPart(String.valueOf(place.getFileName()), place, ANSWER_TIMEOUT, part);
   }
 
   /** Returns false if the part has failed. */
-  private boolean add(String name, Path place, Duration timeout, Part part)
+  private boolean tryCollectPart(String name, Path place, Duration timeout, Part part)
       throws InterruptedException {
     showStep("Collecting " + name);
     try {
@@ -289,7 +295,7 @@ final class DumpCommand extends AdnCommand {
   }
 
   /** Saves all that a command prints. Its errors are as useful as its results. */
-  private Part output(String... arguments) {
+  private Part commandOutputPart(String... arguments) {
     return to -> {
       StringWriter text = new StringWriter();
       PrintWriter both = new PrintWriter(text);
@@ -303,14 +309,15 @@ final class DumpCommand extends AdnCommand {
   }
 
   /** Asks the node's JVM through jcmd, which needs no port and no actor of the node. */
-  private static void threads(HomeLayout home, Path to) throws IOException, InterruptedException {
+  private static void dumpThreads(HomeLayout home, Path to)
+      throws IOException, InterruptedException {
     long pid =
-        HomeLock.heldBy(home)
+        HomeLock.findHolder(home)
             .orElseThrow(() -> OperatorError.no("the node is not running"))
             .pid()
             .orElse(0);
     // jcmd sends a signal, and an id from another container may name any process here.
-    if (!hasOpen(pid, home.lock())) {
+    if (!hasOpen(pid, home.lockFile())) {
       throw OperatorError.no(
           "process "
               + pid
@@ -361,7 +368,7 @@ final class DumpCommand extends AdnCommand {
     Files.writeString(to, log);
   }
 
-  private static void consensusLogs(HomeLayout home, Path to) throws IOException {
+  private static void copyConsensusLogs(HomeLayout home, Path to) throws IOException {
     Files.createDirectory(to);
     for (GenesisSummary known : GenesisFiles.read(new ReadOnlyDisk(), home).pairs()) {
       for (ChainKind kind : ChainKind.values()) {

@@ -51,7 +51,7 @@ final class LogLevelCommand extends AdnCommand {
 
   @Override
   protected int run() throws IOException {
-    JsonNode answer = words.isEmpty() ? admin().get(PATH) : change();
+    JsonNode answer = words.isEmpty() ? adminClient().get(PATH) : setLevel();
     Table table = new Table();
     Json.read(answer, LogLevelsJson.class)
         .levels()
@@ -60,7 +60,7 @@ final class LogLevelCommand extends AdnCommand {
     return ExitCode.DONE;
   }
 
-  private JsonNode change() throws IOException {
+  private JsonNode setLevel() throws IOException {
     String level = words.getLast().toLowerCase(Locale.ROOT);
     if (!LogLevels.LEVELS.contains(level)) {
       throw OperatorError.usage(
@@ -69,10 +69,10 @@ final class LogLevelCommand extends AdnCommand {
               words.getLast(), String.join(", ", LogLevels.LEVELS)));
     }
     String logger = words.size() == 2 ? words.getFirst() : LogLevels.NODE;
-    return admin().post(PATH, new LogLevelJson(logger, level));
+    return adminClient().post(PATH, new LogLevelJson(logger, level));
   }
 
-  private NodeHttpClient admin() throws IOException {
-    return AdminAccess.node(home.path(), shell());
+  private NodeHttpClient adminClient() throws IOException {
+    return AdminAccess.adminClient(home.path(), shell());
   }
 }

@@ -65,7 +65,7 @@ final class AccountOptions {
   }
 
   /** Returns the accounts on the command line. Fails with exit code 2 if one is malformed. */
-  List<GenesisAccount> listed(NetworkId network) {
+  List<GenesisAccount> parseListedAccounts(NetworkId network) {
     if (accounts.size() > MAX_LISTED) {
       throw OperatorError.usage(
           "--account can be given at most "
@@ -76,7 +76,7 @@ final class AccountOptions {
     long sum = 0;
     for (String text : accounts) {
       parsed.add(AccountsFile.parse(network, "--account", text));
-      sum = AccountsFile.added(sum, parsed.getLast(), "--account " + text);
+      sum = AccountsFile.addBalance(sum, parsed.getLast(), "--account " + text);
     }
     return parsed;
   }

@@ -97,7 +97,7 @@ public final class CertificateCommand extends AdnCommand {
     }
 
     String sentence() {
-      String changes = ", after " + Quantities.counted(validatorChanges, "validator change");
+      String changes = ", after " + Quantities.formatCount(validatorChanges, "validator change");
       return lenientFormat(
           "the upgrade at height %s of %s led to %s by proposal %s%s",
           activationHeight, source, target, proposalId, validatorChanges == 0 ? "" : changes);
@@ -114,39 +114,39 @@ public final class CertificateCommand extends AdnCommand {
       certificates.add(read(file));
     }
     if (pinned.isEmpty()) {
-      return show(Json.list(certificates, Upgrade::of));
+      return printUnverified(Json.mapList(certificates, Upgrade::of));
     }
     SignatureVerifier verifier = new VerifiedSignatures(Ed25519.verifier());
     Trust trust = Trust.of(pinned.get()).withCertificates(certificates, verifier);
-    if (trust.contradiction().isPresent()) {
-      Succession.Contradiction both = trust.contradiction().get();
+    if (trust.findContradiction().isPresent()) {
+      Succession.Contradiction both = trust.findContradiction().get();
       throw OperatorError.safetyStop(
           lenientFormat(
               "%s, in %s and %s. %s Run 'adn genesis pin' on a node that you trust to decide between them.",
               both.sentence(),
               files.get(certificates.indexOf(both.one())),
               files.get(certificates.indexOf(both.other())),
-              both.blame(verifier)));
+              both.describeCulprits(verifier)));
     }
-    LightClient.require(trust.dispute(), pins.orElseThrow());
-    return follow(certificates, trust);
+    LightClient.throwIfRejected(trust.findDispute(), pins.orElseThrow());
+    return verifyAndPrint(certificates, trust);
   }
 
-  private int show(List<Upgrade> upgrades) {
+  private int printUnverified(List<Upgrade> upgrades) {
     Table table = new Table();
-    upgrades.forEach(upgrade -> table.fields(upgrade).row(""));
+    upgrades.forEach(upgrade -> table.rowsFromFields(upgrade).row(""));
     print(table.row("NOT VERIFIED: add --pins FILE"), new Report(false, upgrades));
     return ExitCode.CANNOT_TELL;
   }
 
-  private int follow(List<UpgradeCertificate> all, Trust trust) {
-    Succession line = trust.line();
+  private int verifyAndPrint(List<UpgradeCertificate> all, Trust trust) {
+    Succession line = trust.succession();
     for (int i = 0; i < all.size(); i++) {
       if (!line.certificates().contains(all.get(i))) {
         throw OperatorError.no(
             files.get(i)
                 + " is not part of the verified sequence of upgrades: "
-                + why(all.get(i), trust));
+                + describeRejection(all.get(i), trust));
       }
     }
     UpgradeCertificate last = line.certificates().getLast();
@@ -156,15 +156,15 @@ public final class CertificateCommand extends AdnCommand {
           lenientFormat(
               "%s: found proposal %s, expected %s.", file, last.proposal(), proposal.get()));
     }
-    minHeight.require(last.activation().height(), file);
-    List<Upgrade> upgrades = Json.list(line.certificates(), Upgrade::of);
-    print(Json.list(upgrades, one -> "verified: " + one.sentence()), new Report(true, upgrades));
+    minHeight.requireReached(last.activation().height(), file);
+    List<Upgrade> upgrades = Json.mapList(line.certificates(), Upgrade::of);
+    print(Json.mapList(upgrades, one -> "verified: " + one.sentence()), new Report(true, upgrades));
     return ExitCode.DONE;
   }
 
   /** Judges a certificate by the governors of its own generation, if the line reaches it. */
-  private String why(UpgradeCertificate certificate, Trust trust) {
-    Succession line = trust.line();
+  private String describeRejection(UpgradeCertificate certificate, Trust trust) {
+    Succession line = trust.succession();
     if (line.pinned().retires(certificate.source().chain())) {
       return "it is of a generation before the pinned one. Leave it out, or use an older pin file.";
     }
@@ -182,14 +182,17 @@ public final class CertificateCommand extends AdnCommand {
     Succession before =
         Optional.of(certificate)
             .filter(one -> !one.attestations().isEmpty())
-            .flatMap(one -> line.until(UpgradeCertificates.source(one)))
+            .flatMap(one -> line.findPrefixTo(UpgradeCertificates.source(one)))
             .orElse(line);
     return switch (UpgradeCertificates.verify(
-        certificate, before.pins(), before.newest(), new VerifiedSignatures(Ed25519.verifier()))) {
+        certificate,
+        before.newestPins(),
+        before.newestPair(),
+        new VerifiedSignatures(Ed25519.verifier()))) {
       case UpgradeVerdict.Refused refused -> refused.rejection().sentence();
       case UpgradeVerdict.Verified valid ->
           trust
-              .rulesOut(certificate.history())
+              .findExclusion(certificate.history())
               .map(Rejection::sentence)
               .orElse("the same upgrade was given twice");
     };
@@ -200,9 +203,9 @@ public final class CertificateCommand extends AdnCommand {
    * format in which a node stores certificates under {@code signing/certificates}.
    */
   public static UpgradeCertificate read(Path file) throws IOException {
-    Bytes found = InputFile.bytes(file, CertificateStore.MAX_FILE_BYTES);
+    Bytes found = InputFile.readBytes(file, CertificateStore.MAX_FILE_BYTES);
     return UpgradeCertificate.CODEC
-        .decode(CertificateStore.content(found).orElse(found))
+        .decode(CertificateStore.extractCertificateBytes(found).orElse(found))
         .orThrow(
             why ->
                 OperatorError.no(

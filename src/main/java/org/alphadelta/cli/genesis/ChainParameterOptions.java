@@ -103,7 +103,7 @@ public class ChainParameterOptions {
    *
    * @throws IllegalArgumentException if the values do not fit together
    */
-  public final ChainParameters parameters(Optional<ChainParameters> inForce) {
+  public final ChainParameters applyTo(Optional<ChainParameters> inForce) {
     return toChoices(Optional.empty()).applyTo(inForce);
   }
 

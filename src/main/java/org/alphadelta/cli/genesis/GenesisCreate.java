@@ -76,24 +76,25 @@ final class GenesisCreate extends AdnCommand {
 
   @Override
   protected int run() throws IOException, ConfigException {
-    HomeFiles.requireFree(out);
+    HomeFiles.requireAbsentOrEmpty(out);
     Lineage place = lineage.read(context());
     requireAccountsChoice(place);
-    Committee committee = members.committee(place.network(), place.source());
+    Committee committee = members.buildCommittee(place.network(), place.source());
     Optional<Path> file = accounts.file();
     if (file.isEmpty()) {
-      create(place, committee, Optional.empty(), Optional.empty());
+      writeGenesis(place, committee, Optional.empty(), Optional.empty());
       return ExitCode.DONE;
     }
-    try (ScratchFolder scratch = ScratchFolder.onTheDiskOf(out)) {
+    try (ScratchFolder scratch = ScratchFolder.createOnDiskOf(out)) {
       AccountsRoot stored;
       try (ProgressLine progress = new ProgressLine(shell())) {
         stored =
-            new AccountsFile(place.network(), file.get(), accounts.listed(place.network()))
-                .divide(scratch, progress);
+            new AccountsFile(
+                    place.network(), file.get(), accounts.parseListedAccounts(place.network()))
+                .writeChunks(scratch, progress);
       }
       Path chunks = scratch.path().resolve(AccountsFile.STATE);
-      create(place, committee, Optional.of(stored), Optional.of(chunks));
+      writeGenesis(place, committee, Optional.of(stored), Optional.of(chunks));
     }
     return ExitCode.DONE;
   }
@@ -120,37 +121,37 @@ final class GenesisCreate extends AdnCommand {
    * in separate files ({@code chunks}), those are moved into place first, so that no genesis file
    * refers to missing accounts.
    */
-  private void create(
+  private void writeGenesis(
       Lineage place, Committee committee, Optional<AccountsRoot> stored, Optional<Path> chunks)
       throws IOException {
-    GenesisParameters alpha = parameters(place, ChainKind.ALPHA, committee, stored);
-    GenesisParameters delta = parameters(place, ChainKind.DELTA, committee, stored);
-    Optional<GenesisPair> pair = checkedPair(alpha, delta, place.predecessor());
+    GenesisParameters alpha = buildParameters(place, ChainKind.ALPHA, committee, stored);
+    GenesisParameters delta = buildParameters(place, ChainKind.DELTA, committee, stored);
+    Optional<GenesisPair> pair = generateValidPair(alpha, delta, place.predecessor());
     place
         .source()
-        .map(source -> source.shortPeriods(alpha))
-        .orElseGet(() -> ShortPeriods.warning(Optional.empty(), alpha.chain()))
+        .map(source -> source.findPeriodWarning(alpha))
+        .orElseGet(() -> ShortPeriods.findWarning(Optional.empty(), alpha.chain()))
         .ifPresent(warning -> confirmation.require(shell(), warning));
-    HomeFiles.directory(out);
+    HomeFiles.createDirectories(out);
     if (chunks.isPresent()) {
       new FileTree(new FileDisk(), chunks.get().toAbsolutePath())
           .moveTo(out.toAbsolutePath().resolve(AccountsFile.STATE));
     }
     GenesisFolder.write(out, alpha, delta, pair);
-    warn(place, alpha.inherits());
+    warnIfBalancesDropped(place, alpha.inherits());
     GovernorBound bound = committee.governorBound();
-    bound.warning(committee.size()).ifPresent(why -> say("warning: " + why + "."));
-    FewGovernors.note(committee.keys(Role.GOVERNOR).size()).ifPresent(this::say);
-    printResult(alpha, delta, pair, changes(place, alpha, delta));
+    bound.warning(committee.size()).ifPresent(why -> printNote("warning: " + why + "."));
+    FewGovernors.note(committee.keys(Role.GOVERNOR).size()).ifPresent(this::printNote);
+    printResult(alpha, delta, pair, compareWithSource(place, alpha, delta));
   }
 
   /** Returns the pair, or empty if it needs a predecessor that is not known yet. */
-  private static Optional<GenesisPair> checkedPair(
+  private static Optional<GenesisPair> generateValidPair(
       GenesisParameters alpha, GenesisParameters delta, Optional<Hash> predecessor) {
     boolean isComplete = predecessor.isPresent() || (alpha.generation() == 0 && !alpha.inherits());
     // Any hash will do as the predecessor for this validity check.
     GenesisPair pair =
-        GenesisGenerator.pair(
+        GenesisGenerator.generatePair(
             alpha, delta, isComplete ? predecessor : Optional.of(alpha.committee().hash()));
     Optional<Rejection> invalid = GenesisGenerator.check(pair);
     if (invalid.isPresent()) {
@@ -159,21 +160,21 @@ final class GenesisCreate extends AdnCommand {
     return isComplete ? Optional.of(pair) : Optional.empty();
   }
 
-  private void warn(Lineage place, boolean inherits) {
+  private void warnIfBalancesDropped(Lineage place, boolean inherits) {
     boolean mayBeSuccessor =
         place.generation() > 0
             || place.predecessor().isPresent()
             || place.network() == NetworkId.MAINNET;
     if (place.source().isPresent() && !inherits) {
-      say("warning: an upgrade to this genesis drops all balances.");
+      printNote("warning: an upgrade to this genesis drops all balances.");
     } else if (place.source().isEmpty() && mayBeSuccessor && !accounts.isChosen()) {
-      say(
+      printNote(
           "warning: this genesis has no accounts, so an upgrade to it drops all balances. Use"
               + " --from to keep the accounts, members and parameters of a running network.");
     }
   }
 
-  private Optional<UpgradeChanges> changes(
+  private Optional<UpgradeChanges> compareWithSource(
       Lineage place, GenesisParameters alpha, GenesisParameters delta) {
     AccountCounts counts =
         new AccountCounts(
@@ -184,8 +185,8 @@ final class GenesisCreate extends AdnCommand {
             source ->
                 UpgradeChanges.of(
                     alpha.inherits(),
-                    PairSummary.running(source, counts),
-                    PairSummary.proposed(alpha, delta, counts)));
+                    PairSummary.ofRunning(source, counts),
+                    PairSummary.ofProposed(alpha, delta, counts)));
   }
 
   private void printResult(
@@ -207,12 +208,12 @@ final class GenesisCreate extends AdnCommand {
         new Table()
             .row("alpha.params", alpha.cid())
             .row("delta.params", delta.cid())
-            .optional("alpha genesis", pair.map(p -> p.alpha().hash().hex()))
-            .optional("delta genesis", pair.map(p -> p.delta().hash().hex()))
-            .row("validators", GenesisText.size(committee))
+            .rowIfPresent("alpha genesis", pair.map(p -> p.alpha().hash().hex()))
+            .rowIfPresent("delta genesis", pair.map(p -> p.delta().hash().hex()))
+            .row("validators", GenesisText.describeSize(committee))
             .row("governors", committee.governorBound().summary());
     if (changes.isPresent()) {
-      changes.get().tableOfDifferences().forEach(table::row);
+      changes.get().formatDifferences().forEach(table::row);
       table.row(
           (alpha.inherits() ? "The accounts are inherited. " : "")
               + (changes.get().differences().isEmpty() ? "All" : "All other")
@@ -231,12 +232,12 @@ final class GenesisCreate extends AdnCommand {
             changes));
   }
 
-  private GenesisParameters parameters(
+  private GenesisParameters buildParameters(
       Lineage place, ChainKind kind, Committee committee, Optional<AccountsRoot> stored) {
     Optional<GenesisParameters> before =
         place.source().map(from -> from.pair().of(kind).parameters());
     try {
-      ChainParameters values = chain.parameters(place.source().map(from -> from.parameters(kind)));
+      ChainParameters values = chain.applyTo(place.source().map(from -> from.parameters(kind)));
       GenesisParameters parameters =
           GenesisParameters.of(
               place.network(),
@@ -245,10 +246,10 @@ final class GenesisCreate extends AdnCommand {
               values,
               chain.deltaMinAlphaBlocks(before, values),
               committee,
-              stored.isPresent() ? List.of() : accounts.listed(place.network()));
+              stored.isPresent() ? List.of() : accounts.parseListedAccounts(place.network()));
 
       return accounts.inherits(before.isPresent())
-          ? parameters.inheriting()
+          ? parameters.withInheritedAccounts()
           : stored.map(parameters::with).orElse(parameters);
     } catch (IllegalArgumentException e) {
       throw OperatorError.usage("parameters: " + e.getMessage());

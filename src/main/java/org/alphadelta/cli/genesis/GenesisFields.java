@@ -32,7 +32,7 @@ final class GenesisFields {
   static Map<String, String> of(GenesisPair pair) {
     Map<String, String> fields = new LinkedHashMap<>();
     for (ChainKind kind : ChainKind.values()) {
-      add(fields, kind + ".", pair.of(kind));
+      addGenesisFields(fields, kind + ".", pair.of(kind));
     }
     return fields;
   }
@@ -79,11 +79,11 @@ final class GenesisFields {
     fields.put(prefix + "network", parameters.network().label());
     fields.put(prefix + "generation", String.valueOf(parameters.generation()));
     fields.put(prefix + "delta_min_alpha_blocks", String.valueOf(parameters.deltaMinAlphaBlocks()));
-    parameters(fields, prefix, parameters);
+    addParameterFields(fields, prefix, parameters);
     return fields;
   }
 
-  private static void add(Map<String, String> fields, String prefix, Genesis genesis) {
+  private static void addGenesisFields(Map<String, String> fields, String prefix, Genesis genesis) {
     GenesisHeader header = genesis.header();
     fields.put(prefix + "hash", genesis.hash().hex());
     fields.put(prefix + "network", header.network().label());
@@ -92,10 +92,10 @@ final class GenesisFields {
     fields.put(prefix + "state_root", header.stateRoot().hex());
     fields.put(prefix + "delta_min_alpha_blocks", String.valueOf(header.deltaMinAlphaBlocks()));
     header.anchor().ifPresent(a -> fields.put(prefix + "anchor", a.height() + " " + a.hash()));
-    parameters(fields, prefix, genesis.parameters());
+    addParameterFields(fields, prefix, genesis.parameters());
   }
 
-  private static void parameters(
+  private static void addParameterFields(
       Map<String, String> fields, String prefix, GenesisParameters parameters) {
     ChainParameters chain = parameters.chain();
     fields.put(prefix + "params_hash", parameters.cid().toString());
@@ -121,7 +121,7 @@ final class GenesisFields {
               fields.put(prefix + "accounts_count", String.valueOf(accounts.count()));
             });
     parameters
-        .restart()
+        .relaunch()
         .ifPresent(
             old -> {
               fields.put(prefix + "restart_genesis", old.chain().genesis().hex());

@@ -118,7 +118,7 @@ final class GenesisFound extends AdnCommand {
 
   @Override
   protected int run() throws IOException, ConfigException, KeyFileException {
-    HomeFiles.requireFree(out);
+    HomeFiles.requireAbsentOrEmpty(out);
     FoundingFile founding = FoundingFile.read(file);
     if (founding.relaunch().isPresent()
         ? oldHome.isEmpty() || oldPins.isEmpty()
@@ -133,35 +133,35 @@ final class GenesisFound extends AdnCommand {
       reports.put(path, InputFile.read(path, StopReport.CODEC));
     }
     Founders founders = Founders.verify(founding, applications, reports.values());
-    GenesisPair plain = founding.genesis(founders::keyOf, Map.of());
+    GenesisPair plain = founding.buildGenesis(founders::keyOf, Map.of());
     Optional<Member> own = founders.findOwnMember(plain.committee(), home, context());
     if (oldHome.isEmpty()) {
-      confirmPeriods(founding);
+      confirmRiskyPeriods(founding);
       GenesisFolder.create(out, plain);
-      report(plain, own, Optional.empty());
+      printResult(plain, own, Optional.empty());
       return ExitCode.DONE;
     }
-    progress().busy("Reading the old chains");
+    progress().showActivity("Reading the old chains");
     Relaunch.Result result =
         new Relaunch(oldHome.get(), oldPins.orElseThrow(), reports)
-            .writeGenesis(founders, out, shell(), this::confirmPeriods);
-    report(result.genesis(), own, Optional.of(result));
+            .writeGenesis(founders, out, shell(), this::confirmRiskyPeriods);
+    printResult(result.genesis(), own, Optional.of(result));
     return ExitCode.DONE;
   }
 
-  private void confirmPeriods(FoundingFile founding) {
-    ShortPeriods.warning(Optional.empty(), founding.chain())
+  private void confirmRiskyPeriods(FoundingFile founding) {
+    ShortPeriods.findWarning(Optional.empty(), founding.chain())
         .ifPresent(warning -> confirmation.require(shell(), warning));
   }
 
-  private void report(GenesisPair pair, Optional<Member> own, Optional<Relaunch.Result> old) {
+  private void printResult(GenesisPair pair, Optional<Member> own, Optional<Relaunch.Result> old) {
     GenesisPairId id = pair.id();
     List<GenesisParameters> chains = List.of(pair.alpha().parameters(), pair.delta().parameters());
     AccountCounts counts =
         new AccountCounts(
             Optional.empty(), List.of(out.resolve(AccountsFile.STATE)), AccountCounts.THOROUGH);
-    Table table = new GenesisText(chains, counts.of(chains)).table();
-    old.ifPresent(result -> new RelaunchText(result).describe(table));
+    Table table = new GenesisText(chains, counts.sumGenesisAccounts(chains)).toTable();
+    old.ifPresent(result -> new RelaunchText(result).addRowsTo(table));
     table.row("you are", own.map(one -> one.label(id.network())).orElse("an observer"));
     // Delta's genesis contains the hash of Alpha's, so its hash stands for both.
     table.row("hash to compare", id.delta().hex());
@@ -170,10 +170,10 @@ final class GenesisFound extends AdnCommand {
         table,
         new Report(
             out.toString(), id.network(), own.flatMap(Member::name), id.alpha(), id.delta(), ends));
-    FewGovernors.note(pair.committee().keys(Role.GOVERNOR).size()).ifPresent(this::say);
-    say("Ask every other founder directly for their hash. If all are equal to yours, run:");
+    FewGovernors.note(pair.committee().keys(Role.GOVERNOR).size()).ifPresent(this::printNote);
+    printNote("Ask every other founder directly for their hash. If all are equal to yours, run:");
     Path written = out.resolve(GenesisFolder.PAIR);
-    say(
+    printNote(
         SignerHome.of(home).exists()
             ? lenientFormat("  adn signer approve --genesis %s --home %s", written, home)
             : lenientFormat(

@@ -92,10 +92,10 @@ final class GenesisImport extends AdnCommand {
 
   @Override
   protected int run() throws IOException, ConfigException, KeyFileException {
-    HomeLayout existing = home.existing();
-    NodeConfig config = HomeFiles.config(existing, context());
+    HomeLayout existing = home.requireHome();
+    NodeConfig config = HomeFiles.loadConfig(existing, context());
     context().requireBuildRuns(config.network());
-    Pins pins = pins(config);
+    Pins pins = resolvePins(config);
     GenesisPair pair = InputFile.read(file, GenesisPair.CODEC);
     if (pair.id().network() != config.network()) {
       throw OperatorError.no(
@@ -111,41 +111,41 @@ final class GenesisImport extends AdnCommand {
     Optional<ValidatorId> validator =
         config.role() == NodeConfig.NodeRole.OBSERVER
             ? Optional.empty()
-            : Optional.of(HomeFiles.validatorIdentity(config));
+            : Optional.of(HomeFiles.readValidatorId(config));
     HomeLock lock = HomeFiles.lock(existing);
     try {
-      requireNoOther(existing, pair, pins);
+      requireNoOtherGenesis(existing, pair, pins);
       List<AccountsRoot> missing =
-          GenesisAccounts.of(pair, GenesisAccounts.beside(file), progress())
-              .check(Optional.of(new StateFiles(disk, existing.state())));
+          GenesisAccounts.of(pair, GenesisAccounts.stateFilesBeside(file), progress())
+              .verifyAndCopy(Optional.of(new StateFiles(disk, existing.state())));
       if (!Files.exists(existing.pins())) {
-        HomeFiles.write(existing.pins(), PinFile.text(pins.withGenesis(pair.id())), false);
+        HomeFiles.createFile(existing.pins(), PinFile.format(pins.withGenesis(pair.id())), false);
       }
       // Only the database knows what a clustered validator has signed.
-      Optional<ValidatorId> signer = validator.filter(key -> !SharedRecords.isMachine(existing));
-      if (signer.isPresent() && !signStates(config, pair.id(), signer.get())) {
+      Optional<ValidatorId> signer = validator.filter(key -> !SharedRecords.isClustered(existing));
+      if (signer.isPresent() && !tryCreateSignStates(config, pair.id(), signer.get())) {
         signer = Optional.empty();
       }
       if (isOfUpgrade(pair)) {
-        say(
+        printNote(
             "note: the node will use this genesis once its peers prove the upgrade. A governor attests it then.");
       }
-      Optional<Role> role = validator.flatMap(id -> role(existing, pair, id));
+      Optional<Role> role = validator.flatMap(id -> findRole(existing, pair, id));
       boolean attests =
           !isOfUpgrade(pair) && signer.isPresent() && role.equals(Optional.of(Role.GOVERNOR));
       Optional<SignedAttestation> attestation =
           attests && !config.hasRemoteSigner()
               ? HomeFiles.readKeys(config)
-                  .in(pair.committee())
+                  .findSignerIn(pair.committee())
                   .flatMap(key -> attest(existing, pair, key))
               : Optional.empty();
       if (attests && config.hasRemoteSigner()) {
-        say(
+        printNote(
             "note: the node will ask its signer to attest this genesis, which needs the approval of the signer's operator.");
       }
       missing.forEach(
           one ->
-              say(
+              printNote(
                   "note: the state directory next to the genesis file does not contain "
                       + one
                       + ". The node will download them from its peers."));
@@ -159,7 +159,7 @@ final class GenesisImport extends AdnCommand {
   }
 
   /** Returns the home's pins or, if it has none, those of {@code --pins}. */
-  private Pins pins(NodeConfig config) throws ConfigException {
+  private Pins resolvePins(NodeConfig config) throws ConfigException {
     Path own = config.home().pins();
     if (!Files.exists(own)) {
       return PinFile.read(
@@ -171,8 +171,8 @@ final class GenesisImport extends AdnCommand {
                           + file.resolveSibling("pins.json")
                           + ", and name that file with --pins.")));
     }
-    Pins pins = HomeFiles.pins(config);
-    if (givenPins.isPresent() && !agree(PinFile.read(givenPins.get()), pins)) {
+    Pins pins = HomeFiles.readPins(config);
+    if (givenPins.isPresent() && !arePinsEquivalent(PinFile.read(givenPins.get()), pins)) {
       throw OperatorError.usage(
           givenPins.get()
               + " differs from the home's pin file. To change whom the node trusts, replace "
@@ -183,35 +183,39 @@ final class GenesisImport extends AdnCommand {
   }
 
   /** An earlier import may have added the genesis hashes to the home's copy. */
-  private static boolean agree(Pins given, Pins own) {
-    return own.genesis().filter(given::areOf).map(given::withGenesis).orElse(given).equals(own);
+  private static boolean arePinsEquivalent(Pins given, Pins own) {
+    return own.genesis()
+        .filter(given::matchesGeneration)
+        .map(given::withGenesis)
+        .orElse(given)
+        .equals(own);
   }
 
   /**
    * Fails with exit code 3 if the node already has a different genesis. Only an upgrade can replace
    * a genesis.
    */
-  private void requireNoOther(HomeLayout layout, GenesisPair pair, Pins pins) {
+  private void requireNoOtherGenesis(HomeLayout layout, GenesisPair pair, Pins pins) {
     Optional<GenesisPairId> current = new ChainPointer(disk, layout).read();
     GenesisCache cache =
         new GenesisCache(
             disk,
             layout,
             cached ->
-                isOfUpgrade(cached.pair()) || !pins.areOf(cached.pair().id())
+                isOfUpgrade(cached.pair()) || !pins.matchesGeneration(cached.pair().id())
                     ? Optional.empty()
                     : GenesisGenerator.check(
                         cached.pair(),
                         new Pins(pins.network(), pins.generation(), pins.governors())));
     Optional<GenesisPairId> cached =
-        switch (cache.read()) {
+        switch (cache.readOrQuarantine()) {
           case GenesisCache.Absent absent -> Optional.empty();
           case GenesisCache.Valid valid ->
               Optional.of(valid.genesis())
                   .filter(held -> !mayHaveLapsed(layout, held))
                   .map(held -> held.pair().id());
           case GenesisCache.Damaged damaged -> {
-            say(
+            printNote(
                 lenientFormat(
                     "genesis.cache is damaged and was moved to %s: %s",
                     damaged.quarantined(), damaged.reason()));
@@ -242,23 +246,24 @@ final class GenesisImport extends AdnCommand {
   private boolean mayHaveLapsed(HomeLayout layout, CachedGenesis held) {
     return isOfUpgrade(held.pair())
         && held.attestations().isEmpty()
-        && new CertificateStore(disk, layout).all().isEmpty();
+        && new CertificateStore(disk, layout).readAll().isEmpty();
   }
 
   /**
    * Returns whether the validator may sign on the pair. A key from elsewhere must be recovered
    * first.
    */
-  private boolean signStates(NodeConfig config, GenesisPairId pair, ValidatorId validator) {
+  private boolean tryCreateSignStates(
+      NodeConfig config, GenesisPairId pair, ValidatorId validator) {
     HomeLayout layout = config.home();
     SigningOrigin origin = new SigningOrigin(disk, layout, validator);
     if (!config.hasRemoteSigner() && !origin.isKnown() && !disk.exists(layout.genesisCache())) {
-      say("note: " + origin.advice());
+      printNote("note: " + origin.recoveryAdvice());
       return false;
     }
-    HomeFiles.origin(config).ifPresent(SigningOrigin::require);
-    if (!origin.startNode(pair, config.hasRemoteSigner())) {
-      throw OperatorError.safetyStop(origin.advice(pair));
+    HomeFiles.findSigningOrigin(config).ifPresent(SigningOrigin::requireKnown);
+    if (!origin.tryInitializeNodeStates(pair, config.hasRemoteSigner())) {
+      throw OperatorError.safetyStop(origin.recoveryAdvice(pair));
     }
     return true;
   }
@@ -271,11 +276,11 @@ final class GenesisImport extends AdnCommand {
     return switch (slot.attest(pair, validator)) {
       case AttestationSlot.Recorded recorded -> Optional.of(recorded.attestation());
       case AttestationSlot.KeyMissing missing -> Optional.empty();
-      case AttestationSlot.Refused refused -> throw attestedOther(refused.earlier(), pair);
+      case AttestationSlot.Refused refused -> throw alreadyAttestedError(refused.earlier(), pair);
     };
   }
 
-  private static OperatorError attestedOther(SignedAttestation earlier, GenesisPair pair) {
+  private static OperatorError alreadyAttestedError(SignedAttestation earlier, GenesisPair pair) {
     return OperatorError.safetyStop(
         lenientFormat(
             "Refusing to attest %s: this governor has already attested %s. A governor may attest"
@@ -284,8 +289,9 @@ final class GenesisImport extends AdnCommand {
   }
 
   /** The genesis may name any key of this home's validator, also one that only its signer has. */
-  private static Optional<Role> role(HomeLayout layout, GenesisPair pair, ValidatorId validator) {
-    return layout.validatorKeyFiles().publicKeys().stream()
+  private static Optional<Role> findRole(
+      HomeLayout layout, GenesisPair pair, ValidatorId validator) {
+    return layout.validatorKeyFiles().readPublicKeys().stream()
         .flatMap(key -> pair.committee().role(key).stream())
         .findFirst()
         .or(() -> pair.committee().key(validator).flatMap(pair.committee()::role));

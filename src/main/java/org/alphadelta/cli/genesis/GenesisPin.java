@@ -67,10 +67,10 @@ final class GenesisPin extends AdnCommand {
   protected int run() throws IOException, ConfigException {
     NodeHttpClient client = NodeHttpClient.at(node);
 
-    progress().busy("Asking the node");
+    progress().showActivity("Asking the node");
     RemoteProofs proofs = RemoteProofs.of(client, pins);
     if (pins.isEmpty()) {
-      say(RemoteGenesis.UNVERIFIED);
+      printNote(RemoteGenesis.UNVERIFIED);
     }
     GenesisPair pair = proofs.client().pair();
     // Neither chain may be behind, or the pin would leave it to keys that have left the other.
@@ -79,22 +79,23 @@ final class GenesisPin extends AdnCommand {
             ? List.of()
             : proofs
                 .client()
-                .settled(() -> Stream.of(ChainKind.values()).map(proofs::head).toList());
+                .repeatUntilStable(
+                    () -> Stream.of(ChainKind.values()).map(proofs::proveHead).toList());
     Map<ChainKind, BlockPin> blocks = new EnumMap<>(ChainKind.class);
     List<PinnedJson> shown = new ArrayList<>();
     for (ProvenEntry latest : heads) {
       ChainKind kind = latest.trust().chain().kind();
-      BlockPin pin = latest.pin();
+      BlockPin pin = latest.toBlockPin();
       blocks.put(kind, pin);
       shown.add(
           new PinnedJson(kind, pin.height(), pin.hash(), latest.header().map(Header::timeMillis)));
     }
     Pins recent = Pins.of(pair).withBlocks(blocks);
-    HomeFiles.write(file, PinFile.text(recent), false);
-    List<String> lines = new ArrayList<>(Json.list(shown, GenesisPin::line));
+    HomeFiles.createFile(file, PinFile.format(recent), false);
+    List<String> lines = new ArrayList<>(Json.mapList(shown, GenesisPin::formatPin));
     if (shown.isEmpty()) {
       lines.add("pinned the genesis of " + pair.id() + ", which has no block yet");
-      say("note: to take a validator to these chains, run 'adn upgrade follow' on its home.");
+      printNote("note: to take a validator to these chains, run 'adn upgrade follow' on its home.");
     }
     lines.add("wrote " + file);
     print(lines, new Report(file.toString(), shown));
@@ -107,7 +108,7 @@ final class GenesisPin extends AdnCommand {
         && client.get("/network/alpha/height/latest", HeadJson.class).height() == 0;
   }
 
-  private static String line(PinnedJson block) {
+  private static String formatPin(PinnedJson block) {
     return lenientFormat(
         "pinned %s block %s of %s: %s",
         block.chain(),

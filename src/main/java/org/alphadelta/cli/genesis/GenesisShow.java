@@ -68,12 +68,12 @@ final class GenesisShow extends AdnCommand {
       for (Path file : parameterFiles()) {
         chains.add(ParameterFiles.read(file));
       }
-      pair = pairBeside(chains);
+      pair = readMatchingPair(chains);
     } else {
-      Bytes content = InputFile.bytes(path, GenesisPair.MAX_BYTES);
+      Bytes content = InputFile.readBytes(path, GenesisPair.MAX_BYTES);
       GenesisParameters.CODEC.decode(content).toOptional().ifPresent(chains::add);
       if (chains.isEmpty()) {
-        pair = Optional.of(pair(content));
+        pair = Optional.of(decodePair(content));
         chains.addAll(List.of(pair.get().alpha().parameters(), pair.get().delta().parameters()));
       }
     }
@@ -86,9 +86,9 @@ final class GenesisShow extends AdnCommand {
     }
     AccountCounts counts =
         new AccountCounts(Optional.empty(), List.of(state), AccountCounts.THOROUGH);
-    progress().busy("Counting accounts");
+    progress().showActivity("Counting accounts");
     pair.map(GenesisFields::of).ifPresent(fields::putAll);
-    List<Optional<AccountTotals>> totals = counts.of(chains);
+    List<Optional<AccountTotals>> totals = counts.sumGenesisAccounts(chains);
     for (GenesisParameters chain : chains) {
       if (pair.isEmpty()) {
         fields.putAll(GenesisFields.of(chain));
@@ -96,21 +96,21 @@ final class GenesisShow extends AdnCommand {
       fields.putAll(GenesisFields.totals(chain, totals.get(chains.indexOf(chain))));
     }
     Committee committee = chains.getFirst().committee();
-    fields.put("tolerates", ChainApi.tolerance(committee.tolerates()));
+    fields.put("tolerates", ChainApi.formatTolerance(committee.toleratedFaults()));
     fields.put("governors", committee.governorBound().summary());
     committee
         .governorBound()
         .warning(committee.size())
         .ifPresent(why -> fields.put("warning", why));
-    Table table = new GenesisText(chains, totals).table();
+    Table table = new GenesisText(chains, totals).toTable();
     chains.forEach(chain -> table.row(chain.kind() + ".params", chain.cid()));
     table
-        .optional(
+        .rowIfPresent(
             "replaces Alpha genesis",
             pair.flatMap(one -> one.alpha().header().predecessor()).map(Hash::hex))
-        .optional("Alpha genesis", pair.map(one -> one.alpha().hash().hex()))
-        .optional("Delta genesis", pair.map(one -> one.delta().hash().hex()))
-        .optional("verified against", pins);
+        .rowIfPresent("Alpha genesis", pair.map(one -> one.alpha().hash().hex()))
+        .rowIfPresent("Delta genesis", pair.map(one -> one.delta().hash().hex()))
+        .rowIfPresent("verified against", pins);
     print(table, fields);
     return ExitCode.DONE;
   }
@@ -119,7 +119,7 @@ final class GenesisShow extends AdnCommand {
     WrongPins.requireMatch(path, pair, PinFile.read(pins.orElseThrow()), pins.orElseThrow());
     List<AccountsRoot> missing =
         GenesisAccounts.of(pair, new StateFiles(new FileDisk(), state), progress())
-            .check(Optional.empty());
+            .verifyAndCopy(Optional.empty());
     if (!missing.isEmpty()) {
       throw OperatorError.cannotTell(
           "Cannot verify the accounts of "
@@ -131,7 +131,8 @@ final class GenesisShow extends AdnCommand {
   }
 
   /** Returns the directory's genesis.pair, if it was generated from these parameters. */
-  private Optional<GenesisPair> pairBeside(List<GenesisParameters> chains) throws IOException {
+  private Optional<GenesisPair> readMatchingPair(List<GenesisParameters> chains)
+      throws IOException {
     Path file = path.resolve(GenesisFolder.PAIR);
     return Files.exists(file)
         ? Optional.of(InputFile.read(file, GenesisPair.CODEC))
@@ -151,7 +152,7 @@ final class GenesisShow extends AdnCommand {
     return files;
   }
 
-  private GenesisPair pair(Bytes content) {
+  private GenesisPair decodePair(Bytes content) {
     return GenesisPair.CODEC
         .decode(content)
         .orThrow(

@@ -29,49 +29,56 @@ import org.alphadelta.ledger.AccountTotals;
 record GenesisText(List<GenesisParameters> chains, List<Optional<AccountTotals>> totals) {
   private record Row(String label, String value) {}
 
-  static String size(Committee committee) {
-    return committee.size() + ", faults tolerated: " + ChainApi.tolerance(committee.tolerates());
+  static String describeSize(Committee committee) {
+    return committee.size()
+        + ", faults tolerated: "
+        + ChainApi.formatTolerance(committee.toleratedFaults());
   }
 
-  Table table() {
+  Table toTable() {
     Table table = new Table();
     Stream.of(
-            value("network", one -> one.network() + " g" + one.generation()),
-            once(GenesisText::validators),
-            value(
+            valueRows("network", one -> one.network() + " g" + one.generation()),
+            sharedOrPerChainRows(GenesisText::validatorRows),
+            valueRows(
                 "block interval",
-                one -> Quantities.number(one.chain().blockIntervalMillis()) + " ms"),
-            value(
+                one -> Quantities.formatNumber(one.chain().blockIntervalMillis()) + " ms"),
+            valueRows(
                 "minimum block interval",
-                one -> Quantities.number(one.chain().minBlockIntervalMillis()) + " ms"),
-            period("voting period", one -> one.chain().votingPeriod(), ""),
-            period("notice", one -> one.chain().notice(), ", at least, from a vote to its effect"),
-            period("freeze", one -> one.chain().freeze(), ", from readiness to an upgrade"),
-            period(
+                one -> Quantities.formatNumber(one.chain().minBlockIntervalMillis()) + " ms"),
+            periodRows("voting period", one -> one.chain().votingPeriod(), ""),
+            periodRows(
+                "notice", one -> one.chain().notice(), ", at least, from a vote to its effect"),
+            periodRows("freeze", one -> one.chain().freeze(), ", from readiness to an upgrade"),
+            periodRows(
                 "horizon",
                 one -> one.chain().horizon(),
                 ", at most, from a proposal to an upgrade"),
-            period(
+            periodRows(
                 "resubmission pause",
                 one -> one.chain().resubmissionPause(),
                 ", before a proposer's next proposal"),
-            period("Delta starts after", GenesisParameters::deltaMinAlphaBlocks, ""),
-            value("fee of a transfer", one -> Quantities.credits(one.chain().transferFee())),
-            value("fee of a memo byte", one -> Quantities.credits(one.chain().memoByteFee())),
-            value("fee of a new account", one -> Quantities.credits(one.chain().newAccountFee())),
-            value("block size limit", one -> Parameter.MAX_BLOCK_BYTES.text(one.chain())),
-            value("version of the rules", one -> Parameter.RULES_VERSION.text(one.chain())),
-            once(GenesisText::relaunch),
-            once(this::accounts))
+            periodRows("Delta starts after", GenesisParameters::deltaMinAlphaBlocks, ""),
+            valueRows(
+                "fee of a transfer", one -> Quantities.formatCredits(one.chain().transferFee())),
+            valueRows(
+                "fee of a memo byte", one -> Quantities.formatCredits(one.chain().memoByteFee())),
+            valueRows(
+                "fee of a new account",
+                one -> Quantities.formatCredits(one.chain().newAccountFee())),
+            valueRows("block size limit", one -> Parameter.MAX_BLOCK_BYTES.format(one.chain())),
+            valueRows("version of the rules", one -> Parameter.RULES_VERSION.format(one.chain())),
+            sharedOrPerChainRows(GenesisText::relaunchRows),
+            sharedOrPerChainRows(this::accountRows))
         .flatMap(List::stream)
         .forEach(row -> table.row(row.label(), row.value()));
     return table;
   }
 
-  private static List<Row> validators(GenesisParameters chain) {
+  private static List<Row> validatorRows(GenesisParameters chain) {
     Committee committee = chain.committee();
     List<Row> lines = new ArrayList<>();
-    lines.add(new Row("validators", size(committee)));
+    lines.add(new Row("validators", describeSize(committee)));
     committee.members().stream()
         .map(
             member ->
@@ -89,35 +96,37 @@ record GenesisText(List<GenesisParameters> chains, List<Optional<AccountTotals>>
     return lines;
   }
 
-  private static List<Row> relaunch(GenesisParameters chain) {
-    return chain.restart().stream()
+  private static List<Row> relaunchRows(GenesisParameters chain) {
+    return chain.relaunch().stream()
         .flatMap(
             old ->
                 Stream.of(
                     new Row("relaunches", old.chain() + " after block " + old.block().height()),
                     new Row("  block hash", old.block().hash().hex()),
-                    new Row("  receipts", Quantities.number(old.receipts()))))
+                    new Row("  receipts", Quantities.formatNumber(old.receipts()))))
         .toList();
   }
 
-  private List<Row> accounts(GenesisParameters chain) {
-    return Stream.concat(Stream.of(new Row("accounts", count(chain))), balances(chain).stream())
+  private List<Row> accountRows(GenesisParameters chain) {
+    return Stream.concat(
+            Stream.of(new Row("accounts", describeAccountTotals(chain))),
+            balanceRows(chain).stream())
         .toList();
   }
 
-  private String count(GenesisParameters chain) {
+  private String describeAccountTotals(GenesisParameters chain) {
     if (chain.inherits()) {
       return "inherited from the chain that this one replaces";
     }
     long count = chain.stored().map(AccountsRoot::count).orElse((long) chain.accounts().size());
-    return Quantities.number(count)
+    return Quantities.formatNumber(count)
         + totals
             .get(chains.indexOf(chain))
-            .map(sum -> ", with a supply of " + Quantities.credits(sum.supply()))
+            .map(sum -> ", with a supply of " + Quantities.formatCredits(sum.supply()))
             .orElse(", with an unknown supply");
   }
 
-  private static List<Row> balances(GenesisParameters chain) {
+  private static List<Row> balanceRows(GenesisParameters chain) {
     if (chain.stored().isPresent()) {
       return List.of(new Row("  Merkle root", chain.stored().get().root().hex()));
     }
@@ -135,22 +144,24 @@ record GenesisText(List<GenesisParameters> chains, List<Optional<AccountTotals>>
                             account.owner(),
                             new Address(chain.network(), account.owner()).toString())
                         + ": "
-                        + Quantities.credits(account.balance())))
+                        + Quantities.formatCredits(account.balance())))
         .sorted(Comparator.comparing(Row::label).thenComparing(Row::value))
         .toList();
   }
 
   /** Periods are counted in Alpha blocks on both chains. */
-  private List<Row> period(String label, ToLongFunction<GenesisParameters> blocks, String meaning) {
+  private List<Row> periodRows(
+      String label, ToLongFunction<GenesisParameters> blocks, String meaning) {
     long interval = chains.getFirst().chain().blockIntervalMillis();
-    return value(label, one -> Quantities.blocks(blocks.applyAsLong(one), interval) + meaning);
+    return valueRows(
+        label, one -> Quantities.formatBlocks(blocks.applyAsLong(one), interval) + meaning);
   }
 
-  private List<Row> value(String label, Function<GenesisParameters, String> value) {
-    return once(chain -> List.of(new Row(label, value.apply(chain))));
+  private List<Row> valueRows(String label, Function<GenesisParameters, String> value) {
+    return sharedOrPerChainRows(chain -> List.of(new Row(label, value.apply(chain))));
   }
 
-  private List<Row> once(Function<GenesisParameters, List<Row>> rows) {
+  private List<Row> sharedOrPerChainRows(Function<GenesisParameters, List<Row>> rows) {
     List<Row> first = rows.apply(chains.getFirst());
     return first.equals(rows.apply(chains.getLast()))
         ? first

@@ -93,18 +93,19 @@ final class GenesisViews {
 
     @Override
     protected int run() throws IOException, ConfigException {
-      Optional<HomeLayout> home = node.home().map(HomeFiles::existing);
+      Optional<HomeLayout> home = node.home().map(HomeFiles::requireHome);
       if (home.isPresent() && pins.isPresent()) {
         throw OperatorError.usage("--pins needs --node. A home has its own pin file.");
       }
       GenesisPair pair = home.isPresent() ? HomeGenesis.read(home.get(), context()) : download();
-      HomeFiles.write(file, pair.canonical().toArray(), false);
+      HomeFiles.createFile(file, pair.canonical().toArray(), false);
       if (home.isPresent()) {
         GenesisAccounts.of(pair, new StateFiles(new FileDisk(), home.get().state()), progress())
-            .check(Optional.of(GenesisAccounts.beside(file)))
+            .verifyAndCopy(Optional.of(GenesisAccounts.stateFilesBeside(file)))
             .forEach(
                 one ->
-                    say("note: could not export accounts that this home no longer stores: " + one));
+                    printNote(
+                        "note: could not export accounts that this home no longer stores: " + one));
       }
       record Report(
           NetworkId network,
@@ -132,8 +133,8 @@ final class GenesisViews {
     }
 
     private GenesisPair download() throws IOException, ConfigException {
-      progress().busy("Downloading");
-      return RemoteGenesis.pair(node.publicPort(context()), pins, shell()::say);
+      progress().showActivity("Downloading");
+      return RemoteGenesis.fetchPair(node.publicClient(context()), pins, shell()::printNote);
     }
   }
 }

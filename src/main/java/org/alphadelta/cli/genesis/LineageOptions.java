@@ -96,25 +96,27 @@ final class LineageOptions {
           network.get(), generation.get(), predecessor, Optional.empty(), Optional.empty());
     }
     if (isUrl) {
-      NodeHttpClient node = NodeHttpClient.at(url(from.get()));
-      return after(
+      NodeHttpClient node = NodeHttpClient.at(parseUrl(from.get()));
+      return successorOf(
           pins.isPresent()
-              ? SourcePair.proven(node, RemoteGenesis.verified(node, pins.get()))
-              : SourcePair.at(
-                  node, RemoteGenesis.pair(node, pins, context.shell()::say), OptionalLong.empty()),
+              ? SourcePair.fetchVerified(node, RemoteGenesis.verifyFromPins(node, pins.get()))
+              : SourcePair.fetchUnverified(
+                  node,
+                  RemoteGenesis.fetchPair(node, pins, context.shell()::printNote),
+                  OptionalLong.empty()),
           Optional.of(node));
     }
-    Path home = path(from.get());
+    Path home = parsePath(from.get());
     if (from.get().matches("[^/]+:[0-9]+/?") && !Files.exists(home)) {
       throw OperatorError.usage("--from: a URL must begin with http:// or https://.");
     }
-    HomeLayout existing = HomeFiles.existing(home);
+    HomeLayout existing = HomeFiles.requireHome(home);
     GenesisPair pair = HomeGenesis.read(existing, context);
-    Optional<NodeHttpClient> node = running(home, context);
-    return after(SourcePair.in(existing, pair), node);
+    Optional<NodeHttpClient> node = findRunningNode(home, context);
+    return successorOf(SourcePair.readFromHome(existing, pair), node);
   }
 
-  private Lineage after(SourcePair source, Optional<NodeHttpClient> node) {
+  private Lineage successorOf(SourcePair source, Optional<NodeHttpClient> node) {
     GenesisPairId id = source.pair().id();
     NetworkId target = network.orElse(id.network());
     int number = generation.orElse(target == id.network() ? id.generation() + 1 : 0);
@@ -126,7 +128,7 @@ final class LineageOptions {
               id.generation(),
               target,
               number,
-              Progression.allowed(id.network(), id.generation())));
+              Progression.describeAllowedTargets(id.network(), id.generation())));
     }
     if (!predecessor.orElse(id.alpha()).equals(id.alpha())) {
       throw OperatorError.usage(
@@ -135,17 +137,17 @@ final class LineageOptions {
     return new Lineage(target, number, Optional.of(id.alpha()), Optional.of(source), node);
   }
 
-  private static Optional<NodeHttpClient> running(Path home, CliContext context)
+  private static Optional<NodeHttpClient> findRunningNode(Path home, CliContext context)
       throws IOException, ConfigException {
     try {
-      return Optional.of(NodeOption.publicPort(home, context));
+      return Optional.of(NodeOption.publicClient(home, context));
     } catch (OperatorError stopped) {
       return Optional.empty();
     }
   }
 
   /** The error does not repeat the text, which may hold a password. */
-  private static URI url(String text) {
+  private static URI parseUrl(String text) {
     OperatorError wrong =
         OperatorError.usage(
             "--from: use a URL such as http://127.0.0.1:4180, without a user name or password.");
@@ -160,7 +162,7 @@ final class LineageOptions {
     throw wrong;
   }
 
-  private static Path path(String text) {
+  private static Path parsePath(String text) {
     try {
       return Path.of(text);
     } catch (InvalidPathException e) {

@@ -49,7 +49,7 @@ final class MemberOptions {
    * Returns the members of {@code source}, if there is one, as the options change them. An address
    * may be written for the source's network too. Fails with exit code 2 for an impossible option.
    */
-  Committee committee(NetworkId network, Optional<SourcePair> source) {
+  Committee buildCommittee(NetworkId network, Optional<SourcePair> source) {
     if (source.isEmpty() && (governors.isEmpty() || !removed.isEmpty())) {
       throw OperatorError.usage(
           governors.isEmpty()
@@ -61,11 +61,12 @@ final class MemberOptions {
     Committee before = source.map(SourcePair::members).orElse(Committee.EMPTY);
     List<Member> members = new ArrayList<>();
     governors.forEach(
-        text -> members.add(member("--governor", text, Role.GOVERNOR, networks, before)));
-    publics.forEach(text -> members.add(member("--public", text, Role.PUBLIC, networks, before)));
+        text -> members.add(parseMember("--governor", text, Role.GOVERNOR, networks, before)));
+    publics.forEach(
+        text -> members.add(parseMember("--public", text, Role.PUBLIC, networks, before)));
     SortedSet<PublicKey> named = new TreeSet<>(members.stream().map(Member::key).toList());
     for (String address : removed) {
-      PublicKey key = find("--remove", address, networks, before);
+      PublicKey key = resolveKey("--remove", address, networks, before);
       if (!before.contains(key)) {
         throw OperatorError.usage("--remove: " + address + " is not a member of the chains.");
       }
@@ -86,10 +87,10 @@ final class MemberOptions {
    * Reads {@code [NAME=]VALIDATOR}. A member keeps its identity, and its name unless it gets
    * another.
    */
-  private static Member member(
+  private static Member parseMember(
       String option, String text, Role role, List<NetworkId> networks, Committee before) {
     int equals = text.indexOf('=');
-    PublicKey key = find(option, text.substring(equals + 1), networks, before);
+    PublicKey key = resolveKey(option, text.substring(equals + 1), networks, before);
     try {
       return new Member(
           key,
@@ -101,11 +102,11 @@ final class MemberOptions {
     }
   }
 
-  private static PublicKey find(
+  private static PublicKey resolveKey(
       String option, String text, List<NetworkId> networks, Committee before) {
     return Address.ofAnyNetwork(text)
-        .map(address -> present(key(option, address, networks), before))
-        .or(() -> before.named(text).map(Member::key))
+        .map(address -> currentKeyOf(requireValidKey(option, address, networks), before))
+        .or(() -> before.findByName(text).map(Member::key))
         .orElseThrow(
             () ->
                 OperatorError.usage(
@@ -116,11 +117,12 @@ final class MemberOptions {
   }
 
   /** An option may name a member by its identity. That must not bring the first key back. */
-  private static PublicKey present(PublicKey named, Committee members) {
+  private static PublicKey currentKeyOf(PublicKey named, Committee members) {
     return members.key(new ValidatorId(named)).orElse(named);
   }
 
-  private static PublicKey key(String option, Address address, List<NetworkId> networks) {
+  private static PublicKey requireValidKey(
+      String option, Address address, List<NetworkId> networks) {
     if (!networks.contains(address.network())) {
       throw OperatorError.usage(
           lenientFormat(

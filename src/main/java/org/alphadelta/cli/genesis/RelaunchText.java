@@ -14,21 +14,21 @@ import org.alphadelta.relaunch.Relaunch;
 /** Describes the old network to the founders of a relaunch. */
 record RelaunchText(Relaunch.Result result) {
   /** Describes who has stopped, and every later block that may be final. */
-  void describe(Table table) {
+  void addRowsTo(Table table) {
     for (Relaunch.OldChain chain : result.chains()) {
       DeadChain.End end = chain.end();
       table
           .row("old " + end.chain(), "ends with block " + end.height() + " of " + chain.id())
-          .row("  stopped", listed(end.stopped()))
-          .row("  not stopped", listed(end.notStopped()));
+          .row("  stopped", formatNames(end.stopped()))
+          .row("  not stopped", formatNames(end.notStopped()));
       int all = end.stopped().size() + end.notStopped().size();
-      if (Quorum.agreement(end.notStopped().size(), all)) {
+      if (Quorum.isConsensusQuorum(end.notStopped().size(), all)) {
         table.row("  warning", "those are a quorum, and can certify blocks that no founder sees");
       }
-      end.laterBlocks().forEach(block -> describe(block, end, table));
-      table.optional("  warning", chain.behind());
+      end.laterBlocks().forEach(block -> addLaterBlockRows(block, end, table));
+      table.rowIfPresent("  warning", chain.behind());
       String advice = " without proof; ask its sender for the blocks before it";
-      table.optional(
+      table.rowIfPresent(
           "  warning", chain.unproven().map(at -> "a report claims block " + at + advice));
     }
     if (result.hasSplit()) {
@@ -40,13 +40,13 @@ record RelaunchText(Relaunch.Result result) {
     }
   }
 
-  private void describe(DeadChain.LaterBlock block, DeadChain.End end, Table table) {
+  private void addLaterBlockRows(DeadChain.LaterBlock block, DeadChain.End end, Table table) {
     String chain = block.height() > end.height() ? "" : " of the upgrade's chain";
     table.row("  MAY BE FINAL", "block " + block.height() + chain + ", " + block.hash().hex());
     if (block.precommits().isEmpty()) {
       table.row("    locked", "a validator has seen a quorum prevote for it");
     } else {
-      table.row("    precommitted by", listed(block.precommits()));
+      table.row("    precommitted by", formatNames(block.precommits()));
     }
     table.row(
         "    transfers",
@@ -55,15 +55,18 @@ record RelaunchText(Relaunch.Result result) {
       table.row(
           lenientFormat(
               "      %s: %s from %s to %s",
-              paid.id().hex(), Quantities.credits(paid.amount()), paid.sender(), paid.recipient()));
+              paid.id().hex(),
+              Quantities.formatCredits(paid.amount()),
+              paid.sender(),
+              paid.recipient()));
     }
   }
 
-  private String listed(List<Address> validators) {
+  private String formatNames(List<Address> validators) {
     return validators.isEmpty()
         ? "nobody"
         : validators.stream()
-            .map(one -> result.names().in(one.toString()))
+            .map(one -> result.names().nameAddressesIn(one.toString()))
             .sorted()
             .collect(Collectors.joining(", "));
   }

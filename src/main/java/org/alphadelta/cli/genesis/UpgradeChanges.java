@@ -35,7 +35,7 @@ public record UpgradeChanges(
   }
 
   public static UpgradeChanges of(boolean inherits, PairSummary source, PairSummary target) {
-    return new UpgradeChanges(inherits, source, inherits ? target.inheriting(source) : target);
+    return new UpgradeChanges(inherits, source, inherits ? target.withAccountsOf(source) : target);
   }
 
   /** Returns the names of the lines that differ. A period also differs if only its hours do. */
@@ -45,20 +45,20 @@ public record UpgradeChanges(
   }
 
   /** Returns the whole comparison as a table, followed by the bound of the new governors. */
-  public List<String> table() {
-    List<String> lines = new ArrayList<>(table(row -> true));
-    GovernorBound bound = GovernorBound.of(governors(target));
+  public List<String> formatTable() {
+    List<String> lines = new ArrayList<>(formatTable(row -> true));
+    GovernorBound bound = GovernorBound.of(countGovernors(target));
     lines.add("governors of the target chain: " + bound.summary());
     bound.warning(target.members().size()).ifPresent(why -> lines.add("warning: " + why));
     return lines;
   }
 
   /** Returns only the lines of the table that differ. */
-  List<String> tableOfDifferences() {
-    return differences().isEmpty() ? List.of() : table(Row::differs);
+  List<String> formatDifferences() {
+    return differences().isEmpty() ? List.of() : formatTable(Row::differs);
   }
 
-  private List<String> table(Predicate<Row> isShown) {
+  private List<String> formatTable(Predicate<Row> isShown) {
     Table table = new Table().row("  (* differs)", "old: " + name(source), "new: " + name(target));
     for (Row row : rows().stream().filter(isShown).toList()) {
       String name = (row.differs ? "* " : "  ") + row.name;
@@ -77,23 +77,32 @@ public record UpgradeChanges(
 
   private List<Row> rows() {
     List<Row> rows = new ArrayList<>();
-    rows.addAll(totals("alpha.", source.alpha(), target.alpha()));
-    rows.addAll(totals("delta.", source.delta(), target.delta()));
-    rows.addAll(members());
+    rows.addAll(totalRows("alpha.", source.alpha(), target.alpha()));
+    rows.addAll(totalRows("delta.", source.delta(), target.delta()));
+    rows.addAll(memberRows());
     for (Parameter one : Parameter.values()) {
-      rows.addAll(parameter(one));
+      rows.addAll(parameterRows(one));
     }
-    rows.add(Row.of("delta_min_alpha_blocks", gate(source), gate(target)));
+    rows.add(
+        Row.of(
+            "delta_min_alpha_blocks",
+            formatDeltaStartDelay(source),
+            formatDeltaStartDelay(target)));
     return rows;
   }
 
-  private List<Row> totals(String prefix, Chain before, Chain after) {
+  private List<Row> totalRows(String prefix, Chain before, Chain after) {
     return List.of(
-        total(prefix + "accounts", before, after, one -> one.accounts().map(Quantities::number)),
-        total(prefix + "supply", before, after, one -> one.supply().map(Quantities::credits)));
+        totalRow(
+            prefix + "accounts",
+            before,
+            after,
+            one -> one.accounts().map(Quantities::formatNumber)),
+        totalRow(
+            prefix + "supply", before, after, one -> one.supply().map(Quantities::formatCredits)));
   }
 
-  private Row total(
+  private Row totalRow(
       String name, Chain before, Chain after, Function<Chain, Optional<String>> text) {
     Optional<String> then = text.apply(after);
     return new Row(
@@ -104,28 +113,30 @@ public record UpgradeChanges(
         "");
   }
 
-  private List<Row> members() {
-    List<Row> rows = new ArrayList<>(List.of(Row.of("members", sizes(source), sizes(target))));
+  private List<Row> memberRows() {
+    List<Row> rows =
+        new ArrayList<>(
+            List.of(Row.of("members", describeMemberCounts(source), describeMemberCounts(target))));
     Stream.concat(
             target.members().stream(),
-            source.members().stream().filter(member -> role(target, member).isEmpty()))
-        .filter(member -> !role(source, member).equals(role(target, member)))
+            source.members().stream().filter(member -> findRole(target, member).isEmpty()))
+        .filter(member -> !findRole(source, member).equals(findRole(target, member)))
         .map(
             member ->
                 new Row(
                     "member",
-                    role(source, member).map(Role::label).orElse("none"),
-                    role(target, member).map(Role::label).orElse("removed"),
+                    findRole(source, member).map(Role::label).orElse("none"),
+                    findRole(target, member).map(Role::label).orElse("removed"),
                     true,
                     member.address().toString()))
         .forEach(rows::add);
-    target.members().forEach(member -> newIdentity(member).ifPresent(rows::add));
-    target.members().forEach(member -> newName(member).ifPresent(rows::add));
+    target.members().forEach(member -> findIdentityChange(member).ifPresent(rows::add));
+    target.members().forEach(member -> findNameChange(member).ifPresent(rows::add));
     return rows;
   }
 
   /** An upgrade may give a validator's name to another key, which a voter must not overlook. */
-  private Optional<Row> newName(MemberJson member) {
+  private Optional<Row> findNameChange(MemberJson member) {
     Optional<DisplayName> before = Optional.empty();
     String warning = "";
     for (MemberJson old : source.members()) {
@@ -147,7 +158,7 @@ public record UpgradeChanges(
   }
 
   /** A genesis that was not created from the running chains forgets the members' first keys. */
-  private Optional<Row> newIdentity(MemberJson member) {
+  private Optional<Row> findIdentityChange(MemberJson member) {
     return source.members().stream()
         .filter(old -> old.key().equals(member.key()) && !old.firstKey().equals(member.firstKey()))
         .findFirst()
@@ -161,29 +172,29 @@ public record UpgradeChanges(
                     member.address().toString()));
   }
 
-  private static Optional<Role> role(PairSummary pair, MemberJson member) {
+  private static Optional<Role> findRole(PairSummary pair, MemberJson member) {
     return pair.members().stream()
         .filter(other -> other.key().equals(member.key()))
         .map(MemberJson::role)
         .findFirst();
   }
 
-  private static int governors(PairSummary pair) {
+  private static int countGovernors(PairSummary pair) {
     return (int) pair.members().stream().filter(m -> m.role() == Role.GOVERNOR).count();
   }
 
-  private static String sizes(PairSummary pair) {
-    int governors = governors(pair);
-    return Quantities.counted(governors, "governor")
+  private static String describeMemberCounts(PairSummary pair) {
+    int governors = countGovernors(pair);
+    return Quantities.formatCount(governors, "governor")
         + ", "
         + (pair.members().size() - governors)
         + " public";
   }
 
   /** Returns one line if it holds for both chains, and otherwise one line for each chain. */
-  private List<Row> parameter(Parameter one) {
-    Row alpha = parameter(one, PairSummary::alpha);
-    Row delta = parameter(one, PairSummary::delta);
+  private List<Row> parameterRows(Parameter one) {
+    Row alpha = parameterRow(one, PairSummary::alpha);
+    Row delta = parameterRow(one, PairSummary::delta);
     return alpha.equals(delta)
         ? List.of(alpha)
         : List.of(
@@ -191,23 +202,24 @@ public record UpgradeChanges(
             Row.of("delta." + one.key(), delta.before, delta.after));
   }
 
-  private Row parameter(Parameter one, Function<PairSummary, Chain> chain) {
+  private Row parameterRow(Parameter one, Function<PairSummary, Chain> chain) {
     return Row.of(
         one.key(),
-        value(source, chain.apply(source), one),
-        value(target, chain.apply(target), one));
+        formatValue(source, chain.apply(source), one),
+        formatValue(target, chain.apply(target), one));
   }
 
-  private static String value(PairSummary pair, Chain chain, Parameter one) {
+  private static String formatValue(PairSummary pair, Chain chain, Parameter one) {
     return chain
         .parameters()
         .map(parameters -> one.value(parameters.toParameters()))
         .map(
-            value -> one.text(value, pair.alpha().parameters().orElseThrow().blockIntervalMillis()))
+            value ->
+                one.format(value, pair.alpha().parameters().orElseThrow().blockIntervalMillis()))
         .orElse(UNKNOWN);
   }
 
-  private static String gate(PairSummary pair) {
-    return Quantities.counted(pair.deltaMinAlphaBlocks(), "block");
+  private static String formatDeltaStartDelay(PairSummary pair) {
+    return Quantities.formatCount(pair.deltaMinAlphaBlocks(), "block");
   }
 }

@@ -82,9 +82,9 @@ final class EventFilterOptions {
    * Returns the filter. Fails with exit code 2 for an invalid time or type, or 3 for an unknown
    * stream.
    */
-  EventFilter filter(List<FollowedJournal> journals, EventCodecs codecs, Consumer<String> notes) {
+  EventFilter toFilter(List<FollowedJournal> journals, EventCodecs codecs, Consumer<String> notes) {
     List<String> kinds = codecs.kinds();
-    List<String> wanted = types.stream().map(EventFilterOptions::kind).toList();
+    List<String> wanted = types.stream().map(EventFilterOptions::shortTypeName).toList();
     for (String type : wanted) {
       if (!kinds.contains(type)) {
         throw OperatorError.usage(
@@ -102,22 +102,22 @@ final class EventFilterOptions {
     return new EventFilter(
         selected,
         Set.copyOf(wanted),
-        proposal.map(id -> subject(id, journals)).orElse(""),
-        since.map(typed -> millis("--since", typed, notes)).orElse(0L),
-        until.map(typed -> millis("--until", typed, notes)).orElse(Long.MAX_VALUE),
+        proposal.map(id -> requireKnownPrefix(id, journals)).orElse(""),
+        since.map(typed -> parseTimeMillis("--since", typed, notes)).orElse(0L),
+        until.map(typed -> parseTimeMillis("--until", typed, notes)).orElse(Long.MAX_VALUE),
         text,
         severity);
   }
 
   /** Keeps the prefix, because several journals may complete it differently. */
-  private static String subject(HashPrefix id, List<FollowedJournal> journals) {
+  private static String requireKnownPrefix(HashPrefix id, List<FollowedJournal> journals) {
     return journals.stream()
         .filter(
             one ->
-                one.attempt(
+                one.tryRead(
                         () ->
                             one.journal().orElseThrow().lacking().isPresent()
-                                || Question.expand(
+                                || Question.resolvePrefix(
                                         id.digits(), one.journal().orElseThrow().source())
                                     .isPresent())
                     .orElse(true))
@@ -135,18 +135,18 @@ final class EventFilterOptions {
    * Returns the short name of an event type, such as {@code vote-cast}. The input is either the
    * short name or the full name that {@code adn journal streams} prints.
    */
-  private static String kind(String type) {
-    return type.matches("[^.]+[.].+[.][0-9]+") ? EventCodecs.kind(type) : type;
+  private static String shortTypeName(String type) {
+    return type.matches("[^.]+[.].+[.][0-9]+") ? EventCodecs.kindOf(type) : type;
   }
 
   /**
    * Parses a time or an age into Unix milliseconds. {@code notes} is told the zone of a local time.
    */
-  static long millis(String option, String text, Consumer<String> notes) {
+  static long parseTimeMillis(String option, String text, Consumer<String> notes) {
     return new TypedTime(
             Instant.ofEpochMilli(System.currentTimeMillis()),
             LocalZone.find(Optional.ofNullable(System.getenv("TZ")), Path.of("/etc/localtime")),
             notes)
-        .millis(option, text);
+        .parseMillis(option, text);
   }
 }

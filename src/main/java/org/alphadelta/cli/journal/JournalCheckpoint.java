@@ -35,7 +35,8 @@ import picocli.CommandLine.Command;
 final class JournalCheckpoint extends JournalVerb {
 
   @Override
-  protected int show(Journal journal) throws IOException, ConfigException, KeyFileException {
+  protected int runOnJournal(Journal journal)
+      throws IOException, ConfigException, KeyFileException {
     HomeLayout home =
         home()
             .orElseThrow(
@@ -48,7 +49,7 @@ final class JournalCheckpoint extends JournalVerb {
     if (journal.lacking().isPresent()) {
       throw OperatorError.cannotTell("No checkpoint is signed, because the journal is incomplete.");
     }
-    KeyPair key = HomeFiles.nodeKey(HomeFiles.config(home, context()));
+    KeyPair key = HomeFiles.readNodeKey(HomeFiles.loadConfig(home, context()));
     // The first origin names the key. Streams come and go, but the stream "node" always stays.
     List<JournalStreamCheckpoint> all =
         JournalStreamCheckpoint.of(journal.source()).stream()
@@ -58,7 +59,7 @@ final class JournalCheckpoint extends JournalVerb {
       throw OperatorError.no("The journal has no records yet. Start the node first.");
     }
     String note = JournalStreamCheckpoint.sign(all, key).toString();
-    String verifierKey = SignedNote.verifierKey(all.getFirst().origin(), key.publicKey());
+    String verifierKey = SignedNote.formatVerifierKey(all.getFirst().origin(), key.publicKey());
     record Report(
         PublicKey nodeKey,
         String verifierKey,
@@ -66,7 +67,7 @@ final class JournalCheckpoint extends JournalVerb {
         List<JournalStreamCheckpoint> checkpoints) {}
     print(note.lines().toList(), new Report(key.publicKey(), verifierKey, note, all));
     if (format() == OutputFormat.TEXT) {
-      say("verifier key: " + verifierKey);
+      printNote("verifier key: " + verifierKey);
     }
     return ExitCode.DONE;
   }

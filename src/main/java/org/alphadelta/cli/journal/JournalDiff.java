@@ -59,22 +59,23 @@ final class JournalDiff extends AdnCommand {
   protected int run() throws IOException {
     Journal a = Journal.of(one, context());
     Journal b = Journal.of(other, context());
-    ContinuityCheck ofA = new ContinuityCheck(a.counted(progress()).source());
-    ContinuityCheck ofB = new ContinuityCheck(b.counted(progress()).source());
+    ContinuityCheck ofA = new ContinuityCheck(a.withProgress(progress()).source());
+    ContinuityCheck ofB = new ContinuityCheck(b.withProgress(progress()).source());
     // Use one address format for both journals, even if they started on different networks.
-    EventCodecs codecs = Story.named(Story.named(context().codecs(), ofB), ofA);
+    EventCodecs codecs =
+        Story.codecsWithNetworks(Story.codecsWithNetworks(context().codecs(), ofB), ofA);
     // Only the validator's streams have decisions. Without them, every vote would seem to be
     // absent.
     int exitCode =
-        ofA.hasOnlyMachines() || ofB.hasOnlyMachines()
+        ofA.hasOnlyMachineStreams() || ofB.hasOnlyMachineStreams()
             ? ExitCode.CANNOT_TELL
-            : compare(DecidedFacts.of(ofA, ofB, codecs));
-    int codeOfA = a.report(ofA, line -> say(one + ": " + line));
-    int codeOfB = b.report(ofB, line -> say(other + ": " + line));
-    return Journal.worse(Journal.worse(codeOfA, codeOfB), exitCode);
+            : printComparison(DecidedFacts.of(ofA, ofB, codecs));
+    int codeOfA = a.reportProblems(ofA, line -> printNote(one + ": " + line));
+    int codeOfB = b.reportProblems(ofB, line -> printNote(other + ": " + line));
+    return Journal.worseExitCode(Journal.worseExitCode(codeOfA, codeOfB), exitCode);
   }
 
-  private int compare(DecidedFacts.Both facts) {
+  private int printComparison(DecidedFacts.Both facts) {
     Map<String, Fact> first = facts.first();
     Map<String, Fact> second = facts.second();
     List<String> lines = new ArrayList<>();
@@ -98,21 +99,21 @@ final class JournalDiff extends AdnCommand {
           }
         });
     facts.votes().forEach(votes -> lines.add(describe(votes)));
-    List<String> onlyA = only(one, first, second, lines);
-    List<String> onlyB = only(other, second, first, lines);
+    List<String> onlyA = collectUnmatchedFacts(one, first, second, lines);
+    List<String> onlyB = collectUnmatchedFacts(other, second, first, lines);
     long common = first.keySet().stream().filter(second::containsKey).count();
 
     lines.add(common + " facts in both, " + differences.size() + " of them differ");
     print(
         lines,
-        new Report(differences, Json.list(facts.votes(), OwnVotes::of), onlyA, onlyB, common));
+        new Report(differences, Json.mapList(facts.votes(), OwnVotes::of), onlyA, onlyB, common));
     if (!differences.isEmpty()) {
       return ExitCode.NO;
     }
     return common == 0 ? ExitCode.CANNOT_TELL : ExitCode.DONE;
   }
 
-  private static List<String> only(
+  private static List<String> collectUnmatchedFacts(
       String location, Map<String, Fact> mine, Map<String, Fact> others, List<String> lines) {
     List<String> events = new ArrayList<>();
     mine.forEach(

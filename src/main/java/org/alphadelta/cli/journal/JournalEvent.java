@@ -30,8 +30,8 @@ final class JournalEvent extends JournalVerb {
   private List<String> id = new ArrayList<>();
 
   @Override
-  protected int show(Journal journal) {
-    EventId wanted = TypedIds.event("event", String.join(" ", id));
+  protected int runOnJournal(Journal journal) {
+    EventId wanted = TypedIds.parseEventId("event", String.join(" ", id));
     journal.requireStream(wanted.stream());
     Optional<StoredEntry> found = journal.source().find(wanted);
     if (found.isEmpty()) {
@@ -42,23 +42,23 @@ final class JournalEvent extends JournalVerb {
     }
     return switch (found.get()) {
       case StoredEntry.Recorded(long sequence, JournalRecord record) ->
-          show(new Timeline.Recorded(wanted, record));
+          printEvent(new Timeline.Recorded(wanted, record));
       case StoredEntry.Unreadable(long sequence, String why) ->
           throw OperatorError.no(
               "Event " + wanted + " cannot be read (" + why + "). Run 'adn journal verify'.");
     };
   }
 
-  private int show(Timeline.Recorded recorded) {
+  private int printEvent(Timeline.Recorded recorded) {
     JournalRecord record = recorded.record();
     boolean linked = record.link().equals(record.expectedLink());
-    ObjectNode json = RecordJson.write(recorded, codecs());
+    ObjectNode json = RecordJson.toDisplayJson(recorded, codecs());
     List<String> lines = new ArrayList<>();
     lines.add(recorded.at() + ", " + record.manifest() + ", " + recorded.severity(codecs()));
-    String written = Timeline.time(record.timeMillis());
-    String occurred = Timeline.time(codecs().occurredMillis(record));
+    String written = Timeline.formatTime(record.timeMillis());
+    String occurred = Timeline.formatTime(codecs().occurredMillis(record));
     lines.add(occurred.equals(written) ? occurred : occurred + ", recorded at " + written);
-    lines.add(codecs().sentence(record));
+    lines.add(codecs().describe(record));
     record.correlation().map(Correlation::toString).ifPresent(s -> lines.add("belongs to " + s));
     recorded.cause().ifPresent(cause -> lines.add("caused by " + cause));
     lines.add("link " + record.link() + (linked ? "" : ", expected " + record.expectedLink()));

@@ -113,17 +113,18 @@ final class JournalExplain extends AdnCommand {
     }
     List<String> notes = new ArrayList<>();
     journals =
-        Json.list(
+        Json.mapList(
             given,
             source ->
                 new FollowedJournal(source, context().codecs(), given.size() == 1, notes::add));
     journals.forEach(FollowedJournal::open);
     if (journals.stream().allMatch(one -> one.journal().isEmpty())) {
-      say(String.join(" ", notes));
-      return journals.stream().mapToInt(FollowedJournal::report).max().orElseThrow();
+      printNote(String.join(" ", notes));
+      return journals.stream().mapToInt(FollowedJournal::reportProblems).max().orElseThrow();
     }
     names =
-        Suppliers.memoize(() -> ValidatorNames.agreed(Json.list(journals, FollowedJournal::names)));
+        Suppliers.memoize(
+            () -> ValidatorNames.mergeUndisputed(Json.mapList(journals, FollowedJournal::names)));
     int exitCode = ExitCode.DONE;
     try {
       printAnswer(given.getFirst().home());
@@ -131,9 +132,9 @@ final class JournalExplain extends AdnCommand {
       // Report damage even if the command failed, because it may explain a missing event.
       progress().erase();
       for (FollowedJournal journal : journals) {
-        exitCode = Journal.worse(exitCode, journal.report());
+        exitCode = Journal.worseExitCode(exitCode, journal.reportProblems());
       }
-      notes.forEach(this::say);
+      notes.forEach(this::printNote);
     }
     return exitCode;
   }
@@ -141,7 +142,7 @@ final class JournalExplain extends AdnCommand {
   private void printAnswer(Optional<Path> directory) {
     Optional<String> id = words.isEmpty() ? Optional.empty() : Optional.of(String.join(" ", words));
     Question question =
-        new Question(topic, topic == Question.Topic.VALIDATOR ? id.map(this::key) : id);
+        new Question(topic, topic == Question.Topic.VALIDATOR ? id.map(this::resolveKeyHex) : id);
     if (topic == Question.Topic.MISSED) {
       printIncidents();
       return;
@@ -152,7 +153,7 @@ final class JournalExplain extends AdnCommand {
     }
     Journal journal = journals.getFirst().withChecks(progress());
     EventCodecs codecs = journals.getFirst().namingCodecs();
-    Optional<HomeLayout> home = directory.map(HomeFiles::existing);
+    Optional<HomeLayout> home = directory.map(HomeFiles::requireHome);
     BlockTimes times = home.map(BlockTimes::of).orElse(BlockTimes.UNKNOWN);
     machine.ifPresent(journal::requireMachine);
     Story story =
@@ -171,16 +172,17 @@ final class JournalExplain extends AdnCommand {
               + topic.label()
               + id.map(text -> " " + text).orElse("")
               + ". "
-              + whereElse(home));
+              + suggestOtherJournal(home));
     }
     List<Story.Sentence> cited = story.sentences();
     record Sentence(String text, List<String> events) {}
     List<Sentence> sentences =
-        Json.list(cited, s -> new Sentence(s.text(), Json.list(s.events(), EventId::toString)));
-    print(Json.list(cited, Story.Sentence::toString), Map.of("sentences", sentences));
+        Json.mapList(
+            cited, s -> new Sentence(s.text(), Json.mapList(s.events(), EventId::toString)));
+    print(Json.mapList(cited, Story.Sentence::toString), Map.of("sentences", sentences));
   }
 
-  private String whereElse(Optional<HomeLayout> home) {
+  private String suggestOtherJournal(Optional<HomeLayout> home) {
     Optional<HomeLayout> archive =
         home.map(HomeLayout::archive).filter(old -> Files.isDirectory(old.journal()));
     if (archive.isPresent()) {
@@ -199,10 +201,13 @@ final class JournalExplain extends AdnCommand {
       throw OperatorError.usage(
           "The topic 'missed' reads the events of all machines. Leave out --machine.");
     }
-    long from = since.map(text -> EventFilterOptions.millis("--since", text, this::say)).orElse(0L);
+    long from =
+        since
+            .map(text -> EventFilterOptions.parseTimeMillis("--since", text, this::printNote))
+            .orElse(0L);
     long to =
         until
-            .map(text -> EventFilterOptions.millis("--until", text, this::say))
+            .map(text -> EventFilterOptions.parseTimeMillis("--until", text, this::printNote))
             .orElse(Long.MAX_VALUE);
     if (from > to) {
       throw OperatorError.usage("--since is later than --until. Swap them.");
@@ -211,26 +216,26 @@ final class JournalExplain extends AdnCommand {
       journals
           .getFirst()
           .journal()
-          .filter(one -> !one.source().hasOnlyMachines())
+          .filter(one -> !one.source().hasOnlyMachineStreams())
           .ifPresent(one -> one.requireStream(Streams.NODE));
     }
     MissedStory story =
-        FollowedJournal.readIncidents(journals, Long.MAX_VALUE, progress()).between(from, to);
+        FollowedJournal.readIncidents(journals, Long.MAX_VALUE, progress()).limitToPeriod(from, to);
     print(
-        Json.list(story.story().sentences(), Story.Sentence::toString),
+        Json.mapList(story.toStory().sentences(), Story.Sentence::toString),
         MissedReportJson.of(story, Integer.MAX_VALUE));
   }
 
   /** Returns the key of the validator with this address or name, or else the text itself. */
-  private String key(String text) {
+  private String resolveKeyHex(String text) {
     return Address.ofAnyNetwork(text)
         .map(Address::key)
-        .or(() -> named(text))
+        .or(() -> findKeyByName(text))
         .map(PublicKey::hex)
         .orElse(text);
   }
 
-  private Optional<PublicKey> named(String text) {
+  private Optional<PublicKey> findKeyByName(String text) {
     List<PublicKey> keys = names().keys(name -> name.text().equals(text));
     if (keys.size() > 1) {
       throw OperatorError.usage(

@@ -32,7 +32,7 @@ final class JournalExport extends JournalVerb {
   private Optional<String> machine = Optional.empty();
 
   @Override
-  protected int show(Journal journal) {
+  protected int runOnJournal(Journal journal) {
 
     machine.ifPresent(journal::requireMachine);
     RecordSource source = journal.source();
@@ -42,7 +42,8 @@ final class JournalExport extends JournalVerb {
           .records()
           .allMatch(
               record ->
-                  printLine(RecordJson.exported(record, Streams.machineOf(stream)).toString()))) {
+                  printLine(
+                      RecordJson.toExportJson(record, Streams.machineOf(stream)).toString()))) {
         break;
       }
     }
@@ -51,11 +52,12 @@ final class JournalExport extends JournalVerb {
 
   private List<String> selectStreams(RecordSource source) {
     List<String> all = source.allStreams();
-    if (machine.isEmpty() && source.hasOnlyMachines()) {
+    if (machine.isEmpty() && source.hasOnlyMachineStreams()) {
       return all;
     }
     if (machine.isEmpty() && all.stream().anyMatch(Streams::isOfMachine)) {
-      say("This export has the validator's events. Export each machine's own with --machine NAME.");
+      printNote(
+          "This export has the validator's events. Export each machine's own with --machine NAME.");
     }
     return all.stream().filter(stream -> Streams.machineOf(stream).equals(machine)).toList();
   }

@@ -57,6 +57,6 @@ final class JournalReader {
    * keeps its journal in a database instead of that directory.
    */
   Optional<HomeLayout> home() {
-    return home.map(HomeFiles::existing);
+    return home.map(HomeFiles::requireHome);
   }
 }

@@ -33,11 +33,11 @@ final class JournalRepairCommands {
   /** The sequence number and hash of a stream's newest record, in JSON output. */
   record Link(String stream, long sequence, Hash link) {}
 
-  private static List<Link> json(List<HashChain> links) {
-    return Json.list(links, end -> new Link(end.stream(), end.sequence(), end.link()));
+  private static List<Link> toJson(List<HashChain> links) {
+    return Json.mapList(links, end -> new Link(end.stream(), end.sequence(), end.link()));
   }
 
-  private static List<String> lines(List<HashChain> links) {
+  private static List<String> formatLinks(List<HashChain> links) {
     Table table = new Table();
     links.forEach(end -> table.row(end.stream(), end.sequence(), end.link()));
     return table.lines();
@@ -64,22 +64,24 @@ final class JournalRepairCommands {
 
     @Override
     protected int run() {
-      HomeLayout layout = home.existing();
-      SharedRecords.requireNone(layout);
-      JournalAnchor anchor = accept ? accepted(layout) : present(layout);
-      Map<String, List<Link>> json = Map.of("streams", json(anchor.newest()));
+      HomeLayout layout = home.requireHome();
+      SharedRecords.requireNotClustered(layout);
+      JournalAnchor anchor = accept ? confirmAndReset(layout) : readAnchor(layout);
+      Map<String, List<Link>> json = Map.of("streams", toJson(anchor.newest()));
       print(
-          anchor.newest().isEmpty() ? List.of("the anchor has no links") : lines(anchor.newest()),
+          anchor.newest().isEmpty()
+              ? List.of("the anchor has no links")
+              : formatLinks(anchor.newest()),
           json);
       return ExitCode.DONE;
     }
 
-    private JournalAnchor accepted(HomeLayout layout) {
-      try (HomeLock lock = HomeFiles.lock(home.existing())) {
+    private JournalAnchor confirmAndReset(HomeLayout layout) {
+      try (HomeLock lock = HomeFiles.lock(home.requireHome())) {
         confirmation.require(
             shell(),
             "The journal will be accepted as it is now. Records that were lost or changed before can no longer be detected.");
-        return new JournalRepair(new FileDisk(), layout).accept(Instant.now());
+        return new JournalRepair(new FileDisk(), layout).resetAnchor(Instant.now());
       } catch (StoreDamage damage) {
         throw OperatorError.no(
             "Cannot accept a damaged journal ("
@@ -88,7 +90,7 @@ final class JournalRepairCommands {
       }
     }
 
-    private static JournalAnchor present(HomeLayout layout) {
+    private static JournalAnchor readAnchor(HomeLayout layout) {
       return StoredJournalAnchor.read(layout)
           .orElseThrow(
               () ->
@@ -113,9 +115,9 @@ final class JournalRepairCommands {
 
     @Override
     protected int run() {
-      HomeLayout layout = home.existing();
-      SharedRecords.requireNone(layout);
-      try (HomeLock lock = HomeFiles.lock(home.existing())) {
+      HomeLayout layout = home.requireHome();
+      SharedRecords.requireNotClustered(layout);
+      try (HomeLock lock = HomeFiles.lock(home.requireHome())) {
         confirmation.require(
             shell(),
             layout.journal()
@@ -124,8 +126,9 @@ final class JournalRepairCommands {
                 + ". Data that is only in the journal, such as this validator's votes that "
                 + "are not in a block yet, is not copied to the new journal. The chains and "
                 + "the signing state are not changed.");
-        JournalRepair.Retired retired = new JournalRepair(new FileDisk(), layout).retire();
-        List<String> lines = new ArrayList<>(lines(retired.links()));
+        JournalRepair.Retired retired =
+            new JournalRepair(new FileDisk(), layout).quarantineJournal();
+        List<String> lines = new ArrayList<>(formatLinks(retired.links()));
         lines.add(
             retired
                 .kept()
@@ -134,7 +137,7 @@ final class JournalRepairCommands {
         record Report(String kept, List<Link> streams) {}
         print(
             lines,
-            new Report(retired.kept().map(Object::toString).orElse(""), json(retired.links())));
+            new Report(retired.kept().map(Object::toString).orElse(""), toJson(retired.links())));
         return ExitCode.DONE;
       }
     }

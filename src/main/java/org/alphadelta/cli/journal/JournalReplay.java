@@ -59,21 +59,21 @@ final class JournalReplay extends JournalVerb {
   private final Map<String, Journaled<?, ?>> states = new TreeMap<>();
 
   @Override
-  protected int show(Journal journal) {
+  protected int runOnJournal(Journal journal) {
     context().actors().forEach(actor -> states.put(actor.chain().stream(), actor));
     if (stream.filter(Streams::isOfMachine).isPresent()) {
       throw OperatorError.usage(
           "--stream: only the validator's streams can be replayed. Leave out the machine.");
     }
-    if (journal.source().hasOnlyMachines()) {
+    if (journal.source().hasOnlyMachineStreams()) {
       throw OperatorError.cannotTell("Cannot replay without the validator's events.");
     }
     stream.ifPresent(name -> journal.requireStream(name));
     Optional<EventId> event =
-        to.filter(TypedIds::isEvent).map(text -> TypedIds.event("--to", text));
+        to.filter(TypedIds::isEventId).map(text -> TypedIds.parseEventId("--to", text));
     long untilMillis =
         to.filter(text -> event.isEmpty())
-            .map(text -> EventFilterOptions.millis("--to", text, this::say))
+            .map(text -> EventFilterOptions.parseTimeMillis("--to", text, this::printNote))
             .orElse(Long.MAX_VALUE);
     // Streams that have passed the --to time. They stay finished even if a later event has an
     // earlier time, because a replay cannot skip events.
@@ -88,7 +88,7 @@ final class JournalReplay extends JournalVerb {
         continue;
       }
       JournalRecord record =
-          item.readable()
+          item.asRecord()
               .orElseThrow(
                   () ->
                       OperatorError.no(
@@ -117,9 +117,9 @@ final class JournalReplay extends JournalVerb {
     }
     Canonical event =
         codecs()
-            .forReplay(record)
+            .decodeForReplay(record)
             .orElseThrow(
-                () -> OperatorError.cannotTell(record.id() + ": " + codecs().sentence(record)));
+                () -> OperatorError.cannotTell(record.id() + ": " + codecs().describe(record)));
     try {
       states.put(record.stream(), state.replay(record, event));
     } catch (IllegalStateException | ClassCastException e) {

@@ -62,7 +62,7 @@ final class JournalServe extends AdnCommand {
     if (port > MAX_PORT) {
       throw OperatorError.usage("--port must be at most " + MAX_PORT + ".");
     }
-    try (HttpServer server = JournalServer.bind(routes(), port)) {
+    try (HttpServer server = JournalServer.bind(buildRoutes(), port)) {
       String url = "http://" + server + "/#/journal";
       print("Open " + url + " in a browser. Press Ctrl-C to stop.", Map.of("url", url));
       Thread.currentThread().join();
@@ -75,7 +75,7 @@ final class JournalServe extends AdnCommand {
     return ExitCode.DONE;
   }
 
-  private MergedRoutes routes() {
+  private MergedRoutes buildRoutes() {
     List<JournalSource> given = sources.list(context());
     List<String> problems = new ArrayList<>();
     List<FollowedJournal> journals = new ArrayList<>();
@@ -90,26 +90,26 @@ final class JournalServe extends AdnCommand {
       journals.add(journal);
       journal.open();
       journal
-          .attempt(
+          .tryRead(
               () ->
                   new OpenedJournal(
                       journal.journal().orElseThrow(),
-                      source.home().map(HomeFiles::existing),
+                      source.home().map(HomeFiles::requireHome),
                       context()))
           .ifPresent(opened -> served.put(source.name(), opened));
     }
-    List<Line> lines = given.size() == 1 ? List.of() : merge(journals, problems);
-    int exitCode = journals.stream().mapToInt(FollowedJournal::report).max().orElseThrow();
+    List<Line> lines = given.size() == 1 ? List.of() : mergeNewestEvents(journals, problems);
+    int exitCode = journals.stream().mapToInt(FollowedJournal::reportProblems).max().orElseThrow();
     if (served.isEmpty()) {
       throw new OperatorError(exitCode, problems);
     }
-    problems.forEach(this::say);
+    problems.forEach(this::printNote);
     return new MergedRoutes(
         served, lines, journals.stream().map(FollowedJournal::names).toList(), problems);
   }
 
   /** Merges the newest events of each journal. */
-  private List<Line> merge(List<FollowedJournal> journals, List<String> problems) {
+  private List<Line> mergeNewestEvents(List<FollowedJournal> journals, List<String> problems) {
     List<Iterator<Copy>> feeds = new ArrayList<>();
     for (FollowedJournal journal : journals) {
       Newest others = new Newest(MERGED_BYTES / journals.size());
@@ -137,7 +137,7 @@ final class JournalServe extends AdnCommand {
       feeds.add(kept.values().iterator());
     }
     progress().erase();
-    return MergedTimeline.all(feeds);
+    return MergedTimeline.mergeAll(feeds);
   }
 
   /** Keeps the newest copies that fit into a number of bytes, by their place in the journal. */
@@ -152,9 +152,9 @@ final class JournalServe extends AdnCommand {
 
     private void add(long place, Copy copy) {
       copies.put(place, copy);
-      freeBytes -= copy.bytes();
+      freeBytes -= copy.estimatedBytes();
       while (freeBytes < 0) {
-        freeBytes += copies.sequencedValues().removeFirst().bytes();
+        freeBytes += copies.sequencedValues().removeFirst().estimatedBytes();
         dropped++;
       }
     }
@@ -163,7 +163,7 @@ final class JournalServe extends AdnCommand {
   private Journal open(JournalSource source) throws IOException {
     Journal journal = source.opener().open();
     if (journal.running() && journal.lacking().isEmpty()) {
-      say(source.name() + " is running. Later events appear only in its own console.");
+      printNote(source.name() + " is running. Later events appear only in its own console.");
     }
     return journal;
   }

@@ -117,7 +117,7 @@ final class JournalShow extends AdnCommand {
   private List<ValidatorNames> claimedNames = List.of();
   private ValidatorNames agreedNames = ValidatorNames.NONE;
   private Optional<Integer> tail = Optional.empty();
-  private Consumer<String> notes = this::say;
+  private Consumer<String> notes = this::printNote;
 
   /** Read when the first line of a gap needs them, and again after each poll. */
   private Optional<Map<Hash, Incident>> incidents = Optional.empty();
@@ -140,48 +140,49 @@ final class JournalShow extends AdnCommand {
             journals.add(
                 new FollowedJournal(
                     source, context().codecs(), given.size() == 1, line -> notes.accept(line))));
-    if (!open()) {
-      return journals.stream().mapToInt(FollowedJournal::report).max().orElseThrow();
+    if (!tryOpenJournals()) {
+      return journals.stream().mapToInt(FollowedJournal::reportProblems).max().orElseThrow();
     }
     EventFilter filter;
     MergedTimeline merged;
     boolean goesOn;
     int exitCode = ExitCode.DONE;
     try {
-      filter = options.filter(journals, context().codecs(), this::say);
-      merged = new MergedTimeline(line -> take(line, filter));
+      filter = options.toFilter(journals, context().codecs(), this::printNote);
+      merged = new MergedTimeline(line -> printOrBuffer(line, filter));
       goesOn = printExisting(merged, filter);
     } finally {
       // Report damage even if the command failed, because it may explain a missing event.
       progress().erase();
       for (FollowedJournal journal : journals) {
-        exitCode = Journal.worse(exitCode, journal.report());
+        exitCode = Journal.worseExitCode(exitCode, journal.reportProblems());
       }
     }
     if (goesOn && follow) {
-      printNews(merged, filter);
+      tailNewEvents(merged, filter);
     } else if (shown == 0 && limit > 0 && last.orElse(1) > 0) {
-      say(exitCode == ExitCode.DONE ? "No event matches." : "No event that could be read matches.");
+      printNote(
+          exitCode == ExitCode.DONE ? "No event matches." : "No event that could be read matches.");
       return exitCode == ExitCode.DONE && !filter.text().isEmpty() ? ExitCode.NO : exitCode;
     }
     return exitCode;
   }
 
   /** Returns false, with all reasons in one line, if there is no journal to read or wait for. */
-  private boolean open() {
+  private boolean tryOpenJournals() {
     List<String> failures = new ArrayList<>();
     notes = failures::add;
     journals.forEach(FollowedJournal::open);
-    notes = this::say;
+    notes = this::printNote;
     if (!follow && journals.stream().allMatch(one -> one.journal().isEmpty())) {
-      say(String.join(" ", failures));
+      printNote(String.join(" ", failures));
       return false;
     }
     failures.forEach(notes);
     return true;
   }
 
-  private boolean isDocument() {
+  private boolean isSingleJsonDocument() {
     return format() == OutputFormat.JSON && nested && !follow;
   }
 
@@ -190,7 +191,7 @@ final class JournalShow extends AdnCommand {
   }
 
   private boolean printExisting(MergedTimeline merged, EventFilter filter) {
-    if (isDocument()) {
+    if (isSingleJsonDocument()) {
       printLine("{\"records\":[");
     }
     tail = follow && from.isEmpty() ? Optional.of(last.orElse(NEWEST_BEFORE_FOLLOWING)) : last;
@@ -198,38 +199,39 @@ final class JournalShow extends AdnCommand {
     FollowedJournal.Start start =
         (records, origin, streams) ->
             count.isPresent()
-                ? beforeNewest(count.get(), records, origin, streams, filter)
+                ? findTailStart(count.get(), records, origin, streams, filter)
                 : Maps.toMap(streams, stream -> Math.max(0, from.orElse(1L) - 1));
     boolean goesOn =
-        read(journal -> journal.read(filter::includes, start, progress()), merged, filter)
-            && merged.release(merged.lines())
+        readJournals(journal -> journal.read(filter::includes, start, progress()), merged, filter)
+            && merged.emitLinesUpTo(merged.lineCount())
             && Stream.concat(newest.stream(), future.stream()).allMatch(this::printEvent);
     if (hasOmittedAudit && format() != OutputFormat.JSON) {
-      say(
+      printNote(
           "note: admin requests do not count among the newest events. To see them, name the stream 'audit'.");
     }
     if (!newest.isEmpty() && !future.isEmpty()) {
-      say(
+      printNote(
           "note: events that are dated in the future are counted separately. Check the clock of "
-              + firstFromFuture.orElseThrow().shown().origin().name()
+              + firstFromFuture.orElseThrow().firstCopy().origin().name()
               + ".");
     }
     tail = Optional.empty();
     newest.clear();
     future.clear();
 
-    if (isDocument()) {
+    if (isSingleJsonDocument()) {
       printLine("]}");
     }
     return goesOn;
   }
 
   /** A merge begins a page earlier, to find the copies of what another journal recorded late. */
-  private Map<String, Long> beforeNewest(
+  private Map<String, Long> findTailStart(
       int count, RecordSource records, Origin origin, List<String> streams, EventFilter filter) {
-    Map<String, Long> ends = Maps.toMap(streams, records::last);
-    Timeline back = Timeline.before(records, Maps.filterKeys(ends, filter::includesWhenLimited));
-    Iterator<Copy> copies = origin.copies(back);
+    Map<String, Long> ends = Maps.toMap(streams, records::readLastSequence);
+    Timeline back =
+        Timeline.backwardFrom(records, Maps.filterKeys(ends, filter::includesWhenLimited));
+    Iterator<Copy> copies = origin.toCopies(back);
     int found = 0;
     while (found < count && copies.hasNext()) {
       found += new Line(copies.next()).matches(filter, this::claimedNames) ? 1 : 0;
@@ -244,32 +246,32 @@ final class JournalShow extends AdnCommand {
     return position;
   }
 
-  private void printNews(MergedTimeline merged, EventFilter filter) {
+  private void tailNewEvents(MergedTimeline merged, EventFilter filter) {
     incidents = Optional.empty();
     Deque<Long> counts = new ArrayDeque<>(Collections.nCopies(POLLS_HELD, 0L));
-    while (pause()
-        && read(journal -> journal.poll(filter::includes, progress()), merged, filter)
-        && merged.release(counts.remove())) {
-      counts.add(merged.lines());
+    while (awaitNextPoll()
+        && readJournals(journal -> journal.poll(filter::includes, progress()), merged, filter)
+        && merged.emitLinesUpTo(counts.remove())) {
+      counts.add(merged.lineCount());
       incidents = Optional.empty();
     }
   }
 
   /** Returns false if the limit is reached or stdout is closed. */
-  private boolean read(
+  private boolean readJournals(
       Function<FollowedJournal, Iterator<Copy>> reading,
       MergedTimeline merged,
       EventFilter filter) {
     List<Iterator<Copy>> feeds = journals.stream().map(reading).toList();
     return isMerged()
-        ? merged.read(feeds)
-        : Iterators.all(feeds.getFirst(), copy -> take(new Line(copy), filter));
+        ? merged.merge(feeds)
+        : Iterators.all(feeds.getFirst(), copy -> printOrBuffer(new Line(copy), filter));
   }
 
-  private boolean take(Line line, EventFilter filter) {
+  private boolean printOrBuffer(Line line, EventFilter filter) {
     if (isMerged()
         && firstFromFuture.isEmpty()
-        && line.shown().occurredMillis() > System.currentTimeMillis() + LATE_MILLIS) {
+        && line.firstCopy().occurredMillis() > System.currentTimeMillis() + LATE_MILLIS) {
       firstFromFuture = Optional.of(line);
     }
     if (!line.matches(filter, this::claimedNames)) {
@@ -278,7 +280,7 @@ final class JournalShow extends AdnCommand {
     if (tail.isEmpty()) {
       return printEvent(line);
     }
-    if (!filter.includesWhenLimited(line.shown().item().at().stream())) {
+    if (!filter.includesWhenLimited(line.firstCopy().item().at().stream())) {
       return !follow || printEvent(line); // it was written while the others were read
     }
     Deque<Line> kept = firstFromFuture.isPresent() ? future : newest;
@@ -290,34 +292,34 @@ final class JournalShow extends AdnCommand {
   }
 
   private boolean printEvent(Line line) {
-    String comma = isDocument() && shown > 0 ? "," : "";
+    String comma = isSingleJsonDocument() && shown > 0 ? "," : "";
     return shown++ < limit
-        && printLine(comma + (format() == OutputFormat.JSON ? json(line) : text(line)))
+        && printLine(comma + (format() == OutputFormat.JSON ? formatJson(line) : formatText(line)))
         && shown < limit;
   }
 
   /** The columns have fixed widths, because a line is printed before the later ones are known. */
-  private String text(Line line) {
-    Copy copy = line.shown();
+  private String formatText(Line line) {
+    Copy copy = line.firstCopy();
     Severity severity = line.severity();
     String mark = line.isDisputed() ? "disputed: " : severity + ": ";
     long lateMillis = copy.recordedMillis() - copy.occurredMillis();
     return String.format(
         Locale.ROOT,
         "%-24s  %s%-20s  %s%s%s",
-        copy.item().readable().isPresent() ? Timeline.time(line.occurredMillis()) : "",
-        isMerged() ? origins(line) + "  " : "",
+        copy.item().asRecord().isPresent() ? Timeline.formatTime(line.occurredMillis()) : "",
+        isMerged() ? formatOrigins(line) + "  " : "",
         copy.item().at(),
         severity == Severity.INFO ? "" : mark,
         copy.item().sentence(copy.origin().codecs())
             + describeMeanwhile(line).map(text -> " " + text).orElse(""),
         line.origins().size() == 1 && lateMillis > LATE_MILLIS
-            ? " (Recorded " + Durations.text(lateMillis) + " later.)"
+            ? " (Recorded " + Durations.format(lateMillis) + " later.)"
             : "");
   }
 
   /** The first name is that of the journal whose event id the line has. */
-  private String origins(Line line) {
+  private String formatOrigins(Line line) {
     List<String> origins = line.origins();
     String all = "," + JournalSources.ALL;
     int width =
@@ -329,10 +331,11 @@ final class JournalShow extends AdnCommand {
         ' ');
   }
 
-  private String json(Line line) {
-    lookUpNames();
+  private String formatJson(Line line) {
+    refreshNames();
 
-    ObjectNode json = nested ? RecordJson.write(line) : RecordJson.flat(line, namesByKey);
+    ObjectNode json =
+        nested ? RecordJson.toDisplayJson(line) : RecordJson.toFlatJson(line, namesByKey);
     describeMeanwhile(line).ifPresent(text -> json.put("meanwhile", text));
     return json.toString();
   }
@@ -340,10 +343,12 @@ final class JournalShow extends AdnCommand {
   /** For missed heights or a stall, returns what the nodes observed during that incident. */
   private Optional<String> describeMeanwhile(Line line) {
     Optional<JournalRecord> gap =
-        line.shown()
+        line.firstCopy()
             .item()
-            .readable()
-            .filter(record -> MissedStory.reportsGap(line.shown().origin().codecs().read(record)));
+            .asRecord()
+            .filter(
+                record ->
+                    MissedStory.reportsGap(line.firstCopy().origin().codecs().decode(record)));
     if (gap.isPresent() && incidents.isEmpty()) {
       long maxEvents = follow || last.isPresent() ? MissedStory.RECENT_EVENTS : Long.MAX_VALUE;
       incidents =
@@ -357,7 +362,7 @@ final class JournalShow extends AdnCommand {
 
   @Override
   protected ValidatorNames names() {
-    lookUpNames();
+    refreshNames();
     return agreedNames;
   }
 
@@ -365,16 +370,16 @@ final class JournalShow extends AdnCommand {
     return journals.stream().map(FollowedJournal::names).toList();
   }
 
-  private void lookUpNames() {
+  private void refreshNames() {
     if (!claimedNames.equals(claimedNames())) {
       claimedNames = claimedNames();
-      agreedNames = ValidatorNames.agreed(claimedNames);
+      agreedNames = ValidatorNames.mergeUndisputed(claimedNames);
       namesByKey.clear();
       agreedNames.names().forEach((key, name) -> namesByKey.put(key.hex(), name.text()));
     }
   }
 
-  private static boolean pause() {
+  private static boolean awaitNextPoll() {
     try {
       Thread.sleep(POLL_INTERVAL);
       return true;

@@ -60,16 +60,17 @@ final class JournalStreams extends JournalVerb {
               end.sequence(),
               end.link().hex(),
               bytes,
-              Timeline.time(times.getMin()),
-              Timeline.time(times.getMax()),
+              Timeline.formatTime(times.getMin()),
+              Timeline.formatTime(times.getMax()),
               types);
     }
   }
 
   @Override
-  protected int show(Journal journal) {
+  protected int runOnJournal(Journal journal) {
     List<Row> rows =
-        Json.list(journal.source().allStreams(), name -> Row.of(journal.source(), name, codecs()));
+        Json.mapList(
+            journal.source().allStreams(), name -> Row.of(journal.source(), name, codecs()));
     List<String> lines = new ArrayList<>();
     for (Row row : rows) {
       lines.add(

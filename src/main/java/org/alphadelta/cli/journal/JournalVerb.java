@@ -25,7 +25,7 @@ abstract class JournalVerb extends AdnCommand {
   private Supplier<ValidatorNames> names = () -> ValidatorNames.NONE;
 
   /** Prints the command's result, and returns the exit code to use if the journal is undamaged. */
-  protected abstract int show(Journal journal) throws Exception;
+  protected abstract int runOnJournal(Journal journal) throws Exception;
 
   /**
    * Returns this build's event codecs, set up to print validator addresses for the journal's
@@ -48,18 +48,18 @@ abstract class JournalVerb extends AdnCommand {
   protected final int run() throws Exception {
     Journal journal = reader.read(context());
     names = journal.names();
-    codecs = Optional.of(Story.named(context().codecs(), journal.source()));
+    codecs = Optional.of(Story.codecsWithNetworks(context().codecs(), journal.source()));
 
     ContinuityCheck read = new ContinuityCheck(journal.source());
     int exitCode;
     int ofJournal;
     try {
-      exitCode = show(journal.through(read).counted(progress()));
+      exitCode = runOnJournal(journal.withSource(read).withProgress(progress()));
     } finally {
       // Report damage even if the command failed, because it may explain a missing event.
       progress().erase();
-      ofJournal = journal.report(read, this::say);
+      ofJournal = journal.reportProblems(read, this::printNote);
     }
-    return Journal.worse(ofJournal, exitCode);
+    return Journal.worseExitCode(ofJournal, exitCode);
   }
 }

@@ -97,19 +97,19 @@ final class JournalVerify extends AdnCommand {
     List<String> limits =
         reader.home().isPresent()
             ? List.of()
-            : CompletenessCheck.limits(
+            : CompletenessCheck.describeLimitations(
                 checkpoint.isPresent(), journal.source() instanceof DumpedJournal);
     Report json =
         new Report(
             verdict,
             report.events(),
             report.streams(),
-            Json.list(report.findings(), Location::of),
+            Json.mapList(report.findings(), Location::of),
             limits);
-    List<String> lines = new ArrayList<>(Json.list(report.findings(), Finding::sentence));
+    List<String> lines = new ArrayList<>(Json.mapList(report.findings(), Finding::sentence));
 
     if (format() == OutputFormat.JSON) {
-      lines.forEach(this::say);
+      lines.forEach(this::printNote);
     }
     boolean isPartial =
         report.findings().stream().anyMatch(one -> one.kind() == Finding.Kind.UNCHECKED);

@@ -10,7 +10,7 @@ final class TypedIds {
   private TypedIds() {}
 
   /** Returns whether the text looks like an event id rather than a time. */
-  static boolean isEvent(String text) {
+  static boolean isEventId(String text) {
     return text.matches("[a-z].*[ :/].*");
   }
 
@@ -19,9 +19,9 @@ final class TypedIds {
    * governor 7}. Also accepts {@code governor:7} and {@code governor/7}, which need no quotes in a
    * shell.
    */
-  static EventId event(String option, String text) {
+  static EventId parseEventId(String option, String text) {
     try {
-      if (isEvent(text)) {
+      if (isEventId(text)) {
         return EventId.parse(text.replaceFirst("[:/]", " "));
       }
     } catch (IllegalArgumentException e) {

@@ -47,7 +47,7 @@ record TypedTime(Instant now, Optional<ZoneId> localZone, Consumer<String> notes
    *
    * @throws OperatorError with exit code 2 unless the text names exactly one moment
    */
-  long millis(String option, String typed) {
+  long parseMillis(String option, String typed) {
     // Case matters only in one place: 1M is a month, and 1m a minute.
     String text =
         typed
@@ -92,7 +92,7 @@ record TypedTime(Instant now, Optional<ZoneId> localZone, Consumer<String> notes
             .or(() -> localZone)
             .orElseThrow(
                 () ->
-                    askForZone(
+                    zoneNeededError(
                         subject
                             + " is a local time, but this machine's zone (TZ or /etc/localtime) has no known name."));
     LocalDate day = parseDay(requireNonNullElse(parts.group("day"), "today"), zone);
@@ -109,7 +109,7 @@ record TypedTime(Instant now, Optional<ZoneId> localZone, Consumer<String> notes
             ? List.of(day.atStartOfDay(zone))
             : listMoments(day.atTime(LocalTime.parse(time.replaceFirst("^(?=.:)", "0"))), zone);
     if (moments.isEmpty()) {
-      throw askForZone(
+      throw zoneNeededError(
           subject + " does not exist in " + zone + ", because the clocks went forward.");
     }
     Instant moment = chooseMoment(moments, suffix.filter(any -> given.isEmpty()), subject);
@@ -153,7 +153,7 @@ record TypedTime(Instant now, Optional<ZoneId> localZone, Consumer<String> notes
                 one -> abbreviation.map(ABBREVIATION.format(one)::equalsIgnoreCase).orElse(true))
             .toList();
     if (meant.isEmpty()) {
-      throw askForZone(subject + " ends with an unknown or ambiguous zone.");
+      throw zoneNeededError(subject + " ends with an unknown or ambiguous zone.");
     }
     if (meant.size() > 1) {
       throw OperatorError.usage(
@@ -167,7 +167,7 @@ record TypedTime(Instant now, Optional<ZoneId> localZone, Consumer<String> notes
     return meant.getFirst().toInstant();
   }
 
-  private static OperatorError askForZone(String problem) {
+  private static OperatorError zoneNeededError(String problem) {
     return OperatorError.usage(
         problem + " End the time with UTC, or with an offset such as +01:00.");
   }

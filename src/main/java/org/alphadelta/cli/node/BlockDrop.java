@@ -61,32 +61,32 @@ public final class BlockDrop extends AdnCommand {
 
   @Override
   protected int run() throws IOException {
-    HomeLayout existing = home.existing();
+    HomeLayout existing = home.requireHome();
     LeftChains chains = new LeftChains(new FileDisk(), existing);
     HomeFiles.lock(existing).close(); // a running node is refused before anything else
     // The journal cannot be read under the lock. A source that has closed stays closed.
-    List<Stored> chosen = chosen(chains);
+    List<Stored> chosen = selectPairs(chains);
     Set<Hash> unclosed =
         chosen.isEmpty() ? Set.of() : UnclosedSources.of(existing.root(), context());
     try (HomeLock lock = HomeFiles.lock(existing)) {
       for (Stored pair : chosen) {
-        Optional<String> obstacle = chains.obstacle(pair, unclosed);
+        Optional<String> obstacle = chains.whyNotDroppable(pair, unclosed);
         if (obstacle.isPresent()) {
           throw OperatorError.no(
               lenientFormat("Cannot drop %s, because %s.", name(pair), obstacle.get()));
         }
       }
       if (chosen.stream().allMatch(pair -> pair.place().equals(existing))) {
-        return drop(chains, chosen);
+        return confirmAndDrop(chains, chosen);
       }
-      try (HomeLock archive = HomeLock.require(existing.archive())) {
-        return drop(chains, chosen);
+      try (HomeLock archive = HomeLock.acquire(existing.archive())) {
+        return confirmAndDrop(chains, chosen);
       }
     }
   }
 
-  private List<Stored> chosen(LeftChains chains) {
-    List<Stored> all = chains.all();
+  private List<Stored> selectPairs(LeftChains chains) {
+    List<Stored> all = chains.listPairs();
     List<String> known = all.stream().map(BlockDrop::name).toList();
     for (String name : names) {
       if (!known.contains(name)) {
@@ -102,33 +102,34 @@ public final class BlockDrop extends AdnCommand {
                 names.isEmpty()
                     ? chains.status(pair) == PairStatus.LEFT
                     : names.contains(name(pair)))
-        .filter(pair -> !chains.isGone(pair))
+        .filter(pair -> !chains.isFullyDropped(pair))
         .toList();
   }
 
-  private int drop(LeftChains chains, List<Stored> chosen) {
+  private int confirmAndDrop(LeftChains chains, List<Stored> chosen) {
     List<String> dropped = chosen.stream().map(BlockDrop::name).toList();
     if (chosen.isEmpty()) {
       print("nothing to drop: the node has no blocks of such chains", new Report(dropped, 0));
       return ExitCode.DONE;
     }
-    long blocks = chosen.stream().mapToLong(chains::bytes).sum();
-    USERS.lines().forEach(this::say);
+    long blocks = chosen.stream().mapToLong(chains::reclaimableBytes).sum();
+    USERS.lines().forEach(this::printNote);
     confirmation.require(
         shell(),
         lenientFormat(
             "the blocks and state of %s will be deleted for good, which frees at least %s.",
-            String.join(", ", dropped), Quantities.bytes(blocks)));
-    long before = bytes(chains.home());
+            String.join(", ", dropped), Quantities.formatBytes(blocks)));
+    long before = measureDiskBytes(chains.home());
     chosen.forEach(chains::drop);
-    long freed = Math.max(0, before - bytes(chains.home()));
+    long freed = Math.max(0, before - measureDiskBytes(chains.home()));
     print(
-        lenientFormat("dropped %s, freed %s", String.join(", ", dropped), Quantities.bytes(freed)),
+        lenientFormat(
+            "dropped %s, freed %s", String.join(", ", dropped), Quantities.formatBytes(freed)),
         new Report(dropped, freed));
     return ExitCode.DONE;
   }
 
-  private static long bytes(HomeLayout home) {
+  private static long measureDiskBytes(HomeLayout home) {
     return Stream.of(home, home.archive())
         .flatMap(place -> Stream.of(place.chains(), place.state()))
         .mapToLong(folder -> new FileTree(new FileDisk(), folder).diskBytes())

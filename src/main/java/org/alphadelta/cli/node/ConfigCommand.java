@@ -51,12 +51,13 @@ public final class ConfigCommand extends CommandGroup {
 
     @Override
     protected int run() throws ConfigException {
-      NodeConfig config = HomeFiles.config(home.existing(), context());
+      NodeConfig config = HomeFiles.loadConfig(home.requireHome(), context());
       record Value(String key, String value, String origin) {}
       List<Value> values =
-          Json.list(config.settings().entries(), e -> new Value(e.key(), e.shown(), e.origin()));
+          Json.mapList(config.settings().entries(), e -> new Value(e.key(), e.shown(), e.origin()));
       print(
-          Json.list(values, v -> v.key() + " = " + v.value() + (origin ? "  # " + v.origin() : "")),
+          Json.mapList(
+              values, v -> v.key() + " = " + v.value() + (origin ? "  # " + v.origin() : "")),
           Map.of("values", values));
       return ExitCode.DONE;
     }
@@ -75,13 +76,14 @@ public final class ConfigCommand extends CommandGroup {
 
     @Override
     protected int run() throws ConfigException, KeyFileException {
-      NodeConfig config = HomeFiles.config(home.existing(), context());
-      List<PublicKey> remote = config.hasRemoteSigner() ? HomeFiles.remoteKeys(config) : List.of();
-      Pins pins = HomeFiles.pins(config);
+      NodeConfig config = HomeFiles.loadConfig(home.requireHome(), context());
+      List<PublicKey> remote =
+          config.hasRemoteSigner() ? HomeFiles.readRemotePublicKeys(config) : List.of();
+      Pins pins = HomeFiles.readPins(config);
       for (GenesisSummary held : GenesisFiles.read(new FileDisk(), config.home()).pairs()) {
         Optional<String> wrong =
             WrongPins.explain(held.pair(), held.committee(), pins, config.home().pins());
-        if (pins.areOf(held.pair()) && wrong.isPresent()) {
+        if (pins.matchesGeneration(held.pair()) && wrong.isPresent()) {
           throw OperatorError.usage("The genesis in " + config.home() + ": " + wrong.get());
         }
       }

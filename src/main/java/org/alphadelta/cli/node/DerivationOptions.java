@@ -35,8 +35,8 @@ final class DerivationOptions {
     return account.isPresent() || path.isPresent() || passphraseFile.isPresent();
   }
 
-  KeyPair key(RecoveryPhrase phrase) throws KeyFileException {
-    return phrase.key(
+  KeyPair deriveKey(RecoveryPhrase phrase) throws KeyFileException {
+    return phrase.deriveKey(
         passphraseFile.isPresent()
             ? Optional.of(Passphrase.read(passphraseFile.get()))
             : Optional.empty(),

@@ -184,47 +184,48 @@ public final class InitCommand extends AdnCommand {
   @Override
   protected int run() throws IOException, ConfigException, KeyFileException {
     HomeLayout created = new HomeLayout(home);
-    HomeFiles.requireFree(created.root());
-    String text = ReferenceConf.text(settings(), chosen());
-    NodeConfig config = ConfigLoader.check(created, text, context().settings());
-    Optional<PublicKey> remote = remoteKey(config);
-    Optional<Pins> pinned = pinned();
+    HomeFiles.requireAbsentOrEmpty(created.root());
+    String text = ReferenceConf.render(knownSettings(), configOverrides());
+    NodeConfig config = ConfigLoader.loadFromText(created, text, context().settings());
+    Optional<PublicKey> remote = parseRemoteKey(config);
+    Optional<Pins> pinned = readPins();
     Optional<Passphrase> given =
         passphraseFile.isPresent()
             ? Optional.of(Passphrase.read(passphraseFile.get()))
             : Optional.empty();
-    if (!context().build().kind().runs(network.id())) {
-      say(
+    if (!context().build().kind().canRun(network.id())) {
+      printNote(
           lenientFormat(
               "note: this build (%s) cannot run %s. Start this home with a build that can.",
               context().build().kind(), network.id()));
     }
-    SyncedFiles.privateDirectory(created.root());
-    new FormatFile(created).write(new FileDisk());
-    SyncedFiles.privateDirectory(created.keys());
-    SyncedFiles.privateDirectory(created.configDirectory());
-    Passphrase passphrase = given.isPresent() ? given.get() : newPassphrase(created);
-    PublicKey nodeKey = newKey(config.nodeKeyFile(), passphrase);
+    SyncedFiles.createPrivateDirectory(created.root());
+    new FormatFile(created).writeIfAbsent(new FileDisk());
+    SyncedFiles.createPrivateDirectory(created.keys());
+    SyncedFiles.createPrivateDirectory(created.configDirectory());
+    Passphrase passphrase = given.isPresent() ? given.get() : writeNewPassphrase(created);
+    PublicKey nodeKey = writeNewKey(config.nodeKeyFile(), passphrase);
     Optional<PublicKey> validator =
         observer || remote.isPresent()
             ? remote
-            : Optional.of(newKey(created.validatorKey(), passphrase));
+            : Optional.of(writeNewKey(created.validatorKey(), passphrase));
     if (remote.isPresent()) {
-      HomeFiles.write(config.validatorFile(), PublicKeyFile.text(List.of(remote.get())), false);
+      HomeFiles.createFile(
+          config.validatorFile(), PublicKeyFile.format(List.of(remote.get())), false);
     }
     if (validator.isPresent() && remote.isEmpty()) {
       new SigningOrigin(new FileDisk(), created, new ValidatorId(validator.get())).declareNew();
     }
     if (pinned.isPresent()) {
-      HomeFiles.write(created.pins(), PinFile.text(pinned.get()), false);
+      HomeFiles.createFile(created.pins(), PinFile.format(pinned.get()), false);
     }
     // Write the configuration last, because this file marks the directory as a complete home.
-    HomeFiles.write(created.config(), text, false);
+    HomeFiles.createFile(created.config(), text, false);
     printResult(config, nodeKey, validator, pinned);
     return ExitCode.DONE;
   }
 
-  private Optional<PublicKey> remoteKey(NodeConfig config) {
+  private Optional<PublicKey> parseRemoteKey(NodeConfig config) {
     if (observer && (signer.isPresent() || remoteKey.isPresent())) {
       throw OperatorError.usage(
           "An observer signs nothing. Leave out --signer and --validator-key.");
@@ -236,7 +237,7 @@ public final class InitCommand extends AdnCommand {
     return remoteKey.map(
         text ->
             ValueFormat.optionalKey()
-                .read(text)
+                .parse(text)
                 .flatMap(key -> key)
                 .orElseThrow(
                     () ->
@@ -244,13 +245,13 @@ public final class InitCommand extends AdnCommand {
                             "--validator-key: found '" + text + "', expected 64 hex digits.")));
   }
 
-  private List<Setting<?>> settings() {
+  private List<Setting<?>> knownSettings() {
     List<Setting<?>> all = new ArrayList<>(ConfigKeys.ALL);
     all.addAll(context().settings());
     return all;
   }
 
-  private Map<String, String> chosen() {
+  private Map<String, String> configOverrides() {
     Map<String, String> chosen = new LinkedHashMap<>();
     chosen.put(ConfigKeys.NETWORK.key(), network.id().label());
     if (observer) {
@@ -263,26 +264,26 @@ public final class InitCommand extends AdnCommand {
         f ->
             chosen.put(
                 ConfigKeys.PASSPHRASE_FILE.key(),
-                quoted(f.toAbsolutePath().normalize().toString())));
+                quote(f.toAbsolutePath().normalize().toString())));
     if (!peers.isEmpty()) {
-      chosen.put(ConfigKeys.P2P_PEERS.key(), listed(peers));
+      chosen.put(ConfigKeys.P2P_PEERS.key(), formatList(peers));
     }
     if (!sentries.isEmpty()) {
-      chosen.put(ConfigKeys.P2P_SENTRIES.key(), listed(sentries));
+      chosen.put(ConfigKeys.P2P_SENTRIES.key(), formatList(sentries));
     }
-    p2pHost.ifPresent(v -> chosen.put(ConfigKeys.P2P_HOST.key(), quoted(v)));
-    p2pPort.ifPresent(v -> chosen.put(ConfigKeys.P2P_PORT.key(), quoted(v)));
-    advertisedHost.ifPresent(v -> chosen.put(ConfigKeys.P2P_ADVERTISED_HOST.key(), quoted(v)));
-    advertisedPort.ifPresent(v -> chosen.put(ConfigKeys.P2P_ADVERTISED_PORT.key(), quoted(v)));
-    restHost.ifPresent(v -> chosen.put(ConfigKeys.REST_HOST.key(), quoted(v)));
-    restPort.ifPresent(v -> chosen.put(ConfigKeys.REST_PORT.key(), quoted(v)));
-    adminPort.ifPresent(v -> chosen.put(ConfigKeys.ADMIN_PORT.key(), quoted(v)));
+    p2pHost.ifPresent(v -> chosen.put(ConfigKeys.P2P_HOST.key(), quote(v)));
+    p2pPort.ifPresent(v -> chosen.put(ConfigKeys.P2P_PORT.key(), quote(v)));
+    advertisedHost.ifPresent(v -> chosen.put(ConfigKeys.P2P_ADVERTISED_HOST.key(), quote(v)));
+    advertisedPort.ifPresent(v -> chosen.put(ConfigKeys.P2P_ADVERTISED_PORT.key(), quote(v)));
+    restHost.ifPresent(v -> chosen.put(ConfigKeys.REST_HOST.key(), quote(v)));
+    restPort.ifPresent(v -> chosen.put(ConfigKeys.REST_PORT.key(), quote(v)));
+    adminPort.ifPresent(v -> chosen.put(ConfigKeys.ADMIN_PORT.key(), quote(v)));
 
-    signer.ifPresent(v -> chosen.put(RemoteSignerKeys.LINK_KEY.key(), quoted(v)));
-    signerPort.ifPresent(v -> chosen.put(RemoteSignerKeys.PORT.key(), quoted(v)));
+    signer.ifPresent(v -> chosen.put(RemoteSignerKeys.LINK_KEY.key(), quote(v)));
+    signerPort.ifPresent(v -> chosen.put(RemoteSignerKeys.PORT.key(), quote(v)));
     others.forEach(
         (key, value) -> {
-          List<String> known = settings().stream().map(Setting::key).toList();
+          List<String> known = knownSettings().stream().map(Setting::key).toList();
           if (!known.contains(key)) {
             throw OperatorError.usage(
                 "--set: unknown key "
@@ -292,12 +293,12 @@ public final class InitCommand extends AdnCommand {
                         .map(near -> " Did you mean " + near + "?")
                         .orElse(""));
           }
-          chosen.put(key, quoted(value));
+          chosen.put(key, quote(value));
         });
     return chosen;
   }
 
-  private Optional<Pins> pinned() throws ConfigException {
+  private Optional<Pins> readPins() throws ConfigException {
     if (pins.isEmpty()) {
       return Optional.empty();
     }
@@ -311,13 +312,13 @@ public final class InitCommand extends AdnCommand {
     return Optional.of(read);
   }
 
-  private Passphrase newPassphrase(HomeLayout created) throws IOException {
+  private Passphrase writeNewPassphrase(HomeLayout created) throws IOException {
     Passphrase.Generated generated = Passphrase.generate(shell().random());
-    HomeFiles.write(created.passphrase(), generated.line(), true);
+    HomeFiles.createFile(created.passphrase(), generated.line(), true);
     return generated.passphrase();
   }
 
-  private PublicKey newKey(Path file, Passphrase passphrase) throws KeyFileException {
+  private PublicKey writeNewKey(Path file, Passphrase passphrase) throws KeyFileException {
     KeyPair pair = KeyPair.generate(shell().random());
     KeyFile.write(file, pair, passphrase, shell().random());
     return pair.publicKey();
@@ -353,18 +354,18 @@ public final class InitCommand extends AdnCommand {
             .row("passphrase", config.passphraseFile()),
         json);
     if (pinned.isEmpty()) {
-      say(
+      printNote(
           "note: this home has no pin file yet. To join a network, copy its pin file to "
               + created.pins()
               + ". To found one, run 'adn validator apply --founding' next.");
     }
   }
 
-  private static String quoted(String value) {
+  private static String quote(String value) {
     return ConfigUtil.quoteString(value);
   }
 
-  private static String listed(List<String> values) {
-    return values.stream().map(InitCommand::quoted).collect(Collectors.joining(", ", "[", "]"));
+  private static String formatList(List<String> values) {
+    return values.stream().map(InitCommand::quote).collect(Collectors.joining(", ", "[", "]"));
   }
 }

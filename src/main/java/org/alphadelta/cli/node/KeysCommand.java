@@ -57,14 +57,14 @@ public final class KeysCommand extends CommandGroup {
       return network.map(List::of).orElse(List.of(NetworkId.values()));
     }
 
-    Record json(PublicKey key) {
+    Record toJson(PublicKey key) {
       record Report(PublicKey key, Map<String, Address> addresses) {}
       Map<String, Address> addresses = new LinkedHashMap<>();
       networks().forEach(n -> addresses.put(n.label(), new Address(n, key)));
       return new Report(key, addresses);
     }
 
-    Table text(PublicKey key) {
+    Table toTable(PublicKey key) {
       Table table = new Table().row("key", key.hex());
       networks().forEach(n -> table.row(n.label(), new Address(n, key)));
       return table;
@@ -109,13 +109,13 @@ public final class KeysCommand extends CommandGroup {
       KeyFile.requireFree(file);
       KeyPair pair =
           phraseFile.isPresent()
-              ? fromNewPhrase(phraseFile.get())
+              ? writePhraseAndDeriveKey(phraseFile.get())
               : KeyPair.generate(shell().random());
       KeyFile.write(file, pair, passphrase, shell().random());
-      print(addresses.text(pair.publicKey()), addresses.json(pair.publicKey()));
+      print(addresses.toTable(pair.publicKey()), addresses.toJson(pair.publicKey()));
       phraseFile.ifPresent(
           words ->
-              say(
+              printNote(
                   "note: "
                       + words
                       + " holds the unencrypted phrase ("
@@ -125,7 +125,7 @@ public final class KeysCommand extends CommandGroup {
     }
 
     /** The phrase is written before the key, so that no crash leaves a key without its phrase. */
-    private KeyPair fromNewPhrase(Path words) throws KeyFileException, IOException {
+    private KeyPair writePhraseAndDeriveKey(Path words) throws KeyFileException, IOException {
       if (words.toString().matches("-|(\\p{Alpha}+\\s+){11}.*")
           || Files.exists(words)
           || words.toAbsolutePath().normalize().equals(file.toAbsolutePath().normalize())) {
@@ -133,7 +133,7 @@ public final class KeysCommand extends CommandGroup {
             "--phrase-file must name a new file of its own. To use a phrase that you have, run 'adn keys recover'.");
       }
       RecoveryPhrase phrase = RecoveryPhrase.generate(shell().random());
-      KeyPair pair = derivation.key(phrase);
+      KeyPair pair = derivation.deriveKey(phrase);
       phrase.write(words);
       return pair;
     }

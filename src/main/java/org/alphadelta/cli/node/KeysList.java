@@ -77,9 +77,9 @@ final class KeysList extends AdnCommand {
   protected int run() throws KeyFileException, ConfigException, IOException {
     if (keyFile.isPresent()) {
       PublicKey key = KeyFile.readPlainOrEncrypted(keyFile.get(), passphraseFile).publicKey();
-      print(addresses.text(key), addresses.json(key));
+      print(addresses.toTable(key), addresses.toJson(key));
     } else if (home.isPresent() && passphraseFile.isEmpty() && !addresses.isGiven()) {
-      list(HomeFiles.config(HomeFiles.existing(home.get()), context()));
+      printHomeKeys(HomeFiles.loadConfig(HomeFiles.requireHome(home.get()), context()));
     } else {
       throw OperatorError.usage(
           "Give a key file, or --home without --network and --passphrase-file.");
@@ -87,9 +87,9 @@ final class KeysList extends AdnCommand {
     return ExitCode.DONE;
   }
 
-  private void list(NodeConfig config) throws KeyFileException, IOException {
-    NetworkId network = HomeFiles.network(config);
-    PublicKey node = HomeFiles.nodeKey(config).publicKey();
+  private void printHomeKeys(NodeConfig config) throws KeyFileException, IOException {
+    NetworkId network = HomeFiles.readCurrentNetwork(config);
+    PublicKey node = HomeFiles.readNodeKey(config).publicKey();
     List<Key> keys = new ArrayList<>();
     keys.add(
         new Key(
@@ -99,16 +99,17 @@ final class KeysList extends AdnCommand {
             new Address(network, node),
             false,
             List.of()));
-    Map<PublicKey, Optional<Path>> files = validatorFiles(config);
-    Map<PublicKey, List<KeyNeedJson>> verdicts = askNode(config, files.size() > 1);
+    Map<PublicKey, Optional<Path>> files = readValidatorKeyFiles(config);
+    Map<PublicKey, List<KeyNeedJson>> verdicts = fetchKeyNeeds(config, files.size() > 1);
     files.forEach(
         (key, file) -> {
           List<KeyNeedJson> needs =
               new ArrayList<>(
-                  Json.list(verdicts.getOrDefault(key, List.of()), need -> filled(need, config)));
+                  Json.mapList(
+                      verdicts.getOrDefault(key, List.of()), need -> withHomePath(need, config)));
           if (files.size() > 1
               && !config.hasRemoteSigner()
-              && !config.home().validatorKeyFiles().listed().contains(key)) {
+              && !config.home().validatorKeyFiles().readListedKeys().contains(key)) {
             needs.add(
                 new KeyNeedJson(
                     "key-list",
@@ -123,52 +124,54 @@ final class KeysList extends AdnCommand {
                   verdicts.containsKey(key) && needs.isEmpty(),
                   needs));
         });
-    print(keys.stream().flatMap(key -> text(key, config).stream()).toList(), Map.of("keys", keys));
+    print(
+        keys.stream().flatMap(key -> formatKey(key, config).stream()).toList(),
+        Map.of("keys", keys));
   }
 
   /**
    * Returns the validator's keys, oldest first. It decrypts each file, to show that it is usable.
    */
-  private static Map<PublicKey, Optional<Path>> validatorFiles(NodeConfig config)
+  private static Map<PublicKey, Optional<Path>> readValidatorKeyFiles(NodeConfig config)
       throws KeyFileException {
     Map<PublicKey, Optional<Path>> found = new LinkedHashMap<>();
     if (config.hasRemoteSigner()) {
-      HomeFiles.publicKeys(config)
+      HomeFiles.readPublicKeys(config)
           .forEach(key -> found.put(key, Optional.of(config.validatorFile())));
       return found;
     }
     ValidatorKeyFiles files = new ValidatorKeyFiles(config.validatorFile());
-    files.publicKeys().forEach(key -> found.put(key, Optional.empty()));
+    files.readPublicKeys().forEach(key -> found.put(key, Optional.empty()));
     Passphrase passphrase = Passphrase.read(config.passphraseFile());
     boolean lacksAll = found.isEmpty() && config.role() == NodeConfig.NodeRole.VALIDATOR;
-    for (Path file : lacksAll ? List.of(files.first()) : files.present()) {
+    for (Path file : lacksAll ? List.of(files.first()) : files.listExistingFiles()) {
       found.put(KeyFile.read(file, passphrase).publicKey(), Optional.of(file));
     }
     return found;
   }
 
-  private Map<PublicKey, List<KeyNeedJson>> askNode(NodeConfig config, boolean hasRotated)
+  private Map<PublicKey, List<KeyNeedJson>> fetchKeyNeeds(NodeConfig config, boolean hasRotated)
       throws IOException {
     Map<PublicKey, List<KeyNeedJson>> verdicts = new HashMap<>();
     try {
-      AdminAccess.node(config.home().root(), shell())
+      AdminAccess.adminClient(config.home().root(), shell())
           .get("/v1/admin/validators/keys", OwnKeysJson.class)
           .keys()
           .forEach(one -> verdicts.put(one.key(), one.neededFor()));
     } catch (OperatorError unanswered) {
       if (hasRotated) {
-        say("note: cannot tell which keys are still needed: " + unanswered.getMessage());
+        printNote("note: cannot tell which keys are still needed: " + unanswered.getMessage());
       }
     }
     return verdicts;
   }
 
-  private static KeyNeedJson filled(KeyNeedJson need, NodeConfig config) {
+  private static KeyNeedJson withHomePath(KeyNeedJson need, NodeConfig config) {
     return new KeyNeedJson(
         need.code(), need.sentence().replace(KeyNeedJson.HOME_DIR, config.home().toString()));
   }
 
-  private static List<String> text(Key key, NodeConfig config) {
+  private static List<String> formatKey(Key key, NodeConfig config) {
     boolean isRemote = config.hasRemoteSigner() && key.name().equals("validator");
     String place =
         isRemote

@@ -42,12 +42,12 @@ final class KeysNewValidator extends AdnCommand {
   @Override
   @SuppressWarnings("try") // the lock is only held
   protected int run() throws KeyFileException, ConfigException, IOException {
-    NodeConfig config = HomeFiles.config(home.existing(), context());
-    if (config.clustered() || config.hasRemoteSigner()) {
+    NodeConfig config = HomeFiles.loadConfig(home.requireHome(), context());
+    if (config.isClustered() || config.hasRemoteSigner()) {
       throw OperatorError.no(
           "This home shares its key with a cluster or a remote signer. Create a new home with 'adn init'.");
     }
-    List<Path> present = new ValidatorKeyFiles(config.validatorFile()).present();
+    List<Path> present = new ValidatorKeyFiles(config.validatorFile()).listExistingFiles();
     if (!present.isEmpty()) {
       throw OperatorError.no(
           present.getLast()
@@ -63,7 +63,7 @@ final class KeysNewValidator extends AdnCommand {
       KeyFile.write(config.validatorFile(), key, passphrase, shell().random());
     }
     record Report(String file, PublicKey key, Address address) {}
-    Address address = new Address(HomeFiles.network(config), key.publicKey());
+    Address address = new Address(HomeFiles.readCurrentNetwork(config), key.publicKey());
     String role =
         config.role() == NodeConfig.NodeRole.VALIDATOR
             ? ""
@@ -79,6 +79,8 @@ final class KeysNewValidator extends AdnCommand {
   private static void createSignStates(HomeLayout layout, PublicKey key) {
     SigningOrigin origin = new SigningOrigin(new FileDisk(), layout, new ValidatorId(key));
     origin.declareNew();
-    GenesisFiles.read(new FileDisk(), layout).pairs().forEach(known -> origin.start(known.pair()));
+    GenesisFiles.read(new FileDisk(), layout)
+        .pairs()
+        .forEach(known -> origin.tryInitializeState(known.pair()));
   }
 }

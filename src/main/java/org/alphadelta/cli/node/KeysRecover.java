@@ -64,11 +64,11 @@ final class KeysRecover extends AdnCommand {
     KeyFile.requireFree(file);
     Passphrase passphrase = Passphrase.read(passphraseFile);
     String choice = derivation.describe();
-    RecoveryPhrase phrase = phrase();
+    RecoveryPhrase phrase = readPhrase();
     if (phrase.isWellKnown()) {
-      say("warning: everybody knows this phrase. Use its keys only on a local network.");
+      printNote("warning: everybody knows this phrase. Use its keys only on a local network.");
     }
-    KeyPair pair = derivation.key(phrase);
+    KeyPair pair = derivation.deriveKey(phrase);
     if (expected.isPresent() && !expected.get().key().equals(pair.publicKey())) {
       throw OperatorError.no(
           "The phrase gives "
@@ -78,12 +78,13 @@ final class KeysRecover extends AdnCommand {
               + "), which is not --address. Check the words, --account and --bip39-passphrase-file.");
     }
     KeyFile.write(file, pair, passphrase, shell().random());
-    print(addresses.text(pair.publicKey()), addresses.json(pair.publicKey()));
-    say("note: " + choice + ". For a validator's key, continue with docs/runbooks/lost-disk.md.");
+    print(addresses.toTable(pair.publicKey()), addresses.toJson(pair.publicKey()));
+    printNote(
+        "note: " + choice + ". For a validator's key, continue with docs/runbooks/lost-disk.md.");
     return ExitCode.DONE;
   }
 
-  private RecoveryPhrase phrase() throws IOException, KeyFileException {
+  private RecoveryPhrase readPhrase() throws IOException, KeyFileException {
     Optional<String> typed = Optional.empty();
     if (phraseFile.toString().equals("-")) {
       typed = shell().askSecret("Recovery phrase, on one line (not shown):");
@@ -96,7 +97,9 @@ final class KeysRecover extends AdnCommand {
     }
     try {
       return RecoveryPhrase.parse(
-          typed.isPresent() ? typed.get() : InputFile.bytes(phraseFile, MAX_PHRASE_BYTES).utf8());
+          typed.isPresent()
+              ? typed.get()
+              : InputFile.readBytes(phraseFile, MAX_PHRASE_BYTES).utf8());
     } catch (IllegalArgumentException wrong) {
       throw OperatorError.usage(String.valueOf(wrong.getMessage()));
     }

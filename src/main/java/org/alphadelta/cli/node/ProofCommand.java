@@ -117,30 +117,33 @@ public final class ProofCommand extends AdnCommand {
       throw OperatorError.usage(
           "A second source and --save need --fork, which takes no --key, --pins or --min-height.");
     }
-    Optional<StateKey> expected = key.map(ProofCommand::stateKey);
-    GenesisPair pair = InputFile.genesis(genesis);
+    Optional<StateKey> expected = key.map(ProofCommand::parseStateKey);
+    GenesisPair pair = InputFile.readValidGenesis(genesis);
     if (isFork) {
-      return compare(pair);
+      return searchForForks(pair);
     }
     Path file = Path.of(sources.getFirst());
     Optional<Pins> pinned = PinFile.read(pins);
     pinned.ifPresent(all -> WrongPins.requireMatch(genesis, pair, all, pins.orElseThrow()));
     ProvenEntry proven = SavedResponses.read(file).verify(LightClient.of(pair, pinned));
     expected.ifPresent(at -> proven.requireKey(at, file));
-    minHeight.require(proven.height(), file);
+    minHeight.requireReached(proven.height(), file);
     printResult(proven);
     return ExitCode.DONE;
   }
 
-  private int compare(GenesisPair pair) throws IOException {
-    progress().busy("Comparing the histories");
+  private int searchForForks(GenesisPair pair) throws IOException {
+    progress().showActivity("Comparing the histories");
     ForkSearch.Result found = ForkSearch.of(pair, sources, context());
     SignatureVerifier verifier = new VerifiedSignatures(Ed25519.verifier());
     List<Fork> forks =
         Stream.of(ChainKind.values())
             .flatMap(
                 kind ->
-                    found.proof().judge(pair.id().chain(kind), pair.committee(), verifier).stream())
+                    found
+                        .proof()
+                        .findFork(pair.id().chain(kind), pair.committee(), verifier)
+                        .stream())
             .toList();
     if (forks.isEmpty() && !found.agree()) {
       throw OperatorError.cannotTell(
@@ -150,7 +153,7 @@ public final class ProofCommand extends AdnCommand {
     }
     printForks(forks);
     if (!forks.isEmpty() && save.isPresent()) {
-      HomeFiles.write(save.get(), found.proof().canonical().toArray(), false);
+      HomeFiles.createFile(save.get(), found.proof().canonical().toArray(), false);
     }
     return forks.isEmpty() ? ExitCode.DONE : ExitCode.SAFETY_STOP;
   }
@@ -167,7 +170,7 @@ public final class ProofCommand extends AdnCommand {
       BlockId one = BlockId.of(fork.one());
       BlockId other = BlockId.of(fork.other());
       List<Named> named =
-          Json.list(
+          Json.mapList(
               fork.culprits(),
               by ->
                   new Named(
@@ -195,7 +198,7 @@ public final class ProofCommand extends AdnCommand {
         new Report(all));
   }
 
-  private static StateKey stateKey(String text) {
+  private static StateKey parseStateKey(String text) {
     String[] parts = text.split("/", -1);
     if (parts.length != 3) {
       throw OperatorError.usage(
@@ -229,7 +232,7 @@ public final class ProofCommand extends AdnCommand {
         lenientFormat(
             "verified: %s is %s at height %s of %s",
             at, value.isPresent() ? "present" : "absent", proven.height(), proven.trust().chain()));
-    value.ifPresent(decoded -> fields("value", Json.tree(decoded)).forEach(lines::add));
+    value.ifPresent(decoded -> flattenJson("value", Json.toTree(decoded)).forEach(lines::add));
     lines.add(
         time.map(millis -> "block " + proof.block() + " of " + Instant.ofEpochMilli(millis))
             .orElse("this is the genesis state, before the first block"));
@@ -259,13 +262,14 @@ public final class ProofCommand extends AdnCommand {
   }
 
   /** Returns one line for each scalar in a JSON tree: its dotted path and its value. */
-  private static Stream<String> fields(String path, JsonNode json) {
+  private static Stream<String> flattenJson(String path, JsonNode json) {
     if (json.isArray()) {
       return Stream.iterate(0, i -> i < json.size(), i -> i + 1)
-          .flatMap(i -> fields(path + "." + i, json.path(i)));
+          .flatMap(i -> flattenJson(path + "." + i, json.path(i)));
     }
     return json.isObject()
-        ? json.properties().stream().flatMap(f -> fields(path + "." + f.getKey(), f.getValue()))
+        ? json.properties().stream()
+            .flatMap(f -> flattenJson(path + "." + f.getKey(), f.getValue()))
         : Stream.of(path + " " + json.asText());
   }
 }

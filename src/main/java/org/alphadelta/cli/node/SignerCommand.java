@@ -61,9 +61,10 @@ public final class SignerCommand extends CommandGroup {
    * Lists the files in the node's {@code signing} directory, which records what the keys have
    * signed. The list also has an entry for each expected file that is missing.
    */
-  private static List<SigningFolder.Entry> seen(HomeLayout layout) {
+  private static List<SigningFolder.Entry> listSigningEntries(HomeLayout layout) {
     SigningFolder folder = new SigningFolder(layout);
-    return Stream.concat(folder.entries().stream(), folder.lacking().stream()).toList();
+    return Stream.concat(folder.readEntries().stream(), folder.findMissingStates().stream())
+        .toList();
   }
 
   @Command(
@@ -81,57 +82,59 @@ public final class SignerCommand extends CommandGroup {
     protected int run() throws IOException, ConfigException, KeyFileException {
       SignerHome remote = SignerHome.of(home.path());
       if (remote.exists()) {
-        return status(remote);
+        return printSignerStatus(remote);
       }
       record Report(String owner, @JsonUnwrapped Record signed) {}
-      NodeConfig config = HomeFiles.config(home.existing(), context());
+      NodeConfig config = HomeFiles.loadConfig(home.requireHome(), context());
       HomeLayout layout = config.home();
       SigningReport report =
           new SigningReport(
-              SharedRecords.readSigning(config.home(), context(), SignerCommand::seen));
-      SigningHold.of(layout).reason().ifPresent(reason -> say("note: " + reason));
-      HomeFiles.origin(config).ifPresent(this::noteIfUnknown);
-      String owner = config.hasRemoteSigner() ? "signer" : config.clustered() ? "database" : "home";
+              SharedRecords.readSigningState(
+                  config.home(), context(), SignerCommand::listSigningEntries));
+      SigningHold.of(layout).reason().ifPresent(reason -> printNote("note: " + reason));
+      HomeFiles.findSigningOrigin(config).ifPresent(this::printOriginNote);
+      String owner =
+          config.hasRemoteSigner() ? "signer" : config.isClustered() ? "database" : "home";
       Table table = new Table().row("owner", "the " + owner + " has the signing state");
-      print(report.text(table), new Report(owner, report.json()));
-      return report.anyDamage() ? ExitCode.SAFETY_STOP : ExitCode.DONE;
+      print(report.addRowsTo(table), new Report(owner, report.toJson()));
+      return report.hasDamage() ? ExitCode.SAFETY_STOP : ExitCode.DONE;
     }
 
-    private void noteIfUnknown(SigningOrigin origin) {
+    private void printOriginNote(SigningOrigin origin) {
       if (!origin.isKnown()) {
-        say("note: " + origin.advice());
-      } else if (origin.sinceMillis() > 0) {
-        say(
+        printNote("note: " + origin.recoveryAdvice());
+      } else if (origin.recoveryCutoffMillis() > 0) {
+        printNote(
             "note: the chains of "
-                + (origin.sinceMillis() == Recovery.UNDATED
+                + (origin.recoveryCutoffMillis() == Recovery.UNDATED
                     ? "every later upgrade"
                     : "an upgrade that activated before "
-                        + Instant.ofEpochMilli(origin.sinceMillis()))
+                        + Instant.ofEpochMilli(origin.recoveryCutoffMillis()))
                 + " are barred, unless they are listed below. To sign there, run 'adn signer recover' with one of their nodes.");
       }
     }
 
-    private int status(SignerHome remote) throws KeyFileException {
-      noteIfUnknown(remote.origin());
+    private int printSignerStatus(SignerHome remote) throws KeyFileException {
+      printOriginNote(remote.origin());
       record Report(
           PublicKey linkKey,
           List<PublicKey> keys,
           int awaitingApproval,
           @JsonUnwrapped Record signed) {}
-      SigningReport signed = new SigningReport(new SigningFolder(remote.layout()).entries());
+      SigningReport signed = new SigningReport(new SigningFolder(remote.layout()).readEntries());
       Report report =
           new Report(
-              remote.linkKey().publicKey(),
-              remote.settings().publicKeys(),
-              new Approvals(remote).awaiting().size(),
-              signed.json());
+              remote.readLinkKey().publicKey(),
+              remote.readSettings().publicKeys(),
+              new Approvals(remote).listPending().size(),
+              signed.toJson());
       Table table =
           new Table()
               .row("link key", report.linkKey().hex())
-              .rows("key", Json.list(report.keys(), PublicKey::hex))
+              .rows("key", Json.mapList(report.keys(), PublicKey::hex))
               .row("requests", report.awaitingApproval() + " awaiting approval");
-      print(signed.text(table), report);
-      return signed.anyDamage() ? ExitCode.SAFETY_STOP : ExitCode.DONE;
+      print(signed.addRowsTo(table), report);
+      return signed.hasDamage() ? ExitCode.SAFETY_STOP : ExitCode.DONE;
     }
   }
 }

@@ -79,17 +79,18 @@ final class SignerRecover extends AdnCommand {
         new SignerRecovery(
                 request, context(), progress(), warning -> confirmation.require(shell(), warning))
             .recoverSigningState();
-    return report(result.states(), result.outcome());
+    return printResult(result.states(), result.outcome());
   }
 
-  private int report(List<SignRecord> states, String outcome) {
+  private int printResult(List<SignRecord> states, String outcome) {
     record Report(List<Record> signStates, String outcome) {}
     print(
         Stream.concat(
-                states.stream().map(state -> state.chain() + "  " + SigningReport.limit(state)),
+                states.stream()
+                    .map(state -> state.chain() + "  " + SigningReport.describeWatermark(state)),
                 Stream.of(outcome))
             .toList(),
-        new Report(states.stream().map(SigningReport::json).toList(), outcome));
+        new Report(states.stream().map(SigningReport::toJson).toList(), outcome));
     return ExitCode.DONE;
   }
 }

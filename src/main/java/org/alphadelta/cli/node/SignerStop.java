@@ -57,10 +57,10 @@ final class SignerStop extends AdnCommand {
     FinalStop.Result result =
         new FinalStop(context(), warning -> confirmation.require(shell(), warning))
             .stopSigning(home.path());
-    return report(result.report(), result.heads());
+    return writeReport(result.report(), result.heads());
   }
 
-  private int report(StopReport report, List<BlockId> heads) throws IOException {
+  private int writeReport(StopReport report, List<BlockId> heads) throws IOException {
     record Report(String file, Optional<BlockId> alpha, Optional<BlockId> delta) {}
     List<String> lines = new ArrayList<>();
     Optional<BlockId> alpha = heads.stream().findFirst();
@@ -68,14 +68,14 @@ final class SignerStop extends AdnCommand {
     alpha.ifPresent(head -> lines.add("restart.alpha = " + head.height() + " " + head.hash()));
     delta.ifPresent(head -> lines.add("restart.delta = " + head.height() + " " + head.hash()));
     if (report.awaitsSigner()) {
-      say("note: the remote signer can still sign. Run this command on its directory too.");
+      printNote("note: the remote signer can still sign. Run this command on its directory too.");
     }
     byte[] content = report.canonical().toArray();
     if (StandardOutput.isNamedBy(out)) {
       StandardOutput.writeBytes(shell(), bytes -> bytes.write(content));
-      lines.forEach(this::say);
+      lines.forEach(this::printNote);
     } else {
-      HomeFiles.write(out, content, false);
+      HomeFiles.createFile(out, content, false);
       lines.addFirst("wrote " + out);
       print(lines, new Report(out.toString(), alpha, delta));
     }

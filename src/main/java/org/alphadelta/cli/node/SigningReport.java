@@ -30,47 +30,51 @@ final class SigningReport {
     this.entries = List.copyOf(entries);
   }
 
-  boolean anyDamage() {
+  boolean hasDamage() {
     return entries.stream().anyMatch(SigningFolder.Damaged.class::isInstance);
   }
 
   /** Adds the report to a table, and returns that table. */
-  Table text(Table table) {
+  Table addRowsTo(Table table) {
     for (SigningFolder.Entry entry : entries) {
       switch (entry) {
-        case SigningFolder.State(var path, SignRecord record) -> text(table, record);
-        case SigningFolder.Attested(var path, var signed) -> text(table, signed.attestation());
+        case SigningFolder.State(var path, SignRecord record) -> addRowsTo(table, record);
+        case SigningFolder.Attested(var path, var signed) -> addRowsTo(table, signed.attestation());
         case SigningFolder.Damaged damaged -> table.row("damaged", damaged.reason());
       }
     }
     return entries.isEmpty() ? table.row("there is no signing state here") : table;
   }
 
-  private static void text(Table table, SignRecord record) {
+  private static void addRowsTo(Table table, SignRecord record) {
     String mark =
         record.bar().isPresent()
-            ? barred(record.bar().get())
+            ? describeBar(record.bar().get())
             : record.lastHeight().map(h -> "signs nothing above height " + h).orElse("none");
     table
         .row("chain", record.chain())
         .row("  key", new Address(record.chain().network(), record.validator().firstKey()))
-        .row("  signed", signed(record))
+        .row("  signed", describeLastSignature(record))
         .row("  mark", mark);
   }
 
-  private static String barred(Bar bar) {
+  private static String describeBar(Bar bar) {
     return "never signs here again, because " + bar.reason();
   }
 
   /** Returns the watermark, or the state that stands in its place. */
-  static String limit(SignRecord record) {
+  static String describeWatermark(SignRecord record) {
     return record
         .bar()
-        .map(SigningReport::barred)
-        .orElseGet(() -> record.isAtSigner() ? signed(record) : record.watermark().describe());
+        .map(SigningReport::describeBar)
+        .orElseGet(
+            () ->
+                record.isAtSigner()
+                    ? describeLastSignature(record)
+                    : record.watermark().describe());
   }
 
-  private static String signed(SignRecord record) {
+  private static String describeLastSignature(SignRecord record) {
     if (record.watermark().equals(Position.BARRED)) {
       return "unknown";
     }
@@ -86,7 +90,7 @@ final class SigningReport {
             last ->
                 record.watermark().describe()
                     + " for "
-                    + value(last).map(Hash::brief).orElse("nil"))
+                    + signedBlockHash(last).map(Hash::brief).orElse("nil"))
         .orElseGet(
             () ->
                 "refuses to sign up to "
@@ -94,29 +98,29 @@ final class SigningReport {
                     + " (watermark raised by an operator)");
   }
 
-  private static void text(Table table, Attestation attestation) {
+  private static void addRowsTo(Table table, Attestation attestation) {
     table
         .row("attestation", attestation.pair())
         .row("  key", new Address(attestation.pair().network(), attestation.governor()));
   }
 
-  Record json() {
+  Record toJson() {
     record Report(List<Record> signStates, List<Record> attestations, List<String> damaged) {}
     List<Record> states = new ArrayList<>();
     List<Record> attestations = new ArrayList<>();
     List<String> damaged = new ArrayList<>();
     for (SigningFolder.Entry entry : entries) {
       switch (entry) {
-        case SigningFolder.State(var path, SignRecord record) -> states.add(json(record));
+        case SigningFolder.State(var path, SignRecord record) -> states.add(toJson(record));
         case SigningFolder.Attested(var path, var signed) ->
-            attestations.add(json(signed.attestation()));
+            attestations.add(toJson(signed.attestation()));
         case SigningFolder.Damaged unreadable -> damaged.add(unreadable.reason());
       }
     }
     return new Report(states, attestations, damaged);
   }
 
-  static Record json(SignRecord record) {
+  static Record toJson(SignRecord record) {
     record Watermark(long height, int round, String step) {}
     record State(
         @JsonUnwrapped ChainIdJson id,
@@ -135,13 +139,13 @@ final class SigningReport {
             ? Optional.of(new Watermark(at.height(), at.round(), at.step().label()))
             : Optional.empty(),
         record.bar(),
-        record.last().flatMap(SigningReport::value),
+        record.last().flatMap(SigningReport::signedBlockHash),
         record.last().map(last -> last.signature().bytes()),
         record.ordinal(),
         record.lastHeight());
   }
 
-  private static Record json(Attestation attestation) {
+  private static Record toJson(Attestation attestation) {
     record Attested(
         NetworkId network,
         int generation,
@@ -157,7 +161,7 @@ final class SigningReport {
         KeyJson.of(pair.network(), attestation.governor()));
   }
 
-  private static Optional<Hash> value(OwnMessage message) {
+  private static Optional<Hash> signedBlockHash(OwnMessage message) {
     return switch (message) {
       case OwnMessage.OfProposal proposal -> Optional.of(proposal.proposal().value());
       case OwnMessage.OfVote vote -> vote.signed().vote().value();

@@ -60,13 +60,13 @@ public final class StatusCommand extends AdnCommand {
   protected int run() throws IOException, ConfigException, InterruptedException {
     Optional<Path> home = nodeOption.readableHome(shell());
     if (home.isPresent() && !isRunning(home.get())) {
-      return stopped(HomeFiles.existing(home.get()));
+      return printStoppedStatus(HomeFiles.requireHome(home.get()));
     }
-    NodeHttpClient node = nodeOption.adminOrPublic(shell());
-    home.ifPresent(own -> findNamesWith(() -> NameLookup.ofRunning(new HomeLayout(own))));
+    NodeHttpClient node = nodeOption.adminOrPublicClient(shell());
+    home.ifPresent(own -> setNameSource(() -> NameLookup.readFromRunningHome(new HomeLayout(own))));
     String path = nodeOption.home().isPresent() ? "/v1/admin/status" : "/v1/node/status";
     AtomicBoolean first = new AtomicBoolean(true);
-    Watch.until(
+    Watch.pollUntil(
         status -> !watch,
         () -> node.get(path, StatusJson.class),
         StatusText::of,
@@ -77,19 +77,21 @@ public final class StatusCommand extends AdnCommand {
           print(
               StatusText.of(status),
               format() == OutputFormat.JSON
-                  ? JsonShape.of(StatusJson.class, status, homeKeys(home.map(HomeLayout::new)))
+                  ? JsonShape.of(
+                      StatusJson.class, status, homeJsonFields(home.map(HomeLayout::new)))
                   : status);
         });
     return ExitCode.DONE;
   }
 
   /** Returns the keys that only a home can fill: its path, and the directory of its chains. */
-  private static Record homeKeys(Optional<HomeLayout> home) {
+  private static Record homeJsonFields(Optional<HomeLayout> home) {
     record HomeKeys(Optional<String> home, Optional<String> pair) {}
-    return new HomeKeys(home.map(HomeLayout::toString), home.flatMap(StatusCommand::pairOf));
+    return new HomeKeys(
+        home.map(HomeLayout::toString), home.flatMap(StatusCommand::readPairDirectory));
   }
 
-  private static Optional<String> pairOf(HomeLayout home) {
+  private static Optional<String> readPairDirectory(HomeLayout home) {
     try {
       return new ChainPointer(new FileDisk(), home).read().map(GenesisPairId::directory);
     } catch (StoreDamage damage) {
@@ -99,42 +101,47 @@ public final class StatusCommand extends AdnCommand {
   }
 
   private static boolean isRunning(Path home) throws IOException {
-    return AdminFile.ofRunning(HomeFiles.existing(home)).isPresent();
+    return AdminFile.readIfRunning(HomeFiles.requireHome(home)).isPresent();
   }
 
-  private int stopped(HomeLayout home) throws ConfigException {
-    NodeConfig config = HomeFiles.config(home, context());
-    Optional<HomeLock.InUse> use = HomeLock.heldBy(home);
+  private int printStoppedStatus(HomeLayout home) throws ConfigException {
+    NodeConfig config = HomeFiles.loadConfig(home, context());
+    Optional<HomeLock.InUse> use = HomeLock.findHolder(home);
     Optional<GenesisPairId> pair = new ChainPointer(new FileDisk(), home).read();
     NetworkId network = pair.map(GenesisPairId::network).orElse(config.network());
     String phase = use.isPresent() ? "starting or offline work" : "stopped";
-    List<ConditionJson> conditions = disks(home, config, network);
+    List<ConditionJson> conditions = checkDisks(home, config, network);
     record Report(NetworkId network, String phase, List<ConditionJson> conditions) {}
     Table table =
-        StatusText.conditions(conditions)
+        StatusText.tabulateConditions(conditions)
             .row("home", home)
             .row("network", network)
             .row("phase", phase)
-            .row("chains", pair.map(GenesisPairId::toString).orElseGet(() -> noChains(home)));
+            .row(
+                "chains",
+                pair.map(GenesisPairId::toString).orElseGet(() -> describeMissingChains(home)));
     print(
         table,
         JsonShape.of(
-            StatusJson.class, new Report(network, phase, conditions), homeKeys(Optional.of(home))));
+            StatusJson.class,
+            new Report(network, phase, conditions),
+            homeJsonFields(Optional.of(home))));
     return ExitCode.DONE;
   }
 
-  private static String noChains(HomeLayout home) {
+  private static String describeMissingChains(HomeLayout home) {
     return Files.exists(home.genesisCache())
         ? "none yet; 'adn start' opens them from the stored genesis"
         : "none yet";
   }
 
   /** Checks the disks of a stopped node, because a full one may be why it has stopped. */
-  private static List<ConditionJson> disks(HomeLayout home, NodeConfig config, NetworkId network) {
+  private static List<ConditionJson> checkDisks(
+      HomeLayout home, NodeConfig config, NetworkId network) {
     int warnBelowMib = config.settings().get(ConfigKeys.DISK_WARN);
     long now = InstantSource.system().millis();
-    return MachineGauges.volumes(home, FreeSpaceCheck.of(home, warnBelowMib)).stream()
-        .flatMap(volume -> MachineRules.disk(volume, false, now).stream())
+    return MachineGauges.measureVolumes(home, FreeSpaceCheck.of(home, warnBelowMib)).stream()
+        .flatMap(volume -> MachineRules.detectLowDisk(volume, false, now).stream())
         .map(found -> ConditionJson.of(network, found))
         .toList();
   }

@@ -21,7 +21,7 @@ final class StatusText {
   private StatusText() {}
 
   static List<String> of(StatusJson status) {
-    Table text = conditions(status.conditions());
+    Table text = tabulateConditions(status.conditions());
     if (status.conditions().isEmpty()) {
       text.row("health", "ok, no conditions");
     }
@@ -31,7 +31,7 @@ final class StatusText {
             status.build(), status.version(), status.newestRulesVersion());
     text.row("network", status.network() + " g" + status.generation() + ", " + build);
     text.row("phase", status.phase());
-    text.row("genesis", genesis(status.genesis()));
+    text.row("genesis", describeGenesis(status.genesis()));
     text.row(
         "validator",
         status
@@ -43,23 +43,24 @@ final class StatusText {
                     : "none (observer)"));
     text.row("node key", status.nodeKey().hex());
     status.seat().ifPresent(seat -> text.row("seat", seat.sentence()));
-    text.row("peers", status.peers() + listed(", STALE: ", status.stalePeers()));
+    text.row("peers", status.peers() + formatListIfAny(", STALE: ", status.stalePeers()));
     status
         .scheduled()
         .ifPresent(
             scheduled ->
-                text.row(scheduled.activated() ? "split" : "scheduled", scheduled(scheduled)));
-    status.chains().forEach(chain -> text.row(chain.chain().label(), chain(chain)));
+                text.row(
+                    scheduled.activated() ? "split" : "scheduled", describeScheduled(scheduled)));
+    status.chains().forEach(chain -> text.row(chain.chain().label(), describeChain(chain)));
     status.chains().stream()
         .filter(
             chain ->
                 chain.chain() == ChainKind.ALPHA
                     && chain.network() == status.network()
                     && chain.generation() == status.generation())
-        .forEach(alpha -> governors(text, alpha));
+        .forEach(alpha -> addGovernorRows(text, alpha));
     status.upgrade().ifPresent(up -> text.row("upgrade", up.step() + ": " + up.sentence()));
     if (status.evidence() > 0) {
-      text.row("evidence", status.evidence() + listed(" against ", status.offenders()));
+      text.row("evidence", status.evidence() + formatListIfAny(" against ", status.offenders()));
     }
     return text.lines();
   }
@@ -69,13 +70,13 @@ final class StatusText {
    * the stalls of both chains, share it. An effect stands below its cause, which takes on its
    * urgency.
    */
-  static Table conditions(List<ConditionJson> all) {
+  static Table tabulateConditions(List<ConditionJson> all) {
     Table text = new Table();
-    List<ConditionJson> causes = all.stream().map(one -> cause(one, all)).distinct().toList();
+    List<ConditionJson> causes = all.stream().map(one -> rootCauseOf(one, all)).distinct().toList();
     for (int i = 0; i < causes.size(); i++) {
       ConditionJson one = causes.get(i);
       List<ConditionJson> group =
-          all.stream().filter(other -> cause(other, all).equals(one)).toList();
+          all.stream().filter(other -> rootCauseOf(other, all).equals(one)).toList();
       text.row(
           group.getFirst().severity().toUpperCase(Locale.ROOT), one.code() + ": " + one.sentence());
       group.stream()
@@ -91,14 +92,14 @@ final class StatusText {
     return text;
   }
 
-  private static ConditionJson cause(ConditionJson of, List<ConditionJson> all) {
+  private static ConditionJson rootCauseOf(ConditionJson of, List<ConditionJson> all) {
     return all.stream()
         .filter(one -> of.cause().equals(Optional.of(one.code())) && one.cause().isEmpty())
         .findFirst()
         .orElse(of);
   }
 
-  private static String scheduled(ScheduledJson upgrade) {
+  private static String describeScheduled(ScheduledJson upgrade) {
     if (upgrade.activated()) {
       return "an upgrade took effect at height "
           + upgrade.activationHeight()
@@ -109,14 +110,14 @@ final class StatusText {
     return "upgrade at height " + upgrade.activationHeight() + stale;
   }
 
-  private static String genesis(GenesisStatusJson genesis) {
+  private static String describeGenesis(GenesisStatusJson genesis) {
     String sentence = genesis.sentence();
     return sentence.contains(genesis.source())
         ? sentence
         : sentence + " (" + genesis.source() + ")";
   }
 
-  private static String chain(ChainStatusJson chain) {
+  private static String describeChain(ChainStatusJson chain) {
     return String.format(
         Locale.ROOT,
         "%s g%s height %s, %s as %s%s%s, genesis %s",
@@ -130,12 +131,12 @@ final class StatusText {
                 .map(bar -> " (" + bar + ")")
                 .orElse(""),
         chain.role(),
-        chain.committeeSize() == 0 ? "" : ", " + committee(chain),
+        chain.committeeSize() == 0 ? "" : ", " + describeCommittee(chain),
         chain.concluded() ? ", ended" : "",
         chain.genesisHash().brief());
   }
 
-  private static String committee(ChainStatusJson chain) {
+  private static String describeCommittee(ChainStatusJson chain) {
     int absent = chain.liveness().notSigning().size();
     return "committee of "
         + chain.committeeSize()
@@ -144,13 +145,13 @@ final class StatusText {
         + chain.tolerates();
   }
 
-  private static void governors(Table text, ChainStatusJson alpha) {
+  private static void addGovernorRows(Table text, ChainStatusJson alpha) {
     GovernorBound bound = alpha.governorBound();
     text.row("governors", bound.summary())
-        .optional("warning", bound.warning(alpha.committeeSize()));
+        .rowIfPresent("warning", bound.warning(alpha.committeeSize()));
   }
 
-  private static String listed(String prefix, List<?> items) {
-    return items.isEmpty() ? "" : prefix + String.join(", ", Json.list(items, Object::toString));
+  private static String formatListIfAny(String prefix, List<?> items) {
+    return items.isEmpty() ? "" : prefix + String.join(", ", Json.mapList(items, Object::toString));
   }
 }

@@ -54,7 +54,7 @@ import picocli.CommandLine.Parameters;
 public final class TokenCommand extends CommandGroup {
   private static final String PATH = "/v1/admin/tokens";
 
-  private static String checked(String name) {
+  private static String requireValidName(String name) {
     if (!name.matches(AdminTokens.NAME)) {
       throw OperatorError.usage("NAME must have " + AdminTokens.NAME_FORM + ", such as alice.");
     }
@@ -62,12 +62,14 @@ public final class TokenCommand extends CommandGroup {
   }
 
   /** Returns the home if no process holds it, so that a command can use the file of tokens. */
-  private static Optional<HomeLayout> stoppedHome(HomeOption home, Shell shell) throws IOException {
-    if (AdminAccess.isGuest(home.path(), shell) || HomeLock.heldBy(home.existing()).isPresent()) {
+  private static Optional<HomeLayout> findStoppedHome(HomeOption home, Shell shell)
+      throws IOException {
+    if (AdminAccess.isGuest(home.path(), shell)
+        || HomeLock.findHolder(home.requireHome()).isPresent()) {
       return Optional.empty();
     }
-    AdminAccess.caller(home.existing(), shell, Scope.OWNER);
-    return Optional.of(home.existing());
+    AdminAccess.authorizeCaller(home.requireHome(), shell, Scope.OWNER);
+    return Optional.of(home.requireHome());
   }
 
   @Command(
@@ -134,16 +136,16 @@ public final class TokenCommand extends CommandGroup {
       }
       var request =
           new TokenRequestJson(
-              checked(name),
+              requireValidName(name),
               Optional.of(readOnly),
-              Optional.of(Json.list(scopes, Create::parseScope)).filter(all -> !all.isEmpty()),
+              Optional.of(Json.mapList(scopes, Create::parseScope)).filter(all -> !all.isEmpty()),
               expires.map(Create::parseExpiry).map(Instant::toString));
-      JsonNode created = AdminAccess.node(home.path(), shell()).post(PATH, request);
+      JsonNode created = AdminAccess.adminClient(home.path(), shell()).post(PATH, request);
       print(Json.read(created, NewTokenJson.class).token(), created);
       if (!readOnly && scopes.isEmpty()) {
-        say("warning: this token may pay, operate and govern. Limit a token with --scope.");
+        printNote("warning: this token may pay, operate and govern. Limit a token with --scope.");
       }
-      say(
+      printNote(
           "note: the token is shown only once. Keep it in a file of mode 600, and name that in ADN_TOKEN_FILE.");
       return ExitCode.DONE;
     }
@@ -159,11 +161,11 @@ public final class TokenCommand extends CommandGroup {
 
     @Override
     protected int run() throws IOException {
-      Optional<HomeLayout> stopped = stoppedHome(home, shell());
+      Optional<HomeLayout> stopped = findStoppedHome(home, shell());
       AdminTokensJson all =
           stopped.isPresent()
               ? AdminTokens.ofFile(stopped.get().adminTokens()).list()
-              : AdminAccess.node(home.path(), shell()).get(PATH, AdminTokensJson.class);
+              : AdminAccess.adminClient(home.path(), shell()).get(PATH, AdminTokensJson.class);
       Table table = new Table().row("NAME", "SCOPES", "EXPIRES", "NOTES");
       for (AdminTokenJson one : all.tokens()) {
         table.row(
@@ -207,20 +209,20 @@ public final class TokenCommand extends CommandGroup {
 
     @Override
     protected int run() throws IOException, InterruptedException {
-      String path = PATH + "/" + checked(name) + "/revoke";
+      String path = PATH + "/" + requireValidName(name) + "/revoke";
       Deadline deadline = new Deadline(PATIENCE_SECONDS);
       while (true) {
-        Optional<HomeLayout> stopped = stoppedHome(home, shell());
+        Optional<HomeLayout> stopped = findStoppedHome(home, shell());
         try {
           print(
               "revoked " + name,
               stopped.isPresent()
                   ? revokeInFile(stopped.get())
-                  : AdminAccess.node(home.path(), shell()).post(path, Map.of()));
+                  : AdminAccess.adminClient(home.path(), shell()).post(path, Map.of()));
           return ExitCode.DONE;
         } catch (OperatorError failure) {
           // This exit code says that nothing was done.
-          if (failure.exitCode() != ExitCode.UNREACHABLE || !deadline.pause()) {
+          if (failure.exitCode() != ExitCode.UNREACHABLE || !deadline.awaitNextPoll()) {
             throw failure;
           }
         }
@@ -228,7 +230,7 @@ public final class TokenCommand extends CommandGroup {
     }
 
     private AdminTokensJson revokeInFile(HomeLayout stopped) {
-      try (HomeLock lock = HomeLock.require(stopped)) {
+      try (HomeLock lock = HomeLock.acquire(stopped)) {
         AdminTokens tokens = AdminTokens.ofFile(stopped.adminTokens());
         tokens.revokeWhileStopped(name);
         return tokens.list();

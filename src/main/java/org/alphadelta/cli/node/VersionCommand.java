@@ -43,7 +43,7 @@ public final class VersionCommand extends AdnCommand {
   /** Runs the command without options. It needs no codecs and no parser, which are slow to load. */
   public static int printTitle(Shell shell, BuildInfo build) {
     shell.out().println(title(build));
-    return StandardOutput.checked(ExitCode.DONE, shell.out(), shell.err());
+    return StandardOutput.exitCodeAfterOutputCheck(ExitCode.DONE, shell.out(), shell.err());
   }
 
   @Override
@@ -63,7 +63,7 @@ public final class VersionCommand extends AdnCommand {
         String java,
         Map<String, String> modules) {}
     String java = Runtime.version() + " (" + System.getProperty("java.vendor", "unknown") + ")";
-    String networks = build.kind().networks();
+    String networks = build.kind().describeNetworks();
     Table table = new Table().row(title).row("networks", networks).row("java", java);
     Map<String, String> modules = new LinkedHashMap<>();
     build.modules().forEach(m -> modules.put(m.name(), m.present() ? "present" : "absent"));

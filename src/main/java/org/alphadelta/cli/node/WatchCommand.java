@@ -52,10 +52,10 @@ public final class WatchCommand extends AdnCommand {
   @Override
   protected int run() throws IOException, ConfigException, InterruptedException {
     String path =
-        "/v1/events?topics=" + chosen().map(Topic::label).collect(Collectors.joining(","));
+        "/v1/events?topics=" + selectedTopics().map(Topic::label).collect(Collectors.joining(","));
     while (true) {
       try {
-        if (!follow(nodeOption.publicPort(context()), path)) {
+        if (!printEventStream(nodeOption.publicClient(context()), path)) {
           return ExitCode.DONE;
         }
       } catch (OperatorError e) {
@@ -66,28 +66,30 @@ public final class WatchCommand extends AdnCommand {
       }
       if (isConnected) {
         isConnected = false;
-        say("The connection to the node is lost. Trying again every second.");
+        printNote("The connection to the node is lost. Trying again every second.");
       }
       Thread.sleep(RECONNECT_AFTER);
     }
   }
 
-  private Stream<Topic> chosen() {
+  private Stream<Topic> selectedTopics() {
     return topics.isEmpty()
         ? Stream.of(Topic.values()).filter(topic -> topic != Topic.JOURNAL)
         : topics.stream();
   }
 
   /** Prints the events of one connection. Returns false if nobody reads the output any more. */
-  private boolean follow(NodeHttpClient node, String path) {
-    try (EventReader events = node.events(path, lastId)) {
+  private boolean printEventStream(NodeHttpClient node, String path) {
+    try (EventReader events = node.openEventStream(path, lastId)) {
       while (true) {
         EventReader.Message message = events.next();
         if (!isConnected && !message.id().isEmpty()) {
           isConnected = true;
-          say((lastId.isEmpty() ? "Watching " : "Reconnected to ") + node + ".");
+          printNote((lastId.isEmpty() ? "Watching " : "Reconnected to ") + node + ".");
         }
-        if (!message.data().isEmpty() && !message.type().equals("position") && !show(message)) {
+        if (!message.data().isEmpty()
+            && !message.type().equals("position")
+            && !printEvent(message)) {
           return false;
         }
         if (!message.id().isEmpty()) {
@@ -104,13 +106,13 @@ public final class WatchCommand extends AdnCommand {
     }
   }
 
-  private boolean show(EventReader.Message message) {
+  private boolean printEvent(EventReader.Message message) {
     ObjectNode data = Json.parse(message.data());
     if (format() == OutputFormat.JSON) {
       return printLine(data.objectNode().put("topic", message.type()).setAll(data).toString());
     }
     JsonNode millis = data.path(data.has("occurred_millis") ? "occurred_millis" : "time_millis");
-    String time = millis.isNumber() ? Timeline.time(millis.asLong()) : "";
+    String time = millis.isNumber() ? Timeline.formatTime(millis.asLong()) : "";
     return printLine(
         String.format(
             Locale.ROOT, "%-24s  %-11s  %s", time, message.type(), data.path("sentence").asText()));

@@ -35,7 +35,7 @@ final class GatewayOption {
   private List<URI> given = new ArrayList<>();
 
   /** Converts the value of an option. Fails with exit code 2 unless it is an HTTP URL. */
-  static IpfsUrl url(String option, URI value) {
+  static IpfsUrl parseUrl(String option, URI value) {
     return IpfsUrl.parse(value.toString())
         .orElseThrow(
             () -> OperatorError.usage(option + " needs a URL of the form http://HOST:PORT."));
@@ -43,10 +43,11 @@ final class GatewayOption {
 
   /** Returns the gateways of the command line, or else those of the home. */
   Gateways gateways(Optional<Path> home, CliContext context) throws ConfigException {
-    List<IpfsUrl> urls = given.stream().map(one -> url("--gateway", one)).toList();
+    List<IpfsUrl> urls = given.stream().map(one -> parseUrl("--gateway", one)).toList();
     Duration timeout = IpfsKeys.STANDARD_TIMEOUT;
     if (home.isPresent()) {
-      Settings settings = HomeFiles.config(HomeFiles.existing(home.get()), context).settings();
+      Settings settings =
+          HomeFiles.loadConfig(HomeFiles.requireHome(home.get()), context).settings();
       urls = urls.isEmpty() ? settings.get(IpfsKeys.GATEWAYS) : urls;
       timeout = settings.get(IpfsKeys.TIMEOUT);
     }
@@ -57,25 +58,25 @@ final class GatewayOption {
    * Decodes a parameter file from its usual places, or else from a gateway, and stores nothing.
    * Fails with exit code 4 if no source has the file, or 3 if it is malformed.
    */
-  static GenesisParameters parameters(
+  static GenesisParameters readOrFetchParameters(
       ChainKind kind, Cid cid, ProposedFiles files, Gateways gateways, Shell shell)
       throws IOException, InterruptedException {
     try {
-      return files.parameters(kind, cid);
+      return files.readParameters(kind, cid);
     } catch (OperatorError error) {
       if (error.exitCode() != ExitCode.CANNOT_TELL) {
         throw error;
       }
       Gateways.Fetched fetched =
           gateways
-              .fetch(cid, failure -> shell.say("warning: " + failure.sentence() + "."))
-              .orElseThrow(() -> stillMissing(error, gateways));
-      shell.say("note: fetched " + cid + " from " + fetched.gateway() + ".");
-      return ParameterFiles.decoded(fetched.content(), cid);
+              .fetch(cid, failure -> shell.printNote("warning: " + failure.sentence() + "."))
+              .orElseThrow(() -> withGatewayAdvice(error, gateways));
+      shell.printNote("note: fetched " + cid + " from " + fetched.gateway() + ".");
+      return ParameterFiles.decode(fetched.content(), cid);
     }
   }
 
-  private static OperatorError stillMissing(OperatorError missing, Gateways gateways) {
+  private static OperatorError withGatewayAdvice(OperatorError missing, Gateways gateways) {
     return new OperatorError(
         missing.exitCode(),
         missing.lines().getFirst()

@@ -104,27 +104,30 @@ final class ProposalDraft extends ReviewingCommand {
     requireKind(alpha, ChainKind.ALPHA);
     requireKind(delta, ChainKind.DELTA);
     SourceChain.Source from = source.read(node, context());
-    GenesisPair next = GenesisGenerator.pair(alpha, delta, Optional.of(from.pair().id().alpha()));
+    GenesisPair next =
+        GenesisGenerator.generatePair(alpha, delta, Optional.of(from.pair().id().alpha()));
     OperatorError.requireValid(params, GenesisGenerator.check(next));
     ProposalTerms terms =
-        terms(from.pair(), next, activationHeight.orElseGet(() -> proposedHeight(from)));
-    from.requirePossible(params, terms);
+        buildTerms(
+            from.pair(), next, activationHeight.orElseGet(() -> chooseActivationHeight(from)));
+    from.requireValidTerms(params, terms);
     TermsJson shown = TermsJson.of(terms);
-    AccountCounts counts = ProposedFiles.in(params).counts(from.node(), AccountCounts.BRIEF);
+    AccountCounts counts =
+        ProposedFiles.ofDirectory(params).accountCounts(from.node(), AccountCounts.BRIEF);
     ProposalReview review = ProposalReview.of(shown, from.chains(), next, counts);
-    ObjectNode json = review.in(ProposalText.json(shown));
+    ObjectNode json = review.mergeIntoJson(ProposalText.toJson(shown));
     Path copy = file.resolveSibling(file.getFileName() + ".json");
     if (Files.exists(copy) && !Files.exists(file)) {
       throw new FileAlreadyExistsException(copy.toString()); // before half of the output exists
     }
-    HomeFiles.write(file, terms.canonical().toArray(), false);
-    HomeFiles.write(copy, json.toPrettyString() + "\n", false);
-    warnFirst(shown);
-    print(review.after(from.text(shown)), json);
+    HomeFiles.createFile(file, terms.canonical().toArray(), false);
+    HomeFiles.createFile(copy, json.toPrettyString() + "\n", false);
+    warnIfBalancesDropped(shown);
+    print(review.appendToLines(from.formatTerms(shown)), json);
     return ExitCode.DONE;
   }
 
-  private long proposedHeight(SourceChain.Source from) {
+  private long chooseActivationHeight(SourceChain.Source from) {
     long now =
         from.height()
             .orElseThrow(
@@ -133,14 +136,14 @@ final class ProposalDraft extends ReviewingCommand {
                         "A genesis file does not tell the chain's height. Add --activation-height, or use --node or --home."));
     ChainParameters chain = from.chains().parameters(ChainKind.ALPHA);
     if (activateIn.isPresent()) {
-      return now + activateIn.get().blocks(chain.blockIntervalMillis());
+      return now + activateIn.get().toBlocks(chain.blockIntervalMillis());
     }
     DefaultActivation proposed = DefaultActivation.of(now, chain, from.chains().members().size());
-    say(
+    printNote(
         lenientFormat(
             "note: chose the activation height %s. Submit the draft before height %s.",
             proposed.height(),
-            Quantities.height(
+            Quantities.formatHeight(
                 proposed.submitBy(), now, OptionalLong.of(chain.blockIntervalMillis()))));
     return proposed.height();
   }
@@ -154,7 +157,7 @@ final class ProposalDraft extends ReviewingCommand {
     }
   }
 
-  private ProposalTerms terms(GenesisPair from, GenesisPair next, long activation) {
+  private ProposalTerms buildTerms(GenesisPair from, GenesisPair next, long activation) {
     try {
       return new ProposalTerms(
           from.id().network(),

@@ -66,7 +66,7 @@ final class ProposalList extends AdnCommand {
           one.proposalId(),
           one.status() != ProposalStatus.OPEN,
           one.createdAtHeight(),
-          ProposalText.line(one),
+          ProposalText.formatSummary(one),
           one.terms().rationale());
     }
 
@@ -75,7 +75,7 @@ final class ProposalList extends AdnCommand {
           one.changeId(),
           !one.status().isPending(),
           one.createdAtHeight(),
-          ValidatorText.line(one),
+          ValidatorText.formatSummary(one),
           one.rationale());
     }
   }
@@ -83,44 +83,46 @@ final class ProposalList extends AdnCommand {
   @Override
   protected int run() throws IOException, ConfigException {
 
-    ProposalLookup lookup = new ProposalLookup(node.publicPort(context()));
+    ProposalLookup lookup = new ProposalLookup(node.publicClient(context()));
     ProposalsJson first = lookup.node().get("/v1/proposals", ProposalsJson.class);
     List<ProposalJson> upgrades = new ArrayList<>(first.proposals());
     first
         .nextSkip()
         .filter(skip -> skip <= limit)
-        .ifPresent(skip -> upgrades.addAll(lookup.listed("", skip, limit)));
-    List<ChangeJson> changes = lookup.changes().newest(limit);
+        .ifPresent(skip -> upgrades.addAll(lookup.fetchProposals("", skip, limit)));
+    List<ChangeJson> changes = lookup.changeLookup().fetchNewest(limit);
     List<Row> all =
         Stream.concat(upgrades.stream().map(Row::of), changes.stream().map(Row::of))
             .sorted(Comparator.comparing(Row::closed).thenComparingLong(row -> -row.height()))
             .toList();
     List<Row> rows =
         all.stream().limit(all.stream().filter(row -> !row.closed()).count() + limit).toList();
-    Set<Hash> shown = Set.copyOf(Json.list(rows, Row::id));
+    Set<Hash> shown = Set.copyOf(Json.mapList(rows, Row::id));
     Report report =
         new Report(
             first.height(),
             upgrades.stream().filter(one -> shown.contains(one.proposalId())).toList(),
             changes.stream().filter(one -> shown.contains(one.changeId())).toList(),
-            own(lookup).map(own -> awaiting(own, lookup, first, changes)).orElse(List.of()),
+            findOwnMember(lookup)
+                .map(own -> listAwaitingVote(own, lookup, first, changes))
+                .orElse(List.of()),
             rows.size() < all.size());
-    print(lines(rows, report), report);
+    print(formatRows(rows, report), report);
     if (report.more()) {
-      say("There are older proposals. Raise --limit to see them.");
+      printNote("There are older proposals. Raise --limit to see them.");
     }
     return ExitCode.DONE;
   }
 
-  private Optional<CommitteeMemberJson> own(ProposalLookup lookup) {
-    return node.home().flatMap(home -> lookup.changes().validators().alpha()).stream()
+  private Optional<CommitteeMemberJson> findOwnMember(ProposalLookup lookup) {
+    return node.home().flatMap(home -> lookup.changeLookup().fetchValidators().alpha()).stream()
         .flatMap(alpha -> alpha.validators().stream())
         .filter(member -> names().isOwn(member.key()))
         .findFirst();
   }
 
   /** Every member votes on upgrades, but only governors vote on changes. */
-  private static List<Hash> awaiting(
+  private static List<Hash> listAwaitingVote(
       CommitteeMemberJson own,
       ProposalLookup lookup,
       ProposalsJson upgrades,
@@ -129,7 +131,7 @@ final class ProposalList extends AdnCommand {
     for (ProposalJson one : upgrades.proposals()) {
       if (one.status() == ProposalStatus.OPEN
           && upgrades.height() < one.votingEndsHeight()
-          && lookup.get(one.proposalId(), "/votes", VotesJson.class).votes().stream()
+          && lookup.fetchView(one.proposalId(), "/votes", VotesJson.class).votes().stream()
               .noneMatch(vote -> vote.cast().voter().equals(own.address()))) {
         ids.add(one.proposalId());
       }
@@ -146,7 +148,7 @@ final class ProposalList extends AdnCommand {
     return ids;
   }
 
-  private static List<String> lines(List<Row> rows, Report report) {
+  private static List<String> formatRows(List<Row> rows, Report report) {
     String indent = " ".repeat(21);
     List<String> lines = new ArrayList<>();
     for (Row row : rows) {

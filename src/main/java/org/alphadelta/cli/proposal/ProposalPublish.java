@@ -81,9 +81,11 @@ final class ProposalPublish extends AdnCommand {
   @Override
   protected int run() throws IOException, InterruptedException {
     KuboClient kubo =
-        new KuboClient(GatewayOption.url("--api", api), secret(), shell().environment());
-    List<GenesisParameters> files = id.isPresent() ? ofProposal(id.get()) : ofDirectory();
-    progress().busy("Publishing");
+        new KuboClient(
+            GatewayOption.parseUrl("--api", api), readApiSecret(), shell().environment());
+    List<GenesisParameters> files =
+        id.isPresent() ? readProposalParameters(id.get()) : readDirectoryParameters();
+    progress().showActivity("Publishing");
     record Published(ChainKind chain, Cid cid, int bytes, boolean accountsFromPeers) {}
     record Report(List<Published> files) {}
     List<Published> published = new ArrayList<>();
@@ -93,29 +95,29 @@ final class ProposalPublish extends AdnCommand {
           new Published(file.kind(), cid, file.canonical().length(), file.stored().isPresent()));
     }
     print(
-        Json.list(
+        Json.mapList(
             published,
             one -> lenientFormat("pinned %s %s (%s bytes)", one.chain(), one.cid(), one.bytes())),
         new Report(published));
     if (published.stream().anyMatch(Published::accountsFromPeers)) {
-      say(
+      printNote(
           "note: the accounts of this genesis are stored separately, and are not published."
               + " Nodes fetch them from their peers.");
     }
     return ExitCode.DONE;
   }
 
-  private Optional<String> secret() throws IOException {
+  private Optional<String> readApiSecret() throws IOException {
     if (secretFile.isEmpty()) {
       return Optional.empty();
     }
-    String text = InputFile.bytes(secretFile.get(), MAX_SECRET_BYTES).utf8();
+    String text = InputFile.readBytes(secretFile.get(), MAX_SECRET_BYTES).utf8();
     return Optional.of(text.lines().findFirst().orElse("").strip());
   }
 
   /** Decodes the files, so that nothing else is made public by mistake. */
-  private List<GenesisParameters> ofDirectory() throws IOException {
-    Path directory = params.orElseThrow(ProposalPublish::nothingNamed);
+  private List<GenesisParameters> readDirectoryParameters() throws IOException {
+    Path directory = params.orElseThrow(ProposalPublish::missingSourceError);
     List<GenesisParameters> files = new ArrayList<>();
     for (ChainKind kind : ChainKind.values()) {
       Path file = directory.resolve(kind + ".params");
@@ -128,14 +130,14 @@ final class ProposalPublish extends AdnCommand {
     return files;
   }
 
-  private List<GenesisParameters> ofProposal(HashPrefix typed) throws IOException {
-    Path root = home.orElseThrow(ProposalPublish::nothingNamed);
+  private List<GenesisParameters> readProposalParameters(HashPrefix typed) throws IOException {
+    Path root = home.orElseThrow(ProposalPublish::missingSourceError);
     List<Proposal> known =
-        Json.list(
+        Json.mapList(
             Journal.ofHome(root, context())
-                .events(Streams.GOVERNOR, ProposalRecorded.class, context().codecs()),
+                .readEvents(Streams.GOVERNOR, ProposalRecorded.class, context().codecs()),
             ProposalRecorded::proposal);
-    Optional<Hash> wanted = typed.among(Json.list(known, Proposal::id));
+    Optional<Hash> wanted = typed.findUniqueMatch(Json.mapList(known, Proposal::id));
     Proposal proposal =
         known.stream()
             .filter(one -> wanted.equals(Optional.of(one.id())))
@@ -147,15 +149,15 @@ final class ProposalPublish extends AdnCommand {
                             "unknown-proposal: the journal of %s has no proposal %s. A new"
                                 + " proposal appears with the next block.",
                             root, typed)));
-    Path directory = params.orElseGet(() -> HomeFiles.existing(root).parameters());
+    Path directory = params.orElseGet(() -> HomeFiles.requireHome(root).parameters());
     List<GenesisParameters> files = new ArrayList<>();
     for (Cid cid : proposal.terms().parameterFiles()) {
-      files.add(ParameterFiles.parameters(directory, cid));
+      files.add(ParameterFiles.readByCid(directory, cid));
     }
     return files;
   }
 
-  private static OperatorError nothingNamed() {
+  private static OperatorError missingSourceError() {
     return OperatorError.usage("Give either --params DIR, or a proposal id and --home DIR.");
   }
 }

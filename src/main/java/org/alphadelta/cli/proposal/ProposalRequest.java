@@ -31,63 +31,63 @@ abstract class ProposalRequest extends GovernanceCommand {
     }
   }
 
-  final ProposalLookup proposals() throws IOException, ConfigException {
-    return new ProposalLookup(publicPort());
+  final ProposalLookup proposalLookup() throws IOException, ConfigException {
+    return new ProposalLookup(publicClient());
   }
 
   /**
    * Returns the validator change with this id. An upgrade needs only the admin port, so a failure
    * of the public port is ignored.
    */
-  final Optional<ChangeDetailJson> change(Hash id) throws IOException {
+  final Optional<ChangeDetailJson> findChange(Hash id) throws IOException {
     try {
-      return proposals().changes().find(id);
+      return proposalLookup().changeLookup().find(id);
     } catch (OperatorError | ConfigException unread) {
       return Optional.empty();
     }
   }
 
-  final Hash proposal(HashPrefix typed) throws IOException, ConfigException {
-    Optional<Hash> whole = typed.whole();
-    return whole.isPresent() ? whole.get() : proposals().id(typed);
+  final Hash resolveProposalId(HashPrefix typed) throws IOException, ConfigException {
+    Optional<Hash> whole = typed.asFullHash();
+    return whole.isPresent() ? whole.get() : proposalLookup().resolveId(typed);
   }
 
   /** Returns the node's view of a transaction that it has accepted. */
-  final TransactionStatusJson status(Hash transaction)
+  final TransactionStatusJson awaitStatus(Hash transaction)
       throws IOException, ConfigException, InterruptedException {
-    progress().busy("Waiting for a block");
-    NodeLink link = new NodeLink(this::publicPort, OperatorErrors::of);
+    progress().showActivity("Waiting for a block");
+    NodeLink link = new NodeLink(this::publicClient, OperatorErrors::of);
     String path = "/network/alpha/transaction/" + transaction;
-    return status(
+    return awaitStatus(
         transaction,
-        waits(),
-        deadline(),
-        () -> link.ask(node -> node.find(path, TransactionStatusJson.class)));
+        shouldWait(),
+        startDeadline(),
+        () -> link.sendRequest(node -> node.find(path, TransactionStatusJson.class)));
   }
 
   /**
    * Polls until the node knows a transaction, which a standby machine does only from the block. The
    * wait outlasts a restart.
    */
-  static TransactionStatusJson status(
+  static TransactionStatusJson awaitStatus(
       Hash id,
       boolean needsBlock,
       Deadline deadline,
       Supplier<Optional<TransactionStatusJson>> lookup)
       throws InterruptedException {
     do {
-      Optional<TransactionStatusJson> found = deadline.attempt(lookup);
-      found.ifPresent(status -> requireAlive(id, status));
+      Optional<TransactionStatusJson> found = deadline.tryRequest(lookup);
+      found.ifPresent(status -> requireCanStillCount(id, status));
       if (found.isPresent() && (!needsBlock || found.get().height().isPresent())) {
         return found.get();
       }
-    } while (deadline.pause());
-    throw deadline.exceeded(
+    } while (deadline.awaitNextPoll());
+    throw deadline.timeoutError(
         "a block with transaction " + id,
         "It may still be included, so check before you send it again.");
   }
 
-  private static void requireAlive(Hash id, TransactionStatusJson status) {
+  private static void requireCanStillCount(Hash id, TransactionStatusJson status) {
     if (status.status() == TransactionStatus.AFTER_SPLIT) {
       throw OperatorError.no(
           "Transaction "
@@ -98,7 +98,7 @@ abstract class ProposalRequest extends GovernanceCommand {
       DropJson drop = status.dropped().get();
       throw new OperatorError(
           DropReasons.isFinal(drop.reason()) ? ExitCode.NO : ExitCode.CANNOT_TELL,
-          "Transaction " + id + " was " + InclusionOption.explain(drop));
+          "Transaction " + id + " was " + InclusionOption.describeDrop(drop));
     }
   }
 
@@ -109,7 +109,7 @@ abstract class ProposalRequest extends GovernanceCommand {
         new Report(
             Optional.of(proposal),
             transaction,
-            waits() ? status(transaction).height() : Optional.empty());
+            shouldWait() ? awaitStatus(transaction).height() : Optional.empty());
     print(report.line(), report);
     return ExitCode.DONE;
   }

@@ -41,7 +41,7 @@ public record ProposalReview(
   }
 
   /** Returns the line with which a command must begin, if the proposal drops the balances. */
-  public static Optional<String> warning(TermsJson terms) {
+  public static Optional<String> droppedBalancesWarning(TermsJson terms) {
     return dropsBalances(terms) ? Optional.of(WARNING) : Optional.empty();
   }
 
@@ -58,9 +58,10 @@ public record ProposalReview(
       AccountCounts counts) {
     String reason = "The node does not store them.";
     try {
-      Optional<GenesisPair> source = terms.alphaHeader().predecessor().flatMap(node::pair);
+      Optional<GenesisPair> source = terms.alphaHeader().predecessor().flatMap(node::findPair);
       if (source.isPresent()) {
-        return of(terms, SourcePair.at(node.node(), source.get(), submitted), files, counts);
+        return of(
+            terms, SourcePair.fetchUnverified(node.node(), source.get(), submitted), files, counts);
       }
     } catch (OperatorError unavailable) {
       reason = unavailable.lines().getFirst();
@@ -76,10 +77,10 @@ public record ProposalReview(
   static ProposalReview of(
       TermsJson terms, SourcePair source, ProposedFiles files, AccountCounts counts) {
     try {
-      return of(terms, source, files.rebuild(terms), counts);
+      return of(terms, source, files.rebuildGenesis(terms), counts);
     } catch (OperatorError unusable) {
-      return of(terms, PairSummary.running(source, counts), PairSummary.proposed(terms))
-          .noting("The new parameters are unknown. " + unusable.lines().getFirst());
+      return of(terms, PairSummary.ofRunning(source, counts), PairSummary.ofProposed(terms))
+          .withNote("The new parameters are unknown. " + unusable.lines().getFirst());
     }
   }
 
@@ -87,12 +88,12 @@ public record ProposalReview(
   static ProposalReview of(
       TermsJson terms, SourcePair source, GenesisPair target, AccountCounts counts) {
     PairSummary after =
-        PairSummary.proposed(target.alpha().parameters(), target.delta().parameters(), counts);
-    ProposalReview plain = of(terms, PairSummary.running(source, counts), after);
+        PairSummary.ofProposed(target.alpha().parameters(), target.delta().parameters(), counts);
+    ProposalReview plain = of(terms, PairSummary.ofRunning(source, counts), after);
     ProposalReview review =
-        source.shortPeriods(target.alpha().parameters()).map(plain::noting).orElse(plain);
+        source.findPeriodWarning(target.alpha().parameters()).map(plain::withNote).orElse(plain);
     return review.dropsBalances && !hasSupply(after)
-        ? review.noting(
+        ? review.withNote(
             "The new supply needs the proposal's 'state' directory, or more time. Run 'adn proposal"
                 + " show' with --home or --params.")
         : review;
@@ -115,27 +116,27 @@ public record ProposalReview(
     return pair.alpha().supply().isPresent() && pair.delta().supply().isPresent();
   }
 
-  private ProposalReview noting(String note) {
+  private ProposalReview withNote(String note) {
     List<String> all = new ArrayList<>(notes);
     all.add(note);
     return new ProposalReview(dropsBalances, changes, all, rationale);
   }
 
   /** Returns a command's own lines, followed by the comparison and the proposer's words. */
-  List<String> after(List<String> own) {
+  List<String> appendToLines(List<String> own) {
     List<String> lines = new ArrayList<>(own);
-    changes.ifPresent(all -> lines.addAll(all.table()));
+    changes.ifPresent(all -> lines.addAll(all.formatTable()));
     notes.forEach(note -> lines.add("note: " + note));
     rationale.map(Rationale::sentence).ifPresent(lines::add);
     return lines;
   }
 
   /** Returns a command's own JSON object with the keys of this review. */
-  ObjectNode in(Object own) {
+  ObjectNode mergeIntoJson(Object own) {
     ObjectNode json = JsonNodeFactory.instance.objectNode().put("drops_balances", dropsBalances);
-    json.setAll((ObjectNode) Json.tree(own));
-    json.set("changes", changes.map(Json::tree).orElseGet(json::nullNode));
-    json.set("notes", Json.tree(notes));
+    json.setAll((ObjectNode) Json.toTree(own));
+    json.set("changes", changes.map(Json::toTree).orElseGet(json::nullNode));
+    json.set("notes", Json.toTree(notes));
     return json;
   }
 }

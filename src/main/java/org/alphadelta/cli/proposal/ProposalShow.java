@@ -57,24 +57,24 @@ final class ProposalShow extends ReviewingCommand {
 
   @Override
   protected int run() throws IOException, ConfigException {
-    Optional<HashPrefix> typed = typedId();
+    Optional<HashPrefix> typed = parseSubjectAsId();
     if (typed.isEmpty() || source.isGiven()) {
       showDraft();
       return ExitCode.DONE;
     }
-    ProposalLookup proposals = new ProposalLookup(node.publicPort(context()));
-    Hash id = proposals.id(typed.get());
+    ProposalLookup proposals = new ProposalLookup(node.publicClient(context()));
+    Hash id = proposals.resolveId(typed.get());
     proposals
-        .changes()
+        .changeLookup()
         .find(id)
         .ifPresentOrElse(
-            change -> print(ValidatorText.detail(change), change),
+            change -> print(ValidatorText.formatDetail(change), change),
             () -> showUpgrade(proposals, id));
     return ExitCode.DONE;
   }
 
   /** An id is never read as a file, so that no file can stand in for a proposal on the chain. */
-  private Optional<HashPrefix> typedId() {
+  private Optional<HashPrefix> parseSubjectAsId() {
     try {
       return Optional.of(HashPrefix.parse(subject.toString()));
     } catch (IllegalArgumentException notAnId) {
@@ -87,37 +87,42 @@ final class ProposalShow extends ReviewingCommand {
   }
 
   private void showUpgrade(ProposalLookup proposals, Hash id) {
-    ProposalJson json = proposals.get(id, "", ProposalJson.class);
-    warnFirst(json.terms());
+    ProposalJson json = proposals.fetchView(id, "", ProposalJson.class);
+    warnIfBalancesDropped(json.terms());
     boolean showsDeadlines = json.status() == ProposalStatus.OPEN && format() == OutputFormat.TEXT;
     List<String> fields =
-        ProposalText.fields(
+        ProposalText.formatFields(
             json,
             json.terms().successor(),
-            showsDeadlines ? proposals.get(id, "/tally", TallyJson.class).height() : Long.MAX_VALUE,
-            showsDeadlines ? proposals.blockInterval() : OptionalLong.empty());
-    progress().busy("Counting accounts");
+            showsDeadlines
+                ? proposals.fetchView(id, "/tally", TallyJson.class).height()
+                : Long.MAX_VALUE,
+            showsDeadlines ? proposals.fetchBlockIntervalMillis() : OptionalLong.empty());
+    progress().showActivity("Counting accounts");
     ProposedFiles files = proposals.files(id, params, node.readableHome(shell()));
-    AccountCounts counts = files.counts(Optional.of(proposals.node()), AccountCounts.THOROUGH);
+    AccountCounts counts =
+        files.accountCounts(Optional.of(proposals.node()), AccountCounts.THOROUGH);
     ProposalReview review =
         ProposalReview.of(
             json.terms(), OptionalLong.of(json.createdAtHeight()), proposals, files, counts);
-    print(review.after(fields), review.in(json));
+    print(review.appendToLines(fields), review.mergeIntoJson(json));
   }
 
   private void showDraft() throws IOException, ConfigException {
     ProposalTerms terms = InputFile.read(subject, ProposalTerms.CODEC);
     SourceChain.Source from = source.read(node, context());
-    from.requirePossible(subject, terms);
+    from.requireValidTerms(subject, terms);
     TermsJson shown = TermsJson.of(terms);
-    warnFirst(shown);
+    warnIfBalancesDropped(shown);
     if (from.height().isEmpty()) {
-      say("note: the activation height was not checked. That needs --node or --home.");
+      printNote("note: the activation height was not checked. That needs --node or --home.");
     }
     ProposedFiles files =
-        ProposedFiles.in(params.orElse(subject.toAbsolutePath().resolveSibling("")));
-    AccountCounts counts = files.counts(from.node(), AccountCounts.BRIEF);
+        ProposedFiles.ofDirectory(params.orElse(subject.toAbsolutePath().resolveSibling("")));
+    AccountCounts counts = files.accountCounts(from.node(), AccountCounts.BRIEF);
     ProposalReview review = ProposalReview.of(shown, from.chains(), files, counts);
-    print(review.after(from.text(shown)), review.in(ProposalText.json(shown)));
+    print(
+        review.appendToLines(from.formatTerms(shown)),
+        review.mergeIntoJson(ProposalText.toJson(shown)));
   }
 }

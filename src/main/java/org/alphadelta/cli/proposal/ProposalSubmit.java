@@ -63,44 +63,46 @@ final class ProposalSubmit extends ProposalRequest {
   protected int run() throws IOException, ConfigException, InterruptedException {
     ProposalTerms terms = InputFile.read(file, ProposalTerms.CODEC);
     TermsJson shown = TermsJson.of(terms);
-    ProposalReview.warning(shown).ifPresent(this::say);
+    ProposalReview.droppedBalancesWarning(shown).ifPresent(this::printNote);
     Path directory =
         params.orElseGet(
             () -> Optional.ofNullable(file.toAbsolutePath().getParent()).orElse(Path.of("")));
     Map<Cid, Bytes> contents = new LinkedHashMap<>();
     for (Cid cid : List.of(terms.alphaParams(), terms.deltaParams())) {
-      contents.put(cid, ParameterFiles.content(directory, cid));
+      contents.put(cid, ParameterFiles.readContent(directory, cid));
     }
-    NodeHttpClient admin = admin();
-    ProposalLookup node = proposals();
-    GenesisParameters target = ParameterFiles.parameters(directory, terms.alphaParams());
-    ShortPeriods.warning(Optional.empty(), target.chain())
+    NodeHttpClient admin = adminClient();
+    ProposalLookup node = proposalLookup();
+    GenesisParameters target = ParameterFiles.readByCid(directory, terms.alphaParams());
+    ShortPeriods.findWarning(Optional.empty(), target.chain())
         .flatMap(any -> terms.alphaHeader().predecessor())
-        .flatMap(node::pair)
+        .flatMap(node::findPair)
         .flatMap(
-            pair -> SourcePair.at(node.node(), pair, OptionalLong.empty()).shortPeriods(target))
+            pair ->
+                SourcePair.fetchUnverified(node.node(), pair, OptionalLong.empty())
+                    .findPeriodWarning(target))
         .ifPresent(warning -> confirmation.require(shell(), warning));
-    bringAccounts(directory, contents.values());
+    copyAccountsToHome(directory, contents.values());
     for (Map.Entry<Cid, Bytes> entry : contents.entrySet()) {
       admin.post("/v1/admin/parameters", "application/octet-stream", entry.getValue());
-      say("uploaded parameter file " + entry.getKey());
+      printNote("uploaded parameter file " + entry.getKey());
     }
     Hash transaction =
         admin.submit("/v1/admin/proposals", new ProposalRequestJson(terms.canonical()));
-    say("submitted the proposal as transaction " + transaction);
-    TransactionStatusJson status = status(transaction);
-    Optional<Hash> id = status.transaction().map(sent -> id(terms, sent));
+    printNote("submitted the proposal as transaction " + transaction);
+    TransactionStatusJson status = awaitStatus(transaction);
+    Optional<Hash> id = status.transaction().map(sent -> computeProposalId(terms, sent));
     Report report = new Report(id, transaction, status.height());
-    ProposedFiles files = ProposedFiles.in(directory);
-    AccountCounts counts = files.counts(Optional.of(node.node()), AccountCounts.BRIEF);
+    ProposedFiles files = ProposedFiles.ofDirectory(directory);
+    AccountCounts counts = files.accountCounts(Optional.of(node.node()), AccountCounts.BRIEF);
     ProposalReview review = ProposalReview.of(shown, OptionalLong.empty(), node, files, counts);
     String named = "proposal    " + id.map(Hash::hex).orElse("see 'adn proposal list'");
-    print(review.after(List.of(named, report.line())), review.in(report));
+    print(review.appendToLines(List.of(named, report.line())), review.mergeIntoJson(report));
     return ExitCode.DONE;
   }
 
   /** The id covers the transaction's sequence number, which the node has chosen. */
-  private static Hash id(ProposalTerms terms, TransactionJson sent) {
+  private static Hash computeProposalId(ProposalTerms terms, TransactionJson sent) {
     ChainIdJson chain = sent.chain();
     return terms.id(
         new ChainId(chain.network(), chain.generation(), chain.chain(), chain.genesisHash()),
@@ -112,7 +114,7 @@ final class ProposalSubmit extends ProposalRequest {
    * Copies the initial accounts of the proposed chains into the proposing node's directory. The
    * other validators fetch the accounts from this node, and cannot vote Yes without them.
    */
-  private void bringAccounts(Path directory, Collection<Bytes> files) {
+  private void copyAccountsToHome(Path directory, Collection<Bytes> files) {
     List<GenesisParameters> chains =
         files.stream()
             .flatMap(content -> GenesisParameters.CODEC.decode(content).toOptional().stream())
@@ -121,8 +123,8 @@ final class ProposalSubmit extends ProposalRequest {
     StateFiles own = new StateFiles(new FileDisk(), new HomeLayout(home()).state());
     for (AccountsRoot missing :
         new GenesisAccounts(chains, new StateFiles(new FileDisk(), folder), progress())
-            .check(Optional.of(own))) {
-      if (!own.has(missing)) {
+            .verifyAndCopy(Optional.of(own))) {
+      if (!own.hasValidatedAccounts(missing)) {
         throw OperatorError.usage(
             folder
                 + " does not contain "

@@ -53,35 +53,37 @@ final class ProposalTally extends AdnCommand {
     if (listsVotes && watches) {
       throw OperatorError.usage("Give --votes or --watch, not both.");
     }
-    ProposalLookup proposals = new ProposalLookup(node.publicPort(context()));
-    Hash proposal = proposals.id(id);
+    ProposalLookup proposals = new ProposalLookup(node.publicClient(context()));
+    Hash proposal = proposals.resolveId(id);
     if (watches) {
-      follow(proposals, proposal);
+      watchTally(proposals, proposal);
     } else if (listsVotes) {
-      VotesJson json = proposals.get(proposal, "/votes", VotesJson.class);
-      print(ProposalText.votes(json, names()), json);
+      VotesJson json = proposals.fetchView(proposal, "/votes", VotesJson.class);
+      print(ProposalText.formatVotes(json, names()), json);
     } else {
-      TallyJson json = proposals.get(proposal, "/tally", TallyJson.class);
-      print(ProposalText.tally(json, proposals.blockInterval()), json);
+      TallyJson json = proposals.fetchView(proposal, "/tally", TallyJson.class);
+      print(ProposalText.formatTally(json, proposals.fetchBlockIntervalMillis()), json);
     }
     return ExitCode.DONE;
   }
 
-  private void follow(ProposalLookup proposals, Hash proposal)
+  private void watchTally(ProposalLookup proposals, Hash proposal)
       throws IOException, InterruptedException {
-    OptionalLong interval = proposals.blockInterval();
+    OptionalLong interval = proposals.fetchBlockIntervalMillis();
     AtomicBoolean isStored = new AtomicBoolean();
-    Watch.until(
+    Watch.pollUntil(
         tally -> tally.filter(json -> json.status() == ProposalStatus.OPEN).isEmpty(),
-        () -> proposals.find(proposal, "/tally", TallyJson.class),
-        tally -> tally.map(ProposalTally::count).orElse(List.of()),
+        () -> proposals.findView(proposal, "/tally", TallyJson.class),
+        tally -> tally.map(ProposalTally::watchedFields).orElse(List.of()),
         tally -> {
-          tally.ifPresent(json -> print(ProposalText.tally(json, interval), json));
+          tally.ifPresent(json -> print(ProposalText.formatTally(json, interval), json));
           isStored.set(tally.isPresent());
         });
     if (!isStored.get()) {
       UpgradeCertificateJson done =
-          proposals.upgrade(proposal).orElseThrow(() -> proposals.missing(proposal));
+          proposals
+              .findUpgrade(proposal)
+              .orElseThrow(() -> proposals.missingProposalError(proposal));
       print(
           ProposalLookup.describeActivation(done),
           JsonShape.of(
@@ -97,7 +99,7 @@ final class ProposalTally extends AdnCommand {
   }
 
   /** Returns the parts of a tally that do not change with every block. */
-  private static List<Object> count(TallyJson tally) {
+  private static List<Object> watchedFields(TallyJson tally) {
     return List.of(
         tally.status(), tally.governors(), tally.publics(), tally.committed(), tally.divergent());
   }

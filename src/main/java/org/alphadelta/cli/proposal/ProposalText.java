@@ -34,7 +34,7 @@ final class ProposalText {
 
   private ProposalText() {}
 
-  static String line(ProposalJson p) {
+  static String formatSummary(ProposalJson p) {
     return format(
         "%s  %-9s  upgrade to %s g%s at Alpha height %s (%s Yes%s)%s",
         p.proposalId().brief(),
@@ -53,17 +53,18 @@ final class ProposalText {
    * Lists the scalar fields of a proposal or of its terms, and the committee of the new chains. It
    * says how far the deadlines are from the height {@code now}, unless they have passed.
    */
-  static List<String> fields(
+  static List<String> formatFields(
       Record proposal, CommitteeJson successor, long now, OptionalLong interval) {
-    ObjectNode json = (ObjectNode) Json.tree(proposal);
+    ObjectNode json = (ObjectNode) Json.toTree(proposal);
     for (String deadline : List.of("voting_ends_height", "activation_height")) {
       if (json.has(deadline)) {
-        json.put(deadline, Quantities.height(json.path(deadline).asLong(), now, interval));
+        json.put(deadline, Quantities.formatHeight(json.path(deadline).asLong(), now, interval));
       }
     }
     return new Table()
-        .fields(json)
-        .rows("successor", Json.list(successor.members(), one -> one.address() + " " + one.role()))
+        .rowsFromFields(json)
+        .rows(
+            "successor", Json.mapList(successor.members(), one -> one.address() + " " + one.role()))
         .lines();
   }
 
@@ -71,27 +72,28 @@ final class ProposalText {
    * Returns the terms of a proposal file as JSON, without the genesis headers, and with a plain
    * list of members.
    */
-  static ObjectNode json(TermsJson terms) {
+  static ObjectNode toJson(TermsJson terms) {
     record Member(Address address, Role role, Optional<DisplayName> name) {}
     ObjectNode json =
-        ((ObjectNode) Json.tree(terms)).remove(List.of("alpha_header", "delta_header"));
+        ((ObjectNode) Json.toTree(terms)).remove(List.of("alpha_header", "delta_header"));
     List<Member> members =
-        Json.list(terms.successor().members(), m -> new Member(m.address(), m.role(), m.name()));
-    return json.set("successor", Json.tree(members));
+        Json.mapList(terms.successor().members(), m -> new Member(m.address(), m.role(), m.name()));
+    return json.set("successor", Json.toTree(members));
   }
 
-  static List<String> votes(VotesJson json, ValidatorNames names) {
+  static List<String> formatVotes(VotesJson json, ValidatorNames names) {
     Table table = new Table();
     for (VoteJson vote : json.votes()) {
       BallotJson cast = vote.cast();
       String role = vote.role().map(Role::label).orElse("-");
       String ready = vote.readiness().map(r -> ", ready at height " + r.height()).orElse("");
-      table.row(names.of(cast.voter()), role, cast.ballot(), "at height " + cast.height() + ready);
+      table.row(
+          names.format(cast.voter()), role, cast.ballot(), "at height " + cast.height() + ready);
     }
     return json.votes().isEmpty() ? List.of("no votes at height " + json.height()) : table.lines();
   }
 
-  static List<String> tally(TallyJson t, OptionalLong interval) {
+  static List<String> formatTally(TallyJson t, OptionalLong interval) {
     long now =
         t.status() == ProposalStatus.OPEN || t.status() == ProposalStatus.APPROVED
             ? t.height()
@@ -102,12 +104,12 @@ final class ProposalText {
             "%s at height %s: voting ends %s, freeze %s, activation %s",
             t.status(),
             t.height(),
-            Quantities.height(t.votingEndsHeight(), now, interval),
+            Quantities.formatHeight(t.votingEndsHeight(), now, interval),
             t.freezeHeight(),
-            Quantities.height(t.activationHeight(), now, interval)));
-    lines.add(electorate("governors", t.governors()));
-    lines.add(electorate("public", t.publics()));
-    lines.add(format("needed %s, missing %s, %s", t.needed(), t.missing(), outlook(t)));
+            Quantities.formatHeight(t.activationHeight(), now, interval)));
+    lines.add(formatElectorate("governors", t.governors()));
+    lines.add(formatElectorate("public", t.publics()));
+    lines.add(format("needed %s, missing %s, %s", t.needed(), t.missing(), describeOutlook(t)));
     for (RuleJson rule : t.rules()) {
       String ok = rule.ok() ? "ok" : "no";
       lines.add(
@@ -118,15 +120,15 @@ final class ProposalText {
     for (Address voter : t.divergent()) {
       lines.add("  divergent " + voter + " computed different genesis hashes and is not counted");
     }
-    lines.addAll(split(t));
+    lines.addAll(describeToleranceAfterSplit(t));
     GovernorBound bound = t.tolerates().newGovernorBound();
     lines.add("governors of the target chain: " + bound.summary());
     bound.warning(t.tolerates().newMembers()).ifPresent(why -> lines.add("warning: " + why));
-    t.stayers().forEach(validator -> lines.add(remaining(validator)));
+    t.stayers().forEach(validator -> lines.add(formatStayer(validator)));
     return lines;
   }
 
-  private static String outlook(TallyJson tally) {
+  private static String describeOutlook(TallyJson tally) {
     if (tally.status() == ProposalStatus.APPROVED) {
       return "approved";
     }
@@ -137,13 +139,13 @@ final class ProposalText {
    * Formats one line of a tally. The line describes a validator that will stay on the old chain
    * after the upgrade unless it votes Yes.
    */
-  private static String remaining(ValidatorJson v) {
+  private static String formatStayer(ValidatorJson v) {
     String seen =
         v.lastSeen().map(h -> "last signed height " + h).orElse("has not signed recently");
     return format("  stays %s %s, %s", v.address(), v.role(), seen);
   }
 
-  private static List<String> split(TallyJson tally) {
+  private static List<String> describeToleranceAfterSplit(TallyJson tally) {
     ToleranceJson t = tally.tolerates();
     long signing = tally.stayers().stream().filter(one -> one.lastSeen().isPresent()).count();
     return List.of(
@@ -164,7 +166,7 @@ final class ProposalText {
                 Quorum.agreementNeeded(t.stayingMembers())));
   }
 
-  private static String electorate(String name, ElectorateJson e) {
+  private static String formatElectorate(String name, ElectorateJson e) {
     return format(
         "%-10s yes %s, no %s, abstain %s, not voted %s of %s",
         name, e.yes(), e.no(), e.abstain(), e.silent(), e.total());

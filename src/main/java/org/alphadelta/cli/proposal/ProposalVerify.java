@@ -99,32 +99,32 @@ final class ProposalVerify extends ReviewingCommand {
       throw OperatorError.usage(
           "--pins needs --node, because --home trusts the genesis that is stored in the home.");
     }
-    NodeHttpClient client = node.publicPort(context());
+    NodeHttpClient client = node.publicClient(context());
     Gateways gateways = gateway.gateways(node.home(), context());
-    RemoteProofs running = new RemoteProofs(client, running(client));
+    RemoteProofs running = new RemoteProofs(client, createLightClient(client));
     ProposalLookup lookup = new ProposalLookup(client);
-    Hash id = lookup.id(typed);
-    progress().busy("Verifying");
-    Found found = find(id, running, lookup);
+    Hash id = lookup.resolveId(typed);
+    progress().showActivity("Verifying");
+    Found found = proveProposal(id, running, lookup);
 
-    minHeight.require(found.proven().height(), client);
-    Proposal proposal = proposal(id, found.proven(), client);
+    minHeight.requireReached(found.proven().height(), client);
+    Proposal proposal = decodeAndVerifyProposal(id, found.proven(), client);
     ProposalTerms terms = proposal.terms();
     TermsJson shown = TermsJson.of(terms);
-    warnFirst(shown);
-    sayWhatIsTrusted(id, found.source().id());
-    progress().busy("Verifying");
+    warnIfBalancesDropped(shown);
+    printTrustNotes(id, found.source().id());
+    progress().showActivity("Verifying");
     ProposedFiles files = lookup.files(id, params, node.home());
     GenesisPair rebuilt =
-        rebuilt(
-            GatewayOption.parameters(
+        rebuildGenesis(
+            GatewayOption.readOrFetchParameters(
                 ChainKind.ALPHA, terms.alphaParams(), files, gateways, shell()),
-            GatewayOption.parameters(
+            GatewayOption.readOrFetchParameters(
                 ChainKind.DELTA, terms.deltaParams(), files, gateways, shell()),
             found.source());
-    requireProposed(id, rebuilt, terms);
-    progress().busy("Counting accounts");
-    AccountCounts counts = files.counts(Optional.of(client), AccountCounts.THOROUGH);
+    requireMatchesTerms(id, rebuilt, terms);
+    progress().showActivity("Counting accounts");
+    AccountCounts counts = files.accountCounts(Optional.of(client), AccountCounts.THOROUGH);
     SourcePair source =
         new SourcePair(
             found.source(),
@@ -141,39 +141,39 @@ final class ProposalVerify extends ReviewingCommand {
    * before, so an earlier genesis is as trusted as the running one. If no chain has the proposal,
    * returns the proof that the running chain lacks it.
    */
-  private static Found find(Hash id, RemoteProofs running, ProposalLookup lookup) {
-    StateKey key = Mappings.proposal(ChainKind.ALPHA, id);
+  private static Found proveProposal(Hash id, RemoteProofs running, ProposalLookup lookup) {
+    StateKey key = Mappings.proposalKey(ChainKind.ALPHA, id);
     Found first = new Found(running.client().pair(), running.prove(key));
     Found at = first;
     while (at.proven().proof().value().isEmpty()) {
       Optional<GenesisPair> before =
-          at.source().alpha().header().predecessor().flatMap(lookup::earlier);
+          at.source().alpha().header().predecessor().flatMap(lookup::findEarlierPair);
       if (before.isEmpty()) {
-        if (lookup.upgrade(id).isPresent()) {
-          throw lookup.missing(id);
+        if (lookup.findUpgrade(id).isPresent()) {
+          throw lookup.missingProposalError(id);
         }
         return first;
       }
-      at = new Found(before.get(), running.earlier(before.get()).prove(key));
+      at = new Found(before.get(), running.forPredecessor(before.get()).prove(key));
     }
     return at;
   }
 
-  private void sayWhatIsTrusted(Hash id, GenesisPairId source) throws ConfigException {
+  private void printTrustNotes(Hash id, GenesisPairId source) throws ConfigException {
     if (PinFile.read(pins).filter(pinned -> pinned.retires(source)).isPresent()) {
-      say(
+      printNote(
           "note: the proposal is from before the pinned generation. Its id proves its terms,"
               + " but its status rests on keys that the pin file no longer trusts.");
     }
     if (node.home().isEmpty() && pins.isEmpty()) {
-      say(RemoteGenesis.UNVERIFIED);
+      printNote(RemoteGenesis.UNVERIFIED);
     }
-    if (typed.whole().isEmpty()) {
-      say("note: the node completed the id to " + id + ".");
+    if (typed.asFullHash().isEmpty()) {
+      printNote("note: the node completed the id to " + id + ".");
     }
   }
 
-  private void requireProposed(Hash id, GenesisPair rebuilt, ProposalTerms terms) {
+  private void requireMatchesTerms(Hash id, GenesisPair rebuilt, ProposalTerms terms) {
     List<Rejection> differences = new ArrayList<>();
     GenesisGenerator.firstDifference(rebuilt.alpha().header(), terms.alphaHeader())
         .ifPresent(differences::add);
@@ -189,21 +189,21 @@ final class ProposalVerify extends ReviewingCommand {
    * Returns a client for the chains that the node runs. Their genesis lists the validators whose
    * block signatures are needed to check the proposal's Merkle proof.
    */
-  private LightClient running(NodeHttpClient client) throws IOException, ConfigException {
+  private LightClient createLightClient(NodeHttpClient client) throws IOException, ConfigException {
     Optional<Path> home = node.home();
     if (home.isPresent()) {
-      return RemoteGenesis.trusting(
-          client, HomeGenesis.read(HomeFiles.existing(home.get()), context()));
+      return RemoteGenesis.createTrustingClient(
+          client, HomeGenesis.read(HomeFiles.requireHome(home.get()), context()));
     }
     return pins.isPresent()
-        ? RemoteGenesis.verified(client, pins.get())
-        : RemoteGenesis.trusting(client, RemoteGenesis.pair(client));
+        ? RemoteGenesis.verifyFromPins(client, pins.get())
+        : RemoteGenesis.createTrustingClient(client, RemoteGenesis.fetchPair(client));
   }
 
-  private GenesisPair rebuilt(
+  private GenesisPair rebuildGenesis(
       GenesisParameters alpha, GenesisParameters delta, GenesisPair source) {
     try {
-      return GenesisGenerator.pair(alpha, delta, Optional.of(source.id().alpha()));
+      return GenesisGenerator.generatePair(alpha, delta, Optional.of(source.id().alpha()));
     } catch (IllegalArgumentException e) {
       throw OperatorError.no(
           lenientFormat(
@@ -244,7 +244,7 @@ final class ProposalVerify extends ReviewingCommand {
             proposal.status(),
             terms.activationHeight());
     print(
-        review.after(
+        review.appendToLines(
             List.of(
                 "verified: both rebuilt genesis blocks match the proposal",
                 "alpha " + terms.alphaExpectedHash(),
@@ -252,11 +252,11 @@ final class ProposalVerify extends ReviewingCommand {
                 lenientFormat(
                     "the proposal is %s at height %s of %s; its activation height is %s",
                     proposal.status(), proven.height(), chain, terms.activationHeight()))),
-        review.in(json));
+        review.mergeIntoJson(json));
   }
 
   /** Decodes the proven proposal, and verifies that its content hashes to the requested id. */
-  private Proposal proposal(Hash id, ProvenEntry proven, NodeHttpClient client) {
+  private Proposal decodeAndVerifyProposal(Hash id, ProvenEntry proven, NodeHttpClient client) {
     Bytes value =
         proven
             .proof()
@@ -267,7 +267,7 @@ final class ProposalVerify extends ReviewingCommand {
                         lenientFormat(
                             "%s: there is no proposal %s at height %s of %s. Check the id.",
                             client, id.hex(), proven.height(), proven.trust().chain())));
-    Proposal proposal = RemoteGenesis.decoded(value, Proposal.CODEC);
+    Proposal proposal = RemoteGenesis.decode(value, Proposal.CODEC);
     Hash computed =
         proposal.terms().id(proven.trust().chain(), proposal.proposer(), proposal.sequence());
     if (!computed.equals(id)) {

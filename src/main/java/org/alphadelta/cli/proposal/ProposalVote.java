@@ -67,9 +67,9 @@ final class ProposalVote extends ProposalRequest {
 
   @Override
   protected int run() throws IOException, ConfigException, InterruptedException {
-    NodeHttpClient admin = admin();
-    Hash proposal = proposal(id);
-    Optional<ChangeDetailJson> change = change(proposal);
+    NodeHttpClient admin = adminClient();
+    Hash proposal = resolveProposalId(id);
+    Optional<ChangeDetailJson> change = findChange(proposal);
     return change.isPresent() ? voteOnChange(change.get()) : voteOnUpgrade(admin, proposal);
   }
 
@@ -80,26 +80,27 @@ final class ProposalVote extends ProposalRequest {
       throw OperatorError.usage("A validator change takes only yes or no.");
     }
     if (ballot == Ballot.YES && before.change().status().isApproved()) {
-      say("The change is approved already, and needs no more votes.");
+      printNote("The change is approved already, and needs no more votes.");
       print(
-          ValidatorText.line(await(change, now -> true).change()),
+          ValidatorText.formatSummary(awaitChange(change, now -> true).change()),
           JsonShape.of(Report.class, Map.of("proposal_id", change)));
       return ExitCode.DONE;
     }
     if (ballot == Ballot.YES && before.tally().isPresent()) {
-      ValidatorText.detail(before).forEach(line -> say(names().in(line)));
+      ValidatorText.formatDetail(before).forEach(line -> printNote(names().nameAddressesIn(line)));
       confirmation.require(
           shell(),
           "A Yes cannot be taken back. It agrees to "
-              + names().inFull(before.change().summary())
+              + names().nameFullAddressesIn(before.change().summary())
               + ".");
     }
-    return cast(change);
+    return castChangeVote(change);
   }
 
-  private int cast(Hash change) throws IOException, ConfigException, InterruptedException {
+  private int castChangeVote(Hash change)
+      throws IOException, ConfigException, InterruptedException {
     SubmittedChangeJson sent =
-        send(
+        sendChangeRequest(
             "/changes/" + change + "/vote",
             Json.write(new ChangeVoteRequestJson(ballot, Optional.of(force))));
     Function<ChangeJson, Optional<Long>> counted =
@@ -109,12 +110,16 @@ final class ProposalVote extends ProposalRequest {
                 .map(vote -> vote.height())
                 .findFirst();
     ChangeJson after =
-        await(change, now -> counted.apply(now).isPresent() || now.status() != ChangeStatus.OPEN)
+        awaitChange(
+                change, now -> counted.apply(now).isPresent() || now.status() != ChangeStatus.OPEN)
             .change();
     Optional<Long> height = counted.apply(after);
-    print(ValidatorText.line(after), new Report(Optional.of(change), sent.transaction(), height));
+    print(
+        ValidatorText.formatSummary(after),
+        new Report(Optional.of(change), sent.transaction(), height));
     if (height.isEmpty() && after.status().isApproved() != (ballot == Ballot.YES)) {
-      say("The vote came too late and was not counted. The change is " + after.status() + ".");
+      printNote(
+          "The vote came too late and was not counted. The change is " + after.status() + ".");
       return ExitCode.NO;
     }
     return ExitCode.DONE;
@@ -130,7 +135,7 @@ final class ProposalVote extends ProposalRequest {
               + proposal
               + " is approved, this validator leaves its current chain at the activation height.");
     } else {
-      config().flatMap(SentryAdvice::forStaying).ifPresent(this::say);
+      tryLoadConfig().flatMap(SentryAdvice::forStaying).ifPresent(this::printNote);
     }
     return printResult(
         proposal, admin.submit("/v1/admin/votes", new VoteRequestJson(proposal, ballot)));
@@ -140,9 +145,9 @@ final class ProposalVote extends ProposalRequest {
    * Returns empty if the configuration is invalid or unreadable, which must not keep a running node
    * from voting.
    */
-  private Optional<NodeConfig> config() {
+  private Optional<NodeConfig> tryLoadConfig() {
     try {
-      return Optional.of(HomeFiles.config(HomeFiles.existing(home()), context()));
+      return Optional.of(HomeFiles.loadConfig(HomeFiles.requireHome(home()), context()));
     } catch (ConfigException | OperatorError invalid) {
       return Optional.empty();
     }
@@ -153,19 +158,20 @@ final class ProposalVote extends ProposalRequest {
     ProposalLookup node;
     TermsJson terms;
     try {
-      node = proposals();
-      terms = node.get(proposal, "", ProposalJson.class).terms();
+      node = proposalLookup();
+      terms = node.fetchView(proposal, "", ProposalJson.class).terms();
     } catch (OperatorError | ConfigException unread) {
-      say(
+      printNote(
           "warning: cannot tell whether this proposal drops all balances: "
               + OperatorErrors.of(unread).lines().getFirst());
       return;
     }
-    ProposalReview.warning(terms).ifPresent(this::say);
-    config()
-        .flatMap(config -> SentryAdvice.forLeaving(config, terms.targetNetwork(), context()::runs))
-        .ifPresent(this::say);
-    progress().busy("Counting accounts");
+    ProposalReview.droppedBalancesWarning(terms).ifPresent(this::printNote);
+    tryLoadConfig()
+        .flatMap(
+            config -> SentryAdvice.forLeaving(config, terms.targetNetwork(), context()::canRun))
+        .ifPresent(this::printNote);
+    progress().showActivity("Counting accounts");
     ProposedFiles files =
         node.files(
             proposal,
@@ -173,10 +179,12 @@ final class ProposalVote extends ProposalRequest {
             Optional.of(home()).filter(path -> !AdminAccess.isGuest(path, shell())));
     boolean asks = !confirmation.isGiven() && shell().terminal().isPresent();
     AccountCounts counts =
-        files.counts(Optional.of(node.node()), asks ? AccountCounts.THOROUGH : AccountCounts.BRIEF);
+        files.accountCounts(
+            Optional.of(node.node()), asks ? AccountCounts.THOROUGH : AccountCounts.BRIEF);
     List<String> lines =
-        ProposalReview.of(terms, OptionalLong.empty(), node, files, counts).after(List.of());
+        ProposalReview.of(terms, OptionalLong.empty(), node, files, counts)
+            .appendToLines(List.of());
     progress().erase();
-    lines.forEach(line -> say(names().in(line)));
+    lines.forEach(line -> printNote(names().nameAddressesIn(line)));
   }
 }

@@ -25,9 +25,9 @@ final class ProposalWithdraw extends ProposalRequest {
 
   @Override
   protected int run() throws IOException, ConfigException, InterruptedException {
-    NodeHttpClient admin = admin();
-    Hash proposal = proposal(id);
-    if (change(proposal).isPresent()) {
+    NodeHttpClient admin = adminClient();
+    Hash proposal = resolveProposalId(id);
+    if (findChange(proposal).isPresent()) {
       throw OperatorError.usage(
           "Its proposer withdraws a validator change with 'adn proposal vote "
               + proposal.brief()

@@ -12,9 +12,9 @@ abstract class ReviewingCommand extends AdnCommand {
    * Says that a proposal drops the balances, if it does. Call this before any other output. The
    * line is part of a text result, and goes to stderr beside a JSON result.
    */
-  final void warnFirst(TermsJson terms) {
+  final void warnIfBalancesDropped(TermsJson terms) {
     progress().erase();
-    ProposalReview.warning(terms)
-        .ifPresent(format() == OutputFormat.TEXT ? line -> print(line, line) : this::say);
+    ProposalReview.droppedBalancesWarning(terms)
+        .ifPresent(format() == OutputFormat.TEXT ? line -> print(line, line) : this::printNote);
   }
 }

@@ -44,17 +44,18 @@ final class SourceChain {
       return chains.pair();
     }
 
-    List<String> text(TermsJson terms) {
+    List<String> formatTerms(TermsJson terms) {
       OptionalLong interval =
           OptionalLong.of(chains.parameters(ChainKind.ALPHA).blockIntervalMillis());
-      return ProposalText.fields(terms, terms.successor(), height.orElse(Long.MAX_VALUE), interval);
+      return ProposalText.formatFields(
+          terms, terms.successor(), height.orElse(Long.MAX_VALUE), interval);
     }
 
     /**
      * Fails with exit code 3 if the terms in {@code file} break a rule. The activation height is
      * checked only if the chain's height is known.
      */
-    void requirePossible(Path file, ProposalTerms terms) {
+    void requireValidTerms(Path file, ProposalTerms terms) {
       Committee committee = chains.members();
       Optional<Rejection> rejection =
           ProposalRules.checkTerms(terms, pair().id().chain(ChainKind.ALPHA), committee);
@@ -81,15 +82,15 @@ final class SourceChain {
       throw OperatorError.usage("Give exactly one of --source, --node and --home.");
     }
     if (file.isPresent()) {
-      GenesisPair pair = InputFile.genesis(file.get());
+      GenesisPair pair = InputFile.readValidGenesis(file.get());
       return new Source(
           new SourcePair(pair, pair.committee()), OptionalLong.empty(), Optional.empty());
     }
-    NodeHttpClient client = node.publicPort(context);
-    GenesisPair pair = RemoteGenesis.pair(client);
+    NodeHttpClient client = node.publicClient(context);
+    GenesisPair pair = RemoteGenesis.fetchPair(client);
     long height = client.get("/network/alpha/height/latest", HeadJson.class).height();
     return new Source(
-        SourcePair.at(client, pair, OptionalLong.empty()),
+        SourcePair.fetchUnverified(client, pair, OptionalLong.empty()),
         OptionalLong.of(height),
         Optional.of(client));
   }

@@ -74,11 +74,11 @@ public final class Commands {
    *
    * @param extra picocli commands from other packages
    */
-  public static CommandLine root(CliContext context, List<Object> extra) {
+  public static CommandLine buildFullTree(CliContext context, List<Object> extra) {
     return of(
         context,
         Stream.of(
-                byName("").values().stream().map(Supplier::get),
+                factoriesByName("").values().stream().map(Supplier::get),
                 extra.stream(),
                 Stream.<Object>of(new CompletionCommand()))
             .<Object>flatMap(some -> some)
@@ -89,10 +89,10 @@ public final class Commands {
    * Returns a picocli command tree with only the subcommand that a command line names, which is
    * faster to build than the whole tree. Returns empty if this class does not know the name.
    */
-  public static Optional<CommandLine> named(CliContext context, String... words) {
+  public static Optional<CommandLine> buildTreeFor(CliContext context, String... words) {
     String name = words.length > 0 ? words[0] : "";
     String verb = words.length > 1 ? words[1] : "";
-    return Optional.ofNullable(byName(verb).get(name))
+    return Optional.ofNullable(factoriesByName(verb).get(name))
         .map(command -> of(context, List.of(command.get())));
   }
 
@@ -101,7 +101,7 @@ public final class Commands {
     CommandLine root = new CommandLine(new RootCommand(context));
     commands.forEach(command -> add(root, command));
     setVersion(root, VersionCommand.title(context.build()));
-    return configured(root, context.shell());
+    return configure(root, context.shell());
   }
 
   /** Adds a command. A second group of the same name gives its verbs to the first. */
@@ -115,11 +115,11 @@ public final class Commands {
   }
 
   /** Returns a command whose arguments lack its own name, because the launcher has removed it. */
-  public static CommandLine tool(Shell shell, BuildInfo build, Object command) {
+  public static CommandLine buildTool(Shell shell, BuildInfo build, Object command) {
     CommandLine tool = new CommandLine(command);
     tool.setCommandName("adn " + tool.getCommandName());
     setVersion(tool, VersionCommand.title(build));
-    return configured(tool, shell);
+    return configure(tool, shell);
   }
 
   /** Gives every command the option {@code --version}. Only the top-level help lists it. */
@@ -136,13 +136,13 @@ public final class Commands {
     command.getSubcommands().values().forEach(below -> setVersion(below, version));
   }
 
-  private static Map<String, Supplier<Object>> byName(String verb) {
+  private static Map<String, Supplier<Object>> factoriesByName(String verb) {
     Map<String, Supplier<Object>> all = new LinkedHashMap<>();
     all.put("init", () -> new InitCommand());
     all.put("status", () -> new StatusCommand());
     all.put("watch", () -> new WatchCommand());
     all.put("version", () -> new VersionCommand());
-    all.put("debug", () -> new DebugCommand(Commands::named));
+    all.put("debug", () -> new DebugCommand(Commands::buildTreeFor));
     all.put("config", () -> new ConfigCommand());
     all.put("keys", () -> new KeysCommand());
     all.put("genesis", () -> new GenesisCommandGroup());
@@ -160,8 +160,8 @@ public final class Commands {
     return all;
   }
 
-  private static CommandLine configured(CommandLine root, Shell shell) {
-    converters(root);
+  private static CommandLine configure(CommandLine root, Shell shell) {
+    registerConverters(root);
     root.setExpandAtFiles(false)
         .setTrimQuotes(false)
         .setParameterExceptionHandler(new Failures())
@@ -172,9 +172,10 @@ public final class Commands {
         .setCaseInsensitiveEnumValuesAllowed(true)
         .setUsageHelpAutoWidth(false)
         .setUsageHelpWidth(100)
-        .setColorScheme(CommandLine.Help.defaultColorScheme(shell.colours() ? Ansi.ON : Ansi.OFF))
+        .setColorScheme(
+            CommandLine.Help.defaultColorScheme(shell.supportsColour() ? Ansi.ON : Ansi.OFF))
         .setExecutionExceptionHandler(new Failures());
-    HelpSections.arrange(root);
+    HelpSections.installLayout(root);
     return root;
   }
 
@@ -190,7 +191,8 @@ public final class Commands {
       }
     }
     CommandLine root = parsed.commandSpec().commandLine();
-    return StandardOutput.checked(new RunLast().execute(parsed), root.getOut(), root.getErr());
+    return StandardOutput.exitCodeAfterOutputCheck(
+        new RunLast().execute(parsed), root.getOut(), root.getErr());
   }
 
   /** Keeps {@code --out -} from creating a directory of that name. */
@@ -214,28 +216,31 @@ public final class Commands {
     }
   }
 
-  private static void converters(CommandLine root) {
+  private static void registerConverters(CommandLine root) {
     root.registerConverter(
-        NetworkId.class, text -> known(text, NetworkId::ofLabel, NetworkId.labels()));
+        NetworkId.class, text -> parseChoice(text, NetworkId::ofLabel, NetworkId.labels()));
     root.registerConverter(
-        ChainKind.class, text -> known(text, ChainKind::ofLabel, "alpha, delta"));
-    root.registerConverter(Ballot.class, text -> known(text, Ballot::ofLabel, "yes, no, abstain"));
+        ChainKind.class, text -> parseChoice(text, ChainKind::ofLabel, "alpha, delta"));
     root.registerConverter(
-        Hash.class, text -> read(text, Hash::ofHex, "a whole hash of 64 hexadecimal digits"));
+        Ballot.class, text -> parseChoice(text, Ballot::ofLabel, "yes, no, abstain"));
     root.registerConverter(
-        HashPrefix.class, text -> read(text, HashPrefix::parse, "4 to 64 hexadecimal digits"));
+        Hash.class, text -> parseValue(text, Hash::ofHex, "a whole hash of 64 hexadecimal digits"));
     root.registerConverter(
-        Topic.class, text -> known(text, name -> Labeled.of(Topic.class, name), Topic.labels()));
-    root.registerConverter(Address.class, Commands::address);
-    root.registerConverter(DisplayName.class, Commands::displayName);
+        HashPrefix.class,
+        text -> parseValue(text, HashPrefix::parse, "4 to 64 hexadecimal digits"));
+    root.registerConverter(
+        Topic.class,
+        text -> parseChoice(text, name -> Labeled.of(Topic.class, name), Topic.labels()));
+    root.registerConverter(Address.class, Commands::parseAddress);
+    root.registerConverter(DisplayName.class, Commands::parseDisplayName);
     for (Class<Integer> type : List.of(Integer.class, int.class)) {
-      root.registerConverter(type, text -> read(text, Digits::toInt, "a whole number"));
+      root.registerConverter(type, text -> parseValue(text, Digits::toInt, "a whole number"));
     }
     for (Class<Long> type : List.of(Long.class, long.class)) {
       root.registerConverter(
-          type, text -> read(text, Digits::toLong, "a whole number up to " + Long.MAX_VALUE));
+          type, text -> parseValue(text, Digits::toLong, "a whole number up to " + Long.MAX_VALUE));
     }
-    root.registerConverter(Duration.class, TimeInput::ofOption);
+    root.registerConverter(Duration.class, TimeInput::parseDuration);
     root.registerConverter(
         BlockPeriod.class,
         text ->
@@ -244,19 +249,19 @@ public final class Commands {
                     () ->
                         new TypeConversionException(
                             "'" + text + "' is not " + BlockPeriod.EXPECTED)));
-    root.registerConverter(URI.class, Commands::url);
-    root.registerConverter(Path.class, Commands::path);
-    root.registerConverter(String.class, Commands::exact);
+    root.registerConverter(URI.class, Commands::parseUrl);
+    root.registerConverter(Path.class, Commands::parsePath);
+    root.registerConverter(String.class, Commands::requireIntactText);
     root.registerConverter(
         DerivationPath.class,
         text ->
-            read(
+            parseValue(
                 text,
                 DerivationPath::parse,
                 "a path of hardened indexes below 2^31, such as m/44h/1h/0h/0h/0h"));
   }
 
-  private static DisplayName displayName(String text) {
+  private static DisplayName parseDisplayName(String text) {
     try {
       return new DisplayName(text);
     } catch (IllegalArgumentException e) {
@@ -265,8 +270,8 @@ public final class Commands {
   }
 
   /** Refuses text that may not be what the user gave. Every option that takes text passes here. */
-  private static String exact(String text) {
-    Optional<String> problem = ProcessText.problem(text);
+  private static String requireIntactText(String text) {
+    Optional<String> problem = ProcessText.findEncodingProblem(text);
     if (problem.isPresent()) {
       throw new TypeConversionException(problem.get());
     }
@@ -274,17 +279,17 @@ public final class Commands {
   }
 
   /** Parses a URL. A password in it would be visible to every user of the machine. */
-  private static URI url(String text) {
+  private static URI parseUrl(String text) {
     if (text.matches("[^/]*//[^/]*@.*")) {
       throw new TypeConversionException("a URL must not contain a user name or password");
     }
-    return read(text, URI::create, "a URL such as http://127.0.0.1:4180");
+    return parseValue(text, URI::create, "a URL such as http://127.0.0.1:4180");
   }
 
   /** Parses a path. Fails if the character set of the process's locale cannot encode it. */
-  private static Path path(String text) {
+  private static Path parsePath(String text) {
     if (ProcessText.isDamaged(text)) {
-      throw new TypeConversionException(ProcessText.problem(text).orElseThrow());
+      throw new TypeConversionException(ProcessText.findEncodingProblem(text).orElseThrow());
     }
     try {
       return Path.of(text);
@@ -297,7 +302,7 @@ public final class Commands {
   }
 
   /** Parses an account address. The prefix of the address determines its network. */
-  private static Address address(String text) {
+  private static Address parseAddress(String text) {
     return Address.ofAnyNetwork(text)
         .orElseThrow(
             () ->
@@ -309,13 +314,14 @@ public final class Commands {
                         + "). Check it for a mistyped or missing character"));
   }
 
-  private static <T> T known(String text, Function<String, Optional<T>> reader, String expected) {
+  private static <T> T parseChoice(
+      String text, Function<String, Optional<T>> reader, String expected) {
     return reader
         .apply(text)
         .orElseThrow(() -> new TypeConversionException("'" + text + "' is not one of " + expected));
   }
 
-  private static <T> T read(String text, Function<String, T> reader, String expected) {
+  private static <T> T parseValue(String text, Function<String, T> reader, String expected) {
     try {
       return reader.apply(text);
     } catch (IllegalArgumentException e) {

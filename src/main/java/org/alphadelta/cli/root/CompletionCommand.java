@@ -59,10 +59,10 @@ final class CompletionCommand extends AdnCommand {
   @Override
   protected int run() throws IOException {
     Map<String, List<String>> table = new LinkedHashMap<>();
-    add(self.root(), table);
+    addCompletions(self.root(), table);
     String rows =
         table.entrySet().stream()
-            .map(row -> row(row.getKey(), row.getValue()))
+            .map(row -> formatRow(row.getKey(), row.getValue()))
             .collect(Collectors.joining("\n"));
     String script =
         Resources.toString(
@@ -75,30 +75,30 @@ final class CompletionCommand extends AdnCommand {
     return ExitCode.DONE;
   }
 
-  private String row(String key, List<String> words) {
+  private String formatRow(String key, List<String> words) {
     String layout =
         dialect == Dialect.FISH ? "    case '%s'; echo '%s'" : "    '%s') REPLY='%s' ;;";
     return lenientFormat(layout, key, String.join(" ", words));
   }
 
-  private static void add(CommandSpec command, Map<String, List<String>> table) {
+  private static void addCompletions(CommandSpec command, Map<String, List<String>> table) {
     List<String> words = new ArrayList<>(command.subcommands().keySet());
     table.put(command.qualifiedName(), words);
-    command.positionalParameters().forEach(parameter -> words.addAll(values(parameter)));
+    command.positionalParameters().forEach(parameter -> words.addAll(listCandidates(parameter)));
     for (OptionSpec option : command.options()) {
       if (!option.hidden()) {
         words.add(option.longestName());
       }
       if (option.arity().max() > 0) {
         for (String name : option.names()) {
-          table.put(command.qualifiedName() + " " + name, values(option));
+          table.put(command.qualifiedName() + " " + name, listCandidates(option));
         }
       }
     }
-    command.subcommands().values().forEach(below -> add(below.getCommandSpec(), table));
+    command.subcommands().values().forEach(below -> addCompletions(below.getCommandSpec(), table));
   }
 
-  private static List<String> values(ArgSpec argument) {
+  private static List<String> listCandidates(ArgSpec argument) {
     Iterable<String> candidates = argument.completionCandidates();
     Class<?> type = argument.auxiliaryTypes()[0];
     String label = argument.paramLabel();

@@ -27,8 +27,8 @@ final class KeyOptions {
   private Optional<Path> passphraseFile = Optional.empty();
 
   /** Returns the key that the options name, after loading it once. Empty if they name none. */
-  Optional<HeldKey> existing(KeyLoader loader) throws KeyFileException {
-    Optional<HeldKey.Source> source = source();
+  Optional<HeldKey> loadGivenKey(KeyLoader loader) throws KeyFileException {
+    Optional<HeldKey.Source> source = parseKeySource();
     if (source.isEmpty()) {
       return Optional.empty();
     }
@@ -40,7 +40,7 @@ final class KeyOptions {
     }
   }
 
-  private Optional<HeldKey.Source> source() {
+  private Optional<HeldKey.Source> parseKeySource() {
     if (passphraseFile.isPresent() && key.map(TokenUri::hasScheme).orElse(true)) {
       throw OperatorError.usage("--passphrase-file belongs to --key FILE. Give both, or neither.");
     }

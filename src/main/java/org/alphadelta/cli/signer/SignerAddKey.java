@@ -30,7 +30,7 @@ public final class SignerAddKey extends AdnCommand {
   @Override
   protected int run() throws KeyFileException {
     SignerHome home = directory.home();
-    SignerSettings settings = home.settings();
+    SignerSettings settings = home.readSettings();
     if (settings.keys().size() == SignerMessage.MAX_KEYS) {
       throw OperatorError.usage(
           "A signer holds at most "
@@ -38,8 +38,8 @@ public final class SignerAddKey extends AdnCommand {
               + " keys. Create a new signer, and have the validator's key replaced.");
     }
     KeyLoader loader = new KeyLoader(home, shell());
-    Optional<HeldKey> given = keyOptions.existing(loader);
-    if (given.isPresent() && isUnused(home)) {
+    Optional<HeldKey> given = keyOptions.loadGivenKey(loader);
+    if (given.isPresent() && hasNeverSigned(home)) {
       throw OperatorError.usage(
           "This signer has not signed yet, so it would let that key sign from height 1. Create a signer for the key with 'adn signer init --key'.");
     }
@@ -49,7 +49,7 @@ public final class SignerAddKey extends AdnCommand {
       throw OperatorError.usage(
           "The signer already holds the key " + key.publicKey().hex() + ". Choose another key.");
     }
-    home.write(settings.with(key));
+    home.write(settings.withKey(key));
     record Report(PublicKey key) {}
     print(
         List.of(
@@ -59,9 +59,9 @@ public final class SignerAddKey extends AdnCommand {
     return ExitCode.DONE;
   }
 
-  private static boolean isUnused(SignerHome home) {
+  private static boolean hasNeverSigned(SignerHome home) {
     return home.origin().isKnown()
-        && SignStates.of(home.layout()).values().stream()
+        && SignStates.readAll(home.layout()).values().stream()
             .allMatch(state -> state.watermark().height() == 0);
   }
 }

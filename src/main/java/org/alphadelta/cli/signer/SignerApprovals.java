@@ -43,7 +43,7 @@ public final class SignerApprovals extends AdnCommand {
           approval.permission().id(),
           approval.permission().sentence(),
           approval.isUsed(),
-          approval.expires().map(SignerApprovals::time));
+          approval.expires().map(SignerApprovals::formatTime));
     }
 
     String heading() {
@@ -58,28 +58,28 @@ public final class SignerApprovals extends AdnCommand {
   @Override
   protected int run() {
     record Report(List<Request> requests, List<InForce> approvals) {}
-    Approvals files = new Approvals(directory.existing());
+    Approvals files = new Approvals(directory.requireHome());
     Report report =
         new Report(
-            files.awaiting().stream().map(Request::of).toList(),
-            files.approved().stream().map(InForce::of).toList());
+            files.listPending().stream().map(Request::of).toList(),
+            files.listApproved().stream().map(InForce::of).toList());
     List<String> lines = new ArrayList<>();
     report.requests().forEach(one -> lines.addAll(List.of(one.id().hex(), "  " + one.text())));
     if (lines.isEmpty()) {
       lines.add("no request awaits approval");
     }
     report.approvals().forEach(one -> lines.addAll(List.of(one.heading(), "  " + one.text())));
-    lines.replaceAll(SignerNames.of(directory.existing())::inFull);
+    lines.replaceAll(SignerNames.of(directory.requireHome())::nameFullAddressesIn);
     print(lines, report);
     return ExitCode.DONE;
   }
 
-  static String time(Instant instant) {
+  static String formatTime(Instant instant) {
     return instant.truncatedTo(ChronoUnit.SECONDS).toString();
   }
 
   /** Parses a whole id. A hostile node could make another request match a part. */
-  static Hash id(String id) {
+  static Hash parseId(String id) {
     if (!id.matches("[0-9a-fA-F]{64}")) {
       throw OperatorError.usage(
           "ID", "'" + id + "'", "all 64 digits of an id from 'adn signer approvals'");
@@ -87,9 +87,9 @@ public final class SignerApprovals extends AdnCommand {
     return Hash.ofHex(id);
   }
 
-  static Permission find(Approvals approvals, String id) {
+  static Permission requirePendingRequest(Approvals approvals, String id) {
     return approvals
-        .awaiting(id(id))
+        .findPending(parseId(id))
         .orElseThrow(
             () ->
                 OperatorError.no(

@@ -80,20 +80,22 @@ public final class SignerApprove extends AdnCommand {
     if (validity.isZero() || validity.compareTo(MAX_VALIDITY) > 0) {
       throw OperatorError.usage("--for must be more than 0 and at most 30d.");
     }
-    SignerHome home = directory.existing();
+    SignerHome home = directory.requireHome();
     Approvals approvals = new Approvals(home);
     Optional<UpgradeCertificate> certificate =
         certificateFile.isPresent()
-            ? Optional.of(certificate(home, certificateFile.get()))
+            ? Optional.of(readVerifiedCertificate(home, certificateFile.get()))
             : Optional.empty();
-    Optional<Permission> dismissed = id.map(SignerApprovals::id).flatMap(approvals::dismissed);
+    Optional<Permission> dismissed =
+        id.map(SignerApprovals::parseId).flatMap(approvals::findDismissed);
     Permission permission =
         genesis.isPresent()
-            ? ofGenesis(home, genesis.get())
+            ? permissionForGenesis(home, genesis.get())
             : certificate
-                .map(Permission::certificate)
+                .map(Permission::forCertificate)
                 .or(() -> dismissed)
-                .orElseGet(() -> SignerApprovals.find(approvals, id.orElseThrow()));
+                .orElseGet(
+                    () -> SignerApprovals.requirePendingRequest(approvals, id.orElseThrow()));
     // The signer has checked this for its own requests, with the certificate that the node showed.
     if (permission.chains().isPresent() && id.isEmpty()) {
       ServedChains.requireStartable(home, permission.chains().get(), certificate.stream().toList());
@@ -102,14 +104,17 @@ public final class SignerApprove extends AdnCommand {
     permission
         .upgrade()
         .ifPresent(
-            upgrade -> UpgradeReview.lines(home, upgrade).forEach(line -> say(known.inFull(line))));
-    confirmation.require(shell(), "You are approving: " + known.inFull(permission.sentence()));
-    if (dismissed.isEmpty() && approvals.dismissed(permission.id()).isPresent()) {
+            upgrade ->
+                UpgradeReview.describe(home, upgrade)
+                    .forEach(line -> printNote(known.nameFullAddressesIn(line))));
+    confirmation.require(
+        shell(), "You are approving: " + known.nameFullAddressesIn(permission.sentence()));
+    if (dismissed.isEmpty() && approvals.findDismissed(permission.id()).isPresent()) {
       throw OperatorError.no(
           "Somebody has dismissed this Yes meanwhile. To approve it anyway, repeat the command.");
     }
-    String expires = SignerApprovals.time(approvals.approve(permission, validity));
-    certificate.ifPresent(approvals::attach);
+    String expires = SignerApprovals.formatTime(approvals.approve(permission, validity));
+    certificate.ifPresent(approvals::storeCertificate);
     print(
         "approved " + permission.id().hex() + " until " + expires,
         new SignerApprovals.InForce(
@@ -117,25 +122,26 @@ public final class SignerApprove extends AdnCommand {
     return ExitCode.DONE;
   }
 
-  private static Permission ofGenesis(SignerHome home, Path file) throws IOException {
+  private static Permission permissionForGenesis(SignerHome home, Path file) throws IOException {
     GenesisPair pair = InputFile.read(file, GenesisPair.CODEC);
-    refuse(
+    throwIfRejected(
         file,
-        ChainAdmission.check(pair.id(), home.settings().network(), home.chains())
+        ChainAdmission.check(pair.id(), home.readSettings().network(), home.readChains())
             .or(() -> GenesisGenerator.check(pair)));
-    return Permission.genesis(pair.id());
+    return Permission.forGenesis(pair.id());
   }
 
-  private static UpgradeCertificate certificate(SignerHome home, Path file) throws IOException {
+  private static UpgradeCertificate readVerifiedCertificate(SignerHome home, Path file)
+      throws IOException {
     UpgradeCertificate certificate = CertificateCommand.read(file);
-    refuse(
+    throwIfRejected(
         file,
-        ChainAdmission.check(certificate, home.settings().network(), home.chains())
+        ChainAdmission.check(certificate, home.readSettings().network(), home.readChains())
             .or(() -> ChainAdmission.verify(certificate)));
     return certificate;
   }
 
-  private static void refuse(Path file, Optional<Rejection> why) {
+  private static void throwIfRejected(Path file, Optional<Rejection> why) {
     if (why.isPresent()) {
       throw OperatorError.no(file + ": " + why.get().message());
     }

@@ -20,9 +20,9 @@ final class SignerHomeOption {
   }
 
   /** Fails with exit code 2 unless the directory belongs to a signer. */
-  SignerHome existing() {
+  SignerHome requireHome() {
     SignerHome home = home();
-    var unused = home.settings();
+    var unused = home.readSettings();
     return home;
   }
 }

@@ -83,13 +83,14 @@ public final class SignerInit extends AdnCommand {
   @Override
   protected int run() throws IOException, ConfigException, KeyFileException {
     SignerHome home = directory.home();
-    HomeFiles.requireFree(home.root());
+    HomeFiles.requireAbsentOrEmpty(home.root());
     KeyLoader loader = new KeyLoader(home, shell());
-    Optional<HeldKey> given = keyOptions.existing(loader);
+    Optional<HeldKey> given = keyOptions.loadGivenKey(loader);
     if (from.isPresent()) {
-      move(home, loader, given, HomeFiles.config(HomeFiles.existing(from.get()), context()));
+      moveKeysFromNode(
+          home, loader, given, HomeFiles.loadConfig(HomeFiles.requireHome(from.get()), context()));
     } else {
-      create(home);
+      createHome(home);
       HeldKey key =
           given.isPresent() ? given.get() : loader.store(KeyPair.generate(shell().random()));
       if (given.isEmpty() || isNewKey) {
@@ -99,17 +100,17 @@ public final class SignerInit extends AdnCommand {
       home.write(new SignerSettings(network.id(), List.of(key)));
     }
     if (!home.origin().isKnown()) {
-      say("note: " + home.origin().advice());
+      printNote("note: " + home.origin().recoveryAdvice());
     }
-    report(home);
+    printResult(home);
     return ExitCode.DONE;
   }
 
-  private void create(SignerHome home) throws IOException, KeyFileException {
-    SyncedFiles.privateDirectory(home.root());
-    SyncedFiles.privateDirectory(home.root().resolve("keys"));
+  private void createHome(SignerHome home) throws IOException, KeyFileException {
+    SyncedFiles.createPrivateDirectory(home.root());
+    SyncedFiles.createPrivateDirectory(home.root().resolve("keys"));
     Passphrase.Generated made = Passphrase.generate(shell().random());
-    HomeFiles.write(home.root().resolve(SignerHome.PASSPHRASE), made.line(), true);
+    HomeFiles.createFile(home.root().resolve(SignerHome.PASSPHRASE), made.line(), true);
     KeyFile.write(
         home.root().resolve(SignerHome.LINK_KEY),
         KeyPair.generate(shell().random()),
@@ -121,15 +122,16 @@ public final class SignerInit extends AdnCommand {
    * The node loses its keys only when the signer has them, and the signer may sign only when the
    * node may not. No crash can therefore leave two directories that sign, or none with a key.
    */
-  private void move(SignerHome home, KeyLoader loader, Optional<HeldKey> given, NodeConfig node)
+  private void moveKeysFromNode(
+      SignerHome home, KeyLoader loader, Optional<HeldKey> given, NodeConfig node)
       throws IOException, KeyFileException {
     HomeLayout layout = node.home();
     try (HomeLock lock = HomeFiles.lock(node.home())) {
       List<Signer> pairs = HomeFiles.readKeys(node).all();
-      List<SigningFolder.Entry> signed = movable(node, layout);
+      List<SigningFolder.Entry> signed = requireMovableState(node, layout);
       var origin =
           new SigningOrigin(home.disk(), layout, new ValidatorId(pairs.getFirst().publicKey()));
-      origin.require();
+      origin.requireKnown();
       if (given.isPresent()
           && pairs.stream().noneMatch(pair -> pair.publicKey().equals(given.get().publicKey()))) {
         throw OperatorError.usage(
@@ -142,24 +144,25 @@ public final class SignerInit extends AdnCommand {
           "The validator's private keys will be deleted from "
               + layout.root()
               + ". From then on, only this signer can sign for it.");
-      create(home);
+      createHome(home);
       List<HeldKey> keys = new ArrayList<>();
       for (Signer pair : pairs) {
         boolean isGiven = given.filter(key -> key.publicKey().equals(pair.publicKey())).isPresent();
         keys.add(isGiven ? given.orElseThrow() : loader.store(pair));
       }
       copyState(layout, signed, home);
-      SigningOrigin moved = origin.copyTo(home.layout());
+      SigningOrigin moved = origin.copySuspendedTo(home.layout());
       SignerSettings settings = new SignerSettings(network.id(), keys);
       home.write(settings);
       origin.revoke();
       moved.resume();
-      SignStates.of(layout)
+      SignStates.readAll(layout)
           .values()
-          .forEach(state -> FileSignState.overwrite(home.disk(), layout, state.atSigner()));
+          .forEach(
+              state -> FileSignState.overwrite(home.disk(), layout, state.toRemoteSignerStub()));
 
-      new AtomicFile(home.disk(), PublicKeyFile.of(layout.validatorKey()))
-          .replace(Bytes.utf8(PublicKeyFile.text(settings.publicKeys())));
+      new AtomicFile(home.disk(), PublicKeyFile.pathFor(layout.validatorKey()))
+          .replace(Bytes.utf8(PublicKeyFile.format(settings.publicKeys())));
       deleteKeys(home.disk(), layout.validatorKeyFiles(), settings);
     }
   }
@@ -173,7 +176,7 @@ public final class SignerInit extends AdnCommand {
     }
     for (GenesisSummary known : GenesisFiles.read(to.disk(), node).pairs()) {
       for (ChainKind kind : ChainKind.values()) {
-        StoredBlocks.lastChange(node.blocks(known.pair(), kind))
+        StoredBlocks.readLastChange(node.blocks(known.pair(), kind))
             .ifPresent(
                 new FollowedCommittee(to.disk(), to.layout(), known.pair().chain(kind))::write);
       }
@@ -182,31 +185,31 @@ public final class SignerInit extends AdnCommand {
 
   /** The node refuses to use a remote signer until all of these files are gone. */
   private static void deleteKeys(Disk disk, ValidatorKeyFiles files, SignerSettings moved) {
-    files.rotated(moved.identity()).forEach(file -> new FileTree(disk, file).delete());
+    files.listRotatedFiles(moved.identity()).forEach(file -> new FileTree(disk, file).delete());
     // A file in keys/ hides one of the same name in the spare directory, which is usually its copy.
-    for (Path hidden : files.rotated(moved.identity())) {
-      if (KeyFile.publicKey(hidden).filter(moved.publicKeys()::contains).isPresent()) {
+    for (Path hidden : files.listRotatedFiles(moved.identity())) {
+      if (KeyFile.readPublicKey(hidden).filter(moved.publicKeys()::contains).isPresent()) {
         new FileTree(disk, hidden).delete();
       }
     }
     new FileTree(disk, files.first()).delete();
   }
 
-  private List<SigningFolder.Entry> movable(NodeConfig node, HomeLayout layout) {
-    if (SharedRecords.isMachine(layout)) {
+  private List<SigningFolder.Entry> requireMovableState(NodeConfig node, HomeLayout layout) {
+    if (SharedRecords.isClustered(layout)) {
       throw OperatorError.usage(
           layout.root()
               + " belongs to a clustered validator, whose signing state is in the database. Run 'adn cluster leave' first.");
     }
-    if (HomeFiles.network(node) != network.id()) {
+    if (HomeFiles.readCurrentNetwork(node) != network.id()) {
       throw OperatorError.usage(
           "--network",
           network.id().label(),
-          HomeFiles.network(node) + ", which " + layout.root() + " runs");
+          HomeFiles.readCurrentNetwork(node) + ", which " + layout.root() + " runs");
     }
     SigningFolder folder = new SigningFolder(layout);
     List<SigningFolder.Entry> entries =
-        Stream.concat(folder.entries().stream(), folder.lacking().stream()).toList();
+        Stream.concat(folder.readEntries().stream(), folder.findMissingStates().stream()).toList();
     for (SigningFolder.Entry entry : entries) {
       if (entry instanceof SigningFolder.Damaged damaged) {
         throw damaged.damage();
@@ -215,10 +218,10 @@ public final class SignerInit extends AdnCommand {
     return entries;
   }
 
-  private void report(SignerHome home) throws KeyFileException {
+  private void printResult(SignerHome home) throws KeyFileException {
     record Report(String home, NetworkId network, PublicKey linkKey, PublicKey validatorKey) {}
-    PublicKey link = home.linkKey().publicKey();
-    ValidatorId validator = home.settings().identity();
+    PublicKey link = home.readLinkKey().publicKey();
+    ValidatorId validator = home.readSettings().identity();
     print(
         List.of(
             "created a signer for " + network.id() + " in " + home.root(),

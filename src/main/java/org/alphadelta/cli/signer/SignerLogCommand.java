@@ -37,7 +37,7 @@ public final class SignerLogCommand extends AdnCommand {
       boolean isRefusal = entry.event() == SignerLog.Event.REFUSED;
       Optional<String> subject = Optional.of(entry.subject());
       return new Line(
-          SignerApprovals.time(entry.time()),
+          SignerApprovals.formatTime(entry.time()),
           entry.event().name().toLowerCase(Locale.ROOT),
           subject.filter(id -> !isRefusal),
           subject.filter(code -> isRefusal),
@@ -45,7 +45,7 @@ public final class SignerLogCommand extends AdnCommand {
           entry.text());
     }
 
-    String row() {
+    String format() {
       return lenientFormat(
           "%s  %s %s%s: %s",
           time,
@@ -60,14 +60,14 @@ public final class SignerLogCommand extends AdnCommand {
   protected int run() throws IOException {
     record Report(List<Line> entries) {}
     List<Line> lines =
-        new SignerLog(directory.existing()).entries().stream().map(Line::of).toList();
+        new SignerLog(directory.requireHome()).readEntries().stream().map(Line::of).toList();
 
     print(
         lines.isEmpty()
             ? List.of("the record is empty")
             : lines.stream()
-                .map(Line::row)
-                .map(SignerNames.of(directory.existing())::inFull)
+                .map(Line::format)
+                .map(SignerNames.of(directory.requireHome())::nameFullAddressesIn)
                 .toList(),
         new Report(lines));
     return ExitCode.DONE;

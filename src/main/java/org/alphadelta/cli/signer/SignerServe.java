@@ -46,16 +46,16 @@ public final class SignerServe extends AdnCommand {
 
   @Override
   protected int run() throws Exception {
-    List<NodeDialer.Node> targets = nodes.stream().map(SignerServe::node).distinct().toList();
+    List<NodeDialer.Node> targets = nodes.stream().map(SignerServe::parseNode).distinct().toList();
     SignerHome home = directory.home();
     KeyLoader loader = new KeyLoader(home, shell());
     BlockingQueue<Exception> failures = new ArrayBlockingQueue<>(1);
-    List<HeldKey> tried = home.settings().keys();
+    List<HeldKey> tried = home.readSettings().keys();
     // The directory stays locked until the process ends, because the dialers may still be signing.
     SigningService service = new SigningService(home);
-    KeyPair linkKey = home.linkKey();
-    hold(service, tried.getLast(), loader);
-    tried.subList(0, tried.size() - 1).forEach(key -> tryToHold(service, key, loader));
+    KeyPair linkKey = home.readLinkKey();
+    loadKey(service, tried.getLast(), loader);
+    tried.subList(0, tried.size() - 1).forEach(key -> tryLoadKey(service, key, loader));
     targets.forEach(node -> new NodeDialer(node, linkKey, service, failures::offer).start());
     if (!NativeLibrary.unpack(Ed25519::loadNative, home.root().toAbsolutePath())) {
       LogCode.NODE_JAVA_SIGNATURES.log("using the Java implementation of Ed25519, which is slower");
@@ -65,42 +65,42 @@ public final class SignerServe extends AdnCommand {
       if (failure != null) {
         throw failure;
       }
-      tried = holdAdded(service, home, loader, tried);
+      tried = loadAddedKeys(service, home, loader, tried);
     }
   }
 
   /** Loads each added or edited entry once. */
-  private static List<HeldKey> holdAdded(
+  private static List<HeldKey> loadAddedKeys(
       SigningService service, SignerHome home, KeyLoader loader, List<HeldKey> tried) {
     try {
-      List<HeldKey> listed = home.settings().keys();
+      List<HeldKey> listed = home.readSettings().keys();
       listed.stream()
           .filter(key -> !tried.contains(key))
-          .forEach(key -> tryToHold(service, key, loader));
+          .forEach(key -> tryLoadKey(service, key, loader));
       return listed;
     } catch (OperatorError beingEdited) {
       return tried; // the next start reports a mistake that stays
     }
   }
 
-  private static void hold(SigningService service, HeldKey key, KeyLoader loader)
+  private static void loadKey(SigningService service, HeldKey key, KeyLoader loader)
       throws KeyFileException {
-    service.hold(loader.load(key));
+    service.addKey(loader.load(key));
     LogCode.SIGNER_SERVING.log(
         "holding the key {} from {}", key.publicKey().hex(), KeyLoader.describe(key.source()));
   }
 
   /** An old key may have been destroyed, and a bad new key must not stop the current one. */
-  private static void tryToHold(SigningService service, HeldKey key, KeyLoader loader) {
+  private static void tryLoadKey(SigningService service, HeldKey key, KeyLoader loader) {
     try {
-      hold(service, key, loader);
+      loadKey(service, key, loader);
     } catch (KeyFileException | OperatorError unusable) {
       LogCode.SIGNER_KEY_UNUSABLE.log(
           "cannot sign with the key {}: {}", key.publicKey().hex(), unusable.getMessage());
     }
   }
 
-  private static NodeDialer.Node node(String text) {
+  private static NodeDialer.Node parseNode(String text) {
     int at = text.indexOf('@');
     return ListenAddress.parse(text.substring(at + 1))
         .filter(address -> text.matches("[0-9a-fA-F]{64}@.*"))

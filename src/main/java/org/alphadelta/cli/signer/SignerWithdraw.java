@@ -26,10 +26,10 @@ public final class SignerWithdraw extends AdnCommand {
 
   @Override
   protected int run() {
-    Approvals approvals = new Approvals(directory.existing());
-    Hash whole = SignerApprovals.id(id);
+    Approvals approvals = new Approvals(directory.requireHome());
+    Hash whole = SignerApprovals.parseId(id);
     Optional<Permission> request =
-        approvals.awaiting(whole).filter(any -> approvals.approved(whole).isEmpty());
+        approvals.findPending(whole).filter(any -> approvals.findApproved(whole).isEmpty());
     request.ifPresent(approvals::dismiss);
     Permission permission = request.orElseGet(() -> approvals.withdraw(whole));
     print(

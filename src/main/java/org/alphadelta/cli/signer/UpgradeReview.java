@@ -19,14 +19,15 @@ import org.alphadelta.signer.serve.SignerHome;
 final class UpgradeReview {
   private UpgradeReview() {}
 
-  static List<String> lines(SignerHome home, ShownUpgrade upgrade) {
+  static List<String> describe(SignerHome home, ShownUpgrade upgrade) {
     TermsJson terms = TermsJson.of(upgrade.terms());
-    List<String> lines = new ArrayList<>(ProposalReview.warning(terms).stream().toList());
-    List<ChainId> served = home.chains().chains();
+    List<String> lines =
+        new ArrayList<>(ProposalReview.droppedBalancesWarning(terms).stream().toList());
+    List<ChainId> served = home.readChains().chains();
     if (!served.contains(upgrade.source())) {
       lines.add(
           "warning: this signer does not know the source chain, so anybody could have made this up. Compare the genesis hashes with a source that you trust.");
-      lines.addAll(members(upgrade));
+      lines.addAll(describeMembers(upgrade));
       return lines;
     }
     Optional<SignerComparison> sides = SignerComparison.read(home, upgrade);
@@ -36,9 +37,9 @@ final class UpgradeReview {
                   upgrade.terms().alphaHeader().inherits(),
                   sides.get().before(),
                   sides.get().after())
-              .table());
+              .formatTable());
     } else {
-      lines.addAll(members(upgrade));
+      lines.addAll(describeMembers(upgrade));
     }
     lines.add(
         sides.filter(SignerComparison::hasTargetGenesis).isPresent()
@@ -48,7 +49,7 @@ final class UpgradeReview {
   }
 
   /** The terms name the new committee, so a node cannot hide it by withholding a genesis. */
-  private static List<String> members(ShownUpgrade upgrade) {
+  private static List<String> describeMembers(ShownUpgrade upgrade) {
     return upgrade.terms().successor().members().stream()
         .map(
             member ->

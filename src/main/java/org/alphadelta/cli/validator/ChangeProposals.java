@@ -37,13 +37,13 @@ public final class ChangeProposals {
   private abstract static class Propose extends GovernanceCommand {
     @Mixin final RationaleOptions words = new RationaleOptions();
 
-    abstract ChangeRequestJson request() throws IOException, ConfigException;
+    abstract ChangeRequestJson buildRequest() throws IOException, ConfigException;
 
     @Override
     protected final int run() throws IOException, ConfigException, InterruptedException {
-      Hash id = send("/changes", Json.write(request())).changeId();
-      if (report(id).change().status() == ChangeStatus.OPEN) {
-        say(
+      Hash id = sendChangeRequest("/changes", Json.write(buildRequest())).changeId();
+      if (awaitAndPrintChange(id).change().status() == ChangeStatus.OPEN) {
+        printNote(
             "Every governor, this one included, votes with: adn proposal vote "
                 + id.brief()
                 + " yes");
@@ -60,7 +60,7 @@ public final class ChangeProposals {
         description = "The validator's name, or any address that it has had.")
     private String validator = "";
 
-    final ChangeRequestJson about(
+    final ChangeRequestJson buildMemberRequest(
         String kind, Optional<ApplicationJson> application, Optional<Role> role) {
       return new ChangeRequestJson(
           kind, Optional.of(validator), application, role, Optional.empty(), words.rationale());
@@ -86,7 +86,7 @@ public final class ChangeProposals {
     private Optional<Role> role = Optional.empty();
 
     @Override
-    ChangeRequestJson request() throws IOException {
+    ChangeRequestJson buildRequest() throws IOException {
       Role chosen = role.orElseGet(this::askRole);
       return new ChangeRequestJson(
           "add",
@@ -116,8 +116,8 @@ public final class ChangeProposals {
   static final class Remove extends OfMember {
 
     @Override
-    ChangeRequestJson request() {
-      return about("remove", Optional.empty(), Optional.empty());
+    ChangeRequestJson buildRequest() {
+      return buildMemberRequest("remove", Optional.empty(), Optional.empty());
     }
   }
 
@@ -135,8 +135,9 @@ public final class ChangeProposals {
     private Path file = Path.of("");
 
     @Override
-    ChangeRequestJson request() throws IOException {
-      return about("replace", Optional.of(ApplicationFile.read(file)), Optional.empty());
+    ChangeRequestJson buildRequest() throws IOException {
+      return buildMemberRequest(
+          "replace", Optional.of(ApplicationFile.read(file)), Optional.empty());
     }
   }
 
@@ -150,8 +151,8 @@ public final class ChangeProposals {
     private Role role = Role.PUBLIC;
 
     @Override
-    ChangeRequestJson request() {
-      return about("role", Optional.empty(), Optional.of(role));
+    ChangeRequestJson buildRequest() {
+      return buildMemberRequest("role", Optional.empty(), Optional.of(role));
     }
   }
 
@@ -166,17 +167,17 @@ public final class ChangeProposals {
     @Mixin private final ChainParameterOptions values = new ChainParameterOptions();
 
     @Override
-    ChangeRequestJson request() throws IOException, ConfigException {
+    ChangeRequestJson buildRequest() throws IOException, ConfigException {
       ChainValidatorsJson alpha =
-          new ChangeLookup(publicPort())
-              .validators()
+          new ChangeLookup(publicClient())
+              .fetchValidators()
               .alpha()
               .orElseThrow(
                   () ->
                       OperatorError.cannotTell(
                           "The node has not started its chains yet. Try again later."));
       ChainParameters before = alpha.parameters().toParameters();
-      ChainParameters after = changed(before);
+      ChainParameters after = applyOptions(before);
       return new ChangeRequestJson(
           "parameters",
           Optional.empty(),
@@ -186,9 +187,9 @@ public final class ChangeProposals {
           words.rationale());
     }
 
-    private ChainParameters changed(ChainParameters before) {
+    private ChainParameters applyOptions(ChainParameters before) {
       try {
-        return values.parameters(Optional.of(before));
+        return values.applyTo(Optional.of(before));
       } catch (IllegalArgumentException impossible) {
         throw OperatorError.usage("parameters: " + impossible.getMessage());
       }

@@ -57,31 +57,31 @@ public abstract class GovernanceCommand extends AdnCommand {
     return home;
   }
 
-  protected final boolean waits() {
+  protected final boolean shouldWait() {
     return wait;
   }
 
-  protected final Deadline deadline() {
+  protected final Deadline startDeadline() {
     return new Deadline(timeout);
   }
 
-  protected final NodeHttpClient admin() throws IOException {
-    return AdminAccess.node(home, shell());
+  protected final NodeHttpClient adminClient() throws IOException {
+    return AdminAccess.adminClient(home, shell());
   }
 
-  protected final NodeHttpClient publicPort() throws IOException, ConfigException {
-    return NodeOption.publicPort(home, context());
+  protected final NodeHttpClient publicClient() throws IOException, ConfigException {
+    return NodeOption.publicClient(home, context());
   }
 
   /**
    * Sends a request about a validator change. While another change is about to take effect, it
    * waits for that on the public port, and then tries again.
    */
-  protected final SubmittedChangeJson send(String path, Bytes body)
+  protected final SubmittedChangeJson sendChangeRequest(String path, Bytes body)
       throws IOException, ConfigException, InterruptedException {
-    NodeHttpClient admin = admin();
+    NodeHttpClient admin = adminClient();
     String awaited = "the scheduled change to take effect";
-    Deadline deadline = deadline();
+    Deadline deadline = startDeadline();
     do {
       try {
         return admin.post(ADMIN + path, "application/json", body, SubmittedChangeJson.class);
@@ -90,28 +90,28 @@ public abstract class GovernanceCommand extends AdnCommand {
           throw refused;
         }
       }
-      ChangeLookup lookup = new ChangeLookup(publicPort());
-      poll(
+      ChangeLookup lookup = new ChangeLookup(publicClient());
+      pollUntilPresent(
           deadline,
           awaited,
           "Nothing was sent.",
-          () -> Optional.of(lookup.validators()).filter(now -> now.scheduled().isEmpty()));
-    } while (deadline.pause());
-    throw deadline.exceeded(awaited, "Nothing was sent.");
+          () -> Optional.of(lookup.fetchValidators()).filter(now -> now.scheduled().isEmpty()));
+    } while (deadline.awaitNextPoll());
+    throw deadline.timeoutError(awaited, "Nothing was sent.");
   }
 
   /**
    * Waits until the chain's record of a validator change satisfies {@code included} or, with {@code
    * --wait}, until the change is effective. Fails with exit code 4 at the time limit.
    */
-  protected final ChangeDetailJson await(Hash id, Predicate<ChangeJson> included)
+  protected final ChangeDetailJson awaitChange(Hash id, Predicate<ChangeJson> included)
       throws IOException, ConfigException, InterruptedException {
-    ChangeLookup lookup = new ChangeLookup(publicPort());
+    ChangeLookup lookup = new ChangeLookup(publicClient());
     Predicate<ChangeDetailJson> isDone =
         now -> wait ? now.deltaEffectiveHeight().isPresent() : included.test(now.change());
     ChangeDetailJson detail =
-        poll(
-            deadline(),
+        pollUntilPresent(
+            startDeadline(),
             wait ? "the change to take effect" : "a block with the transaction",
             "It may still happen, so check with 'adn proposal show " + id.brief() + "'.",
             () -> lookup.find(id).filter(isDone.or(GovernanceCommand::hasFailed)));
@@ -123,9 +123,10 @@ public abstract class GovernanceCommand extends AdnCommand {
   }
 
   /** Prints a change once a block has it, so that the next command can rely on it. */
-  final ChangeDetailJson report(Hash id) throws IOException, ConfigException, InterruptedException {
-    ChangeDetailJson detail = await(id, change -> true);
-    print(ValidatorText.detail(detail), detail);
+  final ChangeDetailJson awaitAndPrintChange(Hash id)
+      throws IOException, ConfigException, InterruptedException {
+    ChangeDetailJson detail = awaitChange(id, change -> true);
+    print(ValidatorText.formatDetail(detail), detail);
     return detail;
   }
 
@@ -134,15 +135,15 @@ public abstract class GovernanceCommand extends AdnCommand {
     return status != ChangeStatus.OPEN && !status.isApproved();
   }
 
-  private <T> T poll(
+  private <T> T pollUntilPresent(
       Deadline deadline, String awaited, String advice, Supplier<Optional<T>> attempt)
       throws InterruptedException {
-    progress().busy("Waiting for " + awaited);
+    progress().showActivity("Waiting for " + awaited);
     Optional<T> result = attempt.get();
-    while (result.isEmpty() && deadline.pause()) {
+    while (result.isEmpty() && deadline.awaitNextPoll()) {
       result = attempt.get();
     }
     progress().erase();
-    return result.orElseThrow(() -> deadline.exceeded(awaited, advice));
+    return result.orElseThrow(() -> deadline.timeoutError(awaited, advice));
   }
 }

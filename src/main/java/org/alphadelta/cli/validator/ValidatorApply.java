@@ -78,8 +78,8 @@ final class ValidatorApply extends AdnCommand {
   protected int run() throws IOException, ConfigException, KeyFileException {
     ApplicationJson application =
         founding.isPresent()
-            ? asFounder(FoundingFile.read(founding.get()))
-            : AdminAccess.node(home, shell())
+            ? signFounderApplication(FoundingFile.read(founding.get()))
+            : AdminAccess.adminClient(home, shell())
                 .post(
                     GovernanceCommand.ADMIN
                         + "/application"
@@ -87,10 +87,10 @@ final class ValidatorApply extends AdnCommand {
                     "application/json",
                     Bytes.EMPTY,
                     ApplicationJson.class);
-    String text = Json.tree(application).toPrettyString();
+    String text = Json.toTree(application).toPrettyString();
     Optional<Path> target = out.filter(file -> !StandardOutput.isNamedBy(file));
     if (target.isPresent()) {
-      HomeFiles.write(target.get(), text + "\n", false);
+      HomeFiles.createFile(target.get(), text + "\n", false);
     }
     print(
         target
@@ -99,17 +99,17 @@ final class ValidatorApply extends AdnCommand {
                     List.of("wrote the application of " + application.address() + " to " + file))
             .orElseGet(() -> text.lines().toList()),
         application);
-    say(
+    printNote(
         founding.isPresent()
             ? "Send it to the other founders. When you have theirs, run 'adn genesis found'."
             : "Send it to a governor, who runs 'adn proposal add-validator FILE'. Keep this node running.");
     return ExitCode.DONE;
   }
 
-  private ApplicationJson asFounder(FoundingFile file)
+  private ApplicationJson signFounderApplication(FoundingFile file)
       throws IOException, ConfigException, KeyFileException {
     // A relaunch takes its defaults from the old chains, which only 'adn genesis found' reads.
-    ShortPeriods.warning(Optional.empty(), file.chain())
+    ShortPeriods.findWarning(Optional.empty(), file.chain())
         .filter(any -> file.relaunch().isEmpty())
         .ifPresent(warning -> confirmation.require(shell(), warning));
     return new FounderApplication(file, home, context()).sign(name, stopped);

@@ -29,8 +29,12 @@ final class ValidatorList extends AdnCommand {
 
   @Override
   protected int run() throws IOException, ConfigException {
-    ValidatorsJson all = new ChangeLookup(node.publicPort(context())).validators();
-    print(parameters ? ValidatorText.parameters(all) : ValidatorText.validators(all, names()), all);
+    ValidatorsJson all = new ChangeLookup(node.publicClient(context())).fetchValidators();
+    print(
+        parameters
+            ? ValidatorText.tabulateParameters(all)
+            : ValidatorText.tabulateValidators(all, names()),
+        all);
     return ExitCode.DONE;
   }
 }

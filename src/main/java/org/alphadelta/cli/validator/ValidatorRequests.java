@@ -47,10 +47,10 @@ final class ValidatorRequests {
       confirmation.require(
           shell(),
           "The current key can never be a validator of this chain again. Its credits stay in its account.");
-      report(sendWhenApproved());
-      say(
+      awaitAndPrintChange(sendWhenApproved());
+      printNote(
           "Back up the new key now, with validator.pub or a remote signer's signer.conf. The old key alone can no longer run this validator.");
-      say("Keep the old key until 'adn keys list' says that it is safe to destroy.");
+      printNote("Keep the old key until 'adn keys list' says that it is safe to destroy.");
       return ExitCode.DONE;
     }
 
@@ -60,16 +60,16 @@ final class ValidatorRequests {
      */
     private Hash sendWhenApproved() throws IOException, ConfigException, InterruptedException {
       Set<String> shown = new HashSet<>();
-      Deadline deadline = deadline();
+      Deadline deadline = startDeadline();
       int polls = 0;
       do {
         if (polls++ % POLLS_PER_ATTEMPT != 0) {
           continue;
         }
         try {
-          return send("/rotation", Bytes.EMPTY).changeId();
+          return sendChangeRequest("/rotation", Bytes.EMPTY).changeId();
         } catch (OperatorError refused) {
-          boolean isPatient = waits() || shell().terminal().isPresent();
+          boolean isPatient = shouldWait() || shell().terminal().isPresent();
           if (!isPatient || !NodeHttpClient.isRefusal(refused, SignerRefused.NEEDS_APPROVAL)) {
             throw refused;
           }
@@ -80,10 +80,11 @@ final class ValidatorRequests {
               .filter(shown::add)
               .forEach(
                   command ->
-                      say("Waiting for approval. On the signer's host, run '" + command + "'."));
+                      printNote(
+                          "Waiting for approval. On the signer's host, run '" + command + "'."));
         }
-      } while (deadline.pause());
-      throw deadline.exceeded(
+      } while (deadline.awaitNextPoll());
+      throw deadline.timeoutError(
           "the signer's approval", "Approve the request, and run this command again.");
     }
   }
@@ -108,9 +109,10 @@ final class ValidatorRequests {
           shell(),
           "Leaving cannot be taken back, and this key can never be a validator of this chain again.");
       Hash id =
-          send("/departure", Json.write(new DepartureRequestJson(Optional.of(force)))).changeId();
-      if (report(id).deltaEffectiveHeight().isEmpty()) {
-        say(
+          sendChangeRequest("/departure", Json.write(new DepartureRequestJson(Optional.of(force))))
+              .changeId();
+      if (awaitAndPrintChange(id).deltaEffectiveHeight().isEmpty()) {
+        printNote(
             "Keep the node running until 'adn proposal show "
                 + id.brief()
                 + "' names a Delta height. The chains need its signature until then.");

@@ -36,18 +36,21 @@ public final class ValidatorText {
 
   private ValidatorText() {}
 
-  static Table validators(ValidatorsJson all, ValidatorNames names) {
+  static Table tabulateValidators(ValidatorsJson all, ValidatorNames names) {
     if (all.alpha().isEmpty()) {
       return new Table().row(NOT_STARTED);
     }
     ChainValidatorsJson alpha = all.alpha().get();
     List<CommitteeMemberJson> members = alpha.validators();
     long governors = members.stream().filter(member -> member.role() == Role.GOVERNOR).count();
-    String size = size(members.size(), governors, alpha.tolerates());
+    String size = describeSize(members.size(), governors, alpha.tolerates());
     Table table = new Table().row("Alpha height " + alpha.height() + ": " + size);
-    governors(new Table(), alpha.governorBound(), members.size()).lines().forEach(table::row);
-    members.forEach(one -> table.row("  " + names.of(one.address()), one.role(), activity(one)));
-    if (all.delta().filter(delta -> !roles(delta).equals(roles(alpha))).isPresent()) {
+    addGovernorRows(new Table(), alpha.governorBound(), members.size()).lines().forEach(table::row);
+    members.forEach(
+        one -> table.row("  " + names.format(one.address()), one.role(), describeActivity(one)));
+    if (all.delta()
+        .filter(delta -> !keysWithRoles(delta).equals(keysWithRoles(alpha)))
+        .isPresent()) {
       long height = all.delta().get().height();
       table.row(
           "Delta still has an earlier committee at height "
@@ -55,12 +58,12 @@ public final class ValidatorText {
               + ". Keep its validators running.");
     }
     Stream.concat(all.scheduled().stream(), all.open().stream())
-        .forEach(change -> table.row("change " + line(change)));
+        .forEach(change -> table.row("change " + formatSummary(change)));
     return table;
   }
 
   /** Lists the parameters in force on Alpha, and those of Delta that differ from them. */
-  static Table parameters(ValidatorsJson all) {
+  static Table tabulateParameters(ValidatorsJson all) {
     Table table = new Table();
     if (all.alpha().isEmpty()) {
       return table.row(NOT_STARTED);
@@ -68,17 +71,17 @@ public final class ValidatorText {
     ChainParameters alpha = all.alpha().get().parameters().toParameters();
     ChainParameters delta = all.delta().map(one -> one.parameters().toParameters()).orElse(alpha);
     for (Parameter one : Parameter.values()) {
-      String own = "; on Delta " + one.text(one.value(delta), alpha.blockIntervalMillis());
-      table.row(one.key(), one.text(alpha) + (one.value(delta) == one.value(alpha) ? "" : own));
+      String own = "; on Delta " + one.format(one.value(delta), alpha.blockIntervalMillis());
+      table.row(one.key(), one.format(alpha) + (one.value(delta) == one.value(alpha) ? "" : own));
     }
     return table;
   }
 
-  private static List<String> roles(ChainValidatorsJson chain) {
-    return Json.list(chain.validators(), member -> member.key().hex() + member.role());
+  private static List<String> keysWithRoles(ChainValidatorsJson chain) {
+    return Json.mapList(chain.validators(), member -> member.key().hex() + member.role());
   }
 
-  private static String activity(CommitteeMemberJson member) {
+  private static String describeActivity(CommitteeMemberJson member) {
     return lenientFormat(
         "since %s, %s%s",
         member.since(),
@@ -88,30 +91,30 @@ public final class ValidatorText {
             : ", first key " + member.identity().brief());
   }
 
-  private static String size(long members, long governors, String tolerates) {
-    return Quantities.counted(members, "validator")
+  private static String describeSize(long members, long governors, String tolerates) {
+    return Quantities.formatCount(members, "validator")
         + ", "
-        + Quantities.counted(governors, "governor")
+        + Quantities.formatCount(governors, "governor")
         + ", faults tolerated: "
         + tolerates;
   }
 
-  private static Table governors(Table table, GovernorBound bound, int members) {
-    return table.row("governors", bound.summary()).optional("warning", bound.warning(members));
+  private static Table addGovernorRows(Table table, GovernorBound bound, int members) {
+    return table.row("governors", bound.summary()).rowIfPresent("warning", bound.warning(members));
   }
 
   /** Returns one line for a list of changes. */
-  public static String line(ChangeJson change) {
+  public static String formatSummary(ChangeJson change) {
     return String.format(
         Locale.ROOT,
         "%s  %-9s  %s (%s)",
         change.changeId().brief(),
         change.status(),
         change.summary(),
-        progress(change));
+        describeProgress(change));
   }
 
-  private static String progress(ChangeJson change) {
+  private static String describeProgress(ChangeJson change) {
     if (change.effectiveHeight().isPresent()) {
       return "from Alpha height " + change.effectiveHeight().get();
     }
@@ -131,25 +134,25 @@ public final class ValidatorText {
   }
 
   /** Describes a change, its votes and its effect. */
-  public static List<String> detail(ChangeDetailJson detail) {
+  public static List<String> formatDetail(ChangeDetailJson detail) {
     ChangeJson change = detail.change();
     Table table = new Table().row("change", change.changeId().hex());
     change
         .parameters()
         .ifPresentOrElse(
-            values -> differences(values, table), () -> table.row("what", change.summary()));
+            values -> addDifferenceRows(values, table), () -> table.row("what", change.summary()));
     table
         .row("by", change.proposer() + " at Alpha height " + change.createdAtHeight())
-        .row("status", change.status() + " (" + progress(change) + ")")
-        .optional("notice", notice(detail))
-        .optional("delta", detail.deltaEffectiveHeight().map(at -> "from Delta height " + at));
-    votes(detail, table);
+        .row("status", change.status() + " (" + describeProgress(change) + ")")
+        .rowIfPresent("notice", describeNoticePeriod(detail))
+        .rowIfPresent("delta", detail.deltaEffectiveHeight().map(at -> "from Delta height " + at));
+    addVoteRows(detail, table);
     if (change.awaitsConfirmation()) {
       table.row("newcomer", "has not confirmed yet that its node is in sync");
     }
-    table.optional(
+    table.rowIfPresent(
         "newcomer", change.confirmedAtHeight().map(at -> "was in sync at Alpha height " + at));
-    detail.outlook().ifPresent(outlook -> outlook(change, outlook, table));
+    detail.outlook().ifPresent(outlook -> addOutlookRows(change, outlook, table));
     for (Address other : detail.namesakes()) {
       table.row("warning", "the newcomer is not the former validator " + other);
     }
@@ -163,19 +166,19 @@ public final class ValidatorText {
   }
 
   /** Lists the governors' votes, and whose builds have a new version of the rules. */
-  private static void votes(ChangeDetailJson detail, Table table) {
+  private static void addVoteRows(ChangeDetailJson detail, Table table) {
     for (ChangeVoteJson vote : detail.change().votes()) {
       table.row("vote " + vote.ballot(), vote.voter() + " at Alpha height " + vote.height());
     }
     if (detail.tally().isPresent()) {
       ChangeTallyJson tally = detail.tally().get();
-      String governors = Quantities.counted(tally.governors(), "governor");
+      String governors = Quantities.formatCount(tally.governors(), "governor");
       table
           .row("needed", tally.needed() + " Yes from " + governors)
           .rows("not voted", tally.silent());
       tally
           .confirmationsNeeded()
-          .map(needed -> Quantities.counted(needed, "validator"))
+          .map(needed -> Quantities.formatCount(needed, "validator"))
           .ifPresent(
               needed -> table.row("needed", needed + " to confirm the version after the notice"));
     }
@@ -184,14 +187,15 @@ public final class ValidatorText {
   }
 
   /** Describes the committee that a change would leave, and the proposals that would lapse. */
-  private static void outlook(ChangeJson change, OutlookJson outlook, Table table) {
+  private static void addOutlookRows(ChangeJson change, OutlookJson outlook, Table table) {
     boolean changesMembers = change.parameters().isEmpty();
     if (changesMembers) {
-      table.row("afterwards", size(outlook.members(), outlook.governors(), outlook.tolerates()));
+      table.row(
+          "afterwards", describeSize(outlook.members(), outlook.governors(), outlook.tolerates()));
       String quorum =
           lenientFormat(
               "a block needs %s; this node has seen %s lately", outlook.needed(), outlook.seen());
-      governors(table, outlook.governorBound(), outlook.members())
+      addGovernorRows(table, outlook.governorBound(), outlook.members())
           .row("quorum", quorum + (outlook.quorum() ? "" : ", so THE CHAINS WOULD STALL"))
           .rows("not seen", outlook.unseen());
     }
@@ -207,17 +211,17 @@ public final class ValidatorText {
   }
 
   /** Shows the parameters that differ, old against new. */
-  private static void differences(ParameterChangeJson values, Table table) {
+  private static void addDifferenceRows(ParameterChangeJson values, Table table) {
     ChainParameters before = values.before().toParameters();
     ChainParameters after = values.after().toParameters();
     Table differences = new Table();
     for (Parameter one : Parameter.differing(before, after)) {
-      differences.row(one.key(), one.text(before), "->", one.text(after));
+      differences.row(one.key(), one.format(before), "->", one.format(after));
     }
     table.row("what", "change these parameters of both chains").rows("", differences.lines());
   }
 
-  private static Optional<String> notice(ChangeDetailJson detail) {
+  private static Optional<String> describeNoticePeriod(ChangeDetailJson detail) {
     ChangeJson change = detail.change();
     if (change.parameters().isEmpty() || change.status() != ChangeStatus.OPEN) {
       return Optional.empty();
@@ -226,10 +230,10 @@ public final class ValidatorText {
     OptionalLong interval = OptionalLong.of(inForce.blockIntervalMillis());
     return change
         .noticeEndsHeight()
-        .map(end -> "until Alpha height " + Quantities.height(end, detail.height(), interval))
+        .map(end -> "until Alpha height " + Quantities.formatHeight(end, detail.height(), interval))
         .or(
             () ->
                 Optional.of(
-                    Parameter.NOTICE.text(inForce) + ", from the deciding Yes to the approval"));
+                    Parameter.NOTICE.format(inForce) + ", from the deciding Yes to the approval"));
   }
 }

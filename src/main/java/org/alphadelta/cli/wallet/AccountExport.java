@@ -83,39 +83,39 @@ final class AccountExport extends AdnCommand {
 
   @Override
   protected int run() throws IOException {
-    HomeView view = new HomeView(home.existing());
-    GenesisPair pair = pair(view);
+    HomeView view = new HomeView(home.requireHome());
+    GenesisPair pair = selectPair(view);
     if (view.isDropped(pair.id())) {
       throw OperatorError.no(
           "This node has dropped the chains of " + pair.id() + ". Use a node that keeps them.");
     }
     if (!view.hasStore(pair.id(), chain)) {
-      throw notStarted();
+      throw notStartedError();
     }
-    progress().busy("Reading the block store");
-    try (ScratchFolder scratch = ScratchFolder.preferably(view.home().temporary());
+    progress().showActivity("Reading the block store");
+    try (ScratchFolder scratch = ScratchFolder.createPreferablyIn(view.home().temporary());
         LevelBlockStore store =
             view.openCopy(pair.id(), chain, scratch.path().resolve("blocks"), Retention.STANDARD)) {
       long at = height.orElse(store.height());
-      ChainState state = state(store, pair.of(chain), at);
+      ChainState state = readState(store, pair.of(chain), at);
       progress().erase();
       store
           .split()
           .filter(split -> split.isBefore(at))
           .ifPresent(
               split ->
-                  say(
+                  printNote(
                       "warning: these balances include blocks after an upgrade's split, which do not count. For those that do, add --height "
                           + split.header().height()));
-      write(pair.id().chain(chain), at, state);
+      printBalances(pair.id().chain(chain), at, state);
     }
     return ExitCode.DONE;
   }
 
-  private GenesisPair pair(HomeView view) {
-    GenesisPairId current = view.current().orElseThrow(this::notStarted);
+  private GenesisPair selectPair(HomeView view) {
+    GenesisPairId current = view.readCurrentPair().orElseThrow(this::notStartedError);
     int wanted = generation.orElse(current.generation());
-    return view.pairs().stream()
+    return view.readPairs().stream()
         .filter(pair -> pair.id().generation() == wanted && !pair.id().isLaterThan(current))
         .max(Comparator.comparing(GenesisPair::id, GenesisPairId.BY_SUCCESSION))
         .orElseThrow(
@@ -126,12 +126,12 @@ final class AccountExport extends AdnCommand {
                         home.path(), wanted, current)));
   }
 
-  private OperatorError notStarted() {
+  private OperatorError notStartedError() {
     return OperatorError.cannotTell(
         home.path() + " has not started " + chain + " yet. Start the node, and try again.");
   }
 
-  private ChainState state(LevelBlockStore store, Genesis genesis, long at) {
+  private ChainState readState(LevelBlockStore store, Genesis genesis, long at) {
     if (at > store.height()) {
       throw OperatorError.cannotTell(
           lenientFormat(
@@ -140,7 +140,7 @@ final class AccountExport extends AdnCommand {
               at, genesis.header().chain(), store.height()));
     }
     if (store.height() == 0) {
-      return store.begun(genesis).orElseThrow(this::notStarted).state();
+      return store.begun(genesis).orElseThrow(this::notStartedError).state();
     }
     if (at == 0) {
       throw OperatorError.usage("--height must be at least 1.");
@@ -156,10 +156,10 @@ final class AccountExport extends AdnCommand {
                         at, store.height())));
   }
 
-  private void write(ChainId id, long at, ChainState state) {
+  private void printBalances(ChainId id, long at, ChainState state) {
     NetworkId network = forNetwork.orElse(id.network());
     boolean isJson = format() == OutputFormat.JSON;
-    emit(
+    printBuffered(
         isJson
             ? lenientFormat(
                 "{\"chain\":%s,\"height\":\"%s\",\"accounts\":[\n",
@@ -168,24 +168,25 @@ final class AccountExport extends AdnCommand {
     state.forEachAccount(
         (owner, account) -> {
           Address address = new Address(network, owner);
-          emit(isJson ? json(address, account) : address + "=" + account.balance() + "\n");
+          printBuffered(
+              isJson ? formatJsonRow(address, account) : address + "=" + account.balance() + "\n");
           supply += account.balance();
-          progress().count(++count, "accounts written");
+          progress().showCount(++count, "accounts written");
         });
-    emit(
+    printBuffered(
         isJson
             ? lenientFormat("],\"count\":%s,\"supply\":\"%s\"}\n", count, supply)
-            : lenientFormat("# %s accounts with %s\n", count, Quantities.credits(supply)));
+            : lenientFormat("# %s accounts with %s\n", count, Quantities.formatCredits(supply)));
     flush();
   }
 
-  private String json(Address address, Account account) {
+  private String formatJsonRow(Address address, Account account) {
     record Row(Address address, long balance, long nextSequence) {}
     Row row = new Row(address, account.balance(), account.nextSequence());
     return (count == 0 ? "" : ",") + Json.write(row).utf8() + "\n";
   }
 
-  private void emit(String text) {
+  private void printBuffered(String text) {
     if (unwritten.append(text).length() >= PIECE) {
       flush();
     }
@@ -196,7 +197,7 @@ final class AccountExport extends AdnCommand {
     shell().out().append(unwritten);
     unwritten.setLength(0);
     if (shell().out().checkError()) {
-      throw StandardOutput.cut(shell().out());
+      throw StandardOutput.truncatedOutputError(shell().out());
     }
   }
 }

@@ -114,12 +114,12 @@ final class AccountHistory extends AdnCommand {
 
   @Override
   protected int run() throws IOException, ConfigException, InterruptedException {
-    checkOptions();
+    requireValidOptions();
     cursor = start;
-    NodeLink link = new NodeLink(() -> node.publicPort(context()), OperatorErrors::of);
+    NodeLink link = new NodeLink(() -> node.publicClient(context()), OperatorErrors::of);
     try {
       while (isOutputOpen) {
-        if (!step(link)) {
+        if (!printNextEntries(link)) {
           if (!follows) {
             break;
           }
@@ -138,7 +138,7 @@ final class AccountHistory extends AdnCommand {
     return new Scope(address.orElseThrow().key(), chain, newestFirst);
   }
 
-  private void checkOptions() {
+  private void requireValidOptions() {
     boolean isWord = start.filter(Set.of(FeedCursor.NOW, FeedCursor.GENESIS)::contains).isPresent();
     if (newestFirst && (follows || isWord)) {
       throw OperatorError.usage(
@@ -157,14 +157,14 @@ final class AccountHistory extends AdnCommand {
   }
 
   /** Prints some entries, or reports why a follower must wait. Returns whether to go on at once. */
-  private boolean step(NodeLink link) throws ConfigException, IOException {
+  private boolean printNextEntries(NodeLink link) throws ConfigException, IOException {
     try {
       if (pins.isPresent()) {
-        return showVerified(link);
+        return printVerified(link);
       }
-      FeedJson page = page(link, cursor);
-      page.entries().forEach(this::show);
-      moveTo(page.cursor());
+      FeedJson page = fetchPage(link, cursor);
+      page.entries().forEach(this::printEntry);
+      advanceAndPrintCursor(page.cursor());
       return page.more();
     } catch (OperatorError failure) {
       if (!follows || !isTemporary(failure)) {
@@ -174,7 +174,7 @@ final class AccountHistory extends AdnCommand {
       String reason = failure.lines().getFirst().replaceAll("\\d+", "");
       if (!reason.equals(trouble)) {
         trouble = reason;
-        say(
+        printNote(
             "Waiting"
                 + cursor.map(at -> " at cursor " + at).orElse("")
                 + ": "
@@ -193,11 +193,11 @@ final class AccountHistory extends AdnCommand {
                 .contains(failure.exitCode()));
   }
 
-  private FeedJson page(NodeLink link, Optional<String> from) {
-    return link.ask(client -> client.get(path(from), FeedJson.class));
+  private FeedJson fetchPage(NodeLink link, Optional<String> from) {
+    return link.sendRequest(client -> client.get(pagePath(from), FeedJson.class));
   }
 
-  private String path(Optional<String> from) {
+  private String pagePath(Optional<String> from) {
     return "/network/account/"
         + address.orElseThrow()
         + "/transfers?limit=1000&order="
@@ -208,7 +208,7 @@ final class AccountHistory extends AdnCommand {
         + from.map(at -> "&cursor=" + URLEncoder.encode(at, StandardCharsets.UTF_8)).orElse("");
   }
 
-  private boolean showVerified(NodeLink link) throws ConfigException, IOException {
+  private boolean printVerified(NodeLink link) throws ConfigException, IOException {
     if (chains.isEmpty()) {
       chains = Optional.of(new ProvenChains(link, pins));
     }
@@ -216,7 +216,7 @@ final class AccountHistory extends AdnCommand {
     trusted.refresh();
     GenesisPairId pair = trusted.pair().id();
     try {
-      return showReconciled(new FeedCheck(trusted, scope()), link);
+      return printReconciled(new FeedCheck(trusted, scope()), link);
     } catch (OperatorError failure) {
       trusted.refresh();
       if (pair.equals(trusted.pair().id())) {
@@ -231,65 +231,66 @@ final class AccountHistory extends AdnCommand {
    * Holds the lines back until they add up, so that no printed cursor lies beyond a hidden entry. A
    * list that runs backwards cannot wait, because a pruned node never reaches its end.
    */
-  private boolean showReconciled(FeedCheck check, NodeLink link) throws IOException {
+  private boolean printReconciled(FeedCheck check, NodeLink link) throws IOException {
     FileBackedOutputStream held = new FileBackedOutputStream(MAX_HELD_BYTES);
     try {
       boolean more =
-          check.read(
+          check.readAndVerify(
               cursor,
-              at -> page(link, Optional.of(at)),
-              newestFirst ? this::show : entry -> hold(entry, held));
+              at -> fetchPage(link, Optional.of(at)),
+              newestFirst ? this::printEntry : entry -> bufferEntry(entry, held));
       held.asByteSource()
           .asCharSource(StandardCharsets.UTF_8)
-          .forEachLine(line -> show(Json.read(line, FeedEntryJson.class)));
-      moveTo(check.cursor());
-      check.doubts().stream().filter(doubts::add).forEach(doubt -> say("note: " + doubt));
+          .forEachLine(line -> printEntry(Json.read(line, FeedEntryJson.class)));
+      advanceAndPrintCursor(check.cursor());
+      check.caveats().stream().filter(doubts::add).forEach(doubt -> printNote("note: " + doubt));
       return more;
     } finally {
       held.reset();
     }
   }
 
-  private static void hold(FeedEntryJson entry, OutputStream held) {
+  private static void bufferEntry(FeedEntryJson entry, OutputStream held) {
     try {
-      held.write((Json.tree(entry) + "\n").getBytes(StandardCharsets.UTF_8));
+      held.write((Json.toTree(entry) + "\n").getBytes(StandardCharsets.UTF_8));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private void show(FeedEntryJson entry) {
-    reach(entry.cursor());
+  private void printEntry(FeedEntryJson entry) {
+    advanceCursor(entry.cursor());
     isOutputOpen &=
-        printLine(format() == OutputFormat.JSON ? Json.tree(entry).toString() : line(entry));
+        printLine(
+            format() == OutputFormat.JSON ? Json.toTree(entry).toString() : formatEntry(entry));
   }
 
-  private void moveTo(String next) {
+  private void advanceAndPrintCursor(String next) {
     if (format() == OutputFormat.JSON && (!hasAnswered || !cursor.equals(Optional.of(next)))) {
-      isOutputOpen &= printLine(Json.tree(new PositionLine("position", next)).toString());
+      isOutputOpen &= printLine(Json.toTree(new PositionLine("position", next)).toString());
     }
-    reach(next);
+    advanceCursor(next);
   }
 
-  private void reach(String next) {
+  private void advanceCursor(String next) {
     if (!trouble.isEmpty()) {
       trouble = "";
-      say("The feed continues.");
+      printNote("The feed continues.");
     }
     cursor = Optional.of(next);
     hasAnswered = true;
   }
 
-  private static String line(FeedEntryJson entry) {
+  private static String formatEntry(FeedEntryJson entry) {
     return switch (entry) {
       case BalanceEntryJson balance ->
-          line(entry, "", "balance " + Quantities.credits(balance.balance()));
+          formatEntry(entry, "", "balance " + Quantities.formatCredits(balance.balance()));
       case TransferEntryJson transfer ->
-          line(entry, Timeline.time(transfer.timeMillis()), describe(transfer));
+          formatEntry(entry, Timeline.formatTime(transfer.timeMillis()), describe(transfer));
       case UpgradeEntryJson upgrade ->
-          line(
+          formatEntry(
               entry,
-              Timeline.time(upgrade.timeMillis()),
+              Timeline.formatTime(upgrade.timeMillis()),
               lenientFormat(
                   "upgrade to %s g%s, which %s the balances",
                   upgrade.target().network(),
@@ -298,7 +299,7 @@ final class AccountHistory extends AdnCommand {
     };
   }
 
-  private static String line(FeedEntryJson entry, String time, String text) {
+  private static String formatEntry(FeedEntryJson entry, String time, String text) {
     ChainIdJson id = entry.chain();
     return String.format(
         Locale.ROOT,
@@ -327,6 +328,6 @@ final class AccountHistory extends AdnCommand {
     return movement
         + "  id "
         + entry.transaction().id().hex()
-        + transfer.memo().map(memo -> "  memo " + TransactionText.readable(memo)).orElse("");
+        + transfer.memo().map(memo -> "  memo " + TransactionText.formatMemo(memo)).orElse("");
   }
 }

@@ -115,7 +115,7 @@ final class AccountShow extends AdnCommand {
     // A name has neither character, so no file can stand in for a validator.
     Optional<PublicKey> filed =
         account.contains(".") || account.contains("/")
-            ? Optional.of(keyOf(Path.of(account)))
+            ? Optional.of(readPublicKey(Path.of(account)))
             : Optional.empty();
     if (address.isEmpty() && filed.isEmpty() && DisplayName.parse(account).isEmpty()) {
       throw OperatorError.usage(
@@ -123,11 +123,12 @@ final class AccountShow extends AdnCommand {
               + account
               + "' is neither a valid address nor a validator's name. Check it for typing errors.");
     }
-    NodeHttpClient client = node.publicPort(context());
-    progress().busy("Asking the node");
+    NodeHttpClient client = node.publicClient(context());
+    progress().showActivity("Asking the node");
     Optional<RemoteProofs> trusted =
         pins.isPresent()
-            ? Optional.of(new RemoteProofs(client, RemoteGenesis.verified(client, pins.get())))
+            ? Optional.of(
+                new RemoteProofs(client, RemoteGenesis.verifyFromPins(client, pins.get())))
             : Optional.empty();
     PairJson pair =
         trusted
@@ -147,19 +148,19 @@ final class AccountShow extends AdnCommand {
                 address.orElseThrow(),
                 pair,
                 trusted.isPresent(),
-                read(client, trusted, ChainKind.ALPHA),
-                read(client, trusted, ChainKind.DELTA));
-    Report report = trusted.map(proofs -> proofs.client().settled(ask)).orElseGet(ask);
-    print(text(report), report);
-    warn(Stream.concat(report.alpha().stream(), report.delta().stream()).toList());
+                fetchBalance(client, trusted, ChainKind.ALPHA),
+                fetchBalance(client, trusted, ChainKind.DELTA));
+    Report report = trusted.map(proofs -> proofs.client().repeatUntilStable(ask)).orElseGet(ask);
+    print(toTable(report), report);
+    warnIfOutdated(Stream.concat(report.alpha().stream(), report.delta().stream()).toList());
     return report.alpha().isPresent() && report.delta().isPresent()
         ? ExitCode.DONE
         : ExitCode.CANNOT_TELL;
   }
 
   /** An encrypted file states its public key in plain text. */
-  private static PublicKey keyOf(Path file) throws KeyFileException {
-    Optional<PublicKey> stated = KeyFile.publicKey(file);
+  private static PublicKey readPublicKey(Path file) throws KeyFileException {
+    Optional<PublicKey> stated = KeyFile.readPublicKey(file);
     return stated.isPresent()
         ? stated.get()
         : KeyFile.readPlainOrEncrypted(file, Optional.empty()).publicKey();
@@ -180,7 +181,7 @@ final class AccountShow extends AdnCommand {
     }
   }
 
-  private Optional<OnChain> read(
+  private Optional<OnChain> fetchBalance(
       NodeHttpClient client, Optional<RemoteProofs> trusted, ChainKind kind) {
     Optional<Balance> found =
         AccountLookup.readBalance(client, trusted, kind, address.orElseThrow());
@@ -196,7 +197,7 @@ final class AccountShow extends AdnCommand {
       throw OperatorError.no(
           lenientFormat(
               "%s: the %s balance is from %s, which does not meet --max-age %ss. Try another node.",
-              client, kind, origin(balance.height(), age), maxAge.get()));
+              client, kind, describeBlock(balance.height(), age), maxAge.get()));
     }
     return Optional.of(
         new OnChain(
@@ -210,7 +211,7 @@ final class AccountShow extends AdnCommand {
             balance.isUpgraded()));
   }
 
-  private Table text(Report report) {
+  private Table toTable(Report report) {
     PairJson pair = report.pair();
     String proof =
         pins.map(file -> "proven for these blocks from " + file + "; newer blocks may exist")
@@ -218,25 +219,25 @@ final class AccountShow extends AdnCommand {
     return new Table()
         .row("address", report.address())
         .row("network", pair.network() + " g" + pair.generation() + " " + pair.alpha().brief())
-        .row("alpha", line(report.alpha()))
-        .row("delta", line(report.delta()))
+        .row("alpha", formatBalance(report.alpha()))
+        .row("delta", formatBalance(report.delta()))
         .row("proof", proof);
   }
 
-  private static String line(Optional<OnChain> found) {
+  private static String formatBalance(Optional<OnChain> found) {
     if (found.isEmpty()) {
       return "unknown, because the chain has not started on this node, or lacks a validator change of the other chain; try again later";
     }
     OnChain chain = found.get();
     return lenientFormat(
         "%s%s, next sequence %s, %s",
-        Quantities.credits(chain.balance()),
+        Quantities.formatCredits(chain.balance()),
         chain.exists() ? "" : " (no account yet)",
         chain.nextSequence(),
-        "at " + origin(chain.height(), chain.ageSeconds()));
+        "at " + describeBlock(chain.height(), chain.ageSeconds()));
   }
 
-  private static String origin(long height, Optional<Long> ageSeconds) {
+  private static String describeBlock(long height, Optional<Long> ageSeconds) {
     String age =
         ageSeconds
             .map(seconds -> Durations.formatRounded(seconds.doubleValue()) + " ago")
@@ -244,14 +245,14 @@ final class AccountShow extends AdnCommand {
     return height == 0 ? "the genesis" : "block " + height + " (" + age + ")";
   }
 
-  private void warn(List<OnChain> chains) {
+  private void warnIfOutdated(List<OnChain> chains) {
     if (chains.stream().anyMatch(OnChain::upgraded)) {
-      say(
+      printNote(
           "warning: these chains have been upgraded. For the balances on the new chains, ask a"
               + " node that runs them.");
     } else if (chains.stream()
         .anyMatch(chain -> chain.ageSeconds().orElse(Long.MAX_VALUE) > OLD_SECONDS)) {
-      say(
+      printNote(
           "warning: a balance may be outdated. The node may be behind or withhold blocks, the chain may make none, or a clock may be wrong. Compare with another node.");
     }
   }

@@ -79,19 +79,20 @@ public final class BlockCommand extends CommandGroup {
         throw OperatorError.usage(
             "'" + block + "' names no block. Give a height from 1, a whole hash, or 'latest'.");
       }
-      NodeLink link = new NodeLink(() -> node.publicPort(context()), OperatorErrors::of);
+      NodeLink link = new NodeLink(() -> node.publicClient(context()), OperatorErrors::of);
       String query = generation.map(number -> "?generation=" + number).orElse("");
       BlockJson claimed =
           link.client().get("/network/" + chain + "/block/" + block + query, BlockJson.class);
-      BlockJson json = pins.isPresent() ? proven(claimed, new ProvenChains(link, pins)) : claimed;
-      print(text(json), json);
+      BlockJson json =
+          pins.isPresent() ? fetchProvenBlock(claimed, new ProvenChains(link, pins)) : claimed;
+      print(toTable(json), json);
       return json.afterSplit().orElse(false) ? ExitCode.NO : ExitCode.DONE;
     }
 
     /** Takes only the block's place from the node's JSON. */
-    private BlockJson proven(BlockJson claimed, ProvenChains chains) {
-      progress().busy("Verifying the block");
-      ChainId running = chains.running(chain);
+    private BlockJson fetchProvenBlock(BlockJson claimed, ProvenChains chains) {
+      progress().showActivity("Verifying the block");
+      ChainId running = chains.runningChain(chain);
       ProvenChain proven =
           chains.prove(
               generation
@@ -105,15 +106,17 @@ public final class BlockCommand extends CommandGroup {
                               claimed.header().chain().genesisHash()))
                   .orElse(running));
       long height = block.equals("latest") ? proven.head().height() : claimed.header().height();
-      CommittedBlock found = proven.block(height);
+      CommittedBlock found = proven.proveBlock(height);
       if (!List.of("latest", Long.toString(height), found.block().hash().hex()).contains(block)) {
-        throw proven.reader().lie("wrong-block", "The answer is not block " + block + ".");
+        throw proven
+            .reader()
+            .falseAnswerError("wrong-block", "The answer is not block " + block + ".");
       }
       return BlockJson.of(found, proven.isAfterSplit(height));
     }
 
-    private Table text(BlockJson block) {
-      Header header = RemoteGenesis.decoded(block.header().canonical(), Header.CODEC);
+    private Table toTable(BlockJson block) {
+      Header header = RemoteGenesis.decode(block.header().canonical(), Header.CODEC);
       Table table = new Table().row("block", header.height() + " of " + header.chain());
       if (block.afterSplit().orElse(false)) {
         table.row("status", "after the split, so its transfers do not count on the new chain");
@@ -128,9 +131,9 @@ public final class BlockCommand extends CommandGroup {
           .row("time", Instant.ofEpochMilli(header.timeMillis()))
           .row("previous", header.previous())
           .row("state root", header.stateRoot())
-          .optional("inherits", header.inherited().map(root -> "accounts with root " + root))
-          .optional("anchor", header.anchor().map(at -> "alpha block " + at.height()))
-          .optional("upgrade", header.upgrade().map(id -> "activates proposal " + id))
+          .rowIfPresent("inherits", header.inherited().map(root -> "accounts with root " + root))
+          .rowIfPresent("anchor", header.anchor().map(at -> "alpha block " + at.height()))
+          .rowIfPresent("upgrade", header.upgrade().map(id -> "activates proposal " + id))
           .row("proposer", block.header().proposer())
           .row("signatures", signatures)
           .row(
@@ -147,8 +150,12 @@ public final class BlockCommand extends CommandGroup {
       return transaction.payload() instanceof TransferJson transfer
           ? lenientFormat(
               "%s from %s to %s",
-              Quantities.credits(transfer.amount()), transaction.sender(), transfer.recipient())
-          : Json.tree(transaction.payload()).path("type").asText() + " by " + transaction.sender();
+              Quantities.formatCredits(transfer.amount()),
+              transaction.sender(),
+              transfer.recipient())
+          : Json.toTree(transaction.payload()).path("type").asText()
+              + " by "
+              + transaction.sender();
     }
   }
 }

@@ -46,13 +46,15 @@ final class KeyOption {
    */
   Closeable lock() {
     try {
-      return file.filter(Files::isRegularFile).isPresent() ? locked(file.orElseThrow()) : () -> {};
+      return file.filter(Files::isRegularFile).isPresent()
+          ? openAndLock(file.orElseThrow())
+          : () -> {};
     } catch (IOException | OverlappingFileLockException unavailable) {
       return () -> {};
     }
   }
 
-  private static FileChannel locked(Path file) throws IOException {
+  private static FileChannel openAndLock(Path file) throws IOException {
     FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE);
     try {
       channel.lock();

@@ -45,33 +45,36 @@ final class SendOptions {
 
   /** Returns whether the outcome must be proven. */
   boolean wantsProof() {
-    return inclusion.isWanted() || pins.isPresent();
+    return inclusion.shouldWait() || pins.isPresent();
   }
 
   ProvenChains connect(NodeOption node, CliContext context) throws IOException, ConfigException {
-    if (afterSplit && inclusion.isWanted()) {
+    if (afterSplit && inclusion.shouldWait()) {
       throw OperatorError.usage(
           "--wait waits for a transfer that counts, so it excludes --after-split. Follow the transfer with 'adn tx show'.");
     }
     if (afterSplit) {
       context
           .shell()
-          .say(
+          .printNote(
               "warning: if this chain has been upgraded, the transfer does not count on the new chain.");
     }
     try {
       return new ProvenChains(
-          new NodeLink(() -> node.publicPort(context), OperatorErrors::of), pins);
+          new NodeLink(() -> node.publicClient(context), OperatorErrors::of), pins);
     } catch (OperatorError failure) {
-      throw failure.undecided();
+      throw failure.toInconclusive();
     }
   }
 
   /** Starts the time limit. */
-  PaymentChecks start(ProvenChains chains, Payer payer, Shell shell) {
+  PaymentChecks startPaymentChecks(ProvenChains chains, Payer payer, Shell shell) {
     return PaymentChecks.of(
         new Delivery(
-            new OutcomeProver(chains, inclusion.start()), payer, inclusion.isWanted(), shell),
+            new OutcomeProver(chains, inclusion.startDeadline()),
+            payer,
+            inclusion.shouldWait(),
+            shell),
         keySince,
         afterSplit);
   }

@@ -38,7 +38,7 @@ record TransactionText(TransactionReport report) {
   /**
    * {@code isPinned} says whether the proofs began at a pin file, and not at the node's genesis.
    */
-  Record json(boolean isPinned) {
+  Record toJson(boolean isPinned) {
     return new ReportJson(
         report.id(),
         report.status().map(Status::kind),
@@ -56,26 +56,26 @@ record TransactionText(TransactionReport report) {
         report.content().filter(one -> one.id().equals(report.id())).map(Transaction::canonical));
   }
 
-  Table text(boolean isPinned) {
+  Table toTable(boolean isPinned) {
     Table table =
         new Table()
             .row("transaction", report.id())
-            .optional("status", report.status().map(TransactionText::words));
-    report.content().ifPresent(transaction -> describe(transaction, table));
+            .rowIfPresent("status", report.status().map(TransactionText::describeStatus));
+    report.content().ifPresent(transaction -> addTransactionRows(transaction, table));
     String proof =
         isPinned
             ? "verified from the pin file"
             : "verified from the node's genesis; add --pins FILE to verify that too";
     return table
-        .optional("fee", report.fee())
-        .optional(
+        .rowIfPresent("fee", report.fee())
+        .rowIfPresent(
             "proof",
             report
                 .status()
                 .map(known -> known.isProven() ? proof : "none; the status is the node's word"));
   }
 
-  private static void describe(Transaction transaction, Table table) {
+  private static void addTransactionRows(Transaction transaction, Table table) {
     table
         .row("chain", transaction.chain())
         .row("from", sender(transaction))
@@ -84,13 +84,13 @@ record TransactionText(TransactionReport report) {
       String origin = transfer.idempotent().isPresent() ? ", from an idempotency key" : "";
       table
           .row("to", transfer.recipient())
-          .row("amount", Quantities.credits(transfer.amount()))
-          .optional("memo", transfer.memo().map(TransactionText::readable))
-          .optional("nonce", transfer.nonce().map(nonce -> nonce.hex() + origin))
-          .optional("valid", transfer.lastValidHeight().map(last -> "up to block " + last))
-          .optional("highest fee", transfer.maxFee().map(Quantities::credits));
+          .row("amount", Quantities.formatCredits(transfer.amount()))
+          .rowIfPresent("memo", transfer.memo().map(TransactionText::formatMemo))
+          .rowIfPresent("nonce", transfer.nonce().map(nonce -> nonce.hex() + origin))
+          .rowIfPresent("valid", transfer.lastValidHeight().map(last -> "up to block " + last))
+          .rowIfPresent("highest fee", transfer.maxFee().map(Quantities::formatCredits));
     } else {
-      table.fields(payload(transaction));
+      table.rowsFromFields(payload(transaction));
     }
   }
 
@@ -102,18 +102,18 @@ record TransactionText(TransactionReport report) {
     return PayloadJson.of(transaction.chain().network(), transaction.payload());
   }
 
-  private static String words(Status status) {
+  private static String describeStatus(Status status) {
     String block = status.height().map(height -> " in block " + height).orElse("");
     return switch (status.kind()) {
       case PENDING -> "pending, not in a block yet";
       case INCLUDED -> "included" + block;
       case PRUNED -> "included" + block + ", which this node has pruned";
       case AFTER_SPLIT -> "after the split" + block + ", so it does not count on the new chain";
-      case DROPPED -> status.dropped().map(InclusionOption::explain).orElse("dropped");
+      case DROPPED -> status.dropped().map(InclusionOption::describeDrop).orElse("dropped");
     };
   }
 
-  static String readable(Bytes memo) {
+  static String formatMemo(Bytes memo) {
     return Bytes.utf8(memo.utf8()).equals(memo) ? memo.utf8() : "hexadecimal " + memo.hex();
   }
 }

@@ -67,7 +67,7 @@ final class TransferOptions {
    * Returns the transfer with its nonce, but without the defaults that depend on a chain. Fails
    * with exit code 2 if no chain could accept it.
    */
-  Payload.TransferPublic payload(SecureRandom random) {
+  Payload.TransferPublic buildPayload(SecureRandom random) {
     if (amount < 1) {
       throw OperatorError.usage("--amount must be at least 1 credit.");
     }
@@ -95,7 +95,7 @@ final class TransferOptions {
         maxFee.orElse(0L));
   }
 
-  PaymentOrder order() {
+  PaymentOrder toPaymentOrder() {
     return new PaymentOrder(chain, to.orElseThrow(), lastValidHeight, maxFee);
   }
 }

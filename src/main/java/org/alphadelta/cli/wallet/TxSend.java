@@ -39,11 +39,11 @@ final class TxSend extends AdnCommand {
   @Override
   protected int run() throws IOException, ConfigException, InterruptedException {
     SignedTransaction signed = SignedFile.read(file);
-    progress().busy("Waiting for the node");
+    progress().showActivity("Waiting for the node");
     ProvenChains chains = sending.connect(node, context());
     TransactionReport report = send(chains, signed);
     TransactionText shown = new TransactionText(report);
-    print(shown.text(chains.isPinned()), shown.json(chains.isPinned()));
+    print(shown.toTable(chains.isPinned()), shown.toJson(chains.isPinned()));
     return report.exitCode();
   }
 
@@ -52,18 +52,18 @@ final class TxSend extends AdnCommand {
     Transaction transaction = signed.transaction();
     TransactionLookup lookup = new TransactionLookup(chains);
     try {
-      lookup.requireRelated(transaction.chain());
+      lookup.requireSameOrSuccessorChain(transaction.chain());
     } catch (OperatorError failure) {
-      throw failure.undecided();
+      throw failure.toInconclusive();
     }
     if (!sending.wantsProof()) {
-      TransactionReport known = lookup.of(transaction, true).report();
+      TransactionReport known = lookup.lookUp(transaction, true).report();
       if (known.status().flatMap(TransactionReport.Status::height).isPresent()) {
-        say("note: this transaction was sent before. It is paid at most once.");
+        printNote("note: this transaction was sent before. It is paid at most once.");
         return known;
       }
     }
     Payer payer = new Payer.Local(chains, transaction.sender(), same -> signed);
-    return sending.start(chains, payer, shell()).sendOnly(transaction);
+    return sending.startPaymentChecks(chains, payer, shell()).sendUnlessDecided(transaction);
   }
 }

@@ -68,62 +68,63 @@ final class TxShow extends AdnCommand {
   @Override
   protected int run() throws IOException, ConfigException, InterruptedException {
     try {
-      return lookUp();
+      return lookUpAndPrint();
     } catch (OperatorError failure) {
       // After a wait, exit code 3 tells the user to pay again. A false answer must not cause that.
-      throw inclusion.isWanted() ? failure.undecided() : failure;
+      throw inclusion.shouldWait() ? failure.toInconclusive() : failure;
     }
   }
 
-  private int lookUp() throws IOException, ConfigException, InterruptedException {
+  private int lookUpAndPrint() throws IOException, ConfigException, InterruptedException {
     String name = String.valueOf(subject.getFileName()).replaceFirst("[.]{3}$", "");
     boolean isHex = name.matches("[0-9a-fA-F]{8,}") && !Files.exists(subject);
     String digits = name.toLowerCase(Locale.ROOT);
     Optional<Transaction> given =
-        isHex ? unsigned(digits) : Optional.of(SignedFile.read(subject).transaction());
-    if (!isHex && !hasNode() && !inclusion.isWanted() && pins.isEmpty()) {
-      say("note: the signature is valid. Add --node URL to see the status and the fee.");
-      return show(TransactionReport.of(given.orElseThrow(), Optional.empty()));
+        isHex ? tryDecodeUnsigned(digits) : Optional.of(SignedFile.read(subject).transaction());
+    if (!isHex && !hasNode() && !inclusion.shouldWait() && pins.isEmpty()) {
+      printNote("note: the signature is valid. Add --node URL to see the status and the fee.");
+      return printReport(TransactionReport.of(given.orElseThrow(), Optional.empty()));
     }
-    progress().busy("Waiting for the node");
+    progress().showActivity("Waiting for the node");
     ProvenChains chains =
-        new ProvenChains(new NodeLink(() -> node.publicPort(context()), OperatorErrors::of), pins);
+        new ProvenChains(
+            new NodeLink(() -> node.publicClient(context()), OperatorErrors::of), pins);
     TransactionLookup lookup = new TransactionLookup(chains);
-    given.ifPresent(transaction -> lookup.requireRelated(transaction.chain()));
+    given.ifPresent(transaction -> lookup.requireSameOrSuccessorChain(transaction.chain()));
     TransactionLookup.Found found =
         given
-            .map(transaction -> lookup.of(transaction, inclusion.isWanted()))
-            .orElseGet(() -> lookup.of(id(new HashPrefix(digits), lookup)));
-    OutcomeProver prover = new OutcomeProver(chains, inclusion.start());
+            .map(transaction -> lookup.lookUp(transaction, inclusion.shouldWait()))
+            .orElseGet(() -> lookup.lookUpById(resolveId(new HashPrefix(digits), lookup)));
+    OutcomeProver prover = new OutcomeProver(chains, inclusion.startDeadline());
     TransactionReport report =
-        inclusion.isWanted() && found.report().content().isPresent()
-            ? awaited(found.report().content().get(), prover)
-            : checked(found, prover);
+        inclusion.shouldWait() && found.report().content().isPresent()
+            ? awaitOutcome(found.report().content().get(), prover)
+            : verifyClaim(found, prover);
     if (report.status().isEmpty()) {
-      say("note: " + chains.node() + " has no record of this transaction.");
+      printNote("note: " + chains.node() + " has no record of this transaction.");
     }
     if (!report.id().equals(found.report().id())) {
-      say("note: another attempt with the same nonce has made this payment.");
+      printNote("note: another attempt with the same nonce has made this payment.");
     }
-    return show(report);
+    return printReport(report);
   }
 
   /** A node can make another transaction with the same first digits, and prove that one. */
-  private Hash id(HashPrefix typed, TransactionLookup lookup) {
-    if (typed.whole().isEmpty() && wantsProof()) {
+  private Hash resolveId(HashPrefix typed, TransactionLookup lookup) {
+    if (typed.asFullHash().isEmpty() && wantsProof()) {
       throw OperatorError.usage(
           "An abbreviated id can be forged. Give all 64 digits with --pins or --wait.");
     }
-    return typed.whole().orElseGet(() -> lookup.complete(typed));
+    return typed.asFullHash().orElseGet(() -> lookup.resolvePrefix(typed));
   }
 
-  private int show(TransactionReport report) {
+  private int printReport(TransactionReport report) {
     TransactionText shown = new TransactionText(report);
-    print(shown.text(pins.isPresent()), shown.json(pins.isPresent()));
+    print(shown.toTable(pins.isPresent()), shown.toJson(pins.isPresent()));
     if (report.isProven() || !wantsProof()) {
       return report.exitCode();
     }
-    say(
+    printNote(
         "note: nothing is proven. "
             + (report.content().isPresent()
                 ? "Add --wait."
@@ -132,11 +133,11 @@ final class TxShow extends AdnCommand {
   }
 
   private boolean wantsProof() {
-    return pins.isPresent() || inclusion.isWanted();
+    return pins.isPresent() || inclusion.shouldWait();
   }
 
   /** Returns empty for an id. */
-  private static Optional<Transaction> unsigned(String digits) {
+  private static Optional<Transaction> tryDecodeUnsigned(String digits) {
     Optional<Transaction> decoded =
         digits.length() % 2 == 0
             ? Transaction.CODEC.decode(Bytes.ofHex(digits)).toOptional()
@@ -150,37 +151,38 @@ final class TxShow extends AdnCommand {
     return decoded;
   }
 
-  private static TransactionReport awaited(Transaction transaction, OutcomeProver prover)
+  private static TransactionReport awaitOutcome(Transaction transaction, OutcomeProver prover)
       throws InterruptedException {
     do {
       Optional<TxOutcome> outcome =
           prover
               .deadline()
-              .attempt(
+              .tryRequest(
                   () -> {
                     prover.chains().refresh();
-                    return prover.of(transaction);
+                    return prover.proveOutcome(transaction);
                   });
       if (outcome.isPresent()) {
-        return Verdicts.lookedUp(transaction, outcome.get());
+        return Verdicts.toLookupReport(transaction, outcome.get());
       }
-    } while (prover.deadline().pause());
-    throw Delivery.undecided(prover, transaction);
+    } while (prover.deadline().awaitNextPoll());
+    throw Delivery.outcomeUnknownError(prover, transaction);
   }
 
   /** Without pins, the node's word on a block is enough. A drop is final only with proof. */
-  private TransactionReport checked(TransactionLookup.Found found, OutcomeProver prover) {
+  private TransactionReport verifyClaim(TransactionLookup.Found found, OutcomeProver prover) {
     TransactionReport claim = found.report();
     Optional<Long> height = claim.status().flatMap(TransactionReport.Status::height);
     if (height.isPresent()) {
       return wantsProof()
-          ? Verdicts.report(
-              OutcomeProver.inBlock(prover.chains().prove(found.chain()), height.get(), claim.id()))
+          ? Verdicts.toReport(
+              OutcomeProver.proveInclusion(
+                  prover.chains().prove(found.chain()), height.get(), claim.id()))
           : claim;
     }
-    Supplier<Optional<TxOutcome>> outcome = () -> claim.content().flatMap(prover::of);
-    return (wantsProof() ? outcome.get() : prover.deadline().attempt(outcome))
-        .map(end -> Verdicts.lookedUp(claim.content().orElseThrow(), end))
+    Supplier<Optional<TxOutcome>> outcome = () -> claim.content().flatMap(prover::proveOutcome);
+    return (wantsProof() ? outcome.get() : prover.deadline().tryRequest(outcome))
+        .map(end -> Verdicts.toLookupReport(claim.content().orElseThrow(), end))
         .orElse(claim);
   }
 
@@ -188,6 +190,6 @@ final class TxShow extends AdnCommand {
   private boolean hasNode() throws IOException {
     return node.isGiven()
         && (node.home().isEmpty()
-            || AdminFile.ofRunning(new HomeLayout(node.home().get())).isPresent());
+            || AdminFile.readIfRunning(new HomeLayout(node.home().get())).isPresent());
   }
 }

@@ -55,20 +55,20 @@ final class TxSign extends AdnCommand {
 
   @Override
   protected int run() throws IOException, KeyFileException {
-    Payload.TransferPublic terms = transfer.payload(shell().random());
-    GenesisPair pair = InputFile.genesis(genesis);
-    PaymentOrder order = transfer.order();
+    Payload.TransferPublic terms = transfer.buildPayload(shell().random());
+    GenesisPair pair = InputFile.readValidGenesis(genesis);
+    PaymentOrder order = transfer.toPaymentOrder();
     order.requireNetwork(pair.id().chain(order.chain()), genesis);
     SignedTransaction signed = order.signOffline(pair, terms, sequence, key.read());
     SignedFile.write(file, signed);
     TransactionReport report = TransactionReport.of(signed.transaction(), Optional.empty());
     TransactionText shown = new TransactionText(report);
-    print(shown.text(false), shown.json(false));
+    print(shown.toTable(false), shown.toJson(false));
     if (order.maxFee().isEmpty()) {
-      say(
+      printNote(
           "note: the highest fee follows from the genesis. If a vote has changed the fees since, give --max-fee.");
     }
-    say("signed, but not sent. Send it with 'adn tx send " + file + " --node URL'.");
+    printNote("signed, but not sent. Send it with 'adn tx send " + file + " --node URL'.");
     return ExitCode.DONE;
   }
 }

@@ -60,35 +60,40 @@ final class TxTransfer extends AdnCommand {
 
   @Override
   protected int run() throws IOException, ConfigException, InterruptedException, KeyFileException {
-    Payload.TransferPublic payload = transfer.payload(shell().random());
+    Payload.TransferPublic payload = transfer.buildPayload(shell().random());
     if (from.isPresent() && (key.isGiven() || node.home().isEmpty())) {
       throw OperatorError.usage("--from names a key of a validator. Give --home, and no --key.");
     }
     if (!key.isGiven() && node.home().isEmpty()) {
       throw OperatorError.usage("--node needs --key FILE. To have a validator sign, give --home.");
     }
-    progress().busy("Waiting for the node");
-    Function<ProvenChains, Payer> payer = key.isGiven() ? keyFile() : validator(payload);
+    progress().showActivity("Waiting for the node");
+    Function<ProvenChains, Payer> payer =
+        key.isGiven() ? prepareKeyFilePayer() : prepareValidatorPayer(payload);
     ProvenChains chains = sending.connect(node, context());
-    PaymentOrder order = transfer.order();
-    order.requireNetwork(chains.running(order.chain()), chains.node());
+    PaymentOrder order = transfer.toPaymentOrder();
+    order.requireNetwork(chains.runningChain(order.chain()), chains.node());
     Payment payment =
-        new Payment(sending.start(chains, payer.apply(chains), shell()), order, payload, key::lock);
+        new Payment(
+            sending.startPaymentChecks(chains, payer.apply(chains), shell()),
+            order,
+            payload,
+            key::lock);
     TransactionReport report = sequence.isPresent() ? payment.pay(sequence.get()) : payment.pay();
     TransactionText shown = new TransactionText(report);
-    print(shown.text(chains.isPinned()), shown.json(chains.isPinned()));
+    print(shown.toTable(chains.isPinned()), shown.toJson(chains.isPinned()));
     return report.exitCode();
   }
 
-  private Function<ProvenChains, Payer> keyFile() throws KeyFileException {
+  private Function<ProvenChains, Payer> prepareKeyFilePayer() throws KeyFileException {
     KeyPair sender = key.read();
     return chains ->
         new Payer.Local(chains, sender.publicKey(), draft -> SignedTransaction.sign(draft, sender));
   }
 
-  private Function<ProvenChains, Payer> validator(Payload.TransferPublic payload)
+  private Function<ProvenChains, Payer> prepareValidatorPayer(Payload.TransferPublic payload)
       throws IOException, ConfigException, KeyFileException {
-    NodeLink admin = new NodeLink(() -> node.adminOrPublic(shell()), OperatorErrors::of);
+    NodeLink admin = new NodeLink(() -> node.adminOrPublicClient(shell()), OperatorErrors::of);
     return ValidatorPayers.prepare(admin, node.home().orElseThrow(), from, payload, context());
   }
 }

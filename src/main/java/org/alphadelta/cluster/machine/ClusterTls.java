@@ -54,15 +54,15 @@ public final class ClusterTls implements SSLEngineProvider {
 
   @Override
   public Option<Throwable> verifyClientSession(String hostname, SSLSession session) {
-    return verify(session);
+    return verifyPeerKey(session);
   }
 
   @Override
   public Option<Throwable> verifyServerSession(String hostname, SSLSession session) {
-    return verify(session);
+    return verifyPeerKey(session);
   }
 
-  private Option<Throwable> verify(SSLSession session) {
+  private Option<Throwable> verifyPeerKey(SSLSession session) {
     try {
       PublicKey peer = NodeTls.peerKey(session);
       return peer.equals(identity.key)

@@ -35,7 +35,7 @@ final class HolderInbox {
 
   private static final int FIRST_ERROR_STATUS = 400;
 
-  /** See {@link Machines#serve}. */
+  /** See {@link Machines#serveAdminRequests}. */
   record Binding(
       long epoch,
       BooleanSupplier isHeld,
@@ -56,16 +56,16 @@ final class HolderInbox {
     this.clock = clock;
   }
 
-  Runnable serve(Binding next) {
+  Runnable bindHandler(Binding next) {
     binding.set(next);
     return () -> binding.compareAndSet(next, null);
   }
 
-  synchronized void expire() {
+  synchronized void dropExpiredUploads() {
     uploads.values().removeIf(upload -> upload.age().millis() > UPLOAD_RETENTION.toMillis());
   }
 
-  synchronized void append(ListenAddress from, RequestPart part) {
+  synchronized void onRequestPart(ListenAddress from, RequestPart part) {
     List<Bytes> parts =
         Optional.ofNullable(uploads.remove(part.id())).map(Upload::parts).orElseGet(ArrayList::new);
     int length = parts.stream().mapToInt(Bytes::length).sum();
@@ -80,7 +80,7 @@ final class HolderInbox {
     link.send(from, new PartReceived(part.id()));
   }
 
-  synchronized void execute(ListenAddress from, ExecuteRequest order) {
+  synchronized void onExecuteRequest(ListenAddress from, ExecuteRequest order) {
     Upload upload = uploads.remove(order.id());
     if (upload == null) {
       link.send(from, new RequestDeclined(order.id()));
@@ -91,7 +91,7 @@ final class HolderInbox {
         .name("forwarded-request")
         .start(
             () -> {
-              Outcome outcome = answer(order, upload);
+              Outcome outcome = executeUpload(order, upload);
               if (outcome instanceof HolderPort.AdminResponse response) {
                 link.send(from, new RequestAnswered(order.id(), response));
               } else if (outcome.equals(Unanswered.NO_HOLDER)) {
@@ -100,7 +100,7 @@ final class HolderInbox {
             });
   }
 
-  private Outcome answer(ExecuteRequest order, Upload upload) {
+  private Outcome executeUpload(ExecuteRequest order, Upload upload) {
     Binding now = binding.get();
     Optional<AdminRequest> request =
         Codec.forType(AdminRequest.class).decode(Bytes.join(upload.parts())).toOptional();
@@ -110,19 +110,20 @@ final class HolderInbox {
         || !machine.view().server().equals(Optional.of(order.server()))) {
       return Unanswered.NO_HOLDER;
     }
-    return run(now, request.get(), new RequestDeadline(upload.age(), order.remainingMillis()));
+    return executeIfHolder(
+        now, request.get(), new RequestDeadline(upload.age(), order.remainingMillis()));
   }
 
   /** Executes a request of this machine's own port on the calling thread, if it holds the seat. */
   Outcome executeOwn(AdminRequest request, RequestDeadline deadline) {
     Binding now = binding.get();
-    return now == null ? Unanswered.NO_HOLDER : run(now, request, deadline);
+    return now == null ? Unanswered.NO_HOLDER : executeIfHolder(now, request, deadline);
   }
 
   /**
    * Asks the database first, so that a former holder declines, and the request goes to the next.
    */
-  private Outcome run(Binding now, AdminRequest request, RequestDeadline deadline) {
+  private Outcome executeIfHolder(Binding now, AdminRequest request, RequestDeadline deadline) {
     if (!now.isHeld().getAsBoolean() || !now.equals(binding.get()) || deadline.hasPassed()) {
       return Unanswered.NO_HOLDER;
     }

@@ -62,7 +62,7 @@ final class HolderRoute implements HolderPort {
       while (!deadline.hasPassed()) {
         Outcome outcome = inbox.executeOwn(request, deadline);
         MachineView own = machine.view();
-        Optional<ListenAddress> holder = statuses.holder(own);
+        Optional<ListenAddress> holder = statuses.findHolder(own);
         if (outcome.equals(Unanswered.NO_HOLDER) && holder.isPresent()) {
           outcome = new Attempt(holder.get(), own).run(request.canonical(), deadline);
         }
@@ -78,7 +78,7 @@ final class HolderRoute implements HolderPort {
     }
   }
 
-  void receive(Reply reply) {
+  void onReply(Reply reply) {
     Optional.ofNullable(pending.get(reply.id())).ifPresent(replies -> replies.add(reply));
   }
 
@@ -101,16 +101,16 @@ final class HolderRoute implements HolderPort {
           Bytes part =
               request.slice(at, Math.min(request.length(), at + MachineMessage.PART_BYTES));
           if (deadline.hasPassed()
-              || !ask(new RequestPart(id, at, part), PART_TIMEOUT)
+              || !sendAndAwaitReply(new RequestPart(id, at, part), PART_TIMEOUT)
                   .equals(Optional.of(new PartReceived(id)))) {
             return Unanswered.NO_HOLDER;
           }
         }
         Duration left = deadline.remaining();
-        return ask(
+        return sendAndAwaitReply(
                 new ExecuteRequest(id, own.server().orElseThrow(), own.epoch(), left.toMillis()),
                 left.plus(ANSWER_TIMEOUT))
-            .map(HolderRoute::outcome)
+            .map(HolderRoute::toOutcome)
             .orElse(Unanswered.OUTCOME_UNKNOWN);
       } finally {
         pending.remove(id);
@@ -118,7 +118,7 @@ final class HolderRoute implements HolderPort {
     }
 
     /** Returns empty after the timeout, or as soon as the holder has lost the seat. */
-    private Optional<Reply> ask(MachineMessage.Content step, Duration timeout)
+    private Optional<Reply> sendAndAwaitReply(MachineMessage.Content step, Duration timeout)
         throws InterruptedException {
       long deadline = clock.millis() + timeout.toMillis();
       link.send(holder, step);
@@ -132,7 +132,7 @@ final class HolderRoute implements HolderPort {
     }
   }
 
-  private static Outcome outcome(Reply reply) {
+  private static Outcome toOutcome(Reply reply) {
     return switch (reply) {
       case RequestAnswered answered -> answered.response();
       case RequestDeclined declined -> Unanswered.NO_HOLDER;

@@ -25,7 +25,7 @@ record JoinRule(ListenAddress self, List<MachinePort.Listed> listed) {
   List<ListenAddress> seeds() {
     List<ListenAddress> running =
         listed.stream().map(MachinePort.Listed::address).sorted(ORDER).toList();
-    boolean founds = running.indexOf(self) == 0 && joined().allMatch(self::equals);
+    boolean founds = running.indexOf(self) == 0 && joinedAddresses().allMatch(self::equals);
     return running.stream().filter(seed -> founds || !seed.equals(self)).distinct().toList();
   }
 
@@ -34,19 +34,19 @@ record JoinRule(ListenAddress self, List<MachinePort.Listed> listed) {
    * because the validator's other machines have formed a separate cluster. The larger cluster
    * survives. In a tie, the cluster with the lowest address survives.
    */
-  boolean givesWay(Set<ListenAddress> members) {
+  boolean mustDissolve(Set<ListenAddress> members) {
     List<ListenAddress> outside =
-        joined().filter(other -> !other.equals(self) && !members.contains(other)).toList();
+        joinedAddresses().filter(other -> !other.equals(self) && !members.contains(other)).toList();
     return outside.size() == members.size()
-        ? joined().min(ORDER).filter(outside::contains).isPresent()
+        ? joinedAddresses().min(ORDER).filter(outside::contains).isPresent()
         : outside.size() > members.size();
   }
 
-  boolean othersRun() {
+  boolean hasOtherMachines() {
     return listed.stream().anyMatch(other -> !other.address().equals(self));
   }
 
-  private Stream<ListenAddress> joined() {
+  private Stream<ListenAddress> joinedAddresses() {
     return listed.stream().filter(MachinePort.Listed::joined).map(MachinePort.Listed::address);
   }
 }

@@ -37,7 +37,7 @@ public record MachineMessage(@Field(1) ListenAddress from, @Field(2) Content con
             .with(6, ExecuteRequest.class)
             .with(7, RequestDeclined.class)
             .with(8, RequestAnswered.class)
-            .complete();
+            .build();
   }
 
   /** The votes that the holder has seen on a chain, from {@code height} down. */

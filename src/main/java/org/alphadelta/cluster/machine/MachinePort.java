@@ -22,7 +22,7 @@ public interface MachinePort {
    * Returns the validator's running machines, including this one, as last read from the shared
    * database.
    */
-  List<Listed> listed();
+  List<Listed> runningMachines();
 
   /** Returns the last known address of every machine, whether or not it seems to run. */
   List<ListenAddress> addresses();
@@ -30,11 +30,11 @@ public interface MachinePort {
   /**
    * Sets the entry that this machine publishes in the shared database's list of running machines.
    */
-  void list(Listed self);
+  void publishOwnEntry(Listed self);
 
   /**
    * Receives the recent statuses of the validator's other machines. They are compared with this
    * machine's own status, to detect whether two machines write to different database servers.
    */
-  void compare(List<MachineView> others);
+  void setOtherViews(List<MachineView> others);
 }

@@ -24,7 +24,7 @@ public record MachineView(
   }
 
   /** Returns whether the two machines write to different database servers (a split brain). */
-  public boolean contradicts(MachineView other) {
+  public boolean usesOtherServerThan(MachineView other) {
     return !name.equals(other.name)
         && server.isPresent()
         && other.server.isPresent()

@@ -26,11 +26,11 @@ public final class Machines implements AutoCloseable {
     this.statuses = new StatusExchange(link, machine, votes, clock);
     this.inbox = new HolderInbox(link, machine, clock);
     this.route = new HolderRoute(link, machine, statuses, inbox, clock);
-    link.open(this::receive);
+    link.open(this::onMessage);
     this.thread = Thread.ofPlatform().daemon().name("machine-status").start(this::run);
   }
 
-  public HolderPort holder() {
+  public HolderPort holderPort() {
     return route;
   }
 
@@ -41,28 +41,28 @@ public final class Machines implements AutoCloseable {
    * @param isHeld asks the database whether this machine still holds the seat; may block
    * @param handler may block
    */
-  public Runnable serve(
+  public Runnable serveAdminRequests(
       long epoch,
       BooleanSupplier isHeld,
       BiFunction<AdminRequest, RequestDeadline, HolderPort.AdminResponse> handler) {
-    return inbox.serve(new HolderInbox.Binding(epoch, isHeld, handler));
+    return inbox.bindHandler(new HolderInbox.Binding(epoch, isHeld, handler));
   }
 
-  private void receive(MachineMessage message) {
+  private void onMessage(MachineMessage message) {
     switch (message.content()) {
-      case MachineView view -> statuses.receive(message.from(), view);
-      case MachineMessage.SeenVotes votes -> statuses.record(votes);
-      case MachineMessage.RequestPart part -> inbox.append(message.from(), part);
-      case MachineMessage.ExecuteRequest execute -> inbox.execute(message.from(), execute);
-      case MachineMessage.Reply reply -> route.receive(reply);
+      case MachineView view -> statuses.onStatus(message.from(), view);
+      case MachineMessage.SeenVotes votes -> statuses.onSeenVotes(votes);
+      case MachineMessage.RequestPart part -> inbox.onRequestPart(message.from(), part);
+      case MachineMessage.ExecuteRequest execute -> inbox.onExecuteRequest(message.from(), execute);
+      case MachineMessage.Reply reply -> route.onReply(reply);
     }
   }
 
   private void run() {
     try {
       while (true) {
-        statuses.send();
-        inbox.expire();
+        statuses.broadcastStatus();
+        inbox.dropExpiredUploads();
         Thread.sleep(STATUS_INTERVAL);
       }
     } catch (InterruptedException e) {

@@ -64,7 +64,7 @@ public final class Membership implements MachineLink {
   }
 
   /** {@code setup} must contain the serializers and a {@link ClusterTls.Identity}. */
-  public static MachineLink link(
+  public static MachineLink createLink(
       MembershipSettings settings, ActorSystemSetup setup, MachinePort machine) {
     return new Membership(settings, setup, machine);
   }
@@ -81,8 +81,10 @@ public final class Membership implements MachineLink {
         system ->
             system
                 .classicSystem()
-                .actorSelection(new RootActorPath(akkaAddress(to), "/").child("user"))
-                .tell(new MachineMessage(address(system.address()), content), ActorRef.noSender()));
+                .actorSelection(new RootActorPath(toAkkaAddress(to), "/").child("user"))
+                .tell(
+                    new MachineMessage(toListenAddress(system.address()), content),
+                    ActorRef.noSender()));
   }
 
   private void run(Consumer<MachineMessage> receiver) {
@@ -112,14 +114,14 @@ public final class Membership implements MachineLink {
                   return Behaviors.same();
                 }),
             SYSTEM,
-            setup.and(BootstrapSetup.create(settings.akka())));
+            setup.and(BootstrapSetup.create(settings.toAkkaConfig())));
     try {
       current = Optional.of(system);
-      monitor(system);
+      maintainMembership(system);
     } finally {
       current = Optional.empty();
-      machine.list(new MachinePort.Listed(address(system.address()), false));
-      end(system, ENDING);
+      machine.publishOwnEntry(new MachinePort.Listed(toListenAddress(system.address()), false));
+      terminate(system, ENDING);
     }
   }
 
@@ -127,16 +129,16 @@ public final class Membership implements MachineLink {
    * Terminates an actor system, by force after a timeout. Otherwise Akka may wait forever for its
    * connections to close and keep the port bound.
    */
-  static void end(ActorSystem<?> system, Duration timeout)
+  static void terminate(ActorSystem<?> system, Duration timeout)
       throws InterruptedException, ExecutionException {
     system.terminate();
-    if (!ends(system, timeout)) {
+    if (!awaitTermination(system, timeout)) {
       ((ExtendedActorSystem) system.classicSystem()).systemGuardian().stop();
-      ends(system, timeout);
+      awaitTermination(system, timeout);
     }
   }
 
-  private static boolean ends(ActorSystem<?> system, Duration timeout)
+  private static boolean awaitTermination(ActorSystem<?> system, Duration timeout)
       throws InterruptedException, ExecutionException {
     try {
       system.getWhenTerminated().toCompletableFuture().get(timeout.toMillis(), MILLISECONDS);
@@ -146,19 +148,19 @@ public final class Membership implements MachineLink {
     }
   }
 
-  private void monitor(ActorSystem<?> system) throws InterruptedException {
+  private void maintainMembership(ActorSystem<?> system) throws InterruptedException {
     MembershipHealth health = new MembershipHealth();
     Cluster cluster = Cluster.get(system);
-    ListenAddress self = address(system.address());
+    ListenAddress self = toListenAddress(system.address());
     asked = List.of();
-    while (!cluster.isTerminated() && !health.isLost()) {
+    while (!cluster.isTerminated() && !health.mustRejoin()) {
       Set<ListenAddress> members = joinedMembers(cluster);
-      machine.list(new MachinePort.Listed(self, !members.isEmpty()));
-      JoinRule rule = new JoinRule(self, machine.listed());
+      machine.publishOwnEntry(new MachinePort.Listed(self, !members.isEmpty()));
+      JoinRule rule = new JoinRule(self, machine.runningMachines());
       if (cluster.state().members().isEmpty()) {
         join(cluster, rule.seeds());
       }
-      health.poll(rule, members);
+      health.recordPoll(rule, members);
       Thread.sleep(POLL_INTERVAL);
     }
     if (!cluster.isTerminated()) {
@@ -172,7 +174,7 @@ public final class Membership implements MachineLink {
       asked = seeds;
       cluster
           .manager()
-          .tell(new JoinSeedNodes(seeds.stream().map(Membership::akkaAddress).toList()));
+          .tell(new JoinSeedNodes(seeds.stream().map(Membership::toAkkaAddress).toList()));
     }
   }
 
@@ -181,16 +183,17 @@ public final class Membership implements MachineLink {
     return cluster.selfMember().status().equals(MemberStatus.up())
             && cluster.state().getUnreachable().isEmpty()
         ? Streams.stream(cluster.state().getMembers())
-            .map(member -> address(member.address()))
+            .map(member -> toListenAddress(member.address()))
             .collect(Collectors.toSet())
         : Set.of();
   }
 
-  private static Address akkaAddress(ListenAddress machine) {
-    return new Address("akka", SYSTEM, MembershipSettings.written(machine.host()), machine.port());
+  private static Address toAkkaAddress(ListenAddress machine) {
+    return new Address(
+        "akka", SYSTEM, MembershipSettings.formatHost(machine.host()), machine.port());
   }
 
-  private static ListenAddress address(Address member) {
+  private static ListenAddress toListenAddress(Address member) {
     return new ListenAddress(
         member.getHost().orElseThrow().replaceAll("[\\[\\]]", ""), member.getPort().orElseThrow());
   }

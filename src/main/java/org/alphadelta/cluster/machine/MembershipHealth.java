@@ -5,7 +5,7 @@ import org.alphadelta.wire.ListenAddress;
 
 /**
  * Decides when this machine must replace its actor system in order to rejoin the Akka Cluster. Time
- * is counted in calls of {@link #poll} (500 ms each), so a pause does not cause a timeout.
+ * is counted in calls of {@link #recordPoll} (500 ms each), so a pause does not cause a timeout.
  */
 final class MembershipHealth {
   /** How long the machines may form two Akka clusters before the losing one dissolves. */
@@ -18,12 +18,12 @@ final class MembershipHealth {
   private int outside;
 
   /** Advances time by one poll. {@code members} is empty unless this machine has joined them. */
-  void poll(JoinRule rule, Set<ListenAddress> members) {
-    apart = !members.isEmpty() && rule.givesWay(members) ? apart + 1 : 0;
-    outside = members.isEmpty() && rule.othersRun() ? outside + 1 : 0;
+  void recordPoll(JoinRule rule, Set<ListenAddress> members) {
+    apart = !members.isEmpty() && rule.mustDissolve(members) ? apart + 1 : 0;
+    outside = members.isEmpty() && rule.hasOtherMachines() ? outside + 1 : 0;
   }
 
-  boolean isLost() {
+  boolean mustRejoin() {
     return apart >= POLLS_APART || outside >= POLLS_OUTSIDE;
   }
 }

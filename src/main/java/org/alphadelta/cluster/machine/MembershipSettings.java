@@ -13,9 +13,9 @@ import java.util.Map;
  * @param advertisedPort the port that the other machines dial; 0 means {@code port}
  */
 public record MembershipSettings(String host, int port, int advertisedPort) {
-  Config akka() {
+  Config toAkkaConfig() {
     Map<String, Object> values = new LinkedHashMap<>();
-    values.put("akka.remote.artery.canonical.hostname", written(host));
+    values.put("akka.remote.artery.canonical.hostname", formatHost(host));
     values.put("akka.remote.artery.canonical.port", advertisedPort == 0 ? port : advertisedPort);
     if (port != 0) {
       values.put("akka.remote.artery.bind.port", port);
@@ -28,7 +28,7 @@ public record MembershipSettings(String host, int port, int advertisedPort) {
   }
 
   /** Formats a host for Akka, which expects IPv6 addresses in brackets. */
-  static String written(String host) {
+  static String formatHost(String host) {
     return host.contains(":") ? "[" + host + "]" : host;
   }
 }

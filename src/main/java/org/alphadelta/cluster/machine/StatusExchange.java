@@ -62,21 +62,21 @@ final class StatusExchange {
   /**
    * Also sends to machines that seem dead: with two primaries, each side thinks that of the other.
    */
-  void send() {
+  void broadcastStatus() {
     MachineView own = machine.view();
-    List<ListenAddress> running = refresh();
+    List<ListenAddress> running = expireAndPublishViews();
     Stream.concat(machine.addresses().stream(), running.stream())
         .distinct()
         .forEach(to -> link.send(to, own));
     if (own.holds() && !running.isEmpty() && statuses++ % STATUSES_PER_VOTES == 0) {
       for (ChainId chain : votes.newestChains()) {
-        MachineMessage.SeenVotes seen = seen(chain);
+        MachineMessage.SeenVotes seen = buildSeenVotes(chain);
         running.forEach(to -> link.send(to, seen));
       }
     }
   }
 
-  synchronized void receive(ListenAddress from, MachineView view) {
+  synchronized void onStatus(ListenAddress from, MachineView view) {
     MachineView own = machine.view();
     if (!view.name().equals(own.name())) {
       long now = clock.millis();
@@ -85,19 +85,19 @@ final class StatusExchange {
       long contradictions =
           view.server().equals(own.server())
               ? 0
-              : last.contradictions() + (isNew && own.contradicts(view) ? 1 : 0);
+              : last.contradictions() + (isNew && own.usesOtherServerThan(view) ? 1 : 0);
       received.put(
           view.name(),
           new Received(from, view, now, isNew ? now : last.changedMillis(), contradictions));
-      refresh();
+      expireAndPublishViews();
     }
   }
 
   /** Forgets old statuses, hands the rest to the machine, and returns their senders. */
-  private synchronized List<ListenAddress> refresh() {
+  private synchronized List<ListenAddress> expireAndPublishViews() {
     received.values().removeIf(one -> clock.millis() - one.atMillis() > LIFETIME.toMillis());
     MachineView own = machine.view();
-    machine.compare(
+    machine.setOtherViews(
         received.values().stream()
             .filter(
                 one -> one.view().server().equals(own.server()) || !one.isOutdated(clock.millis()))
@@ -107,7 +107,7 @@ final class StatusExchange {
   }
 
   /** Returns the other machine that holds the seat at the server and epoch of {@code own}. */
-  synchronized Optional<ListenAddress> holder(MachineView own) {
+  synchronized Optional<ListenAddress> findHolder(MachineView own) {
     return received.values().stream()
         .filter(one -> one.view().holds() && one.view().epoch() == own.epoch())
         .filter(one -> own.server().isPresent() && one.view().server().equals(own.server()))
@@ -115,11 +115,11 @@ final class StatusExchange {
         .findFirst();
   }
 
-  private MachineMessage.SeenVotes seen(ChainId chain) {
-    long top = votes.height(chain);
+  private MachineMessage.SeenVotes buildSeenVotes(ChainId chain) {
+    long top = votes.newestHeight(chain);
     Map<PublicKey, StringBuilder> marks = new LinkedHashMap<>();
     for (int age = 0; age < RecentVotes.HEIGHTS; age++) {
-      for (Map.Entry<PublicKey, Boolean> vote : votes.at(chain, top - age).entrySet()) {
+      for (Map.Entry<PublicKey, Boolean> vote : votes.votesAt(chain, top - age).entrySet()) {
         marks
             .computeIfAbsent(
                 vote.getKey(), first -> new StringBuilder("?".repeat(RecentVotes.HEIGHTS)))
@@ -135,7 +135,7 @@ final class StatusExchange {
             .toList());
   }
 
-  void record(MachineMessage.SeenVotes seen) {
+  void onSeenVotes(MachineMessage.SeenVotes seen) {
     for (MachineMessage.VoterMarks row : seen.voters()) {
       for (int age = 0; age < row.marks().length(); age++) {
         char mark = row.marks().charAt(age);

@@ -44,8 +44,8 @@ final class BodyRequests {
   }
 
   /** Notes that consensus needs a body. Returns a request unless one is outstanding. */
-  Optional<Request> need(Hash value, List<PublicKey> holders, Driver driver) {
-    Search search = searchFor(value);
+  Optional<Request> requestIfIdle(Hash value, List<PublicKey> holders, Driver driver) {
+    Search search = findOrStartSearch(value);
     search.holders.addAll(holders);
     driver.setup.self().ifPresent(search.holders::remove);
     if (search.waiting) {
@@ -54,18 +54,18 @@ final class BodyRequests {
     if (search.asked.containsAll(search.holders)) {
       search.asked.clear();
     }
-    return next(search, driver);
+    return requestFromNextHolder(search, driver);
   }
 
   /** Gives up on a request, and returns the request to the next holder if there is one. */
-  Optional<Request> elapsed(int timer, Driver driver) {
+  Optional<Request> onTimeout(int timer, Driver driver) {
     return searches.stream()
         .filter(search -> search.timer == timer)
         .findFirst()
-        .flatMap(search -> next(search, driver));
+        .flatMap(search -> requestFromNextHolder(search, driver));
   }
 
-  private Search searchFor(Hash value) {
+  private Search findOrStartSearch(Hash value) {
     for (Search search : searches) {
       if (search.value.equals(value)) {
         return search;
@@ -76,7 +76,7 @@ final class BodyRequests {
   }
 
   /** Each node has its own order of holders for each block, which spreads the requests. */
-  private Optional<Request> next(Search search, Driver driver) {
+  private Optional<Request> requestFromNextHolder(Search search, Driver driver) {
     Bytes self = driver.setup.self().map(PublicKey::bytes).orElse(Bytes.EMPTY);
     Optional<PublicKey> holder =
         search.holders.stream()

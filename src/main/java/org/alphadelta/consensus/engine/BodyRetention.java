@@ -38,7 +38,7 @@ final class BodyRetention {
    * Returns the blocks that have reserved room, at most four. Only they are requested and
    * validated.
    */
-  static Set<Hash> reserved(HeightState height) {
+  static Set<Hash> reservedBlocks(HeightState height) {
     Driver driver = height.driver;
     Set<Hash> reserved = new TreeSet<>();
     driver.round().locked().ifPresent(locked -> reserved.add(locked.value()));
@@ -53,30 +53,31 @@ final class BodyRetention {
                     .or(driver::lastPolka)
                     .map(RoundValue::value))
         .ifPresent(reserved::add);
-    proposed(height, height.timedRound()).stream().findFirst().ifPresent(reserved::add);
+    blocksProposedIn(height, height.currentRound()).stream().findFirst().ifPresent(reserved::add);
     return reserved;
   }
 
   /** Returns whether a body that has just arrived would be kept. */
-  static boolean admits(HeightState height, Hash value, Bytes body) {
+  static boolean wouldKeep(HeightState height, Hash value, Bytes body) {
     SortedMap<Hash, Bytes> more = new TreeMap<>(height.bodies);
     more.put(value, body);
     return body.length() <= BLOCK_BYTES
         && hasRoom(height)
-        && !surplus(height, more).contains(value);
+        && !surplusBlocks(height, more).contains(value);
   }
 
   /** Returns whether one more block can be added, at the expense of others if those may go. */
   static boolean hasRoom(HeightState height) {
-    return !keepsAll(height)
-        || (height.bodies.size() < MAX_BLOCKS && bytes(height) <= (FULL_BLOCKS - 1) * BLOCK_BYTES);
+    return !mustKeepAll(height)
+        || (height.bodies.size() < MAX_BLOCKS
+            && totalBytes(height) <= (FULL_BLOCKS - 1) * BLOCK_BYTES);
   }
 
   /** Returns the blocks to drop now. */
-  static Set<Hash> toDrop(HeightState height) {
-    return keepsAll(height) && bytes(height) <= FULL_BLOCKS * BLOCK_BYTES
+  static Set<Hash> blocksToDrop(HeightState height) {
+    return mustKeepAll(height) && totalBytes(height) <= FULL_BLOCKS * BLOCK_BYTES
         ? Set.of()
-        : surplus(height, height.bodies);
+        : surplusBlocks(height, height.bodies);
   }
 
   /**
@@ -84,22 +85,22 @@ final class BodyRetention {
    * it may have lost its end or come from a backup. No lock matters once a block has a quorum of
    * precommits.
    */
-  private static boolean keepsAll(HeightState height) {
+  private static boolean mustKeepAll(HeightState height) {
     return height.awaitsSigner
         && height.recalledCommit.isEmpty()
         && height.driver.votes.quorums(VoteType.PRECOMMIT).isEmpty();
   }
 
-  private static int bytes(HeightState height) {
+  private static int totalBytes(HeightState height) {
     return height.bodies.values().stream().mapToInt(Bytes::length).sum();
   }
 
   /** Returns those of the bodies that are of no use or do not fit. */
-  private static Set<Hash> surplus(HeightState height, SortedMap<Hash, Bytes> bodies) {
+  private static Set<Hash> surplusBlocks(HeightState height, SortedMap<Hash, Bytes> bodies) {
     SortedMap<Hash, Bytes> rest = new TreeMap<>(bodies);
-    rest.keySet().removeAll(reserved(height));
+    rest.keySet().removeAll(reservedBlocks(height));
     int room = BLOCK_BYTES;
-    for (Hash value : rest.isEmpty() ? List.<Hash>of() : spare(height)) {
+    for (Hash value : rest.isEmpty() ? List.<Hash>of() : rankSpareBlocks(height)) {
       Bytes body = rest.get(value);
       if (body != null && body.length() <= room) {
         room -= body.length();
@@ -115,16 +116,16 @@ final class BodyRetention {
    * can precommit, so the prevotes rank those blocks. Before them comes the lock of this
    * validator's signing state, which is older than the driver's if a precommit was never signed.
    */
-  private static List<Hash> spare(HeightState height) {
+  private static List<Hash> rankSpareBlocks(HeightState height) {
     VoteKeeper votes = height.driver.votes;
     Map<Hash, Long> prevotes = new LinkedHashMap<>();
     for (int round : votes.rounds().reversed()) {
-      for (Hash value : votes.count(VoteType.PRECOMMIT, round).values().keySet()) {
-        boolean refused = height.driver.validated(value) && !height.driver.isValid(value);
-        if (height.bodies.containsKey(value) && round <= height.timedRound() && !refused) {
+      for (Hash value : votes.tally(VoteType.PRECOMMIT, round).values().keySet()) {
+        boolean refused = height.driver.hasValidationResult(value) && !height.driver.isValid(value);
+        if (height.bodies.containsKey(value) && round <= height.currentRound() && !refused) {
           prevotes.merge(
               value,
-              votes.count(VoteType.PREVOTE, round).values().getOrDefault(value, 0L),
+              votes.tally(VoteType.PREVOTE, round).values().getOrDefault(value, 0L),
               Math::max);
         }
       }
@@ -134,15 +135,15 @@ final class BodyRetention {
     height.signedLock.ifPresent(lock -> spare.addFirst(lock.value()));
     int next = height.driver.round().round().map(round -> round + 1).orElse(0);
     for (int age = 0; age <= 2 * RecentRounds.KEPT; age++) {
-      spare.addAll(proposed(height, next - age));
+      spare.addAll(blocksProposedIn(height, next - age));
     }
     return spare;
   }
 
   /** Returns the blocks proposed in a round, including one whose proposal is not signed yet. */
-  private static List<Hash> proposed(HeightState height, int round) {
+  private static List<Hash> blocksProposedIn(HeightState height, int round) {
     List<Hash> values = new ArrayList<>();
-    height.driver.proposals.of(round).forEach(signed -> values.add(signed.proposal().value()));
+    height.driver.proposals.inRound(round).forEach(signed -> values.add(signed.proposal().value()));
     for (DriverOutput due : height.unsigned) {
       if (due instanceof DriverOutput.Propose own && own.round() == round) {
         values.add(own.value());

@@ -38,7 +38,7 @@ final class DepartedKeys {
   }
 
   /** Records the last height of each key that has left the committee. */
-  void update(SortedMap<PublicKey, Long> now) {
+  void setLastHeights(SortedMap<PublicKey, Long> now) {
     lastHeights = now;
   }
 
@@ -47,18 +47,20 @@ final class DepartedKeys {
    * those not reported before. The search stops at the first invalid signature, so a message full
    * of forgeries costs only one verification.
    */
-  List<Evidence> in(ConsensusMessage message) {
+  List<Evidence> collectNewEvidence(ConsensusMessage message) {
     List<Evidence> found = new ArrayList<>();
     if (lastHeights.isEmpty()) {
       return found;
     }
-    Iterator<Evidence> accused = signatures(message).filter(this::isNew).iterator();
+    Iterator<Evidence> accused = unverifiedEvidenceIn(message).filter(this::isNew).iterator();
     while (accused.hasNext()) {
       Evidence evidence = accused.next();
-      if (!evidence.proves(chain, verifier)) {
+      if (!evidence.verify(chain, verifier)) {
         return found;
       }
-      reported.computeIfAbsent(evidence.offender(), key -> new TreeSet<>()).add(evidence.essence());
+      reported
+          .computeIfAbsent(evidence.offender(), key -> new TreeSet<>())
+          .add(evidence.deduplicationKey());
       found.add(evidence);
     }
     return found;
@@ -67,20 +69,20 @@ final class DepartedKeys {
   private boolean isNew(Evidence evidence) {
     SortedSet<Bytes> known =
         reported.getOrDefault(evidence.offender(), Collections.emptySortedSet());
-    return known.size() < Evidence.MAX_PER_OFFENDER && !known.contains(evidence.essence());
+    return known.size() < Evidence.MAX_PER_OFFENDER && !known.contains(evidence.deduplicationKey());
   }
 
   /** Returns the unverified evidence in a message: every signature above its key's last height. */
-  private Stream<Evidence> signatures(ConsensusMessage message) {
+  private Stream<Evidence> unverifiedEvidenceIn(ConsensusMessage message) {
     return switch (message) {
-      case ConsensusMessage.VoteMessage m -> vote(m.vote());
-      case ConsensusMessage.ProposalMessage m -> proposal(m.proposal());
-      case ConsensusMessage.PolkaMessage m -> polka(m.certificate());
+      case ConsensusMessage.VoteMessage m -> evidenceInVote(m.vote());
+      case ConsensusMessage.ProposalMessage m -> evidenceInProposal(m.proposal());
+      case ConsensusMessage.PolkaMessage m -> evidenceInPolka(m.certificate());
       case ConsensusMessage.HeightAnswer m ->
           Stream.of(
-                  m.votes().stream().flatMap(this::vote),
-                  m.proposals().stream().flatMap(this::proposal),
-                  m.polkas().stream().flatMap(this::polka))
+                  m.votes().stream().flatMap(this::evidenceInVote),
+                  m.proposals().stream().flatMap(this::evidenceInProposal),
+                  m.polkas().stream().flatMap(this::evidenceInPolka))
               .flatMap(signatures -> signatures);
       case ConsensusMessage.ValueRequest m -> Stream.empty();
       case ConsensusMessage.ValueResponse m -> Stream.empty();
@@ -88,26 +90,26 @@ final class DepartedKeys {
     };
   }
 
-  private Stream<Evidence> vote(SignedVote signed) {
-    return leftBefore(signed.vote().validator(), signed.vote().height())
+  private Stream<Evidence> evidenceInVote(SignedVote signed) {
+    return findLastHeightBelow(signed.vote().validator(), signed.vote().height())
         .map(last -> new Evidence.DepartedSignature(chain, signed, last));
   }
 
-  private Stream<Evidence> proposal(SignedProposal signed) {
+  private Stream<Evidence> evidenceInProposal(SignedProposal signed) {
     SignedProposal alone =
         new SignedProposal(signed.proposal(), signed.signature(), Optional.empty());
     return Stream.concat(
-        leftBefore(signed.proposal().proposer(), signed.proposal().height())
+        findLastHeightBelow(signed.proposal().proposer(), signed.proposal().height())
             .map(last -> new Evidence.DepartedProposal(chain, alone, last)),
-        signed.polka().stream().flatMap(this::polka));
+        signed.polka().stream().flatMap(this::evidenceInPolka));
   }
 
-  private Stream<Evidence> polka(PolkaCertificate certificate) {
-    return certificate.votes().flatMap(this::vote);
+  private Stream<Evidence> evidenceInPolka(PolkaCertificate certificate) {
+    return certificate.votes().flatMap(this::evidenceInVote);
   }
 
   /** Returns the last height of a key, if it has one and that is below {@code height}. */
-  private Stream<Long> leftBefore(PublicKey key, long height) {
+  private Stream<Long> findLastHeightBelow(PublicKey key, long height) {
     return Stream.ofNullable(lastHeights.get(key)).filter(last -> last < height);
   }
 }

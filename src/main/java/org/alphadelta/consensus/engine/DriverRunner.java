@@ -76,7 +76,7 @@ final class DriverRunner {
     outlet = sender;
   }
 
-  void begin(EngineInput input) {
+  void beginInput(EngineInput input) {
     // Input from a peer or a remote signer may yet show a foreign use of this validator's key.
     sendsAtOnce =
         !signsRemotely
@@ -90,9 +90,9 @@ final class DriverRunner {
    * Returns the effects collected while handling one input. If any effect sends a message, the
    * write-ahead log is synced first.
    */
-  List<Effect> end() throws IOException {
+  List<Effect> syncAndCollectEffects() throws IOException {
     if (unsynced && leaving) {
-      sync();
+      syncLog();
     }
     return List.copyOf(effects);
   }
@@ -101,25 +101,25 @@ final class DriverRunner {
    * Passes an input to the consensus state machine and performs the resulting outputs. The caller
    * must already have appended the input to the write-ahead log.
    */
-  void drive(HeightState height, DriverInput input) throws IOException, SafetyViolation {
-    enqueue(height, input);
-    pump(height);
+  void applyInput(HeightState height, DriverInput input) throws IOException, SafetyViolation {
+    stepAndQueueOutputs(height, input);
+    performQueuedOutputs(height);
   }
 
   /**
    * Performs the queued outputs of the consensus state machine, such as signing a vote or starting
    * a timer, until the queue is empty.
    */
-  void pump(HeightState height) throws IOException, SafetyViolation {
+  void performQueuedOutputs(HeightState height) throws IOException, SafetyViolation {
     while (!height.outputs.isEmpty()) {
       perform(height, height.outputs.removeFirst());
     }
     if (height.repairDeferred && !height.isClosed() && !isIdle(height)) {
-      armRepair(height, height.timedRound());
+      startRepairTimer(height, height.currentRound());
     }
   }
 
-  private static void enqueue(HeightState height, DriverInput input) {
+  private static void stepAndQueueOutputs(HeightState height, DriverInput input) {
     Driver.Next next = height.driver.step(input);
     height.driver = next.driver();
     height.outputs.addAll(next.outputs());
@@ -127,50 +127,52 @@ final class DriverRunner {
 
   private void perform(HeightState height, DriverOutput output)
       throws IOException, SafetyViolation {
-    if (height.is(HeightState.Phase.REPLAYING)) {
-      remember(height, output);
+    if (height.isInPhase(HeightState.Phase.REPLAYING)) {
+      recordReplayedOutput(height, output);
       return;
     }
     switch (output) {
       case DriverOutput.Propose o -> {
         height.unsigned.add(o);
-        armForOldValue(height, o);
+        startReproposalTimer(height, o);
         propose(height, o);
       }
       case DriverOutput.Cast o -> {
         height.unsigned.add(o);
-        cast(height, o);
+        castVote(height, o);
       }
       case DriverOutput.GetValue o ->
           emit(
               new Effect.BuildBlock(
                   height.number,
                   o.round(),
-                  !config.isQuick(height.number) && silent.skipsAllBefore(height, o.round())));
-      case DriverOutput.Arm o -> arm(height, new Timeout(height.number, o.round(), o.kind()));
+                  !config.skipsBlockInterval(height.number)
+                      && silent.shouldSkipEarlierProposers(height, o.round())));
+      case DriverOutput.Arm o ->
+          startRoundTimer(height, new Timeout(height.number, o.round(), o.kind()));
       case DriverOutput.EnteredRound o -> {
         height.limits.reset();
-        armRepair(height, o.round());
+        startRepairTimer(height, o.round());
       }
       case DriverOutput.Decide o -> {
         height.decision = Optional.of(o.certificate());
-        announce(height);
+        closeAndEmitDecision(height);
       }
       case DriverOutput.ShowPolka o ->
           emit(new Effect.Broadcast(new ConsensusMessage.PolkaMessage(o.certificate())));
       case DriverOutput.EvidenceFound o -> emit(new Effect.EvidenceFound(o.evidence()));
-      case DriverOutput.MissingValue o -> height.lack(o);
-      case DriverOutput.QuorumForInvalid o -> throw invalid(height, o);
+      case DriverOutput.MissingValue o -> height.recordMissingBlock(o);
+      case DriverOutput.QuorumForInvalid o -> throw invalidBlockViolation(height, o);
     }
   }
 
   /** Starts a timer of a round. It is zero if it would wait for a silent proposer. */
-  private void arm(HeightState height, Timeout timeout) {
-    if (waitsForProposer(height, timeout) && silent.skips(height, timeout.round())) {
+  private void startRoundTimer(HeightState height, Timeout timeout) {
+    if (waitsForProposer(height, timeout) && silent.shouldSkipProposer(height, timeout.round())) {
       height.cutShort = Optional.of(timeout);
       emit(new Effect.Schedule(timeout, 0));
     } else {
-      schedule(height, timeout.kind(), timeout.round());
+      scheduleTimeout(height, timeout.kind(), timeout.round());
     }
   }
 
@@ -178,25 +180,26 @@ final class DriverRunner {
   private static boolean waitsForProposer(HeightState height, Timeout timeout) {
     return timeout.kind() == TimeoutKind.PROPOSE
         || (timeout.kind() == TimeoutKind.PRECOMMIT
-            && height.driver.votes.quorum(VoteType.PRECOMMIT, timeout.round(), Optional.empty()));
+            && height.driver.votes.hasQuorumFor(
+                VoteType.PRECOMMIT, timeout.round(), Optional.empty()));
   }
 
   /**
    * Takes an expired timer, and returns whether it was zero but the proposer has appeared since.
    */
-  boolean wasCutShortInVain(HeightState height, Timeout timeout) {
+  boolean tryUndoProposerSkip(HeightState height, Timeout timeout) {
     if (!height.cutShort.equals(Optional.of(timeout))) {
       return false;
     }
     height.cutShort = Optional.empty();
-    return !silent.skips(height, timeout.round());
+    return !silent.shouldSkipProposer(height, timeout.round());
   }
 
   /**
    * Starts the repair timer. A round is not stalled while its proposer may be waiting for
    * transactions, so the timer is then longer, and starts again with the proposal or a vote.
    */
-  private void armRepair(HeightState height, int round) {
+  private void startRepairTimer(HeightState height, int round) {
     long usual = config.timeoutsAt(height).millis(TimeoutKind.REPAIR, round);
     long idle = config.timeoutsAt(height).idleMillis(round);
     height.repairDeferred = idle > usual && isIdle(height);
@@ -209,11 +212,12 @@ final class DriverRunner {
   private static boolean isIdle(HeightState height) {
     return height.driver.round().step() == Step.PROPOSE
         && height.bodies.isEmpty()
-        && height.driver.votes.rounds().stream().allMatch(round -> round < height.timedRound())
-        && height.driver.proposals.of(height.timedRound()).isEmpty();
+        && height.driver.votes.rounds().stream().allMatch(round -> round < height.currentRound())
+        && height.driver.proposals.inRound(height.currentRound()).isEmpty();
   }
 
-  private static SafetyViolation invalid(HeightState height, DriverOutput.QuorumForInvalid o) {
+  private static SafetyViolation invalidBlockViolation(
+      HeightState height, DriverOutput.QuorumForInvalid o) {
     return new SafetyViolation(
         lenientFormat(
             "more than two thirds precommitted %s at height %s, round %s, but this node"
@@ -221,7 +225,7 @@ final class DriverRunner {
             o.value(), height.number, o.round(), o.reason().sentence()));
   }
 
-  private void remember(HeightState height, DriverOutput output) {
+  private void recordReplayedOutput(HeightState height, DriverOutput output) {
     switch (output) {
       case DriverOutput.Propose o -> height.unsigned.add(o);
       case DriverOutput.Cast o -> height.unsigned.add(o);
@@ -236,7 +240,7 @@ final class DriverRunner {
     }
   }
 
-  void announce(HeightState height) {
+  void closeAndEmitDecision(HeightState height) {
     height.close();
     CommitCertificate certificate = height.decision.orElseThrow();
     Optional.ofNullable(height.bodies.get(certificate.value()))
@@ -251,48 +255,50 @@ final class DriverRunner {
    * because a re-proposal has no effect until its polka is known, and the propose step could last
    * forever.
    */
-  private void armForOldValue(HeightState height, DriverOutput.Propose o) {
+  private void startReproposalTimer(HeightState height, DriverOutput.Propose o) {
     if (o.validRound().isPresent()) {
-      schedule(height, TimeoutKind.PROPOSE, o.round());
+      scheduleTimeout(height, TimeoutKind.PROPOSE, o.round());
     }
   }
 
-  private void sign(HeightState height, SignRequest request) throws IOException, SafetyViolation {
+  private void signAndPublish(HeightState height, SignRequest request)
+      throws IOException, SafetyViolation {
     switch (signer.orElseThrow().sign(request)) {
       case SigningOwner.Outcome.Queued later -> {}
       case SigningOwner.Outcome.Refused refused ->
           emit(new Effect.SigningRefused(refused.reason()));
-      case SigningOwner.Outcome.Signed signed -> publish(height, signed.message());
+      case SigningOwner.Outcome.Signed signed -> recordAndBroadcast(height, signed.message());
     }
   }
 
   /** Returns the votes that show a remote signer that a round has begun. */
-  private static List<SignedVote> justify(HeightState height, int round) {
-    return round == 0 ? List.of() : height.driver.votes.beginning(round);
+  private static List<SignedVote> roundJustification(HeightState height, int round) {
+    return round == 0 ? List.of() : height.driver.votes.roundJustification(round);
   }
 
   private void propose(HeightState height, DriverOutput.Propose o)
       throws IOException, SafetyViolation {
-    settleBeforeSigning(true); // consensus rule 23
+    syncBeforeSigning(true); // consensus rule 23
     BlockProposal proposal =
-        new BlockProposal(height.number, o.round(), o.value(), o.validRound(), height.self());
+        new BlockProposal(height.number, o.round(), o.value(), o.validRound(), height.ownKey());
     Optional<PolkaCertificate> polka =
-        o.validRound().flatMap(round -> height.driver.polka(round, o.value()));
-    sign(height, SignRequest.of(proposal, polka, justify(height, o.round())));
+        o.validRound().flatMap(round -> height.driver.findPolka(round, o.value()));
+    signAndPublish(height, SignRequest.of(proposal, polka, roundJustification(height, o.round())));
   }
 
-  private void cast(HeightState height, DriverOutput.Cast o) throws IOException, SafetyViolation {
+  private void castVote(HeightState height, DriverOutput.Cast o)
+      throws IOException, SafetyViolation {
     if (height.driver.setup.self().isEmpty()) {
       return;
     }
-    if (o.value().isPresent() && unsyncedBody && keepsPrevotedBlocks(height)) {
-      sync();
+    if (o.value().isPresent() && unsyncedBody && mustSyncPrevotedBlocks(height)) {
+      syncLog();
     }
-    settleBeforeSigning(locks(o)); // consensus rule 19
-    Vote vote = new Vote(o.type(), height.number, o.round(), o.value(), height.self());
+    syncBeforeSigning(isLockingVote(o)); // consensus rule 19
+    Vote vote = new Vote(o.type(), height.number, o.round(), o.value(), height.ownKey());
     Optional<PolkaCertificate> polka =
         o.value().flatMap(value -> height.driver.newestPolka(o.round(), value));
-    sign(height, SignRequest.of(vote, polka, justify(height, o.round())));
+    signAndPublish(height, SignRequest.of(vote, polka, roundJustification(height, o.round())));
   }
 
   /**
@@ -300,15 +306,15 @@ final class DriverRunner {
    * every vote would stall for good without the block. With a remote signer, the early sync costs
    * nothing, because it replaces the one before the precommit (consensus rule 23).
    */
-  private boolean keepsPrevotedBlocks(HeightState height) {
-    return signsRemotely || height.committee.tolerates() == 0;
+  private boolean mustSyncPrevotedBlocks(HeightState height) {
+    return signsRemotely || height.committee.toleratedFaults() == 0;
   }
 
   /**
    * Returns whether casting this vote locks the validator on a block, which is true for a non-nil
    * precommit. Before such a vote is signed, the polka that justifies it must be on disk.
    */
-  private static boolean locks(DriverOutput.Cast o) {
+  private static boolean isLockingVote(DriverOutput.Cast o) {
     return o.type() == VoteType.PRECOMMIT && o.value().isPresent();
   }
 
@@ -320,19 +326,19 @@ final class DriverRunner {
    * @param everything true to flush if any entry is not on disk yet; false to flush only if one of
    *     this validator's own messages is not
    */
-  private void settleBeforeSigning(boolean everything) throws IOException {
+  private void syncBeforeSigning(boolean everything) throws IOException {
     if (signsRemotely && !unsyncedBody) {
       return; // the signer stores the lock, and no block is dropped before it has been recalled
     }
     if (everything ? unsynced : unsyncedOwn) {
-      sync();
+      syncLog();
     }
   }
 
   /** Logs, applies and broadcasts a signed message of the current height. */
-  void publish(HeightState height, OwnMessage signed) throws IOException {
+  void recordAndBroadcast(HeightState height, OwnMessage signed) throws IOException {
     if (height.own.stream().noneMatch(o -> o.position().equals(signed.position()))) {
-      own(height, signed);
+      recordOwnMessage(height, signed);
     }
     broadcast(height, signed);
   }
@@ -340,7 +346,7 @@ final class DriverRunner {
   void broadcast(HeightState height, OwnMessage signed) {
     // No log sync is needed: the signing state holds this message durably, and a restart
     // restores it from there (consensus rule 24).
-    Effect.Broadcast send = new Effect.Broadcast(OwnMessages.message(height, signed));
+    Effect.Broadcast send = new Effect.Broadcast(OwnMessages.toPeerMessage(height, signed));
     if (sendsAtOnce && !leaving) {
       outlet.accept(send);
     } else {
@@ -352,11 +358,11 @@ final class DriverRunner {
    * Appends a vote or proposal that this validator signed to the write-ahead log, and passes it to
    * the consensus state machine. The resulting outputs go to the end of the output queue.
    */
-  void own(HeightState height, OwnMessage message) throws IOException {
-    height.signed(message);
+  void recordOwnMessage(HeightState height, OwnMessage message) throws IOException {
+    height.recordOwnMessage(message);
     append(new LogEntry.Own(message));
     unsyncedOwn = true;
-    enqueue(height, new DriverInput.OwnSigned(message));
+    stepAndQueueOutputs(height, new DriverInput.OwnSigned(message));
   }
 
   /**
@@ -371,20 +377,24 @@ final class DriverRunner {
 
   void append(LogEntry entry) throws IOException {
     log.append(entry);
-    count(entry);
+    countTowardsCheckpoint(entry);
     unsynced = true;
     unsyncedBody |= entry instanceof LogEntry.BodyReceived || entry instanceof LogEntry.Built;
   }
 
   /** Counts an appended or replayed entry towards the next checkpoint. */
-  void count(LogEntry entry) {
+  void countTowardsCheckpoint(LogEntry entry) {
     bytesSinceCheckpoint += ENTRY_BYTES;
     if (entry instanceof LogEntry.BodyReceived received) {
       bytesSinceCheckpoint += received.body().length();
     } else if (entry instanceof LogEntry.Built built) {
       bytesSinceCheckpoint += built.body().length();
     } else if (entry instanceof LogEntry.ProposalReceived received) {
-      received.proposal().polka().map(LogEntry.PolkaReceived::new).ifPresent(this::count);
+      received
+          .proposal()
+          .polka()
+          .map(LogEntry.PolkaReceived::new)
+          .ifPresent(this::countTowardsCheckpoint);
     } else if (entry instanceof LogEntry.PolkaReceived received) {
       bytesSinceCheckpoint += (long) SIGNATURE_BYTES * received.certificate().signatures().size();
     } else if (entry instanceof LogEntry.RoundCheckpoint) {
@@ -395,24 +405,24 @@ final class DriverRunner {
   /** Keeps an open height within its bounds, between two inputs (consensus rules 33 to 35). */
   void prune(HeightState height) throws IOException {
     if (height.bodies.size() > 1) {
-      for (Hash value : BodyRetention.toDrop(height)) {
-        drop(height, value);
+      for (Hash value : BodyRetention.blocksToDrop(height)) {
+        dropBody(height, value);
       }
     }
     if (bytesSinceCheckpoint >= CHECKPOINT_BYTES
-        || height.timedRound() - height.driver.votes.firstRound() >= 2 * RecentRounds.KEPT) {
-      checkpoint(height);
+        || height.currentRound() - height.driver.votes.firstRound() >= 2 * RecentRounds.KEPT) {
+      writeCheckpoint(height);
     }
   }
 
-  void drop(HeightState height, Hash value) throws IOException {
+  void dropBody(HeightState height, Hash value) throws IOException {
     append(new LogEntry.BodyDropped(value));
-    height.drop(value);
+    height.dropBody(value);
   }
 
   /** The height continues from the checkpoint, so a replay reaches the same state. */
-  private void checkpoint(HeightState height) throws IOException {
-    LogEntry.RoundCheckpoint checkpoint = height.checkpoint();
+  private void writeCheckpoint(HeightState height) throws IOException {
+    LogEntry.RoundCheckpoint checkpoint = height.toCheckpoint();
     height.restore(checkpoint);
     List<LogEntry> entries = new ArrayList<>();
     height.bodies.forEach((value, body) -> entries.add(new LogEntry.BodyReceived(value, body)));
@@ -421,10 +431,10 @@ final class DriverRunner {
     }
     entries.add(checkpoint);
     log.replace(entries);
-    count(checkpoint);
+    countTowardsCheckpoint(checkpoint);
   }
 
-  private void sync() throws IOException {
+  private void syncLog() throws IOException {
     log.sync();
     unsynced = false;
     unsyncedOwn = false;
@@ -433,10 +443,10 @@ final class DriverRunner {
 
   void emit(Effect effect) {
     effects.add(effect);
-    leaving |= leaves(effect);
+    leaving |= needsLogSync(effect);
   }
 
-  void schedule(HeightState height, TimeoutKind kind, int round) {
+  void scheduleTimeout(HeightState height, TimeoutKind kind, int round) {
     emit(
         new Effect.Schedule(
             new Timeout(height.number, round, kind),
@@ -444,7 +454,7 @@ final class DriverRunner {
   }
 
   /** Asks a holder for a block body that is still missing, and starts the wait for it. */
-  void request(HeightState height, BodyRequests.Request request) {
+  void requestBody(HeightState height, BodyRequests.Request request) {
 
     emit(
         new Effect.RequestBody(
@@ -452,10 +462,10 @@ final class DriverRunner {
     emit(
         new Effect.Schedule(
             new Timeout(height.number, request.timer(), TimeoutKind.FETCH),
-            config.timeoutsAt(height).millis(TimeoutKind.FETCH, height.timedRound())));
+            config.timeoutsAt(height).millis(TimeoutKind.FETCH, height.currentRound())));
   }
 
-  private static boolean leaves(Effect effect) {
+  private static boolean needsLogSync(Effect effect) {
     return switch (effect) {
       case Effect.Broadcast e -> true;
       case Effect.Send e -> true;

@@ -99,17 +99,17 @@ public final class Engine {
     if (stopped) {
       return List.of();
     }
-    runner.begin(input);
+    runner.beginInput(input);
     try {
-      take(input);
-      collect();
-      current.ifPresent(this::decideRecalled);
+      dispatch(input);
+      pollRemoteSigner();
+      current.ifPresent(this::decideFromRecalledCommit);
       if (current.isPresent() && !current.get().isClosed()) {
         current.get().awaitsSigner = awaitsSigner();
         runner.prune(current.get());
       }
-      askForMissing();
-      return runner.end();
+      requestBodiesAndValidation();
+      return runner.syncAndCollectEffects();
     } catch (SafetyViolation e) {
       return stop(e.reason(), /* isOfStorage= */ false);
     } catch (IOException e) {
@@ -134,8 +134,8 @@ public final class Engine {
   }
 
   /** Returns the record of the heights without a vote; empty for an observer. */
-  public Optional<VoteGaps> gaps() {
-    return signer.map(SigningOwner::gaps);
+  public Optional<VoteGaps> voteGaps() {
+    return signer.map(SigningOwner::voteGaps);
   }
 
   public Optional<View> view() {
@@ -145,7 +145,7 @@ public final class Engine {
                 height.number,
                 height.driver.round().round(),
                 height.driver.round().step(),
-                height.is(HeightState.Phase.EXCHANGING),
+                height.isInPhase(HeightState.Phase.EXCHANGING),
                 height.decision.isPresent()));
   }
 
@@ -155,13 +155,14 @@ public final class Engine {
         && current
             .filter(
                 height ->
-                    height.is(HeightState.Phase.PAUSING) || height.is(HeightState.Phase.ACTING))
+                    height.isInPhase(HeightState.Phase.PAUSING)
+                        || height.isInPhase(HeightState.Phase.ACTING))
             .isPresent();
   }
 
   /** Returns whether consensus needs this block and does not have its body. */
-  public boolean lacks(Hash value) {
-    return current.filter(height -> height.lacks(value)).isPresent();
+  public boolean needsBody(Hash value) {
+    return current.filter(height -> height.shouldFetchBody(value)).isPresent();
   }
 
   /**
@@ -174,8 +175,8 @@ public final class Engine {
             height ->
                 at == height.number
                     ? List.of(
-                        height.driver.proposer(height.timedRound()),
-                        height.driver.proposer(height.timedRound() + 1))
+                        height.driver.proposer(height.currentRound()),
+                        height.driver.proposer(height.currentRound() + 1))
                     : List.of(config.proposers().proposer(at, 0, height.committee)))
         .orElse(List.of());
   }
@@ -184,7 +185,7 @@ public final class Engine {
   public List<PublicKey> awaitedVoters() {
     return current
         .filter(height -> !height.isClosed())
-        .flatMap(height -> height.driver.round().round().map(height.driver.votes::awaited))
+        .flatMap(height -> height.driver.round().round().map(height.driver.votes::awaitedVoters))
         .orElse(List.of());
   }
 
@@ -193,19 +194,19 @@ public final class Engine {
    * EngineInput.AskSigner} when an answer has arrived, and at short intervals.
    */
   public boolean awaitsSigner() {
-    return !stopped && current.isPresent() && signer.filter(SigningOwner::isAwaited).isPresent();
+    return !stopped && current.isPresent() && signer.filter(SigningOwner::needsPolling).isPresent();
   }
 
   /** Takes the remote signer's answers, and sends it the requests that are due. */
-  private void collect() throws IOException, SafetyViolation {
+  private void pollRemoteSigner() throws IOException, SafetyViolation {
     if (signer.isEmpty() || current.isEmpty()) {
       return;
     }
-    for (Optional<HeightMemory> news = signer.get().collect();
+    for (Optional<HeightMemory> news = signer.get().pollReplies();
         news.isPresent();
-        news = signer.get().collect()) {
-      replay.restore(current.get(), news.get());
-      actAfterPause(current.get());
+        news = signer.get().pollReplies()) {
+      replay.restoreFromSigner(current.get(), news.get());
+      startRoundsIfPauseOver(current.get());
     }
   }
 
@@ -213,26 +214,26 @@ public final class Engine {
    * A recalled commit certificate needs only its block, which the ledger then validates. Counted
    * one by one, its precommits could lose to an equivocator's other vote.
    */
-  private void decideRecalled(HeightState height) {
+  private void decideFromRecalledCommit(HeightState height) {
     if (!height.isClosed()
         && height
             .recalledCommit
             .filter(commit -> height.bodies.containsKey(commit.value()))
             .isPresent()) {
       height.decision = height.recalledCommit;
-      runner.announce(height);
+      runner.closeAndEmitDecision(height);
     }
   }
 
   private List<Effect> stop(String reason, boolean isOfStorage) {
     stopped = true;
-    gaps().ifPresent(VoteGaps::abandon);
+    voteGaps().ifPresent(VoteGaps::abandon);
     return List.of(new Effect.SafetyStop(reason, isOfStorage));
   }
 
-  private void take(EngineInput input) throws IOException, SafetyViolation {
+  private void dispatch(EngineInput input) throws IOException, SafetyViolation {
     switch (input) {
-      case EngineInput.StartHeight in -> start(in);
+      case EngineInput.StartHeight in -> startHeight(in);
       case EngineInput.StopAfter in -> {
         if (signer.isPresent()) {
           signer.get().stopAfter(in.height());
@@ -242,29 +243,32 @@ public final class Engine {
         runner.emit(new Effect.Marked(in.height()));
       }
       case EngineInput.Membership in -> {
-        departed.update(in.departed());
-        nextHeight.expect(in.joining());
-        nextHeight.messages().forEach(this::accuseDeparted); // buffered before the change was known
+        departed.setLastHeights(in.departed());
+        nextHeight.setJoiningKeys(in.joining());
+        nextHeight
+            .messages()
+            .forEach(this::reportDepartedSigners); // buffered before the change was known
       }
       case EngineInput.Receive in -> {
-        accuseDeparted(in.message());
-        silent.received(in);
-        receive(in);
+        reportDepartedSigners(in.message());
+        silent.onMessage(in);
+        onMessage(in);
       }
       case EngineInput.SeeOwn in -> {
         if (signer.isPresent()) {
-          signer.get().compare(new OwnMessage.OfVote(in.vote()));
+          signer.get().reconcileSeenSignature(new OwnMessage.OfVote(in.vote()));
         }
       }
-      case EngineInput.MeetPeer in -> current.ifPresent(height -> meet(height, in.peer()));
+      case EngineInput.MeetPeer in ->
+          current.ifPresent(height -> onPeerConnected(height, in.peer()));
       case EngineInput.ForgetPeer in -> {
-        nextHeight.forget(in.name());
-        current.ifPresent(height -> height.forget(in.name()));
+        nextHeight.forgetPeer(in.name());
+        current.ifPresent(height -> height.forgetPeer(in.name()));
       }
       case EngineInput.AskSigner in -> {} // every input ends with that
-      case EngineInput.Elapse in -> elapse(in.timeout());
-      case EngineInput.ValueBuilt in -> valueBuilt(in);
-      case EngineInput.ValueValidated in -> valueValidated(in);
+      case EngineInput.Elapse in -> onTimeout(in.timeout());
+      case EngineInput.ValueBuilt in -> onValueBuilt(in);
+      case EngineInput.ValueValidated in -> onValueValidated(in);
       case EngineInput.HeightSynced in ->
           current.filter(height -> height.number <= in.height()).ifPresent(HeightState::close);
     }
@@ -274,11 +278,13 @@ public final class Engine {
    * Reports as evidence any signatures in the message from keys that have left the committee. This
    * also runs while no height is in progress.
    */
-  private void accuseDeparted(ConsensusMessage message) {
-    departed.in(message).forEach(evidence -> runner.emit(new Effect.EvidenceFound(evidence)));
+  private void reportDepartedSigners(ConsensusMessage message) {
+    departed
+        .collectNewEvidence(message)
+        .forEach(evidence -> runner.emit(new Effect.EvidenceFound(evidence)));
   }
 
-  private void start(EngineInput.StartHeight in) throws IOException, SafetyViolation {
+  private void startHeight(EngineInput.StartHeight in) throws IOException, SafetyViolation {
     if (current.filter(height -> height.number >= in.height()).isPresent()) {
       return;
     }
@@ -286,27 +292,29 @@ public final class Engine {
         signer.isPresent() ? signer.get().keyFor(in.height(), in.committee()) : Optional.empty();
     Driver.Setup setup = new Driver.Setup(in.height(), in.committee(), config.proposers(), self);
     HeightState height = new HeightState(in.height(), in.committee(), Driver.of(setup));
-    silent.start(current, in);
+    silent.startHeight(current, in);
     current = Optional.of(height);
-    replay.of(height);
-    validateAgain(height);
+    replay.replayHeight(height);
+    revalidateLoggedBlocks(height);
     startPauseTimer(height);
     if (height.decision.isPresent()) {
-      runner.announce(height);
-    } else if (self.isPresent() && !signer.get().hasSigned() && !height.exchanged(self.get())) {
-      height.exchange();
+      runner.closeAndEmitDecision(height);
+    } else if (self.isPresent()
+        && !signer.get().hasSigned()
+        && !height.hasEnoughAnswers(self.get())) {
+      height.enterExchanging();
       runner.append(new LogEntry.Acting(false));
-      runner.drive(height, new DriverInput.Act(false));
-      query(height);
+      runner.applyInput(height, new DriverInput.Act(false));
+      broadcastHeightQuery(height);
     } else {
-      if (self.isPresent() && !signer.get().isAwaited() && silent.pollOwnSilence()) {
-        query(height);
+      if (self.isPresent() && !signer.get().needsPolling() && silent.pollKeepAliveDue()) {
+        broadcastHeightQuery(height);
       }
-      height.pause();
-      actAfterPause(height);
+      height.enterPausing();
+      startRoundsIfPauseOver(height);
     }
-    for (EngineInput.Receive kept : nextHeight.take(in.height())) {
-      receive(kept);
+    for (EngineInput.Receive kept : nextHeight.drain(in.height())) {
+      onMessage(kept);
     }
   }
 
@@ -317,9 +325,9 @@ public final class Engine {
    */
   private void startPauseTimer(HeightState height) {
     if (config.timeoutsAt(height).pauseMillis() == 0) {
-      height.elapsePause();
+      height.markPauseElapsed();
     } else if (!height.isPauseOver()) {
-      runner.schedule(height, TimeoutKind.PAUSE, 0);
+      runner.scheduleTimeout(height, TimeoutKind.PAUSE, 0);
     }
   }
 
@@ -327,8 +335,8 @@ public final class Engine {
    * Starts the rounds if the pause is over. A polka ends the pause early, because it contains the
    * prevote of an honest validator that has waited. A slow validator therefore still votes.
    */
-  private void actAfterPause(HeightState height) throws IOException, SafetyViolation {
-    if (!height.is(HeightState.Phase.PAUSING)) {
+  private void startRoundsIfPauseOver(HeightState height) throws IOException, SafetyViolation {
+    if (!height.isInPhase(HeightState.Phase.PAUSING)) {
       return;
     }
     if (!height.isPauseOver()) {
@@ -339,24 +347,24 @@ public final class Engine {
       // Before the first round, prevotes count only towards a round skip. As a certificate, they
       // also make the driver request the block and keep the polka for later rounds.
       runner.append(new LogEntry.PolkaReceived(polka.get()));
-      runner.drive(height, new DriverInput.PolkaSeen(polka.get()));
+      runner.applyInput(height, new DriverInput.PolkaSeen(polka.get()));
     }
-    act(height);
+    startRounds(height);
   }
 
   /**
    * Starts to take part in consensus at this height. It first signs the votes and proposals that
    * were due before a restart but never signed, and then runs the current round.
    */
-  private void act(HeightState height) throws IOException, SafetyViolation {
-    height.act();
+  private void startRounds(HeightState height) throws IOException, SafetyViolation {
+    height.enterActing();
     boolean resumed = height.driver.round().round().isPresent();
     height.outputs.addAll(height.unsigned);
     height.unsigned.clear();
     runner.append(new LogEntry.Acting(true));
-    runner.drive(height, new DriverInput.Act(true));
+    runner.applyInput(height, new DriverInput.Act(true));
     if (resumed) {
-      OwnMessages.repeat(height).forEach(runner::emit);
+      OwnMessages.rebroadcastEffects(height).forEach(runner::emit);
     }
   }
 
@@ -364,75 +372,77 @@ public final class Engine {
    * After a restart, requests validation of the logged blocks that are not known to be valid. A
    * fixed release may accept a block that was refused before.
    */
-  private void validateAgain(HeightState height) throws IOException {
+  private void revalidateLoggedBlocks(HeightState height) throws IOException {
     for (var body : new TreeMap<>(height.bodies).entrySet()) {
       Hash value = body.getKey();
-      if (height.driver.validated(value) && !height.driver.isValid(value)) {
-        runner.drop(height, value);
+      if (height.driver.hasValidationResult(value) && !height.driver.isValid(value)) {
+        runner.dropBody(height, value);
         runner.append(new LogEntry.BodyReceived(value, body.getValue()));
         height.bodies.put(value, body.getValue());
       }
-      if (!height.driver.validated(value) && BodyRetention.reserved(height).contains(value)) {
-        runner.emit(height.validation(value));
+      if (!height.driver.hasValidationResult(value)
+          && BodyRetention.reservedBlocks(height).contains(value)) {
+        runner.emit(height.startValidation(value));
       }
     }
   }
 
-  private void receive(EngineInput.Receive in) throws IOException, SafetyViolation {
+  private void onMessage(EngineInput.Receive in) throws IOException, SafetyViolation {
     if (current.isEmpty()) {
       return;
     }
     HeightState height = current.get();
     long named = in.message().height();
     if (named == height.number + 1 && !(in.message() instanceof ConsensusMessage.HeightQuery)) {
-      nextHeight.keep(in, height.committee);
+      nextHeight.offer(in, height.committee);
     } else {
-      validator.receive(height, in, nextHeight);
-      if (height.is(HeightState.Phase.EXCHANGING) && height.exchanged(height.self())) {
-        height.pause();
+      validator.onMessage(height, in, nextHeight);
+      if (height.isInPhase(HeightState.Phase.EXCHANGING)
+          && height.hasEnoughAnswers(height.ownKey())) {
+        height.enterPausing();
       }
-      actAfterPause(height);
+      startRoundsIfPauseOver(height);
     }
   }
 
-  private void elapse(Timeout timeout) throws IOException, SafetyViolation {
+  private void onTimeout(Timeout timeout) throws IOException, SafetyViolation {
     if (timeout.kind() == TimeoutKind.QUOTA) {
-      answerWaiting(timeout.height());
+      answerDeferredQueries(timeout.height());
       return;
     }
-    Optional<HeightState> open = open(timeout.height());
+    Optional<HeightState> open = findOpenHeight(timeout.height());
     if (open.isEmpty()) {
       return;
     }
     HeightState height = open.get();
     if (timeout.kind() == TimeoutKind.FETCH) {
-      height.requests.retain(height::lacks);
+      height.requests.retain(height::shouldFetchBody);
       height
           .requests
-          .elapsed(timeout.round(), height.driver)
-          .ifPresent(next -> runner.request(height, next));
+          .onTimeout(timeout.round(), height.driver)
+          .ifPresent(next -> runner.requestBody(height, next));
       return;
     }
-    if (timeout.round() != height.timedRound()) {
+    if (timeout.round() != height.currentRound()) {
       return;
     }
     if (timeout.kind() == TimeoutKind.PAUSE) {
-      height.elapsePause();
-      actAfterPause(height);
+      height.markPauseElapsed();
+      startRoundsIfPauseOver(height);
     } else if (timeout.kind() == TimeoutKind.REPAIR) {
-      repair(height);
-    } else if (runner.wasCutShortInVain(height, timeout)) {
-      runner.schedule(height, timeout.kind(), timeout.round());
-    } else if (height.is(HeightState.Phase.ACTING) && height.driver.awaits(timeout)) {
+      repairStalledRound(height);
+    } else if (runner.tryUndoProposerSkip(height, timeout)) {
+      runner.scheduleTimeout(height, timeout.kind(), timeout.round());
+    } else if (height.isInPhase(HeightState.Phase.ACTING) && height.driver.awaitsTimeout(timeout)) {
       runner.append(new LogEntry.Elapsed(timeout));
-      runner.drive(height, new DriverInput.Elapsed(timeout));
+      runner.applyInput(height, new DriverInput.Elapsed(timeout));
     }
   }
 
   /**
    * A validator that restarts often must not wait for the end of a long round (consensus rule 36).
    */
-  private void answerWaiting(long number) throws IOException, SafetyViolation {
+  private void answerDeferredQueries(long number) throws IOException, SafetyViolation {
     if (current.isPresent() && current.get().number == number) {
       HeightState height = current.get();
       List<EngineInput.Receive> queries = List.copyOf(height.waitingQueries.values());
@@ -440,7 +450,7 @@ public final class Engine {
       height.quotaTimerRuns = false;
       height.limits.reset();
       for (EngineInput.Receive query : queries) {
-        receive(query);
+        onMessage(query);
       }
     }
   }
@@ -449,19 +459,19 @@ public final class Engine {
    * Handles a stalled round. Messages may have been lost, so it resends this validator's messages
    * and asks peers for theirs.
    */
-  private void repair(HeightState height) {
-    signer.ifPresent(SigningOwner::stalled);
-    if (height.is(HeightState.Phase.ACTING)) {
-      OwnMessages.repeatWithoutBody(height).forEach(runner::emit);
-      height.driver.missing().forEach(height::lack);
+  private void repairStalledRound(HeightState height) {
+    signer.ifPresent(SigningOwner::onRoundStalled);
+    if (height.isInPhase(HeightState.Phase.ACTING)) {
+      OwnMessages.rebroadcastEffectsWithoutBody(height).forEach(runner::emit);
+      height.driver.missingValues().forEach(height::recordMissingBlock);
     }
-    query(height);
+    broadcastHeightQuery(height);
   }
 
-  private void query(HeightState height) {
-    height.ask();
+  private void broadcastHeightQuery(HeightState height) {
+    height.recordQuerySent();
     runner.emit(new Effect.Broadcast(new ConsensusMessage.HeightQuery(height.number)));
-    runner.schedule(height, TimeoutKind.REPAIR, height.timedRound());
+    runner.scheduleTimeout(height, TimeoutKind.REPAIR, height.currentRound());
   }
 
   /**
@@ -469,35 +479,37 @@ public final class Engine {
    * that has just connected. After a start or an upgrade, the first request goes out before any
    * peer is connected, and waiting for the resend timer would be slow.
    */
-  private void meet(HeightState height, PeerIdentity peer) {
-    if (height.isAsking() && peer.validator().filter(height.committee::contains).isPresent()) {
+  private void onPeerConnected(HeightState height, PeerIdentity peer) {
+    if (height.hasOpenQuery() && peer.validator().filter(height.committee::contains).isPresent()) {
       runner.emit(new Effect.Send(peer, new ConsensusMessage.HeightQuery(height.number)));
     }
   }
 
-  private void valueBuilt(EngineInput.ValueBuilt in) throws IOException, SafetyViolation {
+  private void onValueBuilt(EngineInput.ValueBuilt in) throws IOException, SafetyViolation {
     Optional<HeightState> acting =
-        open(in.height())
-            .filter(height -> height.is(HeightState.Phase.ACTING))
-            .filter(height -> height.driver.awaits(in.round()) && BodyRetention.hasRoom(height));
+        findOpenHeight(in.height())
+            .filter(height -> height.isInPhase(HeightState.Phase.ACTING))
+            .filter(
+                height ->
+                    height.driver.awaitsBuiltBlock(in.round()) && BodyRetention.hasRoom(height));
     if (acting.isEmpty()) {
       return;
     }
     HeightState height = acting.get();
     runner.append(new LogEntry.Built(in.round(), in.value(), in.body()));
     height.bodies.put(in.value(), in.body());
-    runner.drive(height, new DriverInput.Built(in.round(), in.value()));
+    runner.applyInput(height, new DriverInput.Built(in.round(), in.value()));
   }
 
-  private void valueValidated(EngineInput.ValueValidated in) throws IOException, SafetyViolation {
+  private void onValueValidated(EngineInput.ValueValidated in) throws IOException, SafetyViolation {
     Optional<HeightState> awaiting =
-        open(in.height())
+        findOpenHeight(in.height())
             .filter(height -> height.bodies.containsKey(in.value()))
-            .filter(height -> !height.driver.validated(in.value()));
+            .filter(height -> !height.driver.hasValidationResult(in.value()));
     if (awaiting.isPresent()) {
       HeightState height = awaiting.get();
       runner.append(new LogEntry.Judged(in.value(), in.refusal().isEmpty()));
-      runner.drive(height, new DriverInput.Validated(in.value(), Validity.of(in.refusal())));
+      runner.applyInput(height, new DriverInput.Validated(in.value(), Validity.of(in.refusal())));
     }
   }
 
@@ -505,7 +517,7 @@ public final class Engine {
    * Returns the state of the given height if consensus is still working on it. Returns empty for
    * any other height, and once the height's block is decided or has arrived through block sync.
    */
-  private Optional<HeightState> open(long height) {
+  private Optional<HeightState> findOpenHeight(long height) {
     return current.filter(c -> c.number == height && !c.isClosed());
   }
 
@@ -514,33 +526,33 @@ public final class Engine {
    * the needed blocks that have no result yet. Because a validation request may be dropped, it is
    * repeated once per round, and again when a quorum votes for the block.
    */
-  private void askForMissing() {
-    current.filter(height -> !height.isClosed()).ifPresent(this::askForMissing);
+  private void requestBodiesAndValidation() {
+    current.filter(height -> !height.isClosed()).ifPresent(this::requestBodiesAndValidation);
     // A block for which there is no room yet is requested when there is.
     current.ifPresent(
         height ->
             height
                 .missing
                 .keySet()
-                .removeIf(value -> BodyRetention.hasRoom(height) || !height.misses(value)));
+                .removeIf(value -> BodyRetention.hasRoom(height) || !height.isBodyMissing(value)));
   }
 
-  private void askForMissing(HeightState height) {
+  private void requestBodiesAndValidation(HeightState height) {
     height.missing.forEach(
         (Hash value, List<PublicKey> holders) -> {
-          if (!BodyRetention.reserved(height).contains(value)) {
+          if (!BodyRetention.reservedBlocks(height).contains(value)) {
             return;
           }
-          if (height.lacks(value)) {
-            height.requests.retain(height::lacks);
+          if (height.shouldFetchBody(value)) {
+            height.requests.retain(height::shouldFetchBody);
             height
                 .requests
-                .need(value, holders, height.driver)
-                .ifPresent(request -> runner.request(height, request));
+                .requestIfIdle(value, holders, height.driver)
+                .ifPresent(request -> runner.requestBody(height, request));
           } else if (height.bodies.containsKey(value)
-              && !height.driver.validated(value)
+              && !height.driver.hasValidationResult(value)
               && height.needsValidation(value)) {
-            runner.emit(height.validation(value));
+            runner.emit(height.startValidation(value));
           }
         });
   }

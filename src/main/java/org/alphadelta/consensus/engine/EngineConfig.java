@@ -21,11 +21,11 @@ public record EngineConfig(
     long quickBlocks,
     Timeouts quickTimeouts) {
 
-  boolean isQuick(long height) {
+  boolean skipsBlockInterval(long height) {
     return height <= quickBlocks;
   }
 
   Timeouts timeoutsAt(HeightState height) {
-    return isQuick(height.number) ? quickTimeouts : timeouts.apply(height.committee);
+    return skipsBlockInterval(height.number) ? quickTimeouts : timeouts.apply(height.committee);
   }
 }

@@ -162,42 +162,42 @@ final class HeightState {
   }
 
   /** Returns the key with which this validator signs the height. It must be a member. */
-  PublicKey self() {
+  PublicKey ownKey() {
     return driver.setup.self().orElseThrow();
   }
 
   /** Returns whether consensus needs this block, and has room for its missing body. */
-  boolean lacks(Hash value) {
-    return misses(value) && BodyRetention.hasRoom(this);
+  boolean shouldFetchBody(Hash value) {
+    return isBodyMissing(value) && BodyRetention.hasRoom(this);
   }
 
-  boolean misses(Hash value) {
-    return !bodies.containsKey(value) && BodyRetention.reserved(this).contains(value);
+  boolean isBodyMissing(Hash value) {
+    return !bodies.containsKey(value) && BodyRetention.reservedBlocks(this).contains(value);
   }
 
-  void drop(Hash value) {
+  void dropBody(Hash value) {
     bodies.remove(value);
     validating.remove(value);
-    driver = driver.without(value);
+    driver = driver.withoutValidationResult(value);
   }
 
-  void signed(OwnMessage message) {
+  void recordOwnMessage(OwnMessage message) {
     own.add(message);
-    unsigned.removeIf(due -> OwnMessages.says(due, message));
+    unsigned.removeIf(due -> OwnMessages.matchesOutput(due, message));
     if (message instanceof OwnMessage.OfVote(SignedVote signed)
         && signed.vote().type() == VoteType.PRECOMMIT) {
-      signed.vote().value().ifPresent(value -> signerLocked(signed.vote().round(), value));
+      signed.vote().value().ifPresent(value -> recordSignerLock(signed.vote().round(), value));
     }
   }
 
-  void signerLocked(int round, Hash value) {
+  void recordSignerLock(int round, Hash value) {
     if (signedLock.filter(lock -> lock.round() > round).isEmpty()) {
       signedLock = Optional.of(new RoundValue(round, value));
     }
   }
 
   /** Returns this state without its old rounds. No output may be queued. */
-  LogEntry.RoundCheckpoint checkpoint() {
+  LogEntry.RoundCheckpoint toCheckpoint() {
     RecentRounds rounds = RecentRounds.of(driver);
     int first = rounds.firstRound();
     List<OwnMessage> recent =
@@ -222,48 +222,48 @@ final class HeightState {
     unsigned.clear();
     checkpoint.unsigned().stream()
         .filter(due -> due.step() != SigningStep.PROPOSAL || driver.setup.self().isPresent())
-        .forEach(due -> unsigned.add(due.output()));
+        .forEach(due -> unsigned.add(due.toDriverOutput()));
   }
 
   /** Notes that consensus waits for a block, and adds to its known holders. */
-  void lack(DriverOutput.MissingValue block) {
+  void recordMissingBlock(DriverOutput.MissingValue block) {
     missing.merge(
         block.value(),
         block.holders(),
         (known, more) -> Stream.concat(known.stream(), more.stream()).distinct().toList());
   }
 
-  boolean is(Phase candidate) {
+  boolean isInPhase(Phase candidate) {
     return phase == candidate;
   }
 
   boolean isClosed() {
-    return is(Phase.CLOSED) || is(Phase.OVERTAKEN);
+    return isInPhase(Phase.CLOSED) || isInPhase(Phase.OVERTAKEN);
   }
 
   /**
    * Enters the EXCHANGING phase after the write-ahead log has been replayed. In that phase, the
    * node signs nothing until enough committee members have sent the votes that they hold.
    */
-  void exchange() {
-    leave(Phase.REPLAYING, Phase.EXCHANGING);
+  void enterExchanging() {
+    changePhase(Phase.REPLAYING, Phase.EXCHANGING);
   }
 
   /**
    * Enters the PAUSING phase. This follows either the replay of the write-ahead log or the start-up
    * exchange of votes with other validators.
    */
-  void pause() {
-    leave(phase == Phase.EXCHANGING ? phase : Phase.REPLAYING, Phase.PAUSING);
+  void enterPausing() {
+    changePhase(phase == Phase.EXCHANGING ? phase : Phase.REPLAYING, Phase.PAUSING);
   }
 
   /** Enters the ACTING phase, in which the node runs consensus rounds. */
-  void act() {
-    leave(Phase.PAUSING, Phase.ACTING);
+  void enterActing() {
+    changePhase(Phase.PAUSING, Phase.ACTING);
   }
 
   /** Records that the minimum block interval has passed since this node started the height. */
-  void elapsePause() {
+  void markPauseElapsed() {
     pauseElapsed = true;
   }
 
@@ -278,10 +278,11 @@ final class HeightState {
 
   /** Closes the height because it was decided or block sync delivered its block. */
   void close() {
-    phase = is(Phase.EXCHANGING) || is(Phase.OVERTAKEN) ? Phase.OVERTAKEN : Phase.CLOSED;
+    phase =
+        isInPhase(Phase.EXCHANGING) || isInPhase(Phase.OVERTAKEN) ? Phase.OVERTAKEN : Phase.CLOSED;
   }
 
-  private void leave(Phase from, Phase to) {
+  private void changePhase(Phase from, Phase to) {
     if (phase != from) {
       throw new UnsafeState(
           "illegal phase transition at height " + number + ": to " + to + " from " + phase);
@@ -292,7 +293,7 @@ final class HeightState {
   /**
    * Records that all peers were asked for their votes at this height. Each peer may respond once.
    */
-  void ask() {
+  void recordQuerySent() {
     answering = Optional.of(new TreeSet<>());
     limits.reset();
   }
@@ -301,7 +302,7 @@ final class HeightState {
    * Returns whether this node has asked its peers for their votes at this height, and their
    * responses are still useful.
    */
-  boolean isAsking() {
+  boolean hasOpenQuery() {
     return answering.isPresent() && !isClosed();
   }
 
@@ -309,12 +310,12 @@ final class HeightState {
    * Records that a peer has answered this node's request for the votes of this height. Returns
    * false if no such request was sent or the peer has already answered.
    */
-  boolean firstAnswer(PeerIdentity peer) {
+  boolean tryAcceptAnswer(PeerIdentity peer) {
     return answering.filter(peers -> peers.add(peer.name())).isPresent()
-        && limits.takesAnswer(peer);
+        && limits.tryAdmitAnswer(peer);
   }
 
-  void forget(String peer) {
+  void forgetPeer(String peer) {
     answering.ifPresent(peers -> peers.remove(peer));
     waitingQueries.remove(peer);
   }
@@ -326,26 +327,26 @@ final class HeightState {
   boolean needsValidation(Hash value) {
     ValidationRequest before = validating.get(value);
     return before == null
-        || before.round() < timedRound()
-        || before.fresh() && !driver.isFresh(value);
+        || before.round() < currentRound()
+        || before.fresh() && !driver.hasNoQuorumYet(value);
   }
 
   /**
    * Returns the effect that asks for a block to be validated. Remembers the current round, so that
    * {@link #needsValidation} can tell when to ask again. The block's body must have been received.
    */
-  Effect.ValidateBlock validation(Hash value) {
+  Effect.ValidateBlock startValidation(Hash value) {
     Bytes body = bodies.get(value);
     if (body == null) {
       throw new UnsafeState("cannot validate block " + value + " because its body is missing");
     }
-    boolean fresh = driver.isFresh(value);
-    validating.put(value, new ValidationRequest(timedRound(), fresh));
+    boolean fresh = driver.hasNoQuorumYet(value);
+    validating.put(value, new ValidationRequest(currentRound(), fresh));
     return new Effect.ValidateBlock(number, value, body, fresh);
   }
 
   /** Returns the round whose timers are running, or 0 before the first round. */
-  int timedRound() {
+  int currentRound() {
     return driver.round().round().orElse(0);
   }
 
@@ -354,8 +355,8 @@ final class HeightState {
    * rounds count against a quota and are dropped beyond it. Other messages have no quota (consensus
    * rule 13).
    */
-  boolean hasRoomFor(PeerIdentity peer, PublicKey author, int of) {
-    return !driver.round().isLater(of) || limits.hasRoomFor(peer, author);
+  boolean tryAdmitVote(PeerIdentity peer, PublicKey author, int of) {
+    return !driver.round().isFutureRound(of) || limits.tryAdmitFutureVote(peer, author);
   }
 
   /**
@@ -363,8 +364,8 @@ final class HeightState {
    * double vote in this round and step is already known, or if the limit on evidence against the
    * validator is reached (consensus rule 27).
    */
-  boolean alreadyAccused(Vote vote) {
-    if (driver.votes.vote(vote.type(), vote.round(), vote.validator()).isEmpty()) {
+  boolean isRedundantDoubleVote(Vote vote) {
+    if (driver.votes.findVote(vote.type(), vote.round(), vote.validator()).isEmpty()) {
       return false;
     }
     Accusation here = new Accusation(vote.validator(), vote.round(), vote.type());
@@ -375,17 +376,17 @@ final class HeightState {
 
   /**
    * Called for a verified vote before it is counted. If its validator already has a counted vote of
-   * this type in this round, remembers the double vote, so that {@link #alreadyAccused} can ignore
-   * further ones.
+   * this type in this round, remembers the double vote, so that {@link #isRedundantDoubleVote} can
+   * ignore further ones.
    */
-  void accuse(Vote vote) {
-    if (driver.votes.vote(vote.type(), vote.round(), vote.validator()).isPresent()) {
+  void recordIfDoubleVote(Vote vote) {
+    if (driver.votes.findVote(vote.type(), vote.round(), vote.validator()).isPresent()) {
       accused.add(new Accusation(vote.validator(), vote.round(), vote.type()));
     }
   }
 
   /** Records that a validator has answered this node's request for the votes of this height. */
-  void answered(PublicKey validator) {
+  void recordAnswer(PublicKey validator) {
     if (committee.contains(validator) || answered.size() < committee.size() + MAX_OUTSIDERS) {
       answered.add(validator);
     }
@@ -396,7 +397,8 @@ final class HeightState {
    * Returns whether the given validator's answer to that request is still missing.
    */
   boolean awaitsAnswer(PublicKey validator) {
-    return (is(Phase.EXCHANGING) || is(Phase.OVERTAKEN)) && !answered.contains(validator);
+    return (isInPhase(Phase.EXCHANGING) || isInPhase(Phase.OVERTAKEN))
+        && !answered.contains(validator);
   }
 
   /**
@@ -404,8 +406,8 @@ final class HeightState {
    * (consensus rule 25). Returns whether enough have answered: more than a third of the committee,
    * or nobody if this validator is the only member.
    */
-  boolean exchanged(PublicKey self) {
+  boolean hasEnoughAnswers(PublicKey self) {
     long others = answered.stream().filter(k -> !k.equals(self) && committee.contains(k)).count();
-    return committee.size() == 1 || Quorum.oneHonest(others, committee.size());
+    return committee.size() == 1 || Quorum.exceedsOneThird(others, committee.size());
   }
 }

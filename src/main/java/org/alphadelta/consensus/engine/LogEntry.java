@@ -56,7 +56,7 @@ public sealed interface LogEntry extends Canonical {
         .with(9, "own", Own.class, OwnMessage.CODEC.as(Own::new, Own::message))
         .with(10, "dropped", BodyDropped.class, Codec.of(BodyDropped.class))
         .with(11, "checkpoint", RoundCheckpoint.class, Codec.of(RoundCheckpoint.class))
-        .complete();
+        .build();
   }
 
   @Override
@@ -140,7 +140,7 @@ public sealed interface LogEntry extends Canonical {
           vote.round(), SigningStep.of(vote.type()), vote.value(), Optional.empty());
     }
 
-    DriverOutput output() {
+    DriverOutput toDriverOutput() {
       return step == SigningStep.PROPOSAL
           ? new DriverOutput.Propose(
               round, value.orElseThrow(), valid.map(RoundValue::round), Optional.empty())

@@ -21,7 +21,7 @@ record MessageProofs(ChainId chain, SignatureVerifier verifier) {
    * valid round must be earlier than its round, and any attached polka certificate must match it.
    * Returns the first problem found.
    */
-  Optional<Rejection> wrong(HeightState height, SignedProposal signed) {
+  Optional<Rejection> checkProposalForm(HeightState height, SignedProposal signed) {
     BlockProposal proposal = signed.proposal();
     PublicKey proposer = height.driver.proposer(proposal.round());
     if (!proposer.equals(proposal.proposer())) {
@@ -32,10 +32,10 @@ record MessageProofs(ChainId chain, SignatureVerifier verifier) {
             .validRound()
             .filter(vr -> vr >= proposal.round())
             .map(vr -> ConsensusRejections.badValidRound(vr, proposal.round()));
-    return later.or(() -> foreign(height, signed));
+    return later.or(() -> checkPolkaMatches(height, signed));
   }
 
-  private static Optional<Rejection> foreign(HeightState height, SignedProposal signed) {
+  private static Optional<Rejection> checkPolkaMatches(HeightState height, SignedProposal signed) {
     BlockProposal proposal = signed.proposal();
     return signed
         .polka()
@@ -47,15 +47,15 @@ record MessageProofs(ChainId chain, SignatureVerifier verifier) {
         .map(p -> ConsensusRejections.foreignCertificate());
   }
 
-  Optional<Rejection> unproven(HeightState height, SignedProposal signed) {
+  Optional<Rejection> checkSignatures(HeightState height, SignedProposal signed) {
     BlockProposal proposal = signed.proposal();
-    if (!signed.isGenuine(chain, verifier)) {
+    if (!signed.hasValidSignature(chain, verifier)) {
       return Optional.of(ConsensusRejections.badSignature(proposal.proposer()));
     }
-    if (signed.polka().isEmpty() || knownPolka(height, proposal).isPresent()) {
+    if (signed.polka().isEmpty() || findKnownPolka(height, proposal).isPresent()) {
       return Optional.empty();
     }
-    return unproven(height, signed.polka().get());
+    return checkSignatures(height, signed.polka().get());
   }
 
   /**
@@ -64,35 +64,36 @@ record MessageProofs(ChainId chain, SignatureVerifier verifier) {
    * attached to the proposal. This method replaces that unverified certificate with the one that
    * the node has.
    */
-  SignedProposal proven(HeightState height, SignedProposal signed) {
+  SignedProposal withKnownPolka(HeightState height, SignedProposal signed) {
     return new SignedProposal(
         signed.proposal(),
         signed.signature(),
-        knownPolka(height, signed.proposal()).or(signed::polka));
+        findKnownPolka(height, signed.proposal()).or(signed::polka));
   }
 
-  private static Optional<PolkaCertificate> knownPolka(HeightState height, BlockProposal proposal) {
-    return proposal.validRound().flatMap(vr -> height.driver.polka(vr, proposal.value()));
+  private static Optional<PolkaCertificate> findKnownPolka(
+      HeightState height, BlockProposal proposal) {
+    return proposal.validRound().flatMap(vr -> height.driver.findPolka(vr, proposal.value()));
   }
 
-  Optional<Rejection> unproven(HeightState height, PolkaCertificate certificate) {
+  Optional<Rejection> checkSignatures(HeightState height, PolkaCertificate certificate) {
     return Certificates.verify(
-        certificate, chain, height.committee, verifier, height.driver::holds);
+        certificate, chain, height.committee, verifier, height.driver::contains);
   }
 
-  Optional<Rejection> unproven(HeightState height, CommitCertificate certificate) {
+  Optional<Rejection> checkSignatures(HeightState height, CommitCertificate certificate) {
     return Certificates.verify(certificate, chain, height.committee, verifier);
   }
 
   /**
    * Returns why a peer would refuse a message. Of an earlier height, only the signature is checked.
    */
-  Optional<Rejection> refusal(HeightState height, OwnMessage message) {
+  Optional<Rejection> checkOwnMessage(HeightState height, OwnMessage message) {
     if (message.position().height() == height.number) {
       if (message instanceof OwnMessage.OfProposal own) {
         SignedProposal signed =
             new SignedProposal(own.proposal(), own.signature(), Optional.empty());
-        return wrong(height, signed).or(() -> unproven(height, signed));
+        return checkProposalForm(height, signed).or(() -> checkSignatures(height, signed));
       }
       if (!height.committee.contains(message.author())) {
         return Optional.of(ConsensusRejections.notAMember(message.author()));
@@ -103,7 +104,7 @@ record MessageProofs(ChainId chain, SignatureVerifier verifier) {
         : Optional.of(ConsensusRejections.badSignature(message.author()));
   }
 
-  boolean genuine(SignedVote signed) {
-    return signed.isGenuine(chain, verifier);
+  boolean hasValidSignature(SignedVote signed) {
+    return signed.hasValidSignature(chain, verifier);
   }
 }

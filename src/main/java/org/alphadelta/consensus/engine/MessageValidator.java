@@ -67,7 +67,7 @@ final class MessageValidator {
     this.signer = signer;
   }
 
-  void receive(HeightState height, EngineInput.Receive in, NextHeightBuffer next)
+  void onMessage(HeightState height, EngineInput.Receive in, NextHeightBuffer next)
       throws IOException, SafetyViolation {
     PeerIdentity peer = in.peer();
     if (in.message() instanceof ConsensusMessage.HeightQuery query) {
@@ -99,47 +99,47 @@ final class MessageValidator {
       throws IOException, SafetyViolation {
     Vote vote = signed.vote();
     if (!height.committee.contains(vote.validator())) {
-      refuse(peer, ConsensusRejections.notAMember(vote.validator()));
+      reportPeerFault(peer, ConsensusRejections.notAMember(vote.validator()));
       return;
     }
-    if (height.driver.holds(signed)) {
+    if (height.driver.contains(signed)) {
       return;
     }
-    boolean mine = mine(vote.validator());
-    if (mine ? isForgottenOwn(height, vote) : !needs(height, peer, vote)) {
+    boolean mine = isOwnKey(vote.validator());
+    if (mine ? isForgottenOwn(height, vote) : !tryAdmitUsefulVote(height, peer, vote)) {
       return;
     }
-    if (!proofs.genuine(signed)) {
-      refuse(peer, ConsensusRejections.badSignature(vote.validator()));
+    if (!proofs.hasValidSignature(signed)) {
+      reportPeerFault(peer, ConsensusRejections.badSignature(vote.validator()));
       return;
     }
     if (mine) {
-      signer.orElseThrow().compare(new OwnMessage.OfVote(signed));
+      signer.orElseThrow().reconcileSeenSignature(new OwnMessage.OfVote(signed));
       // A vote from before a lost disk cannot be signed again, but a quorum may need it.
-      if (!signer.orElseThrow().mayLackOwn(height.number)
-          || height.alreadyAccused(vote)
-          || !height.driver.votes.keeps(vote)) {
+      if (!signer.orElseThrow().mayLackOwnMessages(height.number)
+          || height.isRedundantDoubleVote(vote)
+          || !height.driver.votes.wouldKeep(vote)) {
         return;
       }
     }
-    height.accuse(vote);
+    height.recordIfDoubleVote(vote);
     runner.append(new LogEntry.VoteReceived(signed));
-    runner.drive(height, new DriverInput.VoteSeen(signed));
+    runner.applyInput(height, new DriverInput.VoteSeen(signed));
   }
 
   /**
    * Returns whether a received vote could change anything and is within the peer's quota. Other
    * votes are dropped without verifying their signatures.
    */
-  private static boolean needs(HeightState height, PeerIdentity peer, Vote vote) {
-    return height.driver.useful(vote)
-        && !height.alreadyAccused(vote)
-        && height.hasRoomFor(peer, vote.validator(), vote.round());
+  private static boolean tryAdmitUsefulVote(HeightState height, PeerIdentity peer, Vote vote) {
+    return height.driver.isUseful(vote)
+        && !height.isRedundantDoubleVote(vote)
+        && height.tryAdmitVote(peer, vote.validator(), vote.round());
   }
 
   /** A vote before this validator's last round cannot contradict its signing state. */
   private static boolean isForgottenOwn(HeightState height, Vote vote) {
-    return !height.driver.votes.keeps(vote)
+    return !height.driver.votes.wouldKeep(vote)
         && !height.own.isEmpty()
         && vote.round() < height.own.getLast().position().round();
   }
@@ -148,34 +148,37 @@ final class MessageValidator {
       HeightState height, PeerIdentity peer, SignedProposal signed, Optional<Bytes> body)
       throws IOException, SafetyViolation {
     BlockProposal proposal = signed.proposal();
-    Optional<Rejection> wrong = proofs.wrong(height, signed);
+    Optional<Rejection> wrong = proofs.checkProposalForm(height, signed);
     if (wrong.isPresent()) {
-      refuse(peer, wrong.get());
+      reportPeerFault(peer, wrong.get());
       return;
     }
-    boolean mine = mine(proposal.proposer());
-    boolean held = height.driver.holds(proposal);
+    boolean mine = isOwnKey(proposal.proposer());
+    boolean held = height.driver.contains(proposal);
     if (!held
         && !mine
-        && height.driver.round().isLater(proposal.round())
-        && !height.limits.takesFutureProposal(peer)) {
+        && height.driver.round().isFutureRound(proposal.round())
+        && !height.limits.tryAdmitFutureProposal(peer)) {
       return;
     }
-    if (!held && (mine || height.driver.keeps(proposal))) {
-      Optional<Rejection> unproven = proofs.unproven(height, signed);
+    if (!held && (mine || height.driver.wouldKeep(proposal))) {
+      Optional<Rejection> unproven = proofs.checkSignatures(height, signed);
       if (unproven.isPresent()) {
-        refuse(peer, unproven.get());
+        reportPeerFault(peer, unproven.get());
         return;
       }
       if (mine) {
-        signer.orElseThrow().compare(new OwnMessage.OfProposal(proposal, signed.signature()));
-        if (!signer.orElseThrow().mayLackOwn(height.number) || !height.driver.keeps(proposal)) {
+        signer
+            .orElseThrow()
+            .reconcileSeenSignature(new OwnMessage.OfProposal(proposal, signed.signature()));
+        if (!signer.orElseThrow().mayLackOwnMessages(height.number)
+            || !height.driver.wouldKeep(proposal)) {
           return;
         }
       }
-      SignedProposal proven = proofs.proven(height, signed);
+      SignedProposal proven = proofs.withKnownPolka(height, signed);
       runner.append(new LogEntry.ProposalReceived(proven));
-      runner.drive(height, new DriverInput.ProposalSeen(proven));
+      runner.applyInput(height, new DriverInput.ProposalSeen(proven));
     } else if (held && signed.polka().isPresent()) {
       // The first copy may have come from a member that had removed the polka.
       onPolka(height, peer, signed.polka().get());
@@ -188,47 +191,47 @@ final class MessageValidator {
   private void onPolka(HeightState height, PeerIdentity peer, PolkaCertificate certificate)
       throws IOException, SafetyViolation {
     if (!height.driver.wantsPolka(certificate.round(), certificate.value())
-        || !height.limits.takesPolka(peer)) {
+        || !height.limits.tryAdmitPolka(peer)) {
       return;
     }
-    Optional<Rejection> unproven = proofs.unproven(height, certificate);
+    Optional<Rejection> unproven = proofs.checkSignatures(height, certificate);
     if (unproven.isPresent()) {
-      refuse(peer, unproven.get());
+      reportPeerFault(peer, unproven.get());
       return;
     }
     for (VoteSignature one : certificate.signatures()) {
-      if (mine(one.validator())) {
+      if (isOwnKey(one.validator())) {
         signer
             .orElseThrow()
-            .compare(
+            .reconcileSeenSignature(
                 new OwnMessage.OfVote(
-                    new SignedVote(certificate.vote(one.validator()), one.signature())));
+                    new SignedVote(certificate.prevoteOf(one.validator()), one.signature())));
       }
     }
     runner.append(new LogEntry.PolkaReceived(certificate));
-    runner.drive(height, new DriverInput.PolkaSeen(certificate));
+    runner.applyInput(height, new DriverInput.PolkaSeen(certificate));
   }
 
   private void onBody(HeightState height, PeerIdentity peer, Hash value, Bytes body)
       throws IOException, SafetyViolation {
-    if (height.bodies.containsKey(value) || !BodyRetention.admits(height, value, body)) {
+    if (height.bodies.containsKey(value) || !BodyRetention.wouldKeep(height, value, body)) {
       return;
     }
-    boolean needed = height.lacks(value);
-    if (!(needed ? names.names(value, body) : names.namesSpare(value, body))) {
-      refuse(peer, ConsensusRejections.bodyMismatch(value));
+    boolean needed = height.shouldFetchBody(value);
+    if (!(needed ? names.matches(value, body) : names.matchesUncached(value, body))) {
+      reportPeerFault(peer, ConsensusRejections.bodyMismatch(value));
       return;
     }
     runner.append(new LogEntry.BodyReceived(value, body));
     height.bodies.put(value, body);
     if (needed) {
-      runner.emit(height.validation(value));
+      runner.emit(height.startValidation(value));
     }
   }
 
   private void onValueRequest(HeightState height, PeerIdentity peer, Hash value) {
     Optional<Bytes> body = Optional.ofNullable(height.bodies.get(value));
-    if (body.isPresent() && height.limits.servesValue(peer, value)) {
+    if (body.isPresent() && height.limits.tryAdmitBodyRequest(peer, value)) {
       runner.emit(
           new Effect.Send(
               peer, new ConsensusMessage.ValueResponse(height.number, value, body.get())));
@@ -252,20 +255,20 @@ final class MessageValidator {
     if (asked < height.number) {
       return;
     }
-    if (!height.limits.servesHeight(peer)) {
+    if (!height.limits.tryAdmitHeightQuery(peer)) {
       height.waitingQueries.put(
           peer.name(), new EngineInput.Receive(peer, new ConsensusMessage.HeightQuery(asked)));
       if (!height.quotaTimerRuns) {
         height.quotaTimerRuns = true;
-        runner.schedule(height, TimeoutKind.QUOTA, 0);
+        runner.scheduleTimeout(height, TimeoutKind.QUOTA, 0);
       }
       return;
     }
     ConsensusMessage.HeightAnswer answer =
         asked == height.number
-            ? height.driver.answer(MAX_ANSWER_VOTES)
+            ? height.driver.toHeightAnswer(MAX_ANSWER_VOTES)
             : new ConsensusMessage.HeightAnswer(
-                asked, List.of(), waiting(height, peer, next, asked), List.of());
+                asked, List.of(), selectBufferedVotes(height, peer, next, asked), List.of());
     runner.emit(new Effect.Send(peer, answer));
     if (peer.validator().filter(height::awaitsAnswer).isPresent()) {
       // The peer may not have been connected when this node sent its query.
@@ -277,7 +280,7 @@ final class MessageValidator {
    * Selects the buffered next-height votes to send to a peer that asked for them. Returns those
    * with valid signatures, with the peer's own votes first.
    */
-  private List<SignedVote> waiting(
+  private List<SignedVote> selectBufferedVotes(
       HeightState height, PeerIdentity peer, NextHeightBuffer next, long asked) {
     List<SignedVote> votes = next.votes(asked);
     Predicate<SignedVote> own =
@@ -285,7 +288,7 @@ final class MessageValidator {
     return Stream.concat(votes.stream().filter(own), votes.stream().filter(own.negate()))
         .filter(vote -> next.maySign(vote.vote().validator(), height.committee))
         .limit(MAX_WAITING_VOTES)
-        .filter(proofs::genuine)
+        .filter(proofs::hasValidSignature)
         .toList();
   }
 
@@ -297,13 +300,13 @@ final class MessageValidator {
   private void onHeightAnswer(
       HeightState height, PeerIdentity peer, ConsensusMessage.HeightAnswer answer)
       throws IOException, SafetyViolation {
-    if (!height.firstAnswer(peer)) {
+    if (!height.tryAcceptAnswer(peer)) {
       return;
     }
     int size = answer.votes().size();
     if (size > MAX_ANSWER_VOTES
         || answer.proposals().size() + answer.polkas().size() > MAX_ANSWER_PROPOSALS) {
-      refuse(peer, ConsensusRejections.answerTooLong(size, MAX_ANSWER_VOTES));
+      reportPeerFault(peer, ConsensusRejections.answerTooLong(size, MAX_ANSWER_VOTES));
       return;
     }
     refused = false;
@@ -326,14 +329,14 @@ final class MessageValidator {
         onPolka(height, peer, polka);
       }
     }
-    peer.validator().ifPresent(height::answered);
+    peer.validator().ifPresent(height::recordAnswer);
   }
 
-  private boolean mine(PublicKey key) {
-    return signer.filter(signer -> signer.holds(key)).isPresent();
+  private boolean isOwnKey(PublicKey key) {
+    return signer.filter(signer -> signer.holdsKey(key)).isPresent();
   }
 
-  private void refuse(PeerIdentity peer, Rejection reason) {
+  private void reportPeerFault(PeerIdentity peer, Rejection reason) {
     refused = true;
     runner.emit(new Effect.PeerRefused(peer, reason));
   }

@@ -39,7 +39,7 @@ final class NextHeightBuffer {
   }
 
   /** Names the keys outside the current committee that may be members at the next height. */
-  void expect(SortedSet<PublicKey> keys) {
+  void setJoiningKeys(SortedSet<PublicKey> keys) {
     joining = keys;
   }
 
@@ -49,15 +49,16 @@ final class NextHeightBuffer {
   }
 
   /** Buffers a message if its sender is authenticated, and is a member or about to become one. */
-  void keep(EngineInput.Receive in, Committee committee) {
+  void offer(EngineInput.Receive in, Committee committee) {
     if (in.peer().validator().filter(key -> maySign(key, committee)).isEmpty()
-        || !worthKeeping(in.message())) {
+        || !isWorthKeeping(in.message())) {
       return;
     }
     PublicKey sender = in.peer().validator().orElseThrow();
     List<EngineInput.Receive> here = kept.computeIfAbsent(sender, key -> new ArrayList<>());
     if (here.size() >= MAX_MESSAGES
-        || signatures(in) + here.stream().mapToInt(NextHeightBuffer::signatures).sum()
+        || countPolkaSignatures(in)
+                + here.stream().mapToInt(NextHeightBuffer::countPolkaSignatures).sum()
             > MAX_POLKAS * committee.size()) {
       return;
     }
@@ -75,7 +76,7 @@ final class NextHeightBuffer {
     here.add(in);
   }
 
-  private static int signatures(EngineInput.Receive in) {
+  private static int countPolkaSignatures(EngineInput.Receive in) {
     if (in.message() instanceof ConsensusMessage.ProposalMessage m) {
       return m.proposal().polka().map(polka -> polka.signatures().size()).orElse(0);
     }
@@ -88,7 +89,7 @@ final class NextHeightBuffer {
    * Empties the buffer and returns the messages for this height, ordered by peer and then by
    * arrival.
    */
-  List<EngineInput.Receive> take(long height) {
+  List<EngineInput.Receive> drain(long height) {
     List<EngineInput.Receive> taken = new ArrayList<>();
     kept.values().forEach(taken::addAll);
     kept.clear();
@@ -115,11 +116,11 @@ final class NextHeightBuffer {
         .toList();
   }
 
-  void forget(String peer) {
+  void forgetPeer(String peer) {
     kept.values().forEach(here -> here.removeIf(in -> in.peer().name().equals(peer)));
   }
 
-  private static boolean worthKeeping(ConsensusMessage message) {
+  private static boolean isWorthKeeping(ConsensusMessage message) {
     return switch (message) {
       case ConsensusMessage.ProposalMessage m -> true;
       case ConsensusMessage.VoteMessage m -> true;

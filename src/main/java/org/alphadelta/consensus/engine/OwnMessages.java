@@ -21,7 +21,7 @@ final class OwnMessages {
    * Returns whether the signed message {@code own} is the vote or proposal that the consensus state
    * machine requested in {@code wanted}.
    */
-  static boolean says(DriverOutput wanted, OwnMessage own) {
+  static boolean matchesOutput(DriverOutput wanted, OwnMessage own) {
     return switch (own) {
       case OwnMessage.OfVote(SignedVote signed) ->
           wanted instanceof DriverOutput.Cast cast
@@ -40,26 +40,26 @@ final class OwnMessages {
    * Returns the effects that broadcast this validator's votes and proposal of the current round
    * again. After round 0, they also broadcast the polka certificate of Tendermint's valid value.
    */
-  static List<Effect> repeat(HeightState height) {
+  static List<Effect> rebroadcastEffects(HeightState height) {
     List<Effect> again = new ArrayList<>();
     RoundState round = height.driver.round();
     for (OwnMessage own : height.own) {
       if (round.isCurrent(own.position().round())) {
-        again.add(new Effect.Broadcast(message(height, own)));
+        again.add(new Effect.Broadcast(toPeerMessage(height, own)));
       }
     }
     if (round.round().filter(r -> r >= 1).isPresent()) {
       round
           .valid()
-          .flatMap(v -> height.driver.polka(v.round(), v.value()))
+          .flatMap(v -> height.driver.findPolka(v.round(), v.value()))
           .ifPresent(p -> again.add(new Effect.Broadcast(new ConsensusMessage.PolkaMessage(p))));
     }
     return again;
   }
 
-  /** Like {@link #repeat}, but a peer that lacks the proposed block must ask for it. */
-  static List<Effect> repeatWithoutBody(HeightState height) {
-    return repeat(height).stream()
+  /** Like {@link #rebroadcastEffects}, but a peer that lacks the proposed block must ask for it. */
+  static List<Effect> rebroadcastEffectsWithoutBody(HeightState height) {
+    return rebroadcastEffects(height).stream()
         .map(
             effect ->
                 effect instanceof Effect.Broadcast(ConsensusMessage.ProposalMessage whole)
@@ -69,20 +69,20 @@ final class OwnMessages {
   }
 
   /** Returns the peer message for a signed vote or proposal. */
-  static ConsensusMessage message(HeightState height, OwnMessage own) {
+  static ConsensusMessage toPeerMessage(HeightState height, OwnMessage own) {
     return switch (own) {
       case OwnMessage.OfVote vote -> new ConsensusMessage.VoteMessage(vote.signed());
       case OwnMessage.OfProposal proposal -> {
         BlockProposal said = proposal.proposal();
-        yield carrying(
+        yield toProposalMessage(
             height,
             proposal,
-            said.validRound().flatMap(vr -> height.driver.polka(vr, said.value())));
+            said.validRound().flatMap(vr -> height.driver.findPolka(vr, said.value())));
       }
     };
   }
 
-  private static ConsensusMessage carrying(
+  private static ConsensusMessage toProposalMessage(
       HeightState height, OwnMessage.OfProposal own, Optional<PolkaCertificate> polka) {
     Optional<Bytes> body = Optional.ofNullable(height.bodies.get(own.proposal().value()));
     return new ConsensusMessage.ProposalMessage(

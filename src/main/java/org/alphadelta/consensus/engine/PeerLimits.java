@@ -45,45 +45,45 @@ final class PeerLimits {
     this.committee = committee;
   }
 
-  boolean servesValue(PeerIdentity peer, Hash value) {
-    return count(peer, Kind.VALUE_REQUEST, value.bytes(), MAX_ANSWERS);
+  boolean tryAdmitBodyRequest(PeerIdentity peer, Hash value) {
+    return tryConsumeQuota(peer, Kind.VALUE_REQUEST, value.bytes(), MAX_ANSWERS);
   }
 
-  boolean servesHeight(PeerIdentity peer) {
-    return count(peer, Kind.QUERY, Bytes.EMPTY, MAX_ANSWERS);
+  boolean tryAdmitHeightQuery(PeerIdentity peer) {
+    return tryConsumeQuota(peer, Kind.QUERY, Bytes.EMPTY, MAX_ANSWERS);
   }
 
-  boolean takesAnswer(PeerIdentity peer) {
-    return count(peer, Kind.ANSWER, Bytes.EMPTY, MAX_ANSWERS);
+  boolean tryAdmitAnswer(PeerIdentity peer) {
+    return tryConsumeQuota(peer, Kind.ANSWER, Bytes.EMPTY, MAX_ANSWERS);
   }
 
-  boolean takesPolka(PeerIdentity peer) {
-    return count(peer, Kind.POLKA, Bytes.EMPTY, MAX_SHOWN);
+  boolean tryAdmitPolka(PeerIdentity peer) {
+    return tryConsumeQuota(peer, Kind.POLKA, Bytes.EMPTY, MAX_SHOWN);
   }
 
-  boolean takesFutureProposal(PeerIdentity peer) {
-    return member(peer).isPresent()
-        && count(peer, Kind.FUTURE_PROPOSAL, Bytes.EMPTY, MAX_FUTURE_MESSAGES);
+  boolean tryAdmitFutureProposal(PeerIdentity peer) {
+    return findMemberKey(peer).isPresent()
+        && tryConsumeQuota(peer, Kind.FUTURE_PROPOSAL, Bytes.EMPTY, MAX_FUTURE_MESSAGES);
   }
 
   /**
    * Counts a vote for a future round. Each sender has a quota for each signer, so it cannot use up
    * another's. Peers outside the committee have none.
    */
-  boolean hasRoomFor(PeerIdentity peer, PublicKey author) {
-    return member(peer).isPresent()
-        && count(peer, Kind.FUTURE_VOTE, author.bytes(), MAX_FUTURE_MESSAGES);
+  boolean tryAdmitFutureVote(PeerIdentity peer, PublicKey author) {
+    return findMemberKey(peer).isPresent()
+        && tryConsumeQuota(peer, Kind.FUTURE_VOTE, author.bytes(), MAX_FUTURE_MESSAGES);
   }
 
   void reset() {
     used.clear();
   }
 
-  private boolean count(PeerIdentity peer, Kind kind, Bytes subject, int limit) {
-    return used.merge(new Quota(member(peer), kind, subject), 1, Integer::sum) <= limit;
+  private boolean tryConsumeQuota(PeerIdentity peer, Kind kind, Bytes subject, int limit) {
+    return used.merge(new Quota(findMemberKey(peer), kind, subject), 1, Integer::sum) <= limit;
   }
 
-  private Optional<PublicKey> member(PeerIdentity peer) {
+  private Optional<PublicKey> findMemberKey(PeerIdentity peer) {
     return peer.validator().filter(committee::contains);
   }
 }

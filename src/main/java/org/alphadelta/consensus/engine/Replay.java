@@ -37,7 +37,7 @@ final class Replay {
     this.runner = runner;
   }
 
-  void of(HeightState height) throws IOException, SafetyViolation {
+  void replayHeight(HeightState height) throws IOException, SafetyViolation {
     if (log.height() > height.number) {
       throw new SafetyViolation(
           "the consensus log (height "
@@ -51,8 +51,8 @@ final class Replay {
     } else {
       ConsensusLog.Entries entries = log.entries();
       for (Optional<LogEntry> entry = entries.next(); entry.isPresent(); entry = entries.next()) {
-        runner.count(entry.get());
-        replay(height, entry.get());
+        runner.countTowardsCheckpoint(entry.get());
+        replayEntry(height, entry.get());
       }
     }
     if (signer.isPresent()) {
@@ -62,8 +62,8 @@ final class Replay {
               .startHeight(height.number, height.own, height.forgottenOwn + height.own.size());
       if (missing.isPresent()) {
 
-        runner.own(height, missing.get());
-        runner.pump(height);
+        runner.recordOwnMessage(height, missing.get());
+        runner.performQueuedOutputs(height);
       }
     }
   }
@@ -72,33 +72,33 @@ final class Replay {
    * Converts a block validation result from the write-ahead log back into a {@link Validity}. The
    * log does not store why a block was invalid, so a generic reason is used.
    */
-  private static Validity validity(LogEntry.Judged entry) {
+  private static Validity toValidity(LogEntry.Judged entry) {
     return entry.valid()
         ? new Validity.Valid()
         : new Validity.Invalid(ConsensusRejections.refusedBefore(entry.value()));
   }
 
-  private void replay(HeightState height, LogEntry entry) throws IOException, SafetyViolation {
+  private void replayEntry(HeightState height, LogEntry entry) throws IOException, SafetyViolation {
     switch (entry) {
-      case LogEntry.Acting e -> runner.drive(height, new DriverInput.Act(e.acting()));
-      case LogEntry.VoteReceived e -> runner.drive(height, new DriverInput.VoteSeen(e.vote()));
+      case LogEntry.Acting e -> runner.applyInput(height, new DriverInput.Act(e.acting()));
+      case LogEntry.VoteReceived e -> runner.applyInput(height, new DriverInput.VoteSeen(e.vote()));
       case LogEntry.ProposalReceived e ->
-          runner.drive(height, new DriverInput.ProposalSeen(e.proposal()));
+          runner.applyInput(height, new DriverInput.ProposalSeen(e.proposal()));
       case LogEntry.PolkaReceived e ->
-          runner.drive(height, new DriverInput.PolkaSeen(e.certificate()));
+          runner.applyInput(height, new DriverInput.PolkaSeen(e.certificate()));
       case LogEntry.BodyReceived e -> height.bodies.put(e.value(), e.body());
       case LogEntry.Judged e ->
-          runner.drive(height, new DriverInput.Validated(e.value(), validity(e)));
-      case LogEntry.Elapsed e -> runner.drive(height, new DriverInput.Elapsed(e.timeout()));
+          runner.applyInput(height, new DriverInput.Validated(e.value(), toValidity(e)));
+      case LogEntry.Elapsed e -> runner.applyInput(height, new DriverInput.Elapsed(e.timeout()));
       case LogEntry.Built e -> {
         height.bodies.put(e.value(), e.body());
-        runner.drive(height, new DriverInput.Built(e.round(), e.value()));
+        runner.applyInput(height, new DriverInput.Built(e.round(), e.value()));
       }
-      case LogEntry.BodyDropped e -> height.drop(e.value());
+      case LogEntry.BodyDropped e -> height.dropBody(e.value());
       case LogEntry.RoundCheckpoint e -> height.restore(e);
       case LogEntry.Own e -> {
-        height.signed(e.message());
-        runner.drive(height, new DriverInput.OwnSigned(e.message()));
+        height.recordOwnMessage(e.message());
+        runner.applyInput(height, new DriverInput.OwnSigned(e.message()));
       }
     }
   }
@@ -108,51 +108,55 @@ final class Replay {
    * for a decided height is still sent, like that of a distant validator (consensus rule 31).
    * Whatever peers would refuse is withheld, because another node may have asked for it.
    */
-  void restore(HeightState height, HeightMemory memory) throws IOException, SafetyViolation {
-    if (memory.commit().filter(commit -> passes(proofs.unproven(height, commit))).isPresent()) {
+  void restoreFromSigner(HeightState height, HeightMemory memory)
+      throws IOException, SafetyViolation {
+    if (memory
+        .commit()
+        .filter(commit -> acceptOrReportWithheld(proofs.checkSignatures(height, commit)))
+        .isPresent()) {
       height.recalledCommit = memory.commit();
       height.missing.put(memory.commit().get().value(), List.copyOf(height.committee.keys()));
     }
-    memory.lock().ifPresent(polka -> height.signerLocked(polka.round(), polka.value()));
+    memory.lock().ifPresent(polka -> height.recordSignerLock(polka.round(), polka.value()));
     Optional<PolkaCertificate> lock =
         memory
             .lock()
             .filter(polka -> !height.driver.knowsPolka(polka.round(), polka.value()))
-            .filter(polka -> passes(proofs.unproven(height, polka)));
+            .filter(polka -> acceptOrReportWithheld(proofs.checkSignatures(height, polka)));
     if (lock.isPresent()) {
-      apply(height, new LogEntry.PolkaReceived(lock.get()));
+      logAndApply(height, new LogEntry.PolkaReceived(lock.get()));
     }
     boolean skipsRounds = false;
     for (OwnMessage own : memory.messages()) {
       if (height.own.contains(own) || isForgotten(height, own) || lacksPolka(height, own)) {
         continue;
       }
-      if (!passes(proofs.refusal(height, own))) {
+      if (!acceptOrReportWithheld(proofs.checkOwnMessage(height, own))) {
         continue;
       }
       if (own.position().height() == height.number && !height.isClosed()) {
-        skipsRounds |= height.driver.round().isLater(own.position().round());
-        runner.publish(height, own);
+        skipsRounds |= height.driver.round().isFutureRound(own.position().round());
+        runner.recordAndBroadcast(height, own);
       } else if (own instanceof OwnMessage.OfVote) {
         runner.broadcast(height, own);
       }
     }
-    runner.pump(height);
+    runner.performQueuedOutputs(height);
     for (SignedVote vote : memory.roundVotes()) {
-      if (!height.driver.holds(vote)
-          && passes(proofs.refusal(height, new OwnMessage.OfVote(vote)))) {
-        apply(height, new LogEntry.VoteReceived(vote));
+      if (!height.driver.contains(vote)
+          && acceptOrReportWithheld(proofs.checkOwnMessage(height, new OwnMessage.OfVote(vote)))) {
+        logAndApply(height, new LogEntry.VoteReceived(vote));
       }
     }
-    if (skipsRounds && height.is(HeightState.Phase.ACTING)) {
-      apply(height, new LogEntry.Acting(true)); // starts the timers of the restored round
-    } else if (height.is(HeightState.Phase.EXCHANGING) && skipsRounds) {
+    if (skipsRounds && height.isInPhase(HeightState.Phase.ACTING)) {
+      logAndApply(height, new LogEntry.Acting(true)); // starts the timers of the restored round
+    } else if (height.isInPhase(HeightState.Phase.EXCHANGING) && skipsRounds) {
       // The timer of the earlier round is void, and a lost query must still be repeated.
-      runner.schedule(height, TimeoutKind.REPAIR, height.timedRound());
+      runner.scheduleTimeout(height, TimeoutKind.REPAIR, height.currentRound());
     }
   }
 
-  private boolean passes(Optional<Rejection> refusal) {
+  private boolean acceptOrReportWithheld(Optional<Rejection> refusal) {
     refusal.ifPresent(reason -> runner.emit(new Effect.Withheld(reason)));
     return refusal.isEmpty();
   }
@@ -178,10 +182,10 @@ final class Replay {
             .isPresent();
   }
 
-  private void apply(HeightState height, LogEntry entry) throws IOException, SafetyViolation {
+  private void logAndApply(HeightState height, LogEntry entry) throws IOException, SafetyViolation {
     if (!height.isClosed()) {
       runner.append(entry);
-      replay(height, entry);
+      replayEntry(height, entry);
     }
   }
 }

@@ -70,7 +70,7 @@ final class SilentMembers {
   }
 
   /** Begins a height. The silence of a new key, and of all keys after a gap, counts from now. */
-  void start(Optional<HeightState> previous, EngineInput.StartHeight next) {
+  void startHeight(Optional<HeightState> previous, EngineInput.StartHeight next) {
     previous
         .filter(height -> height.number + 1 == next.height())
         .filter(height -> height.decision.isPresent() || !height.own.isEmpty())
@@ -78,11 +78,13 @@ final class SilentMembers {
     startMillis = next.nowMillis();
     current.endMillis = startMillis;
     members.keySet().removeIf(key -> !next.committee().contains(key));
-    next.committee().keys().forEach(key -> members.computeIfAbsent(key, k -> newSigns(next)));
+    next.committee()
+        .keys()
+        .forEach(key -> members.computeIfAbsent(key, k -> initialSignsOfLife(next)));
     current = new Period(next.height());
   }
 
-  private static Signs newSigns(EngineInput.StartHeight first) {
+  private static Signs initialSignsOfLife(EngineInput.StartHeight first) {
     Period before = new Period(first.height() - 1);
     before.endMillis = first.nowMillis();
     return new Signs(before);
@@ -102,7 +104,7 @@ final class SilentMembers {
   }
 
   /** Notes an unverified message of any height. */
-  void received(EngineInput.Receive in) {
+  void onMessage(EngineInput.Receive in) {
     Optional<PublicKey> sender = in.peer().validator();
     Signs signs = sender.map(members::get).orElse(null);
     long named = in.message().height();
@@ -120,25 +122,25 @@ final class SilentMembers {
   }
 
   /** Returns whether this validator should not wait for the proposer of a round. */
-  boolean skips(HeightState height, int round) {
+  boolean shouldSkipProposer(HeightState height, int round) {
     PublicKey proposer = height.driver.proposer(round);
-    return round < height.committee.tolerates()
+    return round < height.committee.toleratedFaults()
         && height.driver.setup.self().filter(self -> !self.equals(proposer)).isPresent()
-        && height.driver.proposals.of(round).isEmpty()
+        && height.driver.proposals.inRound(round).isEmpty()
         && !hasVoted(height.driver.votes, proposer)
         && Optional.ofNullable(members.get(proposer)).filter(this::isSilent).isPresent();
   }
 
   /** Returns whether no round before this one has waited for its proposer. */
-  boolean skipsAllBefore(HeightState height, int round) {
-    return IntStream.range(0, round).allMatch(earlier -> skips(height, earlier));
+  boolean shouldSkipEarlierProposers(HeightState height, int round) {
+    return IntStream.range(0, round).allMatch(earlier -> shouldSkipProposer(height, earlier));
   }
 
   /**
    * Returns whether this validator must send a height query now, so that the others keep waiting
    * for it. That is due after half of the silence that they allow, and then counts as done.
    */
-  boolean pollOwnSilence() {
+  boolean pollKeepAliveDue() {
     boolean due =
         current.height - spoke.height > SILENT_HEIGHTS / 2
             && startMillis - spoke.endMillis >= SILENT_MILLIS / 2;
@@ -152,7 +154,7 @@ final class SilentMembers {
     if (isLongAgo(signs.seen)) {
       signs
           .unverified
-          .filter(late -> !isLongAgo(late.arrival()) && proofs.genuine(late.vote()))
+          .filter(late -> !isLongAgo(late.arrival()) && proofs.hasValidSignature(late.vote()))
           .ifPresent(late -> signs.seen = late.arrival());
       signs.unverified = Optional.empty();
     }
@@ -166,8 +168,8 @@ final class SilentMembers {
 
   private static boolean hasVoted(VoteKeeper votes, PublicKey member) {
     for (int round : votes.rounds()) {
-      if (votes.vote(VoteType.PREVOTE, round, member).isPresent()
-          || votes.vote(VoteType.PRECOMMIT, round, member).isPresent()) {
+      if (votes.findVote(VoteType.PREVOTE, round, member).isPresent()
+          || votes.findVote(VoteType.PRECOMMIT, round, member).isPresent()) {
         return true;
       }
     }

@@ -10,12 +10,12 @@ import org.alphadelta.core.Hash;
  */
 @FunctionalInterface
 public interface ValueIdCheck {
-  boolean names(Hash value, Bytes body);
+  boolean matches(Hash value, Bytes body);
 
   /**
-   * Like {@link #names}, for a block that is not validated now, so that nothing is worth caching.
+   * Like {@link #matches}, for a block that is not validated now, so that nothing is worth caching.
    */
-  default boolean namesSpare(Hash value, Bytes body) {
-    return names(value, body);
+  default boolean matchesUncached(Hash value, Bytes body) {
+    return matches(value, body);
   }
 }

@@ -58,7 +58,7 @@ public final class Certificates {
         return Optional.of(ConsensusRejections.unknownSigner(one.validator()));
       }
     }
-    if (!Quorum.agreement(signatures.size(), committee.size())) {
+    if (!Quorum.isConsensusQuorum(signatures.size(), committee.size())) {
       return Optional.of(
           ConsensusRejections.tooLittleWeight(
               signatures.size(), Quorum.agreementNeeded(committee.size())));
@@ -68,8 +68,9 @@ public final class Certificates {
 
   private static Optional<Rejection> checkSignatures(
       List<SignedVote> votes, ChainId chain, SignatureVerifier verifier) {
-    BiPredicate<SignedVote, SignatureVerifier> genuine = (one, by) -> one.isGenuine(chain, by);
-    verifier.expect(votes, genuine);
+    BiPredicate<SignedVote, SignatureVerifier> genuine =
+        (one, by) -> one.hasValidSignature(chain, by);
+    verifier.preverify(votes, genuine);
     for (SignedVote one : votes) {
       if (!genuine.test(one, verifier)) {
         return Optional.of(ConsensusRejections.badCertificateSignature(one.vote().validator()));

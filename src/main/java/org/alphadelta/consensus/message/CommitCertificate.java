@@ -46,12 +46,13 @@ public record CommitCertificate(
         height, round, value, Ascending.sorted(signatures, VoteSignature::validator));
   }
 
-  public Vote vote(PublicKey validator) {
+  public Vote precommitOf(PublicKey validator) {
     return new Vote(VoteType.PRECOMMIT, height, round, Optional.of(value), validator);
   }
 
   /** Returns the signed precommits, in the order of {@link #signatures}. */
   public Stream<SignedVote> votes() {
-    return signatures.stream().map(one -> new SignedVote(vote(one.validator()), one.signature()));
+    return signatures.stream()
+        .map(one -> new SignedVote(precommitOf(one.validator()), one.signature()));
   }
 }

@@ -38,13 +38,13 @@ public sealed interface Evidence extends Canonical {
    * Returns a key for detecting duplicate evidence of the same offence. The key ignores signatures,
    * attached certificates and, for a double vote or proposal, the order of the two messages.
    */
-  Bytes essence();
+  Bytes deduplicationKey();
 
   /**
    * Returns whether this evidence proves an offence on the given chain, which includes verifying
    * its signatures.
    */
-  boolean proves(ChainId chain, SignatureVerifier verifier);
+  boolean verify(ChainId chain, SignatureVerifier verifier);
 
   /**
    * Returns whether the signatures alone prove the offence. A key's last height is only the claim
@@ -74,12 +74,12 @@ public sealed interface Evidence extends Canonical {
     }
 
     @Override
-    public Bytes essence() {
-      return ordered(1, first.vote(), second.vote());
+    public Bytes deduplicationKey() {
+      return encodeSortedPair(1, first.vote(), second.vote());
     }
 
     @Override
-    public boolean proves(ChainId chain, SignatureVerifier verifier) {
+    public boolean verify(ChainId chain, SignatureVerifier verifier) {
       Vote one = first.vote();
       Vote other = second.vote();
       return one.type() == other.type()
@@ -87,8 +87,8 @@ public sealed interface Evidence extends Canonical {
           && one.round() == other.round()
           && one.validator().equals(other.validator())
           && !one.value().equals(other.value())
-          && first.isGenuine(chain, verifier)
-          && second.isGenuine(chain, verifier);
+          && first.hasValidSignature(chain, verifier)
+          && second.hasValidSignature(chain, verifier);
     }
   }
 
@@ -112,20 +112,20 @@ public sealed interface Evidence extends Canonical {
     }
 
     @Override
-    public Bytes essence() {
-      return ordered(2, first.proposal(), second.proposal());
+    public Bytes deduplicationKey() {
+      return encodeSortedPair(2, first.proposal(), second.proposal());
     }
 
     @Override
-    public boolean proves(ChainId chain, SignatureVerifier verifier) {
+    public boolean verify(ChainId chain, SignatureVerifier verifier) {
       BlockProposal one = first.proposal();
       BlockProposal other = second.proposal();
       return one.height() == other.height()
           && one.round() == other.round()
           && one.proposer().equals(other.proposer())
           && !one.equals(other)
-          && first.isGenuine(chain, verifier)
-          && second.isGenuine(chain, verifier);
+          && first.hasValidSignature(chain, verifier)
+          && second.hasValidSignature(chain, verifier);
     }
   }
 
@@ -154,15 +154,15 @@ public sealed interface Evidence extends Canonical {
     }
 
     @Override
-    public Bytes essence() {
+    public Bytes deduplicationKey() {
       return new CanonicalWriter().uint(1, 3).message(2, chain).message(3, vote.vote()).toBytes();
     }
 
     @Override
-    public boolean proves(ChainId named, SignatureVerifier verifier) {
+    public boolean verify(ChainId named, SignatureVerifier verifier) {
       return chain.equals(named)
           && vote.vote().height() > lastHeight
-          && vote.isGenuine(chain, verifier);
+          && vote.hasValidSignature(chain, verifier);
     }
   }
 
@@ -192,7 +192,7 @@ public sealed interface Evidence extends Canonical {
     }
 
     @Override
-    public Bytes essence() {
+    public Bytes deduplicationKey() {
       return new CanonicalWriter()
           .uint(1, 4)
           .message(2, chain)
@@ -201,12 +201,14 @@ public sealed interface Evidence extends Canonical {
     }
 
     @Override
-    public boolean proves(ChainId named, SignatureVerifier verifier) {
-      return chain.equals(named) && height() > lastHeight && proposal.isGenuine(chain, verifier);
+    public boolean verify(ChainId named, SignatureVerifier verifier) {
+      return chain.equals(named)
+          && height() > lastHeight
+          && proposal.hasValidSignature(chain, verifier);
     }
   }
 
-  private static Bytes ordered(int kind, Canonical one, Canonical other) {
+  private static Bytes encodeSortedPair(int kind, Canonical one, Canonical other) {
     boolean rising = one.canonical().compareTo(other.canonical()) <= 0;
     return new CanonicalWriter()
         .uint(1, kind)

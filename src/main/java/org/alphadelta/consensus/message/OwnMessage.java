@@ -30,7 +30,7 @@ public sealed interface OwnMessage extends Canonical {
   Bytes signingBytes(ChainId chain);
 
   /** Returns whether the other message has the same content, ignoring signatures. */
-  boolean saysTheSameAs(OwnMessage other);
+  boolean hasSameContent(OwnMessage other);
 
   record OfProposal(@Field(1) BlockProposal proposal, @Field(2) Signature signature)
       implements OwnMessage {
@@ -50,7 +50,7 @@ public sealed interface OwnMessage extends Canonical {
     }
 
     @Override
-    public boolean saysTheSameAs(OwnMessage other) {
+    public boolean hasSameContent(OwnMessage other) {
       return other instanceof OfProposal same && same.proposal.equals(proposal);
     }
   }
@@ -78,7 +78,7 @@ public sealed interface OwnMessage extends Canonical {
     }
 
     @Override
-    public boolean saysTheSameAs(OwnMessage other) {
+    public boolean hasSameContent(OwnMessage other) {
       return other instanceof OfVote same && same.signed.vote().equals(signed.vote());
     }
   }

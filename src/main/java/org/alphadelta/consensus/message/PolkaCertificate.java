@@ -46,12 +46,13 @@ public record PolkaCertificate(
         height, round, value, Ascending.sorted(signatures, VoteSignature::validator));
   }
 
-  public Vote vote(PublicKey validator) {
+  public Vote prevoteOf(PublicKey validator) {
     return new Vote(VoteType.PREVOTE, height, round, Optional.of(value), validator);
   }
 
   /** Returns the signed prevotes, in the order of {@link #signatures}. */
   public Stream<SignedVote> votes() {
-    return signatures.stream().map(one -> new SignedVote(vote(one.validator()), one.signature()));
+    return signatures.stream()
+        .map(one -> new SignedVote(prevoteOf(one.validator()), one.signature()));
   }
 }

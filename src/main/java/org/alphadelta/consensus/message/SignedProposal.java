@@ -22,7 +22,7 @@ public record SignedProposal(
   public static final Codec<SignedProposal> CODEC = Codec.of(SignedProposal.class);
 
   /** Returns whether the proposer has signed this for the chain. The polka is not checked. */
-  public boolean isGenuine(ChainId chain, SignatureVerifier verifier) {
+  public boolean hasValidSignature(ChainId chain, SignatureVerifier verifier) {
     return verifier.verify(proposal.proposer(), proposal.signingBytes(chain), signature);
   }
 }

@@ -12,7 +12,7 @@ public record SignedVote(@Field(1) Vote vote, @Field(2) Signature signature) imp
   public static final Codec<SignedVote> CODEC = Codec.of(SignedVote.class);
 
   /** Returns whether the vote's validator has signed it for this chain. */
-  public boolean isGenuine(ChainId chain, SignatureVerifier verifier) {
+  public boolean hasValidSignature(ChainId chain, SignatureVerifier verifier) {
     return verifier.verify(vote.validator(), vote.signingBytes(chain), signature);
   }
 }

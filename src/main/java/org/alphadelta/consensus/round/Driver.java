@@ -103,7 +103,7 @@ public final class Driver {
 
   public Next step(DriverInput input) {
     DriverStep step = new DriverStep(this);
-    step.take(input);
+    step.applyInput(input);
     return step.result();
   }
 
@@ -119,14 +119,14 @@ public final class Driver {
    * Returns whether this validator, as the proposer of round {@code of}, is still waiting for its
    * block to be built.
    */
-  public boolean awaits(int of) {
+  public boolean awaitsBuiltBlock(int of) {
     return participation.awaitingValue().filter(r -> r == of).isPresent()
         && round.isCurrent(of)
         && round.step() == Step.PROPOSE;
   }
 
   /** Returns whether the round is still in a step in which this timer's expiry has an effect. */
-  public boolean awaits(Timeout timeout) {
+  public boolean awaitsTimeout(Timeout timeout) {
     return switch (timeout.kind()) {
       case PROPOSE -> round.step() == Step.PROPOSE;
       case PREVOTE -> round.step() == Step.PREVOTE;
@@ -135,10 +135,10 @@ public final class Driver {
     };
   }
 
-  public boolean holds(SignedVote signed) {
+  public boolean contains(SignedVote signed) {
     Vote vote = signed.vote();
     return votes
-        .vote(vote.type(), vote.round(), vote.validator())
+        .findVote(vote.type(), vote.round(), vote.validator())
         .filter(signed::equals)
         .isPresent();
   }
@@ -147,15 +147,15 @@ public final class Driver {
    * Returns whether counting this vote can still change anything. It cannot once a quorum has cast
    * the same type of vote for the same block (or nil) in that round.
    */
-  public boolean useful(Vote vote) {
-    return votes.keeps(vote) && !votes.quorum(vote.type(), vote.round(), vote.value());
+  public boolean isUseful(Vote vote) {
+    return votes.wouldKeep(vote) && !votes.hasQuorumFor(vote.type(), vote.round(), vote.value());
   }
 
-  public boolean holds(BlockProposal proposal) {
-    return proposals.holds(proposal);
+  public boolean contains(BlockProposal proposal) {
+    return proposals.contains(proposal);
   }
 
-  public boolean validated(Hash value) {
+  public boolean hasValidationResult(Hash value) {
     return validity.containsKey(value);
   }
 
@@ -163,21 +163,21 @@ public final class Driver {
    * Returns whether no quorum has voted for this block in any round. Only such a block has its
    * timestamp checked against the local clock.
    */
-  public boolean isFresh(Hash value) {
-    return !backed(value);
+  public boolean hasNoQuorumYet(Hash value) {
+    return !hasQuorumInAnyRound(value);
   }
 
   public boolean isValid(Hash value) {
     return validity.get(value) instanceof Validity.Valid;
   }
 
-  public boolean keeps(BlockProposal proposal) {
+  public boolean wouldKeep(BlockProposal proposal) {
     return proposal.round() >= votes.firstRound()
-        && proposals.keeps(proposal, quorumBehind(proposal.round(), proposal.value()));
+        && proposals.wouldKeep(proposal, hasQuorumInRound(proposal.round(), proposal.value()));
   }
 
   public boolean knowsPolka(int of, Hash value) {
-    return polka(of, value).isPresent();
+    return findPolka(of, value).isPresent();
   }
 
   /** Returns a polka for a block in any round, or empty if none is known. */
@@ -189,7 +189,7 @@ public final class Driver {
             () ->
                 votes.quorums(VoteType.PREVOTE).stream()
                     .findFirst()
-                    .flatMap(quorum -> polka(quorum.round(), quorum.value())));
+                    .flatMap(quorum -> findPolka(quorum.round(), quorum.value())));
   }
 
   /** Returns the round and block of every known polka, some of them twice. */
@@ -221,7 +221,7 @@ public final class Driver {
   }
 
   /** Returns this state without the validation result of a block. */
-  public Driver without(Hash value) {
+  public Driver withoutValidationResult(Hash value) {
     SortedMap<Hash, Validity> fewer = new TreeMap<>(validity);
     fewer.remove(value);
     return new Driver(setup, round, new Messages(votes, proposals, polkas), fewer, participation);
@@ -231,27 +231,27 @@ public final class Driver {
    * Returns the blocks that consensus is waiting for: those that are proposed in this round or have
    * a quorum, but are not validated yet. Each comes with the validators that should have its body.
    */
-  public List<DriverOutput.MissingValue> missing() {
+  public List<DriverOutput.MissingValue> missingValues() {
     List<DriverOutput.MissingValue> found = new ArrayList<>();
     for (VoteType type : VoteType.values()) {
       for (RoundValue quorum : votes.quorums(type)) {
-        if (!validated(quorum.value())) {
-          found.add(missing(quorum.value(), type, quorum.round()));
+        if (!hasValidationResult(quorum.value())) {
+          found.add(missingValueWithVoters(quorum.value(), type, quorum.round()));
         }
       }
     }
     polkas.headMap(votes.firstRound()).values().stream()
         .flatMap(List::stream)
-        .filter(polka -> !validated(polka.value()))
+        .filter(polka -> !hasValidationResult(polka.value()))
         .forEach(
             polka ->
                 found.add(
                     new DriverOutput.MissingValue(
                         polka.value(),
                         polka.signatures().stream().map(VoteSignature::validator).toList())));
-    List<SignedProposal> current = round.round().map(proposals::of).orElse(List.of());
+    List<SignedProposal> current = round.round().map(proposals::inRound).orElse(List.of());
     for (SignedProposal proposal : current) {
-      if (!validated(proposal.proposal().value())) {
+      if (!hasValidationResult(proposal.proposal().value())) {
         found.add(
             new DriverOutput.MissingValue(
                 proposal.proposal().value(), List.of(proposal.proposal().proposer())));
@@ -260,7 +260,7 @@ public final class Driver {
     return found;
   }
 
-  DriverOutput.MissingValue missing(Hash value, VoteType type, int of) {
+  DriverOutput.MissingValue missingValueWithVoters(Hash value, VoteType type, int of) {
     return new DriverOutput.MissingValue(
         value, votes.votesFor(type, of, value).stream().map(v -> v.vote().validator()).toList());
   }
@@ -270,11 +270,11 @@ public final class Driver {
    * proposals, all polka certificates and at most {@code limit} votes, taken from the latest rounds
    * first.
    */
-  public ConsensusMessage.HeightAnswer answer(int limit) {
+  public ConsensusMessage.HeightAnswer toHeightAnswer(int limit) {
     return new ConsensusMessage.HeightAnswer(
         setup.height(),
         proposals.all().limit(ConsensusMessage.HeightAnswer.MAX_PROPOSALS).toList(),
-        votes.latest(limit),
+        votes.latestVotes(limit),
         polkas.values().stream().flatMap(List::stream).toList());
   }
 
@@ -282,17 +282,17 @@ public final class Driver {
    * Returns the polka for a value in a round, from a received certificate or from the counted
    * votes.
    */
-  public Optional<PolkaCertificate> polka(int of, Hash value) {
+  public Optional<PolkaCertificate> findPolka(int of, Hash value) {
     Optional<PolkaCertificate> kept =
         polkas.getOrDefault(of, List.of()).stream()
             .filter(c -> c.value().equals(value))
             .findFirst();
-    if (kept.isPresent() || !votes.quorum(VoteType.PREVOTE, of, Optional.of(value))) {
+    if (kept.isPresent() || !votes.hasQuorumFor(VoteType.PREVOTE, of, Optional.of(value))) {
       return kept;
     }
     return Optional.of(
         PolkaCertificate.of(
-            setup.height(), of, value, signatures(votes.votesFor(VoteType.PREVOTE, of, value))));
+            setup.height(), of, value, toSignatures(votes.votesFor(VoteType.PREVOTE, of, value))));
   }
 
   /** Returns the polka for a value in the latest round up to {@code last} that has one. */
@@ -300,22 +300,22 @@ public final class Driver {
     return Stream.concat(polkas.keySet().stream(), votes.rounds().stream())
         .filter(of -> of <= last)
         .sorted(Comparator.reverseOrder())
-        .flatMap(of -> polka(of, value).stream())
+        .flatMap(of -> findPolka(of, value).stream())
         .findFirst();
   }
 
-  public static List<VoteSignature> signatures(List<SignedVote> votes) {
+  public static List<VoteSignature> toSignatures(List<SignedVote> votes) {
     return votes.stream().map(v -> new VoteSignature(v.vote().validator(), v.signature())).toList();
   }
 
-  private boolean quorumBehind(int of, Hash value) {
-    return votes.quorum(VoteType.PREVOTE, of, Optional.of(value))
-        || votes.quorum(VoteType.PRECOMMIT, of, Optional.of(value))
+  private boolean hasQuorumInRound(int of, Hash value) {
+    return votes.hasQuorumFor(VoteType.PREVOTE, of, Optional.of(value))
+        || votes.hasQuorumFor(VoteType.PRECOMMIT, of, Optional.of(value))
         || polkas.getOrDefault(of, List.of()).stream().anyMatch(c -> c.value().equals(value));
   }
 
-  private boolean backed(Hash value) {
-    return votes.rounds().stream().anyMatch(of -> quorumBehind(of, value))
+  private boolean hasQuorumInAnyRound(Hash value) {
+    return votes.rounds().stream().anyMatch(of -> hasQuorumInRound(of, value))
         || polkas.values().stream().flatMap(List::stream).anyMatch(c -> c.value().equals(value));
   }
 }

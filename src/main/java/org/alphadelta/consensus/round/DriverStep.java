@@ -46,10 +46,10 @@ public final class DriverStep {
   }
 
   Driver.Next result() {
-    return new Driver.Next(now(), List.copyOf(outputs));
+    return new Driver.Next(toDriver(), List.copyOf(outputs));
   }
 
-  void take(DriverInput input) {
+  void applyInput(DriverInput input) {
     if (state.step() == Step.DECIDED) {
       return; // consensus rule 12
     }
@@ -57,14 +57,14 @@ public final class DriverStep {
       case DriverInput.Act in -> onAct(in.acting());
       case DriverInput.ProposalSeen in -> onProposal(in.proposal());
       case DriverInput.VoteSeen in -> {
-        count(in.vote());
-        settle();
+        addVote(in.vote());
+        applyEnabledRules();
       }
       case DriverInput.PolkaSeen in -> onPolka(in.certificate());
-      case DriverInput.OwnSigned in -> onOwn(in.message());
+      case DriverInput.OwnSigned in -> onOwnMessage(in.message());
       case DriverInput.Validated in -> {
         onValidated(in.value(), in.validity());
-        settle();
+        applyEnabledRules();
       }
       case DriverInput.Built in -> onBuilt(in.round(), in.value());
       case DriverInput.Elapsed in -> onElapsed(in.timeout());
@@ -77,15 +77,15 @@ public final class DriverStep {
       return;
     }
     if (state.round().isEmpty()) {
-      enter(votes.skippable(Optional.of(0)).orElse(0));
+      enterRound(votes.findSkipRound(Optional.of(0)).orElse(0));
     } else {
-      resume(state.round().get());
+      restartRoundTimers(state.round().get());
     }
-    settle();
+    applyEnabledRules();
   }
 
   /** Restarts the timers of the current round, which were lost when the process exited. */
-  private void resume(int round) {
+  private void restartRoundTimers(int round) {
     outputs.add(new DriverOutput.EnteredRound(round));
     if (state.step() == Step.PROPOSE) {
       if (awaitingValue.filter(r -> r == round).isPresent()) {
@@ -106,18 +106,20 @@ public final class DriverStep {
     if (!proposal.proposer().equals(setup.proposer(proposal.round()))) {
       return;
     }
-    signed.polka().ifPresent(this::keep);
-    if (now().keeps(proposal)) {
-      proposals.evidence(signed).ifPresent(e -> outputs.add(new DriverOutput.EvidenceFound(e)));
+    signed.polka().ifPresent(this::storePolka);
+    if (toDriver().wouldKeep(proposal)) {
+      proposals
+          .findEquivocation(signed)
+          .ifPresent(e -> outputs.add(new DriverOutput.EvidenceFound(e)));
       proposals = proposals.with(signed, state.round());
       if (state.isCurrent(proposal.round())) {
-        lack(proposal.value(), List.of(proposal.proposer()));
+        reportIfMissing(proposal.value(), List.of(proposal.proposer()));
       }
     }
-    settle();
+    applyEnabledRules();
   }
 
-  private void count(SignedVote vote) {
+  private void addVote(SignedVote vote) {
     VoteKeeper.Added added = votes.add(vote, state.round());
     votes = added.keeper();
     added.evidence().ifPresent(e -> outputs.add(new DriverOutput.EvidenceFound(e)));
@@ -127,12 +129,12 @@ public final class DriverStep {
   private void onThreshold(Threshold threshold) {
     switch (threshold) {
       case Threshold.PolkaValue t -> {
-        lack(t.value(), voters(VoteType.PREVOTE, t.round(), t.value()));
-        now().polka(t.round(), t.value()).ifPresent(this::keep);
-        notice(t.round());
+        reportIfMissing(t.value(), voters(VoteType.PREVOTE, t.round(), t.value()));
+        toDriver().findPolka(t.round(), t.value()).ifPresent(this::storePolka);
+        markPolkaIfCurrent(t.round());
       }
       case Threshold.PrecommitValue t ->
-          lack(t.value(), voters(VoteType.PRECOMMIT, t.round(), t.value()));
+          reportIfMissing(t.value(), voters(VoteType.PRECOMMIT, t.round(), t.value()));
       case Threshold.PolkaNil t -> {}
       case Threshold.PolkaAny t -> {}
       case Threshold.PrecommitAny t -> {}
@@ -140,21 +142,21 @@ public final class DriverStep {
     }
   }
 
-  private void notice(int polkaRound) {
+  private void markPolkaIfCurrent(int polkaRound) {
     polkaIsNew |= state.isCurrent(polkaRound);
   }
 
   private void onPolka(PolkaCertificate certificate) {
-    keep(certificate);
-    certificate.votes().forEach(this::count);
-    notice(certificate.round());
-    lack(
+    storePolka(certificate);
+    certificate.votes().forEach(this::addVote);
+    markPolkaIfCurrent(certificate.round());
+    reportIfMissing(
         certificate.value(),
         certificate.signatures().stream().map(VoteSignature::validator).toList());
-    settle();
+    applyEnabledRules();
   }
 
-  private void keep(PolkaCertificate certificate) {
+  private void storePolka(PolkaCertificate certificate) {
     List<PolkaCertificate> here = polkas.getOrDefault(certificate.round(), List.of());
     if (here.size() >= Driver.MAX_POLKAS_PER_ROUND
         || here.stream().anyMatch(c -> c.value().equals(certificate.value()))) {
@@ -166,26 +168,26 @@ public final class DriverStep {
     polkas.put(certificate.round(), List.copyOf(more));
   }
 
-  private void onOwn(OwnMessage message) {
+  private void onOwnMessage(OwnMessage message) {
     switch (message) {
       case OwnMessage.OfProposal own -> {
-        state = state.restored(own.proposal());
-        if (now().keeps(own.proposal())) {
+        state = state.withOwnMessage(own.proposal());
+        if (toDriver().wouldKeep(own.proposal())) {
           SignedProposal signed =
               new SignedProposal(own.proposal(), own.signature(), polkaFor(own.proposal()));
           proposals = proposals.with(signed, state.round());
         }
       }
       case OwnMessage.OfVote own -> {
-        state = state.restored(own.signed().vote());
-        count(own.signed());
+        state = state.withOwnMessage(own.signed().vote());
+        addVote(own.signed());
       }
     }
-    settle();
+    applyEnabledRules();
   }
 
   private Optional<PolkaCertificate> polkaFor(BlockProposal proposal) {
-    return proposal.validRound().flatMap(vr -> now().polka(vr, proposal.value()));
+    return proposal.validRound().flatMap(vr -> toDriver().findPolka(vr, proposal.value()));
   }
 
   private void onValidated(Hash value, Validity result) {
@@ -194,30 +196,30 @@ public final class DriverStep {
   }
 
   private void onBuilt(int round, Hash value) {
-    if (!now().awaits(round)) {
+    if (!toDriver().awaitsBuiltBlock(round)) {
       return;
     }
     awaitingValue = Optional.empty();
     onValidated(value, new Validity.Valid());
     apply(new RoundInput.ProposeValue(value));
-    settle();
+    applyEnabledRules();
   }
 
   private void onElapsed(Timeout timeout) {
     if (acting) {
       apply(new RoundInput.Elapsed(timeout));
-      settle();
+      applyEnabledRules();
     }
   }
 
-  private void settle() {
-    for (Optional<RoundInput> next = enabled(); next.isPresent(); next = enabled()) {
+  private void applyEnabledRules() {
+    for (Optional<RoundInput> next = evaluateRules(); next.isPresent(); next = evaluateRules()) {
       apply(next.get());
     }
   }
 
-  private Optional<RoundInput> enabled() {
-    Multiplexer.Result result = new Multiplexer(now(), polkaIsNew).evaluate();
+  private Optional<RoundInput> evaluateRules() {
+    Multiplexer.Result result = new Multiplexer(toDriver(), polkaIsNew).evaluate();
     polkaIsNew = false;
     outputs.addAll(result.invalid());
     return result.input();
@@ -238,7 +240,9 @@ public final class DriverStep {
   private void emit(RoundOutput output) {
     switch (output) {
       case RoundOutput.Propose o ->
-          outputs.add(new DriverOutput.Propose(o.round(), o.value(), o.validRound(), carried(o)));
+          outputs.add(
+              new DriverOutput.Propose(
+                  o.round(), o.value(), o.validRound(), findValidRoundPolka(o)));
       case RoundOutput.GetValue o -> {
         awaitingValue = Optional.of(o.round());
         outputs.add(new DriverOutput.GetValue(o.round()));
@@ -248,46 +252,48 @@ public final class DriverStep {
       case RoundOutput.EnterRound o -> {
         state
             .valid()
-            .ifPresent(v -> show(v.round(), v.value())); // addition (b): broadcast the polka
-        enter(o.round());
+            .ifPresent(v -> emitPolka(v.round(), v.value())); // addition (b): broadcast the polka
+        enterRound(o.round());
       }
-      case RoundOutput.Decide o -> outputs.add(new DriverOutput.Decide(certificate(o)));
+      case RoundOutput.Decide o -> outputs.add(new DriverOutput.Decide(buildCommitCertificate(o)));
     }
   }
 
-  private Optional<PolkaCertificate> carried(RoundOutput.Propose o) {
+  private Optional<PolkaCertificate> findValidRoundPolka(RoundOutput.Propose o) {
     // Addition (a) to the paper: attach the polka of the valid round.
-    return o.validRound().flatMap(vr -> now().polka(vr, o.value()));
+    return o.validRound().flatMap(vr -> toDriver().findPolka(vr, o.value()));
   }
 
   private void emitVote(RoundOutput.Cast o) {
     outputs.add(new DriverOutput.Cast(o.type(), o.round(), o.value()));
     if (o.type() == VoteType.PRECOMMIT && o.round() >= 1) {
-      o.value().ifPresent(v -> show(o.round(), v)); // addition (b): broadcast the polka
+      o.value().ifPresent(v -> emitPolka(o.round(), v)); // addition (b): broadcast the polka
     }
   }
 
-  private void show(int round, Hash value) {
-    now().polka(round, value).ifPresent(p -> outputs.add(new DriverOutput.ShowPolka(p)));
+  private void emitPolka(int round, Hash value) {
+    toDriver().findPolka(round, value).ifPresent(p -> outputs.add(new DriverOutput.ShowPolka(p)));
   }
 
-  private void enter(int round) {
+  private void enterRound(int round) {
     boolean mine = setup.self().filter(setup.proposer(round)::equals).isPresent();
     awaitingValue = Optional.empty();
     apply(new RoundInput.NewRound(round, mine));
     outputs.add(new DriverOutput.EnteredRound(round));
-    proposals.of(round).forEach(p -> lack(p.proposal().value(), List.of(p.proposal().proposer())));
+    proposals
+        .inRound(round)
+        .forEach(p -> reportIfMissing(p.proposal().value(), List.of(p.proposal().proposer())));
   }
 
-  private CommitCertificate certificate(RoundOutput.Decide o) {
+  private CommitCertificate buildCommitCertificate(RoundOutput.Decide o) {
     return CommitCertificate.of(
         setup.height(),
         o.round(),
         o.value(),
-        Driver.signatures(votes.votesFor(VoteType.PRECOMMIT, o.round(), o.value())));
+        Driver.toSignatures(votes.votesFor(VoteType.PRECOMMIT, o.round(), o.value())));
   }
 
-  private void lack(Hash value, List<PublicKey> holders) {
+  private void reportIfMissing(Hash value, List<PublicKey> holders) {
     if (!validity.containsKey(value)) {
       outputs.add(new DriverOutput.MissingValue(value, holders));
     }
@@ -297,7 +303,7 @@ public final class DriverStep {
     return votes.votesFor(type, round, value).stream().map(v -> v.vote().validator()).toList();
   }
 
-  private Driver now() {
+  private Driver toDriver() {
     return new Driver(
         setup,
         state,

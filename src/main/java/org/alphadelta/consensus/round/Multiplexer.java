@@ -74,22 +74,22 @@ public final class Multiplexer {
     if (state.step() == Step.DECIDED) {
       return new Result(Optional.empty(), List.of());
     }
-    Result committed = committed(); // L49
+    Result committed = matchPrecommitQuorum(); // L49
     return committed.input().isPresent()
             || !driver.participation.acting()
             || state.step() == Step.UNSTARTED
         ? committed
-        : new Result(inRound(state.round().orElseThrow()), committed.invalid());
+        : new Result(matchRoundRules(state.round().orElseThrow()), committed.invalid());
   }
 
-  private Result committed() {
+  private Result matchPrecommitQuorum() {
     List<DriverOutput> invalid = new ArrayList<>();
     for (RoundValue quorum : votes.quorums(VoteType.PRECOMMIT)) {
       if (driver.validity.get(quorum.value()) instanceof Validity.Invalid(Rejection reason)) {
         invalid.add(new DriverOutput.QuorumForInvalid(quorum.round(), quorum.value(), reason));
       } else if (driver.isValid(quorum.value())
           && (quorum.round() < votes.firstRound()
-              || proposals.names(quorum.round(), quorum.value()))) {
+              || proposals.hasProposalFor(quorum.round(), quorum.value()))) {
         return new Result(
             Optional.of(new RoundInput.ProposalAndPrecommitQuorum(quorum.round(), quorum.value())),
             invalid);
@@ -98,22 +98,22 @@ public final class Multiplexer {
     return new Result(Optional.empty(), invalid);
   }
 
-  private Optional<RoundInput> inRound(int here) {
-    return skip()
+  private Optional<RoundInput> matchRoundRules(int here) {
+    return matchRoundSkip()
         .or(
             () ->
                 switch (state.step()) {
-                  case PROPOSE -> proposed(here);
-                  case PREVOTE -> prevoted(here);
-                  case PRECOMMIT -> polka(here).filter(p -> !hasValidOf(here));
+                  case PROPOSE -> matchProposal(here);
+                  case PREVOTE -> matchPrevoteStep(here);
+                  case PRECOMMIT -> matchPolka(here).filter(p -> !hasValidValueSince(here));
                   case UNSTARTED, DECIDED -> Optional.empty();
                 })
-        .or(() -> precommitAny(here))
-        .or(() -> latePolka(here));
+        .or(() -> matchPrecommitAny(here))
+        .or(() -> matchLatePolka(here));
   }
 
-  private Optional<RoundInput> skip() {
-    return votes.skippable(state.round()).map(RoundInput.Skip::new);
+  private Optional<RoundInput> matchRoundSkip() {
+    return votes.findSkipRound(state.round()).map(RoundInput.Skip::new);
   }
 
   /**
@@ -121,20 +121,20 @@ public final class Multiplexer {
    * block has been validated (paper lines 22 and 28). Only the first proposal of the round counts,
    * because an honest proposer sends only one.
    */
-  private Optional<RoundInput> proposed(int here) {
-    return proposals.of(here).stream()
+  private Optional<RoundInput> matchProposal(int here) {
+    return proposals.inRound(here).stream()
         .findFirst()
         .map(SignedProposal::proposal)
-        .filter(proposal -> driver.validated(proposal.value()))
+        .filter(proposal -> driver.hasValidationResult(proposal.value()))
         .flatMap(
             proposal ->
                 proposal
                     .validRound()
-                    .map(validRound -> again(here, validRound, proposal.value()))
-                    .orElseGet(() -> Optional.of(fresh(proposal.value()))));
+                    .map(validRound -> matchReproposal(here, validRound, proposal.value()))
+                    .orElseGet(() -> Optional.of(newProposalInput(proposal.value()))));
   }
 
-  private RoundInput fresh(Hash value) {
+  private RoundInput newProposalInput(Hash value) {
     return driver.isValid(value)
         ? new RoundInput.Proposed(value)
         : new RoundInput.ProposedInvalid();
@@ -144,7 +144,7 @@ public final class Multiplexer {
    * Returns the input for a proposal that repeats a block from an earlier round. Returns empty
    * until the block's polka in {@code validRound} is known (consensus rule 5).
    */
-  private Optional<RoundInput> again(int here, int validRound, Hash value) {
+  private Optional<RoundInput> matchReproposal(int here, int validRound, Hash value) {
     if (!driver.knowsPolka(validRound, value) || validRound >= here) {
       return Optional.empty();
     }
@@ -154,30 +154,30 @@ public final class Multiplexer {
             : new RoundInput.InvalidProposalAndPolkaPrevious(validRound));
   }
 
-  private Optional<RoundInput> prevoted(int here) {
-    Optional<RoundInput> polka = polka(here).or(() -> polkaNil(here));
+  private Optional<RoundInput> matchPrevoteStep(int here) {
+    Optional<RoundInput> polka = matchPolka(here).or(() -> matchPolkaNil(here));
     boolean arms =
         !state.prevoteArmed()
-            && (polkaIsNew || polka.isEmpty() && votes.quorumAny(VoteType.PREVOTE, here));
+            && (polkaIsNew || polka.isEmpty() && votes.hasQuorumForAny(VoteType.PREVOTE, here));
     return arms ? Optional.of(new RoundInput.PolkaAny()) : polka;
   }
 
-  private Optional<RoundInput> polka(int here) {
-    return proposals.of(here).stream()
+  private Optional<RoundInput> matchPolka(int here) {
+    return proposals.inRound(here).stream()
         .map(signed -> signed.proposal().value())
         .filter(value -> driver.isValid(value) && driver.knowsPolka(here, value))
         .<RoundInput>map(RoundInput.ProposalAndPolkaCurrent::new)
         .findFirst();
   }
 
-  private Optional<RoundInput> polkaNil(int here) {
-    return votes.quorum(VoteType.PREVOTE, here, Optional.empty())
+  private Optional<RoundInput> matchPolkaNil(int here) {
+    return votes.hasQuorumFor(VoteType.PREVOTE, here, Optional.empty())
         ? Optional.of(new RoundInput.PolkaNil())
         : Optional.empty();
   }
 
-  private Optional<RoundInput> precommitAny(int here) {
-    return !state.precommitArmed() && votes.quorumAny(VoteType.PRECOMMIT, here)
+  private Optional<RoundInput> matchPrecommitAny(int here) {
+    return !state.precommitArmed() && votes.hasQuorumForAny(VoteType.PRECOMMIT, here)
         ? Optional.of(new RoundInput.PrecommitAny())
         : Optional.empty();
   }
@@ -188,7 +188,7 @@ public final class Multiplexer {
    * Returns the input that makes the block of the latest such polka the valid value, or empty if
    * there is none.
    */
-  private Optional<RoundInput> latePolka(int here) {
+  private Optional<RoundInput> matchLatePolka(int here) {
     int first = state.valid().map(v -> v.round() + 1).orElse(0);
     if (first >= here) {
       return Optional.empty();
@@ -200,7 +200,7 @@ public final class Multiplexer {
         .reduce((earlier, later) -> later);
   }
 
-  private boolean hasValidOf(int here) {
+  private boolean hasValidValueSince(int here) {
     return state.valid().filter(v -> v.round() >= here).isPresent();
   }
 }

@@ -24,7 +24,7 @@ public record ProposalKeeper(SortedMap<Integer, List<SignedProposal>> rounds) {
   public static final int MAX_PER_ROUND = 2;
   static final ProposalKeeper EMPTY = new ProposalKeeper(Collections.emptySortedMap());
 
-  public List<SignedProposal> of(int round) {
+  public List<SignedProposal> inRound(int round) {
     return rounds.getOrDefault(round, List.of());
   }
 
@@ -41,12 +41,12 @@ public record ProposalKeeper(SortedMap<Integer, List<SignedProposal>> rounds) {
         .map(round -> new RoundValue(round, signed.proposal().value()));
   }
 
-  public boolean names(int round, Hash value) {
-    return of(round).stream().anyMatch(p -> p.proposal().value().equals(value));
+  public boolean hasProposalFor(int round, Hash value) {
+    return inRound(round).stream().anyMatch(p -> p.proposal().value().equals(value));
   }
 
-  boolean holds(BlockProposal proposal) {
-    return of(proposal.round()).stream().anyMatch(p -> p.proposal().equals(proposal));
+  boolean contains(BlockProposal proposal) {
+    return inRound(proposal.round()).stream().anyMatch(p -> p.proposal().equals(proposal));
   }
 
   /**
@@ -54,15 +54,15 @@ public record ProposalKeeper(SortedMap<Integer, List<SignedProposal>> rounds) {
    * the same block. It is also not stored if its round has the maximum number of proposals, unless
    * a quorum voted for its block ({@code quorumBehind}).
    */
-  boolean keeps(BlockProposal proposal, boolean quorumBehind) {
-    return !names(proposal.round(), proposal.value())
-        && (of(proposal.round()).size() < MAX_PER_ROUND || quorumBehind);
+  boolean wouldKeep(BlockProposal proposal, boolean quorumBehind) {
+    return !hasProposalFor(proposal.round(), proposal.value())
+        && (inRound(proposal.round()).size() < MAX_PER_ROUND || quorumBehind);
   }
 
   ProposalKeeper with(SignedProposal proposal, Optional<Integer> currentRound) {
     SortedMap<Integer, List<SignedProposal>> more = new TreeMap<>(rounds);
     int round = proposal.proposal().round();
-    List<SignedProposal> here = new ArrayList<>(of(round));
+    List<SignedProposal> here = new ArrayList<>(inRound(round));
     here.add(proposal);
     more.put(round, List.copyOf(here));
     if (currentRound.filter(r -> round <= r).isEmpty()) {
@@ -72,8 +72,8 @@ public record ProposalKeeper(SortedMap<Integer, List<SignedProposal>> rounds) {
   }
 
   /** Returns evidence of equivocation if this is the second, conflicting proposal of its round. */
-  Optional<Evidence.DoubleProposal> evidence(SignedProposal proposal) {
-    List<SignedProposal> here = of(proposal.proposal().round());
+  Optional<Evidence.DoubleProposal> findEquivocation(SignedProposal proposal) {
+    List<SignedProposal> here = inRound(proposal.proposal().round());
     return here.size() == 1
             && !here.getFirst().proposal().value().equals(proposal.proposal().value())
         ? Optional.of(new Evidence.DoubleProposal(here.getFirst(), proposal))

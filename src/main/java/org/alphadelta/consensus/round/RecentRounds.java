@@ -73,7 +73,7 @@ public record RecentRounds(
             .knownPolkas()
             .distinct()
             .filter(polka -> Math.abs(polka.round() - round) <= KEPT || used.contains(polka))
-            .flatMap(polka -> driver.polka(polka.round(), polka.value()).stream())
+            .flatMap(polka -> driver.findPolka(polka.round(), polka.value()).stream())
             .toList();
     return new RecentRounds(
         first,
@@ -84,8 +84,8 @@ public record RecentRounds(
         state.prevoteArmed(),
         state.precommitArmed(),
         driver.participation.acting(),
-        driver.awaits(round),
-        driver.votes.since(first),
+        driver.awaitsBuiltBlock(round),
+        driver.votes.votesToRetain(first),
         proposals,
         polkas);
   }
@@ -100,15 +100,16 @@ public record RecentRounds(
         new RoundState(
             base.setup.height(), current, step, locked, valid, prevoteArmed, precommitArmed),
         new Driver.Messages(
-            base.votes.restored(votes, firstRound, current),
-            new ProposalKeeper(byRound(proposals, signed -> signed.proposal().round())),
-            byRound(polkas, PolkaCertificate::round)),
+            base.votes.withOnlyVotes(votes, firstRound, current),
+            new ProposalKeeper(groupByRound(proposals, signed -> signed.proposal().round())),
+            groupByRound(polkas, PolkaCertificate::round)),
         base.validity,
         new Driver.Participation(
             acting, current.filter(r -> building && base.setup.self().isPresent())));
   }
 
-  private static <T> SortedMap<Integer, List<T>> byRound(List<T> all, Function<T, Integer> round) {
+  private static <T> SortedMap<Integer, List<T>> groupByRound(
+      List<T> all, Function<T, Integer> round) {
     SortedMap<Integer, List<T>> rounds = new TreeMap<>();
     all.forEach(one -> rounds.computeIfAbsent(round.apply(one), r -> new ArrayList<>()).add(one));
     return rounds;

@@ -80,46 +80,47 @@ public record RoundState(
     return switch (new Arm(step, input)) {
       case Arm(Step s, RoundInput in) when s == DECIDED -> unchanged(); // consensus rule 12
 
-      case Arm(Step s, RoundInput.NewRound in) when s == UNSTARTED && isLater(in.round()) ->
-          in.proposer() ? enterAsProposer(in.round()) : enter(in.round()); // L11, L14, L20
+      case Arm(Step s, RoundInput.NewRound in) when s == UNSTARTED && isFutureRound(in.round()) ->
+          in.proposer() ? enterAsProposer(in.round()) : enterRound(in.round()); // L11, L14, L20
       case Arm(Step s, RoundInput.ProposeValue in) when s == PROPOSE -> propose(in.value()); // L18
 
       case Arm(Step s, RoundInput.Proposed in) when s == PROPOSE -> // L22
           prevote(in.value(), locked.isEmpty()); // L23
       case Arm(Step s, RoundInput.ProposedInvalid in) when s == PROPOSE -> prevoteNil(); // L26
       case Arm(Step s, RoundInput.ProposalAndPolkaPrevious in)
-          when s == PROPOSE && isEarlier(in.validRound()) -> // L28
-          prevote(in.value(), unlockedBy(in.validRound())); // L29
+          when s == PROPOSE && isPastRound(in.validRound()) -> // L28
+          prevote(in.value(), isUnlockedBy(in.validRound())); // L29
       case Arm(Step s, RoundInput.InvalidProposalAndPolkaPrevious in)
-          when s == PROPOSE && isEarlier(in.validRound()) -> // L28
+          when s == PROPOSE && isPastRound(in.validRound()) -> // L28
           prevoteNil(); // L32
       case Arm(Step s, RoundInput.Elapsed(Timeout t))
           when s == PROPOSE && isRunning(t, TimeoutKind.PROPOSE) -> // L57
           prevoteNil(); // L59
 
       case Arm(Step s, RoundInput.PolkaAny in) when s == PREVOTE && !prevoteArmed ->
-          armPrevote(); // L34
+          startPrevoteTimer(); // L34
       case Arm(Step s, RoundInput.ProposalAndPolkaCurrent in) when s == PREVOTE -> // L36, L37
           lockAndPrecommit(in.value());
       case Arm(Step s, RoundInput.ProposalAndPolkaCurrent in) when s == PRECOMMIT -> // L36, L42
-          to(withValid(current(in.value())));
+          transitionTo(withValid(valueInCurrentRound(in.value())));
       case Arm(Step s, RoundInput.PolkaNil in) when s == PREVOTE -> precommitNil(); // L44
       case Arm(Step s, RoundInput.Elapsed(Timeout t))
           when s == PREVOTE && isRunning(t, TimeoutKind.PREVOTE) -> // L61
           precommitNil();
 
       case Arm(Step s, RoundInput.PrecommitAny in) when !precommitArmed && round.isPresent() ->
-          armPrecommit(); // L47
+          startPrecommitTimer(); // L47
       case Arm(Step s, RoundInput.ProposalAndPrecommitQuorum in) -> // L49
-          to(withStep(DECIDED), new RoundOutput.Decide(in.round(), in.value()));
-      case Arm(Step s, RoundInput.Skip in) when isLater(in.round()) -> leave(in.round()); // L55
+          transitionTo(withStep(DECIDED), new RoundOutput.Decide(in.round(), in.value()));
+      case Arm(Step s, RoundInput.Skip in) when isFutureRound(in.round()) ->
+          skipToRound(in.round()); // L55
       case Arm(Step s, RoundInput.Elapsed(Timeout t))
           when isRunning(t, TimeoutKind.PRECOMMIT) && t.round() < Integer.MAX_VALUE -> // L65
-          leave(t.round() + 1);
+          skipToRound(t.round() + 1);
 
       case Arm(Step s, RoundInput.LatePolka in)
-          when isEarlier(in.round()) && isNews(in) -> // addition (b)
-          to(withValid(new RoundValue(in.round(), in.value())));
+          when isPastRound(in.round()) && isAboveValidRound(in) -> // addition (b)
+          transitionTo(withValid(new RoundValue(in.round(), in.value())));
 
       case Arm(Step s, RoundInput.Elapsed in) -> unchanged(); // consensus rule 11
       case Arm(Step s, RoundInput in) -> new Impossible(this, in);
@@ -131,20 +132,20 @@ public record RoundState(
    * signed the given vote. This recovers the state if a crash lost the inputs that led to the vote
    * (consensus rule 24).
    */
-  RoundState restored(Vote own) {
-    RoundState there = isLater(own.round()) ? entered(own.round()) : this;
+  RoundState withOwnMessage(Vote own) {
+    RoundState there = isFutureRound(own.round()) ? withNewRound(own.round()) : this;
     if (there.round.filter(r -> own.round() < r).isPresent()) {
       // A remote signer may report a lock after the node has left its round.
       return own.value()
           .filter(v -> own.type() == VoteType.PRECOMMIT)
-          .map(v -> relocked(new RoundValue(own.round(), v)))
+          .map(v -> withLock(new RoundValue(own.round(), v)))
           .orElse(this);
     }
     return switch (own.type()) {
       case PREVOTE -> there.step.compareTo(PREVOTE) < 0 ? there.withStep(PREVOTE) : there;
       case PRECOMMIT -> {
         RoundState after = there.step.compareTo(PRECOMMIT) < 0 ? there.withStep(PRECOMMIT) : there;
-        yield own.value().map(v -> after.relocked(new RoundValue(own.round(), v))).orElse(after);
+        yield own.value().map(v -> after.withLock(new RoundValue(own.round(), v))).orElse(after);
       }
     };
   }
@@ -153,8 +154,8 @@ public record RoundState(
    * Returns the state advanced to the round of a proposal that this validator signed. This recovers
    * the round if a crash lost the inputs that led to the proposal.
    */
-  RoundState restored(BlockProposal own) {
-    return isLater(own.round()) ? entered(own.round()) : this;
+  RoundState withOwnMessage(BlockProposal own) {
+    return isFutureRound(own.round()) ? withNewRound(own.round()) : this;
   }
 
   /**
@@ -169,15 +170,15 @@ public record RoundState(
    * Returns whether {@code candidate} is after the current round. Always returns true before the
    * first round has started.
    */
-  public boolean isLater(int candidate) {
+  public boolean isFutureRound(int candidate) {
     return round.filter(r -> candidate <= r).isEmpty();
   }
 
-  private boolean isEarlier(int candidate) {
+  private boolean isPastRound(int candidate) {
     return round.filter(r -> candidate < r).isPresent();
   }
 
-  private boolean isNews(RoundInput.LatePolka polka) {
+  private boolean isAboveValidRound(RoundInput.LatePolka polka) {
     return valid.filter(v -> polka.round() <= v.round()).isEmpty();
   }
 
@@ -186,7 +187,7 @@ public record RoundState(
    * block. It does if the validator is not locked, or locked in that round or earlier (paper line
    * 29, consensus rule 6).
    */
-  private boolean unlockedBy(int validRound) {
+  private boolean isUnlockedBy(int validRound) {
     return locked.filter(l -> l.round() > validRound).isEmpty();
   }
 
@@ -199,24 +200,27 @@ public record RoundState(
   }
 
   private Transition enterAsProposer(int next) {
-    RoundState there = entered(next);
+    RoundState there = withNewRound(next);
     return valid
         .map(
-            v -> to(there, new RoundOutput.Propose(next, v.value(), Optional.of(v.round())))) // L16
+            v ->
+                transitionTo(
+                    there, new RoundOutput.Propose(next, v.value(), Optional.of(v.round())))) // L16
         .orElseGet(
             () ->
-                to(
+                transitionTo(
                     there,
                     new RoundOutput.GetValue(next), // L18
                     new RoundOutput.Arm(TimeoutKind.PROPOSE, next)));
   }
 
-  private Transition enter(int next) {
-    return to(entered(next), new RoundOutput.Arm(TimeoutKind.PROPOSE, next)); // L21
+  private Transition enterRound(int next) {
+    return transitionTo(withNewRound(next), new RoundOutput.Arm(TimeoutKind.PROPOSE, next)); // L21
   }
 
   private Transition propose(Hash value) {
-    return to(this, new RoundOutput.Propose(current(), value, Optional.empty())); // L19
+    return transitionTo(
+        this, new RoundOutput.Propose(currentRound(), value, Optional.empty())); // L19
   }
 
   /**
@@ -234,46 +238,47 @@ public record RoundState(
   }
 
   private Transition prevote(Optional<Hash> value) {
-    return to(withStep(PREVOTE), new RoundOutput.Cast(VoteType.PREVOTE, current(), value)); // L24
+    return transitionTo(
+        withStep(PREVOTE), new RoundOutput.Cast(VoteType.PREVOTE, currentRound(), value)); // L24
   }
 
   private Transition lockAndPrecommit(Hash value) {
-    return to(
-        relocked(current(value)).withStep(PRECOMMIT), // L38, L39, L41 to L43
-        new RoundOutput.Cast(VoteType.PRECOMMIT, current(), Optional.of(value))); // L40
+    return transitionTo(
+        withLock(valueInCurrentRound(value)).withStep(PRECOMMIT), // L38, L39, L41 to L43
+        new RoundOutput.Cast(VoteType.PRECOMMIT, currentRound(), Optional.of(value))); // L40
   }
 
   private Transition precommitNil() {
-    return to(
+    return transitionTo(
         withStep(PRECOMMIT),
-        new RoundOutput.Cast(VoteType.PRECOMMIT, current(), Optional.empty())); // L45, L63
+        new RoundOutput.Cast(VoteType.PRECOMMIT, currentRound(), Optional.empty())); // L45, L63
   }
 
-  private Transition armPrevote() {
-    return to(
+  private Transition startPrevoteTimer() {
+    return transitionTo(
         new RoundState(height, round, step, locked, valid, true, precommitArmed),
-        new RoundOutput.Arm(TimeoutKind.PREVOTE, current())); // L35
+        new RoundOutput.Arm(TimeoutKind.PREVOTE, currentRound())); // L35
   }
 
-  private Transition armPrecommit() {
-    return to(
+  private Transition startPrecommitTimer() {
+    return transitionTo(
         new RoundState(height, round, step, locked, valid, prevoteArmed, true),
-        new RoundOutput.Arm(TimeoutKind.PRECOMMIT, current())); // L48
+        new RoundOutput.Arm(TimeoutKind.PRECOMMIT, currentRound())); // L48
   }
 
-  private Transition leave(int next) {
-    return to(withStep(UNSTARTED), new RoundOutput.EnterRound(next));
+  private Transition skipToRound(int next) {
+    return transitionTo(withStep(UNSTARTED), new RoundOutput.EnterRound(next));
   }
 
-  private int current() {
+  private int currentRound() {
     return round.orElseThrow();
   }
 
-  private RoundValue current(Hash value) {
-    return new RoundValue(current(), value);
+  private RoundValue valueInCurrentRound(Hash value) {
+    return new RoundValue(currentRound(), value);
   }
 
-  private RoundState entered(int next) {
+  private RoundState withNewRound(int next) {
     return new RoundState(height, Optional.of(next), PROPOSE, locked, valid, false, false);
   }
 
@@ -290,7 +295,7 @@ public record RoundState(
    * Sets Tendermint's locked value and valid value to the given block and round. Either is left
    * unchanged if it is already from a later round.
    */
-  private RoundState relocked(RoundValue value) {
+  private RoundState withLock(RoundValue value) {
     boolean laterValid = valid.filter(v -> v.round() > value.round()).isPresent();
     boolean laterLock = locked.filter(l -> l.round() > value.round()).isPresent();
     return new RoundState(
@@ -304,10 +309,10 @@ public record RoundState(
   }
 
   private Transition unchanged() {
-    return to(this);
+    return transitionTo(this);
   }
 
-  private static Transition to(RoundState next, RoundOutput... outputs) {
+  private static Transition transitionTo(RoundState next, RoundOutput... outputs) {
     return new Transition(next, List.of(outputs));
   }
 }

@@ -70,11 +70,12 @@ public record Timeouts(
     return switch (kind) {
       case PAUSE -> pauseMillis;
       case QUOTA -> repairMillis;
-      case PROPOSE -> grown(round == 0 ? proposeMillis - pauseMillis : proposeMillis, round);
+      case PROPOSE ->
+          addRoundGrowth(round == 0 ? proposeMillis - pauseMillis : proposeMillis, round);
       case FETCH -> prevoteMillis; // constant, so that a late round outlasts f silent holders
-      case PREVOTE -> grown(prevoteMillis, round);
-      case PRECOMMIT -> grown(precommitMillis, round);
-      case REPAIR -> grown(repairMillis, round);
+      case PREVOTE -> addRoundGrowth(prevoteMillis, round);
+      case PRECOMMIT -> addRoundGrowth(precommitMillis, round);
+      case REPAIR -> addRoundGrowth(repairMillis, round);
     };
   }
 
@@ -92,7 +93,7 @@ public record Timeouts(
     return beforeRound + millis(TimeoutKind.PROPOSE, round);
   }
 
-  private long grown(long base, int round) {
+  private long addRoundGrowth(long base, int round) {
     long growth = Math.min(MAX_MILLIS, growthMillis) * Math.min(round, MAX_MILLIS);
     return Math.min(MAX_MILLIS, base + growth);
   }

@@ -47,11 +47,11 @@ public record VoteCount(
     return value.map(v -> values.getOrDefault(v, 0L)).orElse(nil);
   }
 
-  Optional<SignedVote> of(PublicKey validator) {
+  Optional<SignedVote> findVote(PublicKey validator) {
     return Optional.ofNullable(votes.get(validator));
   }
 
-  List<SignedVote> forValue(Hash value) {
+  List<SignedVote> votesFor(Hash value) {
     return votes.values().stream()
         .filter(v -> v.vote().value().filter(value::equals).isPresent())
         .toList();

@@ -60,7 +60,7 @@ public final class VoteKeeper {
       };
     }
 
-    RoundVotes having(Threshold threshold) {
+    RoundVotes withFired(Threshold threshold) {
       List<Threshold> more = new ArrayList<>(fired);
       more.add(threshold);
       return new RoundVotes(prevotes, precommits, List.copyOf(more));
@@ -89,10 +89,10 @@ public final class VoteKeeper {
   public static VoteKeeper of(Committee committee) {
     SortedMap<PublicKey, Long> weights = new TreeMap<>();
     committee.keys().forEach(k -> weights.put(k, 1L));
-    return weighted(weights);
+    return ofWeights(weights);
   }
 
-  public static VoteKeeper weighted(SortedMap<PublicKey, Long> weights) {
+  public static VoteKeeper ofWeights(SortedMap<PublicKey, Long> weights) {
     long total = weights.values().stream().mapToLong(Long::longValue).sum();
     return new VoteKeeper(weights, total, Collections.emptySortedMap(), 0);
   }
@@ -104,14 +104,14 @@ public final class VoteKeeper {
   public Added add(SignedVote signed, Optional<Integer> currentRound) {
     Vote vote = signed.vote();
     Long weight = weights.get(vote.validator());
-    if (weight == null || !keeps(vote)) {
+    if (weight == null || !wouldKeep(vote)) {
       return new Added(this, false, Optional.empty(), Optional.empty());
     }
     RoundVotes before = rounds.getOrDefault(vote.round(), RoundVotes.EMPTY);
-    Optional<SignedVote> first = before.of(vote.type()).of(vote.validator());
+    Optional<SignedVote> first = before.of(vote.type()).findVote(vote.validator());
     if (first.isPresent()) {
       Optional<Evidence.DoubleVote> evidence =
-          sameValue(first.get(), signed)
+          haveSameValue(first.get(), signed)
               ? Optional.empty()
               : Optional.of(new Evidence.DoubleVote(first.get(), signed));
       return new Added(this, false, Optional.empty(), evidence);
@@ -119,15 +119,15 @@ public final class VoteKeeper {
     VoteCount count = before.of(vote.type()).with(signed, weight);
     RoundVotes counted = before.with(vote.type(), count);
     Optional<Threshold> crossed =
-        crossed(counted, vote, currentRound).filter(t -> !counted.fired().contains(t));
+        findCrossedThreshold(counted, vote, currentRound).filter(t -> !counted.fired().contains(t));
     SortedMap<Integer, RoundVotes> more = new TreeMap<>(rounds);
-    more.put(vote.round(), crossed.map(counted::having).orElse(counted));
+    more.put(vote.round(), crossed.map(counted::withFired).orElse(counted));
     if (isLater(vote.round(), currentRound)) {
       dropLowestFuture(more, vote.validator(), weight, currentRound);
     } else if (vote.round() < firstRound) {
       lastForgottenLock(vote.validator())
-          .filter(old -> !quorum(old.type(), old.round(), old.value()))
-          .ifPresent(old -> drop(more, old.round(), old.validator(), weight));
+          .filter(old -> !hasQuorumFor(old.type(), old.round(), old.value()))
+          .ifPresent(old -> dropVotes(more, old.round(), old.validator(), weight));
     }
     return new Added(
         new VoteKeeper(weights, total, more, firstRound), true, crossed, Optional.empty());
@@ -140,9 +140,9 @@ public final class VoteKeeper {
   /**
    * Returns false for a vote of a forgotten round, unless it shows a newer lock of its validator.
    */
-  public boolean keeps(Vote vote) {
+  public boolean wouldKeep(Vote vote) {
     return vote.round() >= firstRound
-        || (locks(vote)
+        || (isLockingVote(vote)
             && lastForgottenLock(vote.validator())
                 .filter(last -> last.round() > vote.round())
                 .isEmpty());
@@ -150,13 +150,13 @@ public final class VoteKeeper {
 
   private Optional<Vote> lastForgottenLock(PublicKey validator) {
     return rounds.headMap(firstRound).values().stream()
-        .flatMap(votes -> votes.precommits().of(validator).stream())
+        .flatMap(votes -> votes.precommits().findVote(validator).stream())
         .map(SignedVote::vote)
-        .filter(VoteKeeper::locks)
+        .filter(VoteKeeper::isLockingVote)
         .reduce((earlier, later) -> later);
   }
 
-  private static boolean locks(Vote vote) {
+  private static boolean isLockingVote(Vote vote) {
     return vote.type() == VoteType.PRECOMMIT && vote.value().isPresent();
   }
 
@@ -165,17 +165,17 @@ public final class VoteKeeper {
    * vote (consensus rule 25), its last precommit for a block, and the last quorum of those
    * (consensus rule 9).
    */
-  List<SignedVote> since(int first) {
+  List<SignedVote> votesToRetain(int first) {
     List<RoundValue> commits = quorums(VoteType.PRECOMMIT);
     int committed = commits.isEmpty() ? -1 : commits.getLast().round();
     Set<PublicKey> voted = new TreeSet<>();
     Set<PublicKey> locked = new TreeSet<>();
     List<SignedVote> kept = new ArrayList<>();
-    for (SignedVote signed : latest(Integer.MAX_VALUE)) {
+    for (SignedVote signed : latestVotes(Integer.MAX_VALUE)) {
       Vote vote = signed.vote();
       boolean last = voted.add(vote.validator());
       if (vote.round() >= first
-          || (locks(vote) && (locked.add(vote.validator()) || vote.round() == committed))
+          || (isLockingVote(vote) && (locked.add(vote.validator()) || vote.round() == committed))
           || last) {
         kept.add(signed);
       }
@@ -183,9 +183,9 @@ public final class VoteKeeper {
     return kept;
   }
 
-  /** Returns a counter with only these votes, which {@link #since} has selected. */
-  VoteKeeper restored(List<SignedVote> kept, int first, Optional<Integer> currentRound) {
-    VoteKeeper keeper = weighted(weights);
+  /** Returns a counter with only these votes, which {@link #votesToRetain} has selected. */
+  VoteKeeper withOnlyVotes(List<SignedVote> kept, int first, Optional<Integer> currentRound) {
+    VoteKeeper keeper = ofWeights(weights);
     for (SignedVote vote : kept) {
       keeper = keeper.add(vote, currentRound).keeper();
     }
@@ -193,23 +193,23 @@ public final class VoteKeeper {
   }
 
   /** Returns whether a quorum voted for the value in this round. An empty value means nil. */
-  public boolean quorum(VoteType type, int round, Optional<Hash> value) {
-    return agree(count(type, round).weight(value));
+  public boolean hasQuorumFor(VoteType type, int round, Optional<Hash> value) {
+    return isQuorum(tally(type, round).weight(value));
   }
 
   /** Returns whether a quorum voted in this round, for any mix of values and nil. */
-  public boolean quorumAny(VoteType type, int round) {
-    return agree(count(type, round).total());
+  public boolean hasQuorumForAny(VoteType type, int round) {
+    return isQuorum(tally(type, round).total());
   }
 
   /**
    * Returns the highest future round in which more than a third of the validators have voted (paper
    * line 55).
    */
-  public Optional<Integer> skippable(Optional<Integer> currentRound) {
+  public Optional<Integer> findSkipRound(Optional<Integer> currentRound) {
     Optional<Integer> highest = Optional.empty();
     for (var later : rounds.tailMap(currentRound.orElse(0)).entrySet()) {
-      if (isLater(later.getKey(), currentRound) && oneHonest(later.getValue())) {
+      if (isLater(later.getKey(), currentRound) && exceedsOneThird(later.getValue())) {
         highest = Optional.of(later.getKey());
       }
     }
@@ -221,7 +221,7 @@ public final class VoteKeeper {
     List<RoundValue> found = new ArrayList<>();
     for (var entry : rounds.entrySet()) {
       for (var weighed : entry.getValue().of(type).values().entrySet()) {
-        if (agree(weighed.getValue())) {
+        if (isQuorum(weighed.getValue())) {
           found.add(new RoundValue(entry.getKey(), weighed.getKey()));
         }
       }
@@ -229,37 +229,38 @@ public final class VoteKeeper {
     return found;
   }
 
-  public Optional<SignedVote> vote(VoteType type, int round, PublicKey validator) {
-    return count(type, round).of(validator);
+  public Optional<SignedVote> findVote(VoteType type, int round, PublicKey validator) {
+    return tally(type, round).findVote(validator);
   }
 
   /**
    * Returns the validators that a round is waiting for: those without a vote in its first step that
    * lacks a quorum, and without any vote in a later round.
    */
-  public List<PublicKey> awaited(int round) {
-    VoteType step = quorumAny(VoteType.PREVOTE, round) ? VoteType.PRECOMMIT : VoteType.PREVOTE;
-    if (quorumAny(step, round)) {
+  public List<PublicKey> awaitedVoters(int round) {
+    VoteType step =
+        hasQuorumForAny(VoteType.PREVOTE, round) ? VoteType.PRECOMMIT : VoteType.PREVOTE;
+    if (hasQuorumForAny(step, round)) {
       return List.of();
     }
     return weights.keySet().stream()
-        .filter(key -> vote(step, round, key).isEmpty())
+        .filter(key -> findVote(step, round, key).isEmpty())
         .filter(key -> rounds.keySet().stream().noneMatch(r -> r > round && hasVoted(key, r)))
         .toList();
   }
 
   private boolean hasVoted(PublicKey validator, int round) {
-    return vote(VoteType.PREVOTE, round, validator).isPresent()
-        || vote(VoteType.PRECOMMIT, round, validator).isPresent();
+    return findVote(VoteType.PREVOTE, round, validator).isPresent()
+        || findVote(VoteType.PRECOMMIT, round, validator).isPresent();
   }
 
   /** Returns the counted votes for a value in a round, ordered by validator key. */
   public List<SignedVote> votesFor(VoteType type, int round, Hash value) {
-    return count(type, round).forValue(value);
+    return tally(type, round).votesFor(value);
   }
 
   /** Returns at most {@code limit} counted votes, latest rounds first. */
-  public List<SignedVote> latest(int limit) {
+  public List<SignedVote> latestVotes(int limit) {
     List<SignedVote> all = new ArrayList<>();
     new TreeMap<>(rounds)
         .descendingMap()
@@ -276,13 +277,13 @@ public final class VoteKeeper {
    * Returns the votes that have begun a round above 0, at most one per validator: a quorum of
    * precommits in the round before, or else the votes in the round itself (paper lines 47, 55).
    */
-  public List<SignedVote> beginning(int round) {
-    if (quorumAny(VoteType.PRECOMMIT, round - 1)) {
-      return List.copyOf(count(VoteType.PRECOMMIT, round - 1).votes().values());
+  public List<SignedVote> roundJustification(int round) {
+    if (hasQuorumForAny(VoteType.PRECOMMIT, round - 1)) {
+      return List.copyOf(tally(VoteType.PRECOMMIT, round - 1).votes().values());
     }
     SortedMap<PublicKey, SignedVote> present =
-        new TreeMap<>(count(VoteType.PRECOMMIT, round).votes());
-    present.putAll(count(VoteType.PREVOTE, round).votes());
+        new TreeMap<>(tally(VoteType.PRECOMMIT, round).votes());
+    present.putAll(tally(VoteType.PREVOTE, round).votes());
     return List.copyOf(present.values());
   }
 
@@ -290,17 +291,18 @@ public final class VoteKeeper {
     return List.copyOf(rounds.keySet());
   }
 
-  public VoteCount count(VoteType type, int round) {
+  public VoteCount tally(VoteType type, int round) {
     return rounds.getOrDefault(round, RoundVotes.EMPTY).of(type);
   }
 
-  private Optional<Threshold> crossed(RoundVotes votes, Vote vote, Optional<Integer> currentRound) {
+  private Optional<Threshold> findCrossedThreshold(
+      RoundVotes votes, Vote vote, Optional<Integer> currentRound) {
     VoteCount count = votes.of(vote.type());
-    boolean forThis = agree(count.weight(vote.value()));
+    boolean forThis = isQuorum(count.weight(vote.value()));
     if (vote.type() == VoteType.PRECOMMIT && vote.value().isPresent() && forThis) {
       return Optional.of(new Threshold.PrecommitValue(vote.round(), vote.value().get()));
     }
-    if (isLater(vote.round(), currentRound) && oneHonest(votes)) {
+    if (isLater(vote.round(), currentRound) && exceedsOneThird(votes)) {
       return Optional.of(new Threshold.Skip(vote.round()));
     }
     if (vote.type() == VoteType.PREVOTE && forThis) {
@@ -309,7 +311,7 @@ public final class VoteKeeper {
               .<Threshold>map(v -> new Threshold.PolkaValue(vote.round(), v))
               .orElseGet(() -> new Threshold.PolkaNil(vote.round())));
     }
-    if (!agree(count.total())) {
+    if (!isQuorum(count.total())) {
       return Optional.empty();
     }
     return Optional.of(
@@ -320,22 +322,22 @@ public final class VoteKeeper {
   }
 
   /** Returns whether the weight is more than two thirds of the total (consensus rule 1). */
-  private boolean agree(long weight) {
-    return Quorum.agreement(weight, total);
+  private boolean isQuorum(long weight) {
+    return Quorum.isConsensusQuorum(weight, total);
   }
 
   /**
    * Returns whether more than a third of the weight has voted in this round (consensus rules 1, 3).
    */
-  private boolean oneHonest(RoundVotes votes) {
-    return Quorum.oneHonest(present(votes), total);
+  private boolean exceedsOneThird(RoundVotes votes) {
+    return Quorum.exceedsOneThird(voterWeight(votes), total);
   }
 
   /**
    * Returns the weight of the validators that prevoted or precommitted in a round, counting each
    * validator once (consensus rule 3).
    */
-  private long present(RoundVotes votes) {
+  private long voterWeight(RoundVotes votes) {
     long weight = votes.prevotes().total();
     for (PublicKey validator : votes.precommits().votes().keySet()) {
       if (!votes.prevotes().votes().containsKey(validator)) {
@@ -365,11 +367,11 @@ public final class VoteKeeper {
               }
             });
     if (future.size() > MAX_FUTURE_ROUNDS) {
-      drop(rounds, future.getFirst(), validator, weight);
+      dropVotes(rounds, future.getFirst(), validator, weight);
     }
   }
 
-  private static void drop(
+  private static void dropVotes(
       SortedMap<Integer, RoundVotes> rounds, int round, PublicKey validator, long weight) {
     RoundVotes votes = rounds.getOrDefault(round, RoundVotes.EMPTY);
     RoundVotes fewer =
@@ -388,7 +390,7 @@ public final class VoteKeeper {
     return currentRound.filter(r -> round <= r).isEmpty();
   }
 
-  private static boolean sameValue(SignedVote one, SignedVote other) {
+  private static boolean haveSameValue(SignedVote one, SignedVote other) {
     return one.vote().value().equals(other.vote().value());
   }
 }

@@ -46,13 +46,13 @@ public record HeightMemory(
   }
 
   /** Returns the memory of the height that follows a certified block. */
-  public HeightMemory after(CommitCertificate parent) {
-    HeightMemory kept = at(parent.height() + 1);
+  public HeightMemory withParentCommit(CommitCertificate parent) {
+    HeightMemory kept = forHeight(parent.height() + 1);
     return new HeightMemory(kept.messages, kept.lock, kept.roundVotes, Optional.of(parent));
   }
 
   /** Returns the part that is about one height. */
-  public HeightMemory at(long height) {
+  public HeightMemory forHeight(long height) {
     return new HeightMemory(
         messages.stream().filter(own -> own.position().height() == height).toList(),
         lock.filter(polka -> polka.height() == height),
@@ -65,11 +65,11 @@ public record HeightMemory(
     return commit.map(CommitCertificate::height).orElse(0L);
   }
 
-  public HeightMemory inRound(List<SignedVote> justification) {
+  public HeightMemory withRoundVotes(List<SignedVote> justification) {
     return new HeightMemory(messages, lock, justification, commit);
   }
 
-  public HeightMemory lockedBy(PolkaCertificate polka) {
+  public HeightMemory withLock(PolkaCertificate polka) {
     return new HeightMemory(messages, Optional.of(polka), roundVotes, commit);
   }
 
@@ -88,7 +88,7 @@ public record HeightMemory(
   }
 
   /** Returns the lock if this vote is a prevote for another block of its height. */
-  public Optional<PolkaCertificate> lockAgainst(Vote vote) {
+  public Optional<PolkaCertificate> findConflictingLock(Vote vote) {
     return lock.filter(polka -> vote.type() == VoteType.PREVOTE && polka.height() == vote.height())
         .filter(polka -> vote.value().filter(block -> !block.equals(polka.value())).isPresent());
   }
@@ -97,7 +97,7 @@ public record HeightMemory(
    * Returns whether a message is a proposal that was chosen without knowledge of the lock (paper
    * line 16).
    */
-  public boolean outdates(OwnMessage message) {
+  public boolean isOutdatedProposal(OwnMessage message) {
     return message instanceof OwnMessage.OfProposal own
         && lock.filter(polka -> polka.height() == own.proposal().height())
             .filter(polka -> polka.round() > own.proposal().validRound().orElse(-1))

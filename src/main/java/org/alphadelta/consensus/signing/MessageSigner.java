@@ -40,12 +40,12 @@ public final class MessageSigner implements SigningOwner {
   }
 
   @Override
-  public boolean holds(PublicKey key) {
+  public boolean holdsKey(PublicKey key) {
     return keys.holds(key);
   }
 
   @Override
-  public VoteGaps gaps() {
+  public VoteGaps voteGaps() {
     return gaps;
   }
 
@@ -59,10 +59,10 @@ public final class MessageSigner implements SigningOwner {
    * missing, the disk was lost or restored from a backup, and a {@link SafetyViolation} is thrown
    * (consensus rule 25).
    */
-  SignRecord open() throws IOException, SafetyViolation {
+  SignRecord loadRecord() throws IOException, SafetyViolation {
     if (record.isEmpty()) {
       record = state.load();
-      record.ifPresent(gaps::loaded);
+      record.ifPresent(gaps::onStateLoaded);
       resumes = record.filter(SignRecord::isAtStartOfHeight).isPresent();
     }
     SignRecord found =
@@ -84,12 +84,12 @@ public final class MessageSigner implements SigningOwner {
 
   @Override
   public void stopAfter(long height) throws IOException, SafetyViolation {
-    change(before -> before.stoppedAfter(height));
+    updateAndStoreRecord(before -> before.withTerminalMark(height));
     gaps.endAfter(height);
   }
 
-  void change(UnaryOperator<SignRecord> change) throws IOException, SafetyViolation {
-    SignRecord before = open();
+  void updateAndStoreRecord(UnaryOperator<SignRecord> change) throws IOException, SafetyViolation {
+    SignRecord before = loadRecord();
     SignRecord after = change.apply(before);
     if (!after.equals(before)) {
       state.store(after);
@@ -104,28 +104,31 @@ public final class MessageSigner implements SigningOwner {
     Optional<PublicKey> named =
         keys.areRemote()
             ? keys.keyIn(committee)
-            : keys.in(committee).filter(key -> !(key instanceof MissingKey)).map(Signer::publicKey);
-    return named.isEmpty() || open().isPastMark(height) ? Optional.empty() : named;
+            : keys.findSignerIn(committee)
+                .filter(key -> !(key instanceof MissingKey))
+                .map(Signer::publicKey);
+    return named.isEmpty() || loadRecord().isPastMark(height) ? Optional.empty() : named;
   }
 
   @Override
-  public boolean mayLackOwn(long height) throws IOException, SafetyViolation {
-    return open().isRaisedWithin(height);
+  public boolean mayLackOwnMessages(long height) throws IOException, SafetyViolation {
+    return loadRecord().isRaisedWithin(height);
   }
 
   @Override
   public Outcome sign(SignRequest request) throws IOException, SafetyViolation {
-    SignRecord before = open();
+    SignRecord before = loadRecord();
     OwnMessage unsigned = request.message();
     Signer signer = keys.get(unsigned.author()).orElseThrow();
-    return switch (before.judge(unsigned)) {
+    return switch (before.checkSigning(unsigned)) {
       case SigningVerdict.Refused refused -> new Outcome.Refused(refused.reason());
-      case SigningVerdict.Repeat repeat -> new Outcome.Signed(request.signed(repeat.signature()));
+      case SigningVerdict.Repeat repeat ->
+          new Outcome.Signed(request.toSignedMessage(repeat.signature()));
       case SigningVerdict.Fresh fresh -> {
-        OwnMessage message = request.signed(signer.sign(unsigned.signingBytes(chain)));
-        change(stored -> stored.signed(message));
+        OwnMessage message = request.toSignedMessage(signer.sign(unsigned.signingBytes(chain)));
+        updateAndStoreRecord(stored -> stored.withSigned(message));
         signed = true;
-        gaps.signed(message);
+        gaps.onSigned(message);
         yield new Outcome.Signed(message);
       }
     };
@@ -141,17 +144,17 @@ public final class MessageSigner implements SigningOwner {
    * @throws SafetyViolation if the message contradicts the stored record of the last signature
    */
   @Override
-  public void compare(OwnMessage seen) throws IOException, SafetyViolation {
-    SignRecord here = open();
-    if (resumes && mayLackOwn(seen.position().height()) && here.contradicts(seen)) {
-      change(before -> before.raisedTo(seen.position()));
+  public void reconcileSeenSignature(OwnMessage seen) throws IOException, SafetyViolation {
+    SignRecord here = loadRecord();
+    if (resumes && mayLackOwnMessages(seen.position().height()) && here.contradicts(seen)) {
+      updateAndStoreRecord(before -> before.withRaisedWatermark(seen.position()));
     }
-    if (open().contradicts(seen)) {
+    if (loadRecord().contradicts(seen)) {
       throw new SafetyViolation(
           "received a valid signature of this validator's key at height/round/step "
               + seen.position()
               + " that this node did not create (its signing state is at "
-              + open().watermark()
+              + loadRecord().watermark()
               + "). Was the disk restored, or does another process hold the key? See "
               + "docs/monitoring/damage.md");
     }
@@ -167,7 +170,7 @@ public final class MessageSigner implements SigningOwner {
   @Override
   public Optional<OwnMessage> startHeight(long height, List<OwnMessage> logged, long count)
       throws IOException, SafetyViolation {
-    SignRecord here = open();
+    SignRecord here = loadRecord();
     if (here.isAtSigner()) {
       throw new SafetyViolation(
           "a remote signer owns the signing state of "
@@ -179,7 +182,7 @@ public final class MessageSigner implements SigningOwner {
       // Nothing has been signed yet, or the operator has forbidden signing up to some position.
       // There is no message to restore, even if the log lacked its last message at that time.
       if (here.watermark().height() == height) {
-        record = Optional.of(here.counting(count));
+        record = Optional.of(here.withMessageCount(count));
       }
       return Optional.empty();
     }
@@ -192,7 +195,7 @@ public final class MessageSigner implements SigningOwner {
               + "). Refusing to sign; see docs/monitoring/damage.md");
     }
     if (here.watermark().height() < height) {
-      return agreed(logged.isEmpty(), Optional.empty(), end, here);
+      return requireLogAgrees(logged.isEmpty(), Optional.empty(), end, here);
     }
     Optional<OwnMessage> last = here.last();
     if (here.ordinal() == count + 1 && end.compareTo(here.watermark()) < 0) {
@@ -200,11 +203,12 @@ public final class MessageSigner implements SigningOwner {
     }
     boolean same =
         here.ordinal() == count
-            && last.filter(l -> !logged.isEmpty() && l.saysTheSameAs(logged.getLast())).isPresent();
-    return agreed(same, Optional.empty(), end, here);
+            && last.filter(l -> !logged.isEmpty() && l.hasSameContent(logged.getLast()))
+                .isPresent();
+    return requireLogAgrees(same, Optional.empty(), end, here);
   }
 
-  private static Optional<OwnMessage> agreed(
+  private static Optional<OwnMessage> requireLogAgrees(
       boolean agree, Optional<OwnMessage> missing, Position end, SignRecord record)
       throws SafetyViolation {
     if (!agree) {

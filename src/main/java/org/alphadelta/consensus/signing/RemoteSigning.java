@@ -67,8 +67,8 @@ final class RemoteSigning implements SigningOwner {
   }
 
   @Override
-  public boolean holds(PublicKey key) {
-    return stub.holds(key);
+  public boolean holdsKey(PublicKey key) {
+    return stub.holdsKey(key);
   }
 
   @Override
@@ -84,12 +84,14 @@ final class RemoteSigning implements SigningOwner {
   @Override
   public Optional<OwnMessage> startHeight(long next, List<OwnMessage> logged, long count)
       throws IOException, SafetyViolation {
-    stub.open().last().ifPresent(this::compare); // from the time before the signer
-    stub.change(SignRecord::atSigner);
-    logged.forEach(this::compare);
+    stub.loadRecord()
+        .last()
+        .ifPresent(this::reconcileSeenSignature); // from the time before the signer
+    stub.updateAndStoreRecord(SignRecord::toRemoteSignerStub);
+    logged.forEach(this::reconcileSeenSignature);
     height = next;
     due.clear();
-    gaps.queued(0);
+    gaps.setQueuedHeight(0);
     mustRestore = true;
     return Optional.empty();
   }
@@ -98,12 +100,12 @@ final class RemoteSigning implements SigningOwner {
   public Outcome sign(SignRequest request) {
     due.putIfAbsent(request.position(), request);
     due.keySet().removeIf(old -> request.position().round() - old.round() > MAX_ROUNDS_LATE);
-    gaps.queued(height);
+    gaps.setQueuedHeight(height);
     return new Outcome.Queued();
   }
 
   @Override
-  public VoteGaps gaps() {
+  public VoteGaps voteGaps() {
     return gaps;
   }
 
@@ -116,54 +118,54 @@ final class RemoteSigning implements SigningOwner {
    * Another node of this validator may have asked for the signature, so the signer must judge it.
    */
   @Override
-  public void compare(OwnMessage seen) {
+  public void reconcileSeenSignature(OwnMessage seen) {
     if (known.map(record -> record.contradicts(seen)).orElse(true)
         && unexplained
             .map(highest -> seen.position().compareTo(highest.position()) > 0)
             .orElse(true)) {
-      gaps.mayHaveVoted(seen.position().height());
+      gaps.recordPossibleVote(seen.position().height());
       unexplained = Optional.of(seen);
       mustRecall = true;
     }
   }
 
   @Override
-  public boolean mayLackOwn(long at) {
+  public boolean mayLackOwnMessages(long at) {
     return true;
   }
 
   @Override
   public void stopAfter(long last) throws IOException, SafetyViolation {
-    stub.change(record -> record.atSigner().stoppedAfter(last));
+    stub.updateAndStoreRecord(record -> record.toRemoteSignerStub().withTerminalMark(last));
     due.keySet().removeIf(position -> position.height() > last);
-    channel.leave();
+    channel.reportChainLeft();
     gaps.endAfter(last);
   }
 
   @Override
-  public void stalled() {
+  public void onRoundStalled() {
     mustRecall = true;
   }
 
   @Override
-  public boolean isAwaited() {
+  public boolean needsPolling() {
     return mustRecall || recall.isPresent() || !open.isEmpty();
   }
 
   @Override
-  public Optional<HeightMemory> collect() {
+  public Optional<HeightMemory> pollReplies() {
     List<OwnMessage> messages = new ArrayList<>();
     try {
-      takeSignatures(messages);
-      takeState();
-      send();
+      pollSignatures(messages);
+      pollRecalledState();
+      sendDueRequests();
     } catch (SignerUnavailable | SignerRefused failure) {
-      startOver();
+      abandonOpenRequests();
     }
     if (!mustRestore && messages.isEmpty()) {
       return Optional.empty();
     }
-    HeightMemory news = mustRestore ? recalled.at(height) : HeightMemory.EMPTY;
+    HeightMemory news = mustRestore ? recalled.forHeight(height) : HeightMemory.EMPTY;
     mustRestore = false;
     for (OwnMessage message : messages) {
       news = news.with(message);
@@ -171,21 +173,21 @@ final class RemoteSigning implements SigningOwner {
     return Optional.of(news);
   }
 
-  private void takeSignatures(List<OwnMessage> messages) {
+  private void pollSignatures(List<OwnMessage> messages) {
     while (!open.isEmpty()) {
       Optional<Signature> signature = open.getFirst().reply().poll();
       if (signature.isEmpty()) {
         return;
       }
-      OwnMessage message = open.removeFirst().request().signed(signature.get());
-      known = known.map(record -> record.signed(message));
+      OwnMessage message = open.removeFirst().request().toSignedMessage(signature.get());
+      known = known.map(record -> record.withSigned(message));
       signed = true;
-      gaps.signed(message);
+      gaps.onSigned(message);
       messages.add(message);
     }
   }
 
-  private void takeState() {
+  private void pollRecalledState() {
     Optional<SignRecord> state = recall.flatMap(sent -> sent.reply().poll());
     if (state.isPresent()) {
       if (recall.orElseThrow().shown().equals(unexplained)) {
@@ -194,17 +196,18 @@ final class RemoteSigning implements SigningOwner {
       recall = Optional.empty();
       Optional<OwnMessage> lastBefore = known.flatMap(SignRecord::last);
       known = state;
-      lastBefore.ifPresent(this::compare); // the signer may have been rolled back meanwhile
+      lastBefore.ifPresent(
+          this::reconcileSeenSignature); // the signer may have been rolled back meanwhile
       recalled = state.get().memory();
       asked = state.get().watermark();
       mustRestore = true;
-      gaps.loaded(state.get());
+      gaps.onStateLoaded(state.get());
     }
   }
 
-  private void send() {
+  private void sendDueRequests() {
     if (mustRecall && recall.isEmpty() && open.isEmpty()) {
-      recall = Optional.of(new Recall(unexplained, channel.recall(unexplained)));
+      recall = Optional.of(new Recall(unexplained, channel.requestSigningState(unexplained)));
       mustRecall = false;
     }
     for (SignRequest wanted : due.tailMap(asked, false).values()) {
@@ -212,24 +215,24 @@ final class RemoteSigning implements SigningOwner {
         return;
       }
       if (wanted.position().height() <= recalled.finalHeight()
-          || recalled.outdates(wanted.message())) {
+          || recalled.isOutdatedProposal(wanted.message())) {
         continue;
       }
-      SignRequest request = underLock(wanted);
-      open.addLast(new Open(request, channel.sign(request)));
+      SignRequest request = toNilIfLocked(wanted);
+      open.addLast(new Open(request, channel.requestSignature(request)));
       asked = request.position();
-      gaps.requested(asked.height());
+      gaps.onSignatureRequested(asked.height());
     }
   }
 
   /** A prevote that was chosen before the lock was recalled becomes nil if the lock forbids it. */
-  private SignRequest underLock(SignRequest request) {
+  private SignRequest toNilIfLocked(SignRequest request) {
     return request
         .vote()
         .filter(
             vote ->
                 recalled
-                    .lockAgainst(vote)
+                    .findConflictingLock(vote)
                     .filter(lock -> request.polkaSince(lock.round()).isEmpty())
                     .isPresent())
         .map(
@@ -240,7 +243,7 @@ final class RemoteSigning implements SigningOwner {
         .orElse(request);
   }
 
-  private void startOver() {
+  private void abandonOpenRequests() {
     open.clear();
     recall = Optional.empty();
     mustRecall = true;

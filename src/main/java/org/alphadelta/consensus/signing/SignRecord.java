@@ -27,8 +27,8 @@ import org.alphadelta.core.codec.FieldType;
  *   <li>Signing the same content at the watermark returns the stored signature and changes nothing.
  *   <li>Signing other content at the watermark, below it, or above the terminal mark is refused.
  *   <li>Signing at the watermark's height with another key than the last one is refused.
- *   <li>{@link #raisedTo} raises the watermark without a signature.
- *   <li>{@link #stoppedAfter} sets or lowers the terminal mark.
+ *   <li>{@link #withRaisedWatermark} raises the watermark without a signature.
+ *   <li>{@link #withTerminalMark} sets or lowers the terminal mark.
  *   <li>A record with a {@link #bar} refuses everything, and keeps a bar for ever.
  * </ul>
  *
@@ -88,7 +88,7 @@ public record SignRecord(
    * once, when it accepts the genesis, and syncs the result to disk before any other data of that
    * chain.
    */
-  public static SignRecord fresh(ChainId chain, ValidatorId validator) {
+  public static SignRecord initial(ChainId chain, ValidatorId validator) {
     return new SignRecord(chain, validator, Position.NONE, Optional.empty(), 0, Optional.empty());
   }
 
@@ -119,7 +119,7 @@ public record SignRecord(
    * Decides whether a message may be signed. The caller must check that its author is one of the
    * validator's keys. The signature inside {@code wanted} is ignored.
    */
-  public SigningVerdict judge(OwnMessage wanted) {
+  public SigningVerdict checkSigning(OwnMessage wanted) {
     if (bar().isPresent()) {
       return new SigningVerdict.Refused(ConsensusRejections.barred(chain, bar().get().reason()));
     }
@@ -140,7 +140,7 @@ public record SignRecord(
     if (order < 0 || last.isEmpty()) {
       return new SigningVerdict.Refused(ConsensusRejections.belowWatermark(position, watermark));
     }
-    return last.get().saysTheSameAs(wanted)
+    return last.get().hasSameContent(wanted)
         ? new SigningVerdict.Repeat(last.get().signature())
         : new SigningVerdict.Refused(ConsensusRejections.otherContent(position));
   }
@@ -150,7 +150,7 @@ public record SignRecord(
    * ordinal}) is {@code messages}. This aligns the count with the write-ahead log after a restart,
    * if the record holds no signed message.
    */
-  SignRecord counting(long messages) {
+  SignRecord withMessageCount(long messages) {
     return new SignRecord(chain, validator, watermark, last, messages, lastHeight);
   }
 
@@ -163,7 +163,7 @@ public record SignRecord(
   }
 
   /** Returns the stub that a node keeps in place of a state that its remote signer owns. */
-  public SignRecord atSigner() {
+  public SignRecord toRemoteSignerStub() {
     return new SignRecord(chain, validator, Position.AT_SIGNER, Optional.empty(), 0, lastHeight);
   }
 
@@ -181,9 +181,12 @@ public record SignRecord(
     return lastHeight.filter(last -> height > last).isPresent();
   }
 
-  /** Returns the record after signing a message for which {@link #judge} returned {@code Fresh}. */
-  public SignRecord signed(OwnMessage message) {
-    if (!(judge(message) instanceof SigningVerdict.Fresh)) {
+  /**
+   * Returns the record after signing a message for which {@link #checkSigning} returned {@code
+   * Fresh}.
+   */
+  public SignRecord withSigned(OwnMessage message) {
+    if (!(checkSigning(message) instanceof SigningVerdict.Fresh)) {
       throw new UnsafeState(
           "the signing state does not allow signing " + message + "; the state is " + this);
     }
@@ -200,14 +203,14 @@ public record SignRecord(
    */
   public boolean contradicts(OwnMessage seen) {
     int order = seen.position().compareTo(watermark);
-    return order > 0 || order == 0 && last.filter(l -> !l.saysTheSameAs(seen)).isPresent();
+    return order > 0 || order == 0 && last.filter(l -> !l.hasSameContent(seen)).isPresent();
   }
 
   /**
    * Returns a record that permanently forbids signing above {@code height}. An existing limit can
    * only be lowered.
    */
-  public SignRecord stoppedAfter(long height) {
+  public SignRecord withTerminalMark(long height) {
     long mark = Math.min(height, lastHeight.orElse(height));
     return new SignRecord(chain, validator, watermark, last, ordinal, Optional.of(mark), memory);
   }
@@ -218,7 +221,7 @@ public record SignRecord(
       return this;
     }
     Position end = new Position(height, Integer.MAX_VALUE, SigningStep.PRECOMMIT);
-    return end.compareTo(watermark) > 0 ? raisedTo(end) : this;
+    return end.compareTo(watermark) > 0 ? withRaisedWatermark(end) : this;
   }
 
   /**
@@ -227,7 +230,7 @@ public record SignRecord(
    *
    * @throws IllegalArgumentException if the record already refuses to sign at that position
    */
-  public SignRecord raisedTo(Position raised) {
+  public SignRecord withRaisedWatermark(Position raised) {
     if (raised.compareTo(watermark) <= 0) {
       throw new IllegalArgumentException(
           "the watermark can only be raised: found " + raised + ", expected above " + watermark);
@@ -241,7 +244,7 @@ public record SignRecord(
    * raised, so that it continues after the signatures that it has forgotten there. A record without
    * a memory stays as it is, because it may have the only copy of its last message.
    */
-  public SignRecord resumed() {
+  public SignRecord withoutRecallableLastMessage() {
     return memory.messages().isEmpty()
         ? this
         : new SignRecord(

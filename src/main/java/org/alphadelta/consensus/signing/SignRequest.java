@@ -66,7 +66,7 @@ public record SignRequest(
         .filter(shown -> vote().flatMap(Vote::value).equals(Optional.of(shown.value())));
   }
 
-  public OwnMessage signed(Signature signature) {
+  public OwnMessage toSignedMessage(Signature signature) {
     return switch (message) {
       case OwnMessage.OfProposal own -> new OwnMessage.OfProposal(own.proposal(), signature);
       case OwnMessage.OfVote own ->

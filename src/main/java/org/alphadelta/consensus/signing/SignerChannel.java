@@ -27,17 +27,17 @@ public interface SignerChannel {
    * @param seen a signed message of this validator that the signer may not know
    * @throws SignerUnavailable if the request was not sent
    */
-  Reply<SignRecord> recall(Optional<OwnMessage> seen);
+  Reply<SignRecord> requestSigningState(Optional<OwnMessage> seen);
 
   /**
    * Asks for a signature. The block before the request's height must be stored.
    *
    * @throws SignerUnavailable if the request was not sent
    */
-  Reply<Signature> sign(SignRequest request);
+  Reply<Signature> requestSignature(SignRequest request);
 
   /**
    * Shows the signer, now or when it is back, the block with which the validator left the chain.
    */
-  void leave();
+  void reportChainLeft();
 }

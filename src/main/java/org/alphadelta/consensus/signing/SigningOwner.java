@@ -25,7 +25,7 @@ public sealed interface SigningOwner permits MessageSigner, RemoteSigning {
 
     record Refused(Rejection reason) implements Outcome {}
 
-    /** The message will come from {@link SigningOwner#collect}, if the owner signs it. */
+    /** The message will come from {@link SigningOwner#pollReplies}, if the owner signs it. */
     record Queued() implements Outcome {}
   }
 
@@ -38,9 +38,9 @@ public sealed interface SigningOwner permits MessageSigner, RemoteSigning {
     return signer.isPresent() ? new RemoteSigning(local, signer.get()) : local;
   }
 
-  boolean holds(PublicKey key);
+  boolean holdsKey(PublicKey key);
 
-  VoteGaps gaps();
+  VoteGaps voteGaps();
 
   /**
    * Returns the key that signs a height. Returns empty if the committee names none of this
@@ -73,10 +73,10 @@ public sealed interface SigningOwner permits MessageSigner, RemoteSigning {
    * @throws SafetyViolation if a local owner has not made it. A remote signer suspends itself
    *     instead.
    */
-  void compare(OwnMessage seen) throws IOException, SafetyViolation;
+  void reconcileSeenSignature(OwnMessage seen) throws IOException, SafetyViolation;
 
   /** Returns whether peers may have messages of this validator that the log of a height lacks. */
-  boolean mayLackOwn(long height) throws IOException, SafetyViolation;
+  boolean mayLackOwnMessages(long height) throws IOException, SafetyViolation;
 
   /** Durably ends all signing above a height, at which the validator has left the chain. */
   void stopAfter(long height) throws IOException, SafetyViolation;
@@ -85,15 +85,15 @@ public sealed interface SigningOwner permits MessageSigner, RemoteSigning {
    * Returns what the owner has sent since the last call. Its messages may be of earlier heights,
    * and the rest is of the current height.
    */
-  default Optional<HeightMemory> collect() {
+  default Optional<HeightMemory> pollReplies() {
     return Optional.empty();
   }
 
-  /** Returns whether {@link #collect} must be called again, even if nothing else happens. */
-  default boolean isAwaited() {
+  /** Returns whether {@link #pollReplies} must be called again, even if nothing else happens. */
+  default boolean needsPolling() {
     return false;
   }
 
   /** Reports a stalled round. An owner that serves several nodes may have signed for another. */
-  default void stalled() {}
+  default void onRoundStalled() {}
 }

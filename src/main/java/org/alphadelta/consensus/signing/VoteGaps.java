@@ -40,17 +40,17 @@ public final class VoteGaps {
   private Gap open = Gap.WITHDRAWN;
 
   /** Takes the owner's signing state, which answers all requests so far. */
-  void loaded(SignRecord state) {
+  void onStateLoaded(SignRecord state) {
     Position at = state.watermark();
     if (state.isAtSigner() || state.bar().isPresent()) {
       abandon();
     } else if (!state.isRaised()) {
       boolean hasVote = at.compareTo(new Position(at.height(), 0, SigningStep.PREVOTE)) >= 0;
       if (hasVote && !open.isOver() && open.last() < at.height() && at.height() <= requested) {
-        close(open.first(), open.last()); // only the answer to the next vote was lost
+        reportClosedGap(open.first(), open.last()); // only the answer to the next vote was lost
       }
       if (hasVote || !isKnown || at.height() > requested) {
-        mayHaveVoted(hasVote ? at.height() : at.height() - 1);
+        recordPossibleVote(hasVote ? at.height() : at.height() - 1);
       }
     } else if (isKnown) {
       voted = Math.max(voted, requested);
@@ -63,36 +63,36 @@ public final class VoteGaps {
   }
 
   /** Takes evidence of a signature that another process may have obtained. */
-  void mayHaveVoted(long height) {
+  void recordPossibleVote(long height) {
     if (height > voted) {
       voted = height;
-      withdraw();
+      withdrawOpenGap();
     }
   }
 
   /** A remote signer may sign a request even if its answer never arrives. */
-  void requested(long height) {
+  void onSignatureRequested(long height) {
     requested = Math.max(requested, height);
   }
 
-  void signed(OwnMessage message) {
+  void onSigned(OwnMessage message) {
     if (message instanceof OwnMessage.OfVote) {
       long height = message.position().height();
       long first = Math.max(voted, hidden) + 1;
       if (first < height) {
-        close(first, height - 1);
+        reportClosedGap(first, height - 1);
       }
-      mayHaveVoted(height);
+      recordPossibleVote(height);
     }
   }
 
-  private void close(long first, long last) {
+  private void reportClosedGap(long first, long last) {
     untaken.add(new Gap(first, last, true));
     open = Gap.WITHDRAWN;
   }
 
   /** Requests for this height may still go to a remote signer, until the next height starts. */
-  void queued(long height) {
+  void setQueuedHeight(long height) {
     queued = height;
   }
 
@@ -103,10 +103,10 @@ public final class VoteGaps {
   /** The signing state is in doubt, so nothing more follows from it. */
   public void abandon() {
     endAfter(0);
-    withdraw();
+    withdrawOpenGap();
   }
 
-  private void withdraw() {
+  private void withdrawOpenGap() {
     if (!open.isOver()) {
       open = Gap.WITHDRAWN;
       untaken.add(open);
@@ -117,7 +117,7 @@ public final class VoteGaps {
    * Consensus has decided a height. The first decision may come from an old log. The second shows
    * where the chain is now, and no earlier process can have voted beyond that.
    */
-  public void decided(long height) {
+  public void onDecided(long height) {
     firstDecided = firstDecided == 0 ? height : firstDecided;
     if (height > firstDecided) {
       hidden = Math.min(hidden, height + 1);
@@ -125,7 +125,7 @@ public final class VoteGaps {
   }
 
   /** The engine asks for no further signature up to this height. */
-  public void settled(long height) {
+  public void onHeightFinished(long height) {
     settled = Math.max(settled, height);
   }
 

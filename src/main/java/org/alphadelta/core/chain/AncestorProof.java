@@ -47,8 +47,9 @@ public record AncestorProof(
   /**
    * Builds a proof, with at most two calls of {@code completed} for each level of the tree.
    *
-   * @param completed returns what {@link BlockTree#completedBy} returned for a height. Below the
-   *     ancestor, it needs only what {@link BlockTree#read} needs for the tree before the ancestor.
+   * @param completed returns what {@link BlockTree#subtreesCompletedBy} returned for a height.
+   *     Below the ancestor, it needs only what {@link BlockTree#read} needs for the tree before the
+   *     ancestor.
    */
   public static AncestorProof of(
       BlockId ancestor, Header descendant, LongFunction<List<Hash>> completed) {
@@ -58,21 +59,21 @@ public record AncestorProof(
     for (int level = 0; (blocks - 1) >> level > 0; level++) {
       long before = ((index >> level) ^ 1) << level;
       if (before < blocks) {
-        path.add(root(before, Math.min(blocks, before + (1L << level)), completed));
+        path.add(subtreeRoot(before, Math.min(blocks, before + (1L << level)), completed));
       }
     }
     return new AncestorProof(ancestor, descendant, path);
   }
 
   /** Returns the root of the subtree with the blocks above {@code before}, up to {@code last}. */
-  private static Hash root(long before, long last, LongFunction<List<Hash>> completed) {
+  private static Hash subtreeRoot(long before, long last, LongFunction<List<Hash>> completed) {
     long size = Long.highestOneBit(last - before);
     long end = before + size;
     Hash perfect =
         completed
             .apply(end)
             .get(Long.numberOfTrailingZeros(end) - Long.numberOfTrailingZeros(size));
-    return end == last ? perfect : MerkleTree.node(perfect, root(end, last, completed));
+    return end == last ? perfect : MerkleTree.nodeHash(perfect, subtreeRoot(end, last, completed));
   }
 
   /** Returns empty if {@link #ancestor} is proven to precede the known block. */
@@ -80,7 +81,7 @@ public record AncestorProof(
     boolean holds =
         BlockId.of(descendant).equals(known)
             && MerkleTree.rootOfPath(
-                    MerkleTree.leaf(ancestor.hash().bytes()),
+                    MerkleTree.leafHash(ancestor.hash().bytes()),
                     ancestor.height() - 1,
                     descendant.height() - 1,
                     path)

@@ -15,7 +15,7 @@ import org.alphadelta.core.codec.Field;
  * {@code height}. Each header has the root of the tree before it ({@link Header#ancestorRoot}).
  *
  * <p>This value is only the tree's frontier, which suffices to extend it. Proofs need the other
- * nodes too. A store keeps those that each block {@linkplain #completedBy completes}.
+ * nodes too. A store keeps those that each block {@linkplain #subtreesCompletedBy completes}.
  *
  * @param subtrees the roots of the perfect subtrees that make up the tree, largest first: one for
  *     each bit that is set in {@code height}
@@ -41,16 +41,17 @@ public record BlockTree(
   /**
    * Restores the tree of blocks 1 to {@code height}.
    *
-   * @param completed returns what {@link #completedBy} returned for a height. Only the first hash
-   *     is used, and only for the {@link #ends} of the tree.
+   * @param completed returns what {@link #subtreesCompletedBy} returned for a height. Only the
+   *     first hash is used, and only for the {@link #subtreeEndHeights} of the tree.
    */
   public static BlockTree read(long height, LongFunction<List<Hash>> completed) {
     return new BlockTree(
-        height, ends(height).stream().map(end -> completed.apply(end).getFirst()).toList());
+        height,
+        subtreeEndHeights(height).stream().map(end -> completed.apply(end).getFirst()).toList());
   }
 
   /** Returns the height of the last block in each of the {@link #subtrees} of a tree. */
-  public static List<Long> ends(long height) {
+  public static List<Long> subtreeEndHeights(long height) {
     List<Long> ends = new ArrayList<>();
     for (long end = height; end > 0; end -= Long.lowestOneBit(end)) {
       ends.addFirst(end);
@@ -64,31 +65,34 @@ public record BlockTree(
    *
    * @param completed returns the same for an earlier height; see {@link #read}
    */
-  public static List<Hash> completedBy(BlockId block, LongFunction<List<Hash>> completed) {
-    List<Hash> roots = new ArrayList<>(List.of(MerkleTree.leaf(block.hash().bytes())));
+  public static List<Hash> subtreesCompletedBy(BlockId block, LongFunction<List<Hash>> completed) {
+    List<Hash> roots = new ArrayList<>(List.of(MerkleTree.leafHash(block.hash().bytes())));
     for (long size = 1; size < Long.lowestOneBit(block.height()); size *= 2) {
       Hash left = completed.apply(block.height() - size).getFirst();
-      roots.addFirst(MerkleTree.node(left, roots.getFirst()));
+      roots.addFirst(MerkleTree.nodeHash(left, roots.getFirst()));
     }
     return List.copyOf(roots);
   }
 
-  /** Returns the root of the subtree that ends with the block at {@code end}, an {@link #ends}. */
-  public Hash subtree(long end) {
-    return subtrees.get(ends(height).indexOf(end));
+  /**
+   * Returns the root of the subtree that ends with the block at {@code end}, an {@link
+   * #subtreeEndHeights}.
+   */
+  public Hash subtreeEndingAt(long end) {
+    return subtrees.get(subtreeEndHeights(height).indexOf(end));
   }
 
   /** Returns the tree that also has the next block. */
   public BlockTree with(Hash block) {
     BlockId next = new BlockId(height + 1, block);
     List<Hash> grown = new ArrayList<>(subtrees.subList(0, Long.bitCount(next.height()) - 1));
-    grown.add(completedBy(next, end -> List.of(subtree(end))).getFirst());
+    grown.add(subtreesCompletedBy(next, end -> List.of(subtreeEndingAt(end))).getFirst());
     return new BlockTree(next.height(), grown);
   }
 
   public Hash root() {
     return subtrees.reversed().stream()
-        .reduce((right, left) -> MerkleTree.node(left, right))
+        .reduce((right, left) -> MerkleTree.nodeHash(left, right))
         .orElseGet(() -> MerkleTree.root(List.of()));
   }
 

@@ -31,7 +31,7 @@ public record ChainId(
   }
 
   /** Returns whether two ids differ at most in their genesis. */
-  public boolean hasPlaceOf(ChainId other) {
+  public boolean equalsIgnoringGenesis(ChainId other) {
     return network == other.network && generation == other.generation && kind == other.kind;
   }
 
@@ -43,7 +43,9 @@ public record ChainId(
   // Written out, because the generated methods are slow with the launcher's limits on inlining.
   @Override
   public boolean equals(Object other) {
-    return other instanceof ChainId that && hasPlaceOf(that) && genesis.equals(that.genesis);
+    return other instanceof ChainId that
+        && equalsIgnoringGenesis(that)
+        && genesis.equals(that.genesis);
   }
 
   @Override

@@ -54,8 +54,8 @@ public record ChainParameters(
 
   public static final Codec<ChainParameters> CODEC =
       Codec.of(ChainParameters.class)
-          .with(11, omitting(FIRST_VERSION))
-          .with(12, omitting(MAX_BLOCK_BYTES));
+          .with(11, fieldWithDefault(FIRST_VERSION))
+          .with(12, fieldWithDefault(MAX_BLOCK_BYTES));
 
   public ChainParameters {
     if (blockIntervalMillis < 1
@@ -142,7 +142,7 @@ public record ChainParameters(
   }
 
   /** Encodes a positive number whose usual value is written as an absent field, and only so. */
-  private static FieldType<Integer> omitting(int usual) {
+  private static FieldType<Integer> fieldWithDefault(int usual) {
     return FieldType.UINT32.as(
         found -> {
           if (found == usual) {

@@ -121,13 +121,13 @@ public record Committee(
     return member(key).flatMap(Member::name);
   }
 
-  public Optional<Member> named(String name) {
+  public Optional<Member> findByName(String name) {
     return members.stream()
         .filter(m -> m.name().map(DisplayName::text).equals(Optional.of(name)))
         .findFirst();
   }
 
-  public Optional<Member> resembling(DisplayName name) {
+  public Optional<Member> findByLookalikeName(DisplayName name) {
     return members.stream().filter(m -> m.name().filter(name::resembles).isPresent()).findFirst();
   }
 
@@ -158,7 +158,7 @@ public record Committee(
   /**
    * Returns the number of Byzantine members that consensus tolerates: the largest f with 3f < n.
    */
-  public int tolerates() {
+  public int toleratedFaults() {
     return isEmpty() ? 0 : (size() - 1) / 3;
   }
 

@@ -31,13 +31,13 @@ public record CommitteeHistory(
    *
    * @throws IllegalArgumentException if that block is not above all earlier changes
    */
-  public CommitteeHistory after(long lastHeight, Committee next) {
-    if (lastHeight <= lastChange()) {
+  public CommitteeHistory withChange(long lastHeight, Committee next) {
+    if (lastHeight <= lastChangeHeight()) {
       throw new IllegalArgumentException(
           "a committee change at height "
               + lastHeight
               + " cannot follow one at height "
-              + lastChange());
+              + lastChangeHeight());
     }
     NavigableMap<Long, Committee> later = new TreeMap<>(successors);
     later.put(lastHeight, next);
@@ -52,7 +52,7 @@ public record CommitteeHistory(
   }
 
   /** Returns the history without the changes in blocks at or above a height. */
-  public CommitteeHistory before(long height) {
+  public CommitteeHistory truncatedBefore(long height) {
     NavigableMap<PublicKey, Long> gone = new TreeMap<>(departed);
     gone.values().removeIf(last -> last >= height);
     return new CommitteeHistory(
@@ -66,7 +66,7 @@ public record CommitteeHistory(
   }
 
   /** Returns the committee that signs a height and all later committees, oldest first. */
-  public List<Committee> from(long height) {
+  public List<Committee> committeesFrom(long height) {
     return Stream.concat(Stream.of(at(height)), successors.tailMap(height).values().stream())
         .toList();
   }
@@ -76,7 +76,7 @@ public record CommitteeHistory(
   }
 
   /** Returns the height of the newest block that changed the committee, or 0 if none did. */
-  public long lastChange() {
+  public long lastChangeHeight() {
     return successors.isEmpty() ? 0 : successors.lastKey();
   }
 
@@ -87,8 +87,8 @@ public record CommitteeHistory(
   }
 
   /** Returns the last height before a current member joined with this key, or 0 for a founder. */
-  public long joinedAfter(PublicKey key) {
-    long last = lastChange();
+  public long heightBeforeJoining(PublicKey key) {
+    long last = lastChangeHeight();
     while (last > 0 && at(last).contains(key)) {
       Long earlier = successors.lowerKey(last);
       last = earlier == null ? 0 : earlier;
@@ -97,7 +97,7 @@ public record CommitteeHistory(
   }
 
   /** Returns the last height that a key may sign, or empty if the key has not left. */
-  public OptionalLong leftAfter(PublicKey key) {
+  public OptionalLong lastHeightOf(PublicKey key) {
     Long last = departed.get(key);
     return last == null ? OptionalLong.empty() : OptionalLong.of(last);
   }

@@ -4,8 +4,9 @@ import java.util.Optional;
 import org.alphadelta.core.Quorum;
 
 /**
- * How many governors control a committee. This bound holds beside {@link Committee#tolerates}:
- * governors decide who the validators are, however many honest public validators there are.
+ * How many governors control a committee. This bound holds beside {@link
+ * Committee#toleratedFaults}: governors decide who the validators are, however many honest public
+ * validators there are.
  *
  * @param takeOver the fewest governors that can approve any change or upgrade (67 %)
  * @param block the fewest governors that can prevent every approval (more than 33 %)
@@ -13,7 +14,7 @@ import org.alphadelta.core.Quorum;
 public record GovernorBound(int governors, int takeOver, int block) {
   /** Returns the bound for this number of governors. Without governors, all numbers are 0. */
   public static GovernorBound of(int governors) {
-    int needed = Math.toIntExact(Quorum.governanceNeeded(governors));
+    int needed = Math.toIntExact(Quorum.governanceThreshold(governors));
     return new GovernorBound(governors, needed, governors == 0 ? 0 : governors - needed + 1);
   }
 

@@ -17,7 +17,7 @@ public record Member(PublicKey key, Role role, ValidatorId id, Optional<DisplayN
   public static final Codec<Member> CODEC =
       Codec.of(Fields.class, "member", Codec.SMALL_BYTES)
           .as(
-              read -> decoded(read.key, read.role, read.firstKey, read.name),
+              read -> fromFields(read.key, read.role, read.firstKey, read.name),
               member -> new Fields(member.key, member.role, member.retiredFirstKey(), member.name));
 
   private record Fields(
@@ -34,7 +34,7 @@ public record Member(PublicKey key, Role role, ValidatorId id, Optional<DisplayN
     this(key, role, id, Optional.empty());
   }
 
-  private static Member decoded(
+  private static Member fromFields(
       PublicKey key, Role role, Optional<PublicKey> firstKey, Optional<DisplayName> name) {
     if (firstKey.equals(Optional.of(key))) {
       throw new IllegalArgumentException(
@@ -56,14 +56,14 @@ public record Member(PublicKey key, Role role, ValidatorId id, Optional<DisplayN
     return new Member(key, newRole, id, name);
   }
 
-  public Member named(Optional<DisplayName> newName) {
+  public Member withName(Optional<DisplayName> newName) {
     return new Member(key, role, id, newName);
   }
 
-  /** Returns this member as {@link ValidatorNames#of} shows it. */
+  /** Returns this member as {@link ValidatorNames#format} shows it. */
   public String label(NetworkId network) {
     return ValidatorNames.NONE
-        .following(List.of(Committee.of(List.of(this))))
-        .of(new Address(network, key));
+        .withCommittees(List.of(Committee.of(List.of(this))))
+        .format(new Address(network, key));
   }
 }

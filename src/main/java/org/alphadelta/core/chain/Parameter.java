@@ -22,7 +22,9 @@ public enum Parameter {
 
   /** Returns the parameters that differ. A period also differs if only its time does. */
   public static List<Parameter> differing(ChainParameters before, ChainParameters after) {
-    return Stream.of(values()).filter(one -> !one.text(before).equals(one.text(after))).toList();
+    return Stream.of(values())
+        .filter(one -> !one.format(before).equals(one.format(after)))
+        .toList();
   }
 
   /** Returns the name in JSON and in text, such as {@code transfer_fee}. */
@@ -49,18 +51,19 @@ public enum Parameter {
   }
 
   /** Returns Alpha's value with its unit, such as {@code 43,200 blocks, about 24 h}. */
-  public String text(ChainParameters alpha) {
-    return text(value(alpha), alpha.blockIntervalMillis());
+  public String format(ChainParameters alpha) {
+    return format(value(alpha), alpha.blockIntervalMillis());
   }
 
   /** Returns a value with its unit. Periods are counted in Alpha blocks on both chains. */
-  public String text(long value, long alphaIntervalMillis) {
+  public String format(long value, long alphaIntervalMillis) {
     return switch (this) {
-      case BLOCK_INTERVAL_MILLIS, MIN_BLOCK_INTERVAL_MILLIS -> Quantities.number(value) + " ms";
+      case BLOCK_INTERVAL_MILLIS, MIN_BLOCK_INTERVAL_MILLIS ->
+          Quantities.formatNumber(value) + " ms";
       case VOTING_PERIOD, NOTICE, FREEZE, HORIZON, RESUBMISSION_PAUSE ->
-          Quantities.period(value, alphaIntervalMillis);
-      case TRANSFER_FEE, MEMO_BYTE_FEE, NEW_ACCOUNT_FEE -> Quantities.credits(value);
-      case MAX_BLOCK_BYTES -> Quantities.counted(value, "byte");
+          Quantities.formatPeriod(value, alphaIntervalMillis);
+      case TRANSFER_FEE, MEMO_BYTE_FEE, NEW_ACCOUNT_FEE -> Quantities.formatCredits(value);
+      case MAX_BLOCK_BYTES -> Quantities.formatCount(value, "byte");
       case RULES_VERSION -> Long.toString(value);
     };
   }

@@ -25,7 +25,7 @@ public enum RulesVersion {
   }
 
   /** Returns the rejection {@code rules-unknown} if this build lacks a version, or else empty. */
-  public static Optional<Rejection> check(int version) {
+  public static Optional<Rejection> checkSupported(int version) {
     return version <= newest()
         ? Optional.empty()
         : Optional.of(

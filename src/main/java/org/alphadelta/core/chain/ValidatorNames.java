@@ -54,7 +54,7 @@ public record ValidatorNames(
   }
 
   /** Returns the names about which no two sources disagree. Of several, none is "this node". */
-  public static ValidatorNames agreed(List<ValidatorNames> sources) {
+  public static ValidatorNames mergeUndisputed(List<ValidatorNames> sources) {
     if (sources.size() == 1) {
       return sources.getFirst();
     }
@@ -82,7 +82,7 @@ public record ValidatorNames(
   }
 
   /** Returns these names with the keys of successive committees of one chain, oldest first. */
-  public ValidatorNames following(List<Committee> committees) {
+  public ValidatorNames withCommittees(List<Committee> committees) {
     SortedMap<PublicKey, ValidatorId> known = new TreeMap<>(ids);
     SortedSet<PublicKey> old = new TreeSet<>(replaced);
     SortedMap<PublicKey, DisplayName> named = new TreeMap<>(names);
@@ -129,11 +129,11 @@ public record ValidatorNames(
    * Returns {@code alice (axdev1y699re...5y6k)}, with {@code this node} or {@code earlier key}
    * added where that is so. A validator without a name is shown by its whole address.
    */
-  public String of(Address validator) {
-    return shown(validator, validator.brief());
+  public String format(Address validator) {
+    return formatWithAddress(validator, validator.brief());
   }
 
-  private String shown(Address validator, String address) {
+  private String formatWithAddress(Address validator, String address) {
     PublicKey key = validator.key();
     DisplayName name = names.get(key);
     if (name == null) {
@@ -143,22 +143,27 @@ public record ValidatorNames(
     return name + " (" + address + (replaced.contains(key) ? ", earlier key" : mark) + ")";
   }
 
-  /** Returns whether {@link #in} could change the text, whatever the names are. */
+  /** Returns whether {@link #nameAddressesIn} could change the text, whatever the names are. */
   public static boolean hasAddress(String text) {
     return ADDRESS.matcher(text).find();
   }
 
-  /** Returns the text with each address shown as by {@link #of}. Doing so twice changes nothing. */
-  public String in(String text) {
-    return replace(text, this::of);
+  /**
+   * Returns the text with each address shown as by {@link #format}. Doing so twice changes nothing.
+   */
+  public String nameAddressesIn(String text) {
+    return replaceAddresses(text, this::format);
   }
 
-  /** Like {@link #in}, but keeps the whole addresses, for a text that somebody approves. */
-  public String inFull(String text) {
-    return replace(text, address -> shown(address, address.toString()));
+  /**
+   * Like {@link #nameAddressesIn}, but keeps the whole addresses, for a text that somebody
+   * approves.
+   */
+  public String nameFullAddressesIn(String text) {
+    return replaceAddresses(text, address -> formatWithAddress(address, address.toString()));
   }
 
-  private static String replace(String text, Function<Address, String> show) {
+  private static String replaceAddresses(String text, Function<Address, String> show) {
     return ADDRESS
         .matcher(text)
         .replaceAll(found -> Address.ofAnyNetwork(found.group()).map(show).orElse(found.group()));

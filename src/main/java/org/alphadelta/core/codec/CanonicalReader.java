@@ -50,12 +50,12 @@ public final class CanonicalReader {
    */
   public static int firstFieldLength(Bytes message) {
     CanonicalReader reader = new CanonicalReader(message);
-    reader.varint("message", message.length());
-    return reader.delimited("message", message.length());
+    reader.readVarint("message", message.length());
+    return reader.readDelimitedEnd("message", message.length());
   }
 
   /** Returns the number of bytes read so far. */
-  int at() {
+  int position() {
     return at;
   }
 
@@ -67,12 +67,12 @@ public final class CanonicalReader {
    * Reads a varint of at most 64 bits in its shortest form. A value of 2^63 or more is returned as
    * a negative {@code long}.
    */
-  long varint(String type, int end) {
+  long readVarint(String type, int end) {
     int start = at;
     long value = 0;
     for (int i = 0; i < MAX_VARINT_BYTES; i++) {
       if (at >= end) {
-        throw refused(type, start, "a truncated varint", "a complete varint");
+        throw layoutError(type, start, "a truncated varint", "a complete varint");
       }
       byte next = bytes.at(at++);
       if (i == MAX_VARINT_BYTES - 1 && (next & 0xFE) != 0) {
@@ -81,23 +81,24 @@ public final class CanonicalReader {
       value |= (long) (next & 0x7F) << (7 * i);
       if (next >= 0) {
         if (next == 0 && i > 0) {
-          throw refused(type, start, "a varint padded with a zero byte", "the shortest encoding");
+          throw layoutError(
+              type, start, "a varint padded with a zero byte", "the shortest encoding");
         }
         return value;
       }
     }
-    throw refused(type, start, "a varint of more than 64 bits", "at most 64 bits");
+    throw layoutError(type, start, "a varint of more than 64 bits", "at most 64 bits");
   }
 
   /**
    * Reads a number from 1 to {@code greatest}. Zero is rejected because the canonical encoding
    * omits a field whose value is zero.
    */
-  long number(String type, int field, int end, long greatest) {
+  long readPositiveNumber(String type, int field, int end, long greatest) {
     int start = at;
-    long value = varint(type, end);
+    long value = readVarint(type, end);
     if (value < 1 || value > greatest) {
-      throw refused(
+      throw layoutError(
           type,
           start,
           Long.toUnsignedString(value) + " in field " + field,
@@ -107,28 +108,28 @@ public final class CanonicalReader {
   }
 
   /** Reads a length prefix and returns the offset at which its value ends. */
-  int delimited(String type, int end) {
+  int readDelimitedEnd(String type, int end) {
     int start = at;
-    long length = varint(type, end);
+    long length = readVarint(type, end);
     if (length < 0 || length > end - at) {
-      throw refused(
+      throw layoutError(
           type, start, "a length of " + Long.toUnsignedString(length), "at most " + (end - at));
     }
     return at + (int) length;
   }
 
-  Bytes bytes(int end) {
+  Bytes readBytes(int end) {
     Bytes value = bytes.slice(at, end);
     at = end;
     return value;
   }
 
   /** Returns a copy of the bytes that were read from offset {@code start} on. */
-  Bytes since(int start) {
+  Bytes bytesSince(int start) {
     return bytes.slice(start, at);
   }
 
-  String text(String type, int end) {
+  String readText(String type, int end) {
     int start = at;
     at = end;
     Bytes encoded = bytes.slice(start, end);
@@ -144,17 +145,17 @@ public final class CanonicalReader {
           .decode(ByteBuffer.wrap(encoded.toArray()))
           .toString();
     } catch (CharacterCodingException e) {
-      throw refused(type, start, "malformed text", "UTF-8");
+      throw layoutError(type, start, "malformed text", "UTF-8");
     }
   }
 
-  Refused refused(String type, int offset, String found, String expected) {
+  Refused layoutError(String type, int offset, String found, String expected) {
     return new Refused(DecodingRejection.badLayout(type, offset, found, expected));
   }
 
   int peekField(String type, int end) {
     int start = at;
-    long number = varint(type, end) >>> 3;
+    long number = readVarint(type, end) >>> 3;
     at = start;
     return (int) Math.min(number, Integer.MAX_VALUE);
   }

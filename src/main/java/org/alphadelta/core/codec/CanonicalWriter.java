@@ -26,19 +26,19 @@ public final class CanonicalWriter {
     if (value < 0) {
       throw new UnsafeState("field " + field + " must not be negative, found " + value);
     }
-    ascend(field);
+    advanceToField(field);
     if (value != 0) {
-      tag(field, CanonicalReader.VARINT);
-      varint(value);
+      writeTag(field, CanonicalReader.VARINT);
+      writeVarint(value);
     }
     return this;
   }
 
   /** Writes a byte string, or nothing if it is empty. */
   public CanonicalWriter bytes(int field, Bytes value) {
-    ascend(field);
+    advanceToField(field);
     if (!value.isEmpty()) {
-      delimited(field, value);
+      writeDelimited(field, value);
     }
     return this;
   }
@@ -54,18 +54,18 @@ public final class CanonicalWriter {
 
   /** Writes one element of a repeated bytes field, even if it is empty. */
   public CanonicalWriter element(int field, Bytes value) {
-    ascend(field);
-    delimited(field, value);
+    advanceToField(field);
+    writeDelimited(field, value);
     return this;
   }
 
   /** Writes a nested message directly into this buffer. */
-  <V> void nested(int field, V value, Codec<V> codec) {
-    ascend(field);
-    tag(field, CanonicalReader.LENGTH_DELIMITED);
+  <V> void writeNested(int field, V value, Codec<V> codec) {
+    advanceToField(field);
+    writeTag(field, CanonicalReader.LENGTH_DELIMITED);
     // Most values are shorter than 128 bytes, so reserve one byte for the length. Shift the value
     // afterwards if its length needs more bytes.
-    reserve(1);
+    ensureCapacity(1);
     int start = ++size;
     lastField = 0;
     codec.write(this, value);
@@ -77,42 +77,42 @@ public final class CanonicalWriter {
       return;
     }
     int more = varintBytes(length) - 1;
-    reserve(more);
+    ensureCapacity(more);
     System.arraycopy(buffer, start, buffer, start + more, length);
     size = start - 1;
-    varint(length);
+    writeVarint(length);
     size += length;
   }
 
   void append(Bytes encoded) {
-    reserve(encoded.length());
+    ensureCapacity(encoded.length());
     encoded.copyTo(buffer, size);
     size += encoded.length();
   }
 
   public Bytes toBytes() {
-    return Bytes.first(buffer, size);
+    return Bytes.copyOfPrefix(buffer, size);
   }
 
-  private void ascend(int field) {
+  private void advanceToField(int field) {
     if (field < lastField) {
       throw new UnsafeState("field " + field + " must be written before field " + lastField);
     }
     lastField = field;
   }
 
-  private void delimited(int field, Bytes value) {
-    tag(field, CanonicalReader.LENGTH_DELIMITED);
-    varint(value.length());
+  private void writeDelimited(int field, Bytes value) {
+    writeTag(field, CanonicalReader.LENGTH_DELIMITED);
+    writeVarint(value.length());
     append(value);
   }
 
-  private void tag(int field, int wireType) {
-    varint(((long) field << 3) | wireType);
+  private void writeTag(int field, int wireType) {
+    writeVarint(((long) field << 3) | wireType);
   }
 
-  private void varint(long value) {
-    reserve(MAX_VARINT);
+  private void writeVarint(long value) {
+    ensureCapacity(MAX_VARINT);
     long rest = value;
     while ((rest & ~0x7FL) != 0) {
       buffer[size++] = (byte) ((rest & 0x7F) | 0x80);
@@ -130,7 +130,7 @@ public final class CanonicalWriter {
     return (Integer.SIZE - Integer.numberOfLeadingZeros(value) + 6) / 7;
   }
 
-  private void reserve(int more) {
+  private void ensureCapacity(int more) {
     if (more > buffer.length - size) {
       // Without spare room, the few bytes after a block would double the buffer again.
       int needed = Math.addExact(Math.addExact(size, more), SPARE_BYTES);

@@ -45,7 +45,7 @@ public abstract class Codec<T> {
   }
 
   /** Returns the default size limit of an encoded value, in bytes. */
-  public final int cap() {
+  public final int maxBytes() {
     return cap;
   }
 
@@ -72,9 +72,9 @@ public abstract class Codec<T> {
 
   /** Reads a length and then a nested message, to which this type's size limit applies too. */
   final T readNested(CanonicalReader in, String owner, int outerEnd) {
-    int end = in.delimited(owner, outerEnd);
-    if (end - in.at() > cap) {
-      throw new CanonicalReader.Refused(DecodingRejection.tooLarge(type, end - in.at(), cap));
+    int end = in.readDelimitedEnd(owner, outerEnd);
+    if (end - in.position() > cap) {
+      throw new CanonicalReader.Refused(DecodingRejection.tooLarge(type, end - in.position(), cap));
     }
     return read(in, end);
   }
@@ -104,7 +104,7 @@ public abstract class Codec<T> {
   /**
    * Returns this type's fields as the published protobuf schema declares them, by ascending number.
    */
-  public abstract List<Line> lines();
+  public abstract List<Line> schemaLines();
 
   abstract void write(CanonicalWriter out, T value);
 
@@ -112,7 +112,7 @@ public abstract class Codec<T> {
   abstract T read(CanonicalReader in, int end);
 
   /** Returns whether this type has a field with this number. */
-  abstract boolean holds(int number);
+  abstract boolean hasField(int number);
 
   @Override
   public final String toString() {
@@ -136,7 +136,7 @@ public abstract class Codec<T> {
    * @param kept returns a value's bytes. If the value has none yet, it encodes the value with this
    *     codec, not with the returned one.
    */
-  public final Codec<T> keeping(BiConsumer<T, Bytes> keep, Function<T, Bytes> kept) {
+  public final Codec<T> withCachedEncoding(BiConsumer<T, Bytes> keep, Function<T, Bytes> kept) {
     return new KeepingCodec<>(this, keep, kept);
   }
 
@@ -175,7 +175,7 @@ public abstract class Codec<T> {
   }
 
   /** Returns the codec of a message whose only field holds a value of this codec. */
-  public final Codec<T> wrapped(String outerType, int outerCap, int number, String name) {
+  public final Codec<T> wrapInMessage(String outerType, int outerCap, int number, String name) {
     return ofField(
         outerType,
         outerCap,

@@ -13,7 +13,7 @@ final class Declarations {
         @Override
         protected Codec<?> computeValue(Class<?> type) {
           return (Codec<?>)
-              constant(type, "CODEC").orElseGet(() -> Codec.of(type.asSubclass(Record.class)));
+              findConstant(type, "CODEC").orElseGet(() -> Codec.of(type.asSubclass(Record.class)));
         }
       };
 
@@ -24,7 +24,7 @@ final class Declarations {
   }
 
   /** Returns the value of the type's own static field with this name. */
-  static Optional<Object> constant(Class<?> type, String name) {
+  static Optional<Object> findConstant(Class<?> type, String name) {
     for (var field : type.getDeclaredFields()) {
       if (field.getName().equals(name)) {
         try {
@@ -44,7 +44,9 @@ final class Declarations {
 
   static String name(Class<?> record) {
     Encoded own = record.getAnnotation(Encoded.class);
-    return own == null || own.name().isEmpty() ? words(record.getSimpleName(), ' ') : own.name();
+    return own == null || own.name().isEmpty()
+        ? splitCamelCase(record.getSimpleName(), ' ')
+        : own.name();
   }
 
   static int maxBytes(Class<?> record) {
@@ -66,7 +68,7 @@ final class Declarations {
   }
 
   /** Splits a name in camel case into lower-case words. */
-  static String words(String camelCase, char separator) {
+  static String splitCamelCase(String camelCase, char separator) {
     StringBuilder words = new StringBuilder();
     for (char letter : camelCase.toCharArray()) {
       if (Character.isUpperCase(letter) && !words.isEmpty()) {

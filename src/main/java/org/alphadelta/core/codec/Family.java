@@ -23,7 +23,7 @@ public final class Family<V> {
     private <W extends V> void writeAs(CanonicalWriter out, V value, Codec<W> known) {
       @SuppressWarnings("unchecked")
       W member = (W) type.cast(value);
-      out.nested(number, member, known);
+      out.writeNested(number, member, known);
     }
   }
 
@@ -59,7 +59,11 @@ public final class Family<V> {
 
     /** Adds a subtype under its own name and with its own codec. */
     public <W extends V> Builder<V> with(int number, Class<W> type) {
-      return with(number, Declarations.words(type.getSimpleName(), '_'), type, Codec.forType(type));
+      return with(
+          number,
+          Declarations.splitCamelCase(type.getSimpleName(), '_'),
+          type,
+          Codec.forType(type));
     }
 
     public <W extends V> Builder<V> with(int number, String name, Class<W> type, Codec<W> codec) {
@@ -75,8 +79,8 @@ public final class Family<V> {
      *
      * @throws UnsafeState if a subtype of the sealed type was not added
      */
-    public Family<V> complete() {
-      Set<Class<?>> missing = members(sealed);
+    public Family<V> build() {
+      Set<Class<?>> missing = concreteSubtypes(sealed);
       cases.forEach(c -> missing.remove(c.type));
       if (!missing.isEmpty() || cases.isEmpty()) {
         throw new UnsafeState("no field number is assigned to " + missing + " of " + sealed);
@@ -86,25 +90,25 @@ public final class Family<V> {
   }
 
   /** Returns all concrete subtypes of a sealed type. */
-  static Set<Class<?>> members(Class<?> sealed) {
+  static Set<Class<?>> concreteSubtypes(Class<?> sealed) {
     Class<?>[] permitted = sealed.getPermittedSubclasses();
     if (permitted == null) {
       return new LinkedHashSet<>(List.of(sealed));
     }
     Set<Class<?>> members = new LinkedHashSet<>();
-    Arrays.stream(permitted).forEach(p -> members.addAll(members(p)));
+    Arrays.stream(permitted).forEach(p -> members.addAll(concreteSubtypes(p)));
     return members;
   }
 
-  int first() {
+  int firstNumber() {
     return cases.getFirst().number;
   }
 
-  int last() {
+  int lastNumber() {
     return cases.getLast().number;
   }
 
-  boolean holds(int number) {
+  boolean hasField(int number) {
     return byNumber.containsKey(number);
   }
 
@@ -126,7 +130,7 @@ public final class Family<V> {
     throw new UnsafeState("no field number is assigned to " + value.getClass() + " of " + sealed);
   }
 
-  List<Codec.Line> lines() {
+  List<Codec.Line> schemaLines() {
     return cases.stream()
         .map(
             c ->

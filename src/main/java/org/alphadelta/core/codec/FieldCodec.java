@@ -55,17 +55,17 @@ abstract class FieldCodec<T, V> {
     return new OneOf<>(cases, get);
   }
 
-  final int first() {
+  final int firstNumber() {
     return first;
   }
 
-  final int last() {
+  final int lastNumber() {
     return last;
   }
 
   abstract int wireType(int number);
 
-  abstract boolean holds(int number);
+  abstract boolean hasField(int number);
 
   abstract boolean isRepeated();
 
@@ -80,11 +80,11 @@ abstract class FieldCodec<T, V> {
    * Returns this field's value after the whole message has been read. {@code read} is the last
    * result of {@link #read}, or null if the field did not occur.
    */
-  abstract V finished(CanonicalReader in, String type, @Nullable Object read);
+  abstract V finishValue(CanonicalReader in, String type, @Nullable Object read);
 
   abstract void write(CanonicalWriter out, T value);
 
-  abstract List<Line> lines();
+  abstract List<Line> schemaLines();
 
   private abstract static class Named<T, V, E> extends FieldCodec<T, V> {
     final int number;
@@ -104,7 +104,7 @@ abstract class FieldCodec<T, V> {
     }
 
     @Override
-    boolean holds(int wanted) {
+    boolean hasField(int wanted) {
       return wanted == number;
     }
 
@@ -114,8 +114,8 @@ abstract class FieldCodec<T, V> {
     }
 
     @Override
-    List<Line> lines() {
-      return List.of(new Line(number, name, type.schema(), most(), type.nested()));
+    List<Line> schemaLines() {
+      return List.of(new Line(number, name, type.schema(), maxElements(), type.nestedCodec()));
     }
 
     @Override
@@ -123,7 +123,7 @@ abstract class FieldCodec<T, V> {
       return type.read(in, owner, field, end);
     }
 
-    int most() {
+    int maxElements() {
       return 0;
     }
 
@@ -142,8 +142,8 @@ abstract class FieldCodec<T, V> {
 
     @Override
     @SuppressWarnings("unchecked")
-    V finished(CanonicalReader in, String owner, @Nullable Object read) {
-      return read == null ? type.absent(in, owner, number) : (V) read;
+    V finishValue(CanonicalReader in, String owner, @Nullable Object read) {
+      return read == null ? type.valueIfAbsent(in, owner, number) : (V) read;
     }
 
     @Override
@@ -162,7 +162,7 @@ abstract class FieldCodec<T, V> {
 
     @Override
     @SuppressWarnings("unchecked")
-    Optional<V> finished(CanonicalReader in, String owner, @Nullable Object read) {
+    Optional<V> finishValue(CanonicalReader in, String owner, @Nullable Object read) {
       return Optional.ofNullable((V) read);
     }
 
@@ -191,7 +191,7 @@ abstract class FieldCodec<T, V> {
     }
 
     @Override
-    int most() {
+    int maxElements() {
       return most;
     }
 
@@ -208,7 +208,7 @@ abstract class FieldCodec<T, V> {
 
     @Override
     @SuppressWarnings("unchecked")
-    List<V> finished(CanonicalReader in, String owner, @Nullable Object read) {
+    List<V> finishValue(CanonicalReader in, String owner, @Nullable Object read) {
       return read == null ? List.of() : (List<V>) read;
     }
 
@@ -228,7 +228,7 @@ abstract class FieldCodec<T, V> {
     private final Function<T, V> get;
 
     OneOf(Family<V> family, Function<T, V> get) {
-      super(family.first(), family.last());
+      super(family.firstNumber(), family.lastNumber());
       this.family = family;
       this.get = get;
     }
@@ -239,8 +239,8 @@ abstract class FieldCodec<T, V> {
     }
 
     @Override
-    boolean holds(int wanted) {
-      return family.holds(wanted);
+    boolean hasField(int wanted) {
+      return family.hasField(wanted);
     }
 
     @Override
@@ -251,17 +251,21 @@ abstract class FieldCodec<T, V> {
     @Override
     Object read(CanonicalReader in, String owner, int field, int end, @Nullable Object before) {
       if (before != null) {
-        throw in.refused(owner, in.at(), "a second oneof alternative in field " + field, "one");
+        throw in.layoutError(
+            owner, in.position(), "a second oneof alternative in field " + field, "one");
       }
       return family.codec(field).readNested(in, owner, end);
     }
 
     @Override
     @SuppressWarnings("unchecked")
-    V finished(CanonicalReader in, String owner, @Nullable Object read) {
+    V finishValue(CanonicalReader in, String owner, @Nullable Object read) {
       if (read == null) {
-        throw in.refused(
-            owner, in.at(), "none of the oneof fields " + first() + " to " + last(), "one");
+        throw in.layoutError(
+            owner,
+            in.position(),
+            "none of the oneof fields " + firstNumber() + " to " + lastNumber(),
+            "one");
       }
       return (V) read;
     }
@@ -272,8 +276,8 @@ abstract class FieldCodec<T, V> {
     }
 
     @Override
-    List<Line> lines() {
-      return family.lines();
+    List<Line> schemaLines() {
+      return family.schemaLines();
     }
   }
 }

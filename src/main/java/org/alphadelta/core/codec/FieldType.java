@@ -83,7 +83,7 @@ public abstract class FieldType<V> {
     return schema;
   }
 
-  Optional<Codec<?>> nested() {
+  Optional<Codec<?>> nestedCodec() {
     return Optional.empty();
   }
 
@@ -105,7 +105,7 @@ public abstract class FieldType<V> {
   abstract void writeElement(CanonicalWriter out, int field, V value);
 
   /** Returns the default value of an absent field. */
-  abstract V absent(CanonicalReader in, String type, int field);
+  abstract V valueIfAbsent(CanonicalReader in, String type, int field);
 
   private static final class Unsigned extends FieldType<Long> {
     private final long greatest;
@@ -117,7 +117,7 @@ public abstract class FieldType<V> {
 
     @Override
     Long read(CanonicalReader in, String type, int field, int end) {
-      return in.number(type, field, end, greatest);
+      return in.readPositiveNumber(type, field, end, greatest);
     }
 
     @Override
@@ -136,7 +136,7 @@ public abstract class FieldType<V> {
     }
 
     @Override
-    Long absent(CanonicalReader in, String type, int field) {
+    Long valueIfAbsent(CanonicalReader in, String type, int field) {
       return 0L;
     }
   }
@@ -148,12 +148,12 @@ public abstract class FieldType<V> {
 
     @Override
     Bytes read(CanonicalReader in, String type, int field, int end) {
-      return in.bytes(filled(in, type, field, end));
+      return in.readBytes(readNonEmptyEnd(in, type, field, end));
     }
 
     @Override
     Bytes readElement(CanonicalReader in, String type, int field, int end) {
-      return in.bytes(in.delimited(type, end));
+      return in.readBytes(in.readDelimitedEnd(type, end));
     }
 
     @Override
@@ -167,7 +167,7 @@ public abstract class FieldType<V> {
     }
 
     @Override
-    Bytes absent(CanonicalReader in, String type, int field) {
+    Bytes valueIfAbsent(CanonicalReader in, String type, int field) {
       return Bytes.EMPTY;
     }
   }
@@ -179,12 +179,12 @@ public abstract class FieldType<V> {
 
     @Override
     String read(CanonicalReader in, String type, int field, int end) {
-      return in.text(type, filled(in, type, field, end));
+      return in.readText(type, readNonEmptyEnd(in, type, field, end));
     }
 
     @Override
     String readElement(CanonicalReader in, String type, int field, int end) {
-      return in.text(type, in.delimited(type, end));
+      return in.readText(type, in.readDelimitedEnd(type, end));
     }
 
     @Override
@@ -198,7 +198,7 @@ public abstract class FieldType<V> {
     }
 
     @Override
-    String absent(CanonicalReader in, String type, int field) {
+    String valueIfAbsent(CanonicalReader in, String type, int field) {
       return "";
     }
   }
@@ -212,7 +212,7 @@ public abstract class FieldType<V> {
     }
 
     @Override
-    Optional<Codec<?>> nested() {
+    Optional<Codec<?>> nestedCodec() {
       return Optional.of(codec);
     }
 
@@ -228,7 +228,7 @@ public abstract class FieldType<V> {
 
     @Override
     void write(CanonicalWriter out, int field, V value) {
-      out.nested(field, value, codec);
+      out.writeNested(field, value, codec);
     }
 
     @Override
@@ -237,8 +237,9 @@ public abstract class FieldType<V> {
     }
 
     @Override
-    V absent(CanonicalReader in, String type, int field) {
-      throw in.refused(type, in.at(), "no field " + field, codec.type() + " in field " + field);
+    V valueIfAbsent(CanonicalReader in, String type, int field) {
+      throw in.layoutError(
+          type, in.position(), "no field " + field, codec.type() + " in field " + field);
     }
   }
 
@@ -255,8 +256,8 @@ public abstract class FieldType<V> {
     }
 
     @Override
-    Optional<Codec<?>> nested() {
-      return inner.nested();
+    Optional<Codec<?>> nestedCodec() {
+      return inner.nestedCodec();
     }
 
     @Override
@@ -280,8 +281,8 @@ public abstract class FieldType<V> {
     }
 
     @Override
-    R absent(CanonicalReader in, String type, int field) {
-      return from.apply(inner.absent(in, type, field));
+    R valueIfAbsent(CanonicalReader in, String type, int field) {
+      return from.apply(inner.valueIfAbsent(in, type, field));
     }
   }
 
@@ -289,11 +290,11 @@ public abstract class FieldType<V> {
    * Reads the length prefix of a bytes or string field and returns the offset at which the value
    * ends. A length of zero is rejected, because the canonical encoding omits empty fields.
    */
-  private static int filled(CanonicalReader in, String type, int field, int end) {
-    int start = in.at();
-    int stop = in.delimited(type, end);
-    if (stop == in.at()) {
-      throw in.refused(type, start, "an empty field " + field, "empty fields to be omitted");
+  private static int readNonEmptyEnd(CanonicalReader in, String type, int field, int end) {
+    int start = in.position();
+    int stop = in.readDelimitedEnd(type, end);
+    if (stop == in.position()) {
+      throw in.layoutError(type, start, "an empty field " + field, "empty fields to be omitted");
     }
     return stop;
   }

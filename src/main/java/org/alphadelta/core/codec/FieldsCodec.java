@@ -20,25 +20,25 @@ final class FieldsCodec<T> extends Codec<T> {
     super(type, cap);
     int last = 0;
     for (FieldCodec<T, ?> field : fields) {
-      if (field.first() <= last) {
+      if (field.firstNumber() <= last) {
         throw new UnsafeState(
-            type + ": field " + field.first() + " must be declared before field " + last);
+            type + ": field " + field.firstNumber() + " must be declared before field " + last);
       }
-      last = field.last();
+      last = field.lastNumber();
     }
     this.fields = (FieldCodec<T, ?>[]) fields.toArray(new FieldCodec<?, ?>[0]);
     this.constructor = constructor;
   }
 
   @Override
-  public List<Line> lines() {
-    return Arrays.stream(fields).flatMap(f -> f.lines().stream()).toList();
+  public List<Line> schemaLines() {
+    return Arrays.stream(fields).flatMap(f -> f.schemaLines().stream()).toList();
   }
 
   @Override
-  boolean holds(int number) {
+  boolean hasField(int number) {
     for (FieldCodec<T, ?> field : fields) {
-      if (field.holds(number)) {
+      if (field.hasField(number)) {
         return true;
       }
     }
@@ -57,39 +57,41 @@ final class FieldsCodec<T> extends Codec<T> {
     Object[] read = new Object[fields.length];
     int index = 0;
     int last = 0;
-    while (in.at() < end) {
-      int start = in.at();
-      long tag = in.varint(type(), end);
+    while (in.position() < end) {
+      int start = in.position();
+      long tag = in.readVarint(type(), end);
       long number = tag >>> 3;
-      while (index < fields.length && fields[index].last() < number) {
+      while (index < fields.length && fields[index].lastNumber() < number) {
         index++;
       }
-      if (number < last || index == fields.length || !fields[index].holds((int) number)) {
-        throw misplaced(in, start, number, last);
+      if (number < last || index == fields.length || !fields[index].hasField((int) number)) {
+        throw misplacedFieldError(in, start, number, last);
       }
       FieldCodec<T, ?> field = fields[index];
       if ((tag & 7) != field.wireType((int) number)) {
-        throw in.refused(
+        throw in.layoutError(
             type(),
             start,
             "field " + number + " with wire type " + (tag & 7),
             "wire type " + field.wireType((int) number));
       }
       if (number == last && !field.isRepeated()) {
-        throw misplaced(in, start, number, last);
+        throw misplacedFieldError(in, start, number, last);
       }
       last = (int) number;
       read[index] = field.read(in, type(), last, end, read[index]);
     }
     for (int i = 0; i < read.length; i++) {
-      read[i] = fields[i].finished(in, type(), read[i]);
+      read[i] = fields[i].finishValue(in, type(), read[i]);
     }
     return constructor.apply(read);
   }
 
-  private CanonicalReader.Refused misplaced(CanonicalReader in, int start, long number, int last) {
-    return number >= 1 && number <= last && holds((int) number)
-        ? in.refused(type(), start, "field " + number + " after field " + last, "ascending fields")
-        : in.refused(type(), start, "unknown field " + number, "a field of " + type());
+  private CanonicalReader.Refused misplacedFieldError(
+      CanonicalReader in, int start, long number, int last) {
+    return number >= 1 && number <= last && hasField((int) number)
+        ? in.layoutError(
+            type(), start, "field " + number + " after field " + last, "ascending fields")
+        : in.layoutError(type(), start, "unknown field " + number, "a field of " + type());
   }
 }

@@ -5,27 +5,27 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.alphadelta.core.Bytes;
 
-/** The codec of a type whose values keep their encoding; see {@link Codec#keeping}. */
+/** The codec of a type whose values keep their encoding; see {@link Codec#withCachedEncoding}. */
 final class KeepingCodec<T> extends Codec<T> {
   private final Codec<T> inner;
   private final BiConsumer<T, Bytes> keep;
   private final Function<T, Bytes> kept;
 
   KeepingCodec(Codec<T> inner, BiConsumer<T, Bytes> keep, Function<T, Bytes> kept) {
-    super(inner.type(), inner.cap());
+    super(inner.type(), inner.maxBytes());
     this.inner = inner;
     this.keep = keep;
     this.kept = kept;
   }
 
   @Override
-  public List<Line> lines() {
-    return inner.lines();
+  public List<Line> schemaLines() {
+    return inner.schemaLines();
   }
 
   @Override
-  boolean holds(int number) {
-    return inner.holds(number);
+  boolean hasField(int number) {
+    return inner.hasField(number);
   }
 
   @Override
@@ -35,9 +35,9 @@ final class KeepingCodec<T> extends Codec<T> {
 
   @Override
   T read(CanonicalReader in, int end) {
-    int start = in.at();
+    int start = in.position();
     T value = inner.read(in, end);
-    keep.accept(value, in.since(start));
+    keep.accept(value, in.bytesSince(start));
     return value;
   }
 }

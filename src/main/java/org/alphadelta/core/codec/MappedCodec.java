@@ -13,20 +13,20 @@ final class MappedCodec<T, R> extends Codec<R> {
   private final Function<R, T> to;
 
   MappedCodec(Codec<T> inner, Function<T, R> from, Function<R, T> to) {
-    super(inner.type(), inner.cap());
+    super(inner.type(), inner.maxBytes());
     this.inner = inner;
     this.from = from;
     this.to = to;
   }
 
   @Override
-  public List<Line> lines() {
-    return inner.lines();
+  public List<Line> schemaLines() {
+    return inner.schemaLines();
   }
 
   @Override
-  boolean holds(int number) {
-    return inner.holds(number);
+  boolean hasField(int number) {
+    return inner.hasField(number);
   }
 
   @Override

@@ -15,7 +15,7 @@ public interface Numbered {
     return ordinal() + 1;
   }
 
-  private static <E extends Numbered> Optional<E> among(E[] members, long number) {
+  private static <E extends Numbered> Optional<E> findByNumber(E[] members, long number) {
     for (E member : members) {
       if (member.number() == number) {
         return Optional.of(member);
@@ -31,6 +31,6 @@ public interface Numbered {
    */
   static <E extends Enum<E> & Numbered> FieldType<E> type(String what, Class<E> family) {
     E[] members = family.getEnumConstants(); // Each call copies the array, so call it once.
-    return FieldType.numbered(what, number -> among(members, number), Numbered::number);
+    return FieldType.numbered(what, number -> findByNumber(members, number), Numbered::number);
   }
 }

@@ -38,11 +38,12 @@ final class NumberedComponent {
     this.component = component;
     this.field = component.getAnnotation(Field.class);
     if (field == null) {
-      throw mistake("needs a @Field number");
+      throw declarationError("needs a @Field number");
     }
     Class<?> type = component.getType();
     if (type == List.class ? max() <= 0 : max() != 0 && type != Bytes.class) {
-      throw mistake("must have a max if it is a list, and may have one if it is a byte string");
+      throw declarationError(
+          "must have a max if it is a list, and may have one if it is a byte string");
     }
   }
 
@@ -58,33 +59,33 @@ final class NumberedComponent {
   <T> FieldCodec<T, ?> codec() {
     Class<?> type = component.getType();
     if (type == List.class) {
-      return FieldCodec.list(number(), name(), max(), element(), accessor());
+      return FieldCodec.list(number(), name(), max(), elementType(), accessor());
     }
     if (type == Optional.class) {
-      return FieldCodec.optional(number(), name(), element(), accessor());
+      return FieldCodec.optional(number(), name(), elementType(), accessor());
     }
     if (max() > 0) {
-      return as(
+      return codecWith(
           FieldType.BYTES.as(
-              read -> limited(read, IllegalArgumentException::new),
-              written -> limited(written, UnsafeState::new)));
+              read -> requireWithinMax(read, IllegalArgumentException::new),
+              written -> requireWithinMax(written, UnsafeState::new)));
     }
     Object encoding = encodingOf(type);
     if (encoding instanceof Family<?> family) {
-      if (family.first() != number()) {
-        throw mistake("must have its family's first number, " + family.first());
+      if (family.firstNumber() != number()) {
+        throw declarationError("must have its family's first number, " + family.firstNumber());
       }
       return FieldCodec.oneOf(family, accessor());
     }
-    return as(single(encoding));
+    return codecWith(toFieldType(encoding));
   }
 
   /** Returns the field with the given encoding. */
-  <T> FieldCodec<T, ?> as(FieldType<?> encoding) {
+  <T> FieldCodec<T, ?> codecWith(FieldType<?> encoding) {
     return FieldCodec.of(number(), name(), encoding, accessor());
   }
 
-  private Bytes limited(Bytes value, Function<String, RuntimeException> failure) {
+  private Bytes requireWithinMax(Bytes value, Function<String, RuntimeException> failure) {
     if (value.length() > max()) {
       throw failure.apply(
           name() + " may have at most " + max() + " bytes, found " + value.length());
@@ -96,22 +97,22 @@ final class NumberedComponent {
     return RecordCall.accessor(component);
   }
 
-  private FieldType<?> element() {
+  private FieldType<?> elementType() {
     if (component.getGenericType() instanceof ParameterizedType container
         && container.getActualTypeArguments()[0] instanceof Class<?> element) {
-      return single(encodingOf(element));
+      return toFieldType(encodingOf(element));
     }
-    throw mistake("must hold a type without type arguments");
+    throw declarationError("must hold a type without type arguments");
   }
 
-  private FieldType<?> single(Object encoding) {
+  private FieldType<?> toFieldType(Object encoding) {
     if (encoding instanceof FieldType<?> scalar) {
       return scalar;
     }
     if (encoding instanceof Codec<?> nested) {
       return FieldType.message(nested);
     }
-    throw mistake("cannot hold a oneof in a list or an Optional");
+    throw declarationError("cannot hold a oneof in a list or an Optional");
   }
 
   private Object encodingOf(Class<?> type) {
@@ -119,18 +120,21 @@ final class NumberedComponent {
     if (scalar != null) {
       return scalar;
     }
-    return Declarations.constant(type, "TYPE")
-        .or(() -> Declarations.constant(type, "FAMILY"))
-        .or(() -> Declarations.constant(type, "CODEC"))
+    return Declarations.findConstant(type, "TYPE")
+        .or(() -> Declarations.findConstant(type, "FAMILY"))
+        .or(() -> Declarations.findConstant(type, "CODEC"))
         .or(() -> type.isRecord() ? Optional.of(Codec.forType(type)) : Optional.empty())
-        .orElseThrow(() -> mistake("needs a record, or a type with a TYPE, FAMILY or CODEC"));
+        .orElseThrow(
+            () -> declarationError("needs a record, or a type with a TYPE, FAMILY or CODEC"));
   }
 
   private String name() {
-    return field.name().isEmpty() ? Declarations.words(component.getName(), '_') : field.name();
+    return field.name().isEmpty()
+        ? Declarations.splitCamelCase(component.getName(), '_')
+        : field.name();
   }
 
-  private UnsafeState mistake(String rule) {
+  private UnsafeState declarationError(String rule) {
     return new UnsafeState(
         component.getDeclaringRecord().getName() + "." + component.getName() + " " + rule);
   }

@@ -39,7 +39,8 @@ public final class RecordCodec<T extends Record> extends Codec<T> {
 
   /** Returns a codec in which {@code encoding} encodes the whole component with this number. */
   public RecordCodec<T> with(int number, FieldType<?> encoding) {
-    return new RecordCodec<>(record, type(), cap(), plus(encodings, number, encoding), omitted);
+    return new RecordCodec<>(
+        record, type(), maxBytes(), withEntry(encodings, number, encoding), omitted);
   }
 
   /**
@@ -47,23 +48,24 @@ public final class RecordCodec<T extends Record> extends Codec<T> {
    * records have {@code value} in its place.
    */
   public RecordCodec<T> without(int number, Object value) {
-    return new RecordCodec<>(record, type(), cap(), encodings, plus(omitted, number, value));
+    return new RecordCodec<>(
+        record, type(), maxBytes(), encodings, withEntry(omitted, number, value));
   }
 
-  private static <V> Map<Integer, V> plus(Map<Integer, V> before, int number, V value) {
+  private static <V> Map<Integer, V> withEntry(Map<Integer, V> before, int number, V value) {
     Map<Integer, V> after = new TreeMap<>(before);
     after.put(number, value);
     return after;
   }
 
   @Override
-  public List<Line> lines() {
-    return fields().lines();
+  public List<Line> schemaLines() {
+    return fields().schemaLines();
   }
 
   @Override
-  boolean holds(int number) {
-    return fields().holds(number);
+  boolean hasField(int number) {
+    return fields().hasField(number);
   }
 
   @Override
@@ -79,13 +81,13 @@ public final class RecordCodec<T extends Record> extends Codec<T> {
   private FieldsCodec<T> fields() {
     FieldsCodec<T> known = derived;
     if (known == null) {
-      known = derive();
+      known = deriveFieldsCodec();
       derived = known;
     }
     return known;
   }
 
-  private FieldsCodec<T> derive() {
+  private FieldsCodec<T> deriveFieldsCodec() {
     List<FieldCodec<T, ?>> fields = new ArrayList<>();
     List<Integer> numbers = new ArrayList<>();
     Map<Integer, Object> fixed = new TreeMap<>();
@@ -95,13 +97,14 @@ public final class RecordCodec<T extends Record> extends Codec<T> {
       if (omitted.containsKey(number)) {
         fixed.put(numbers.size(), omitted.get(number));
       } else {
-        fields.add(encodings.containsKey(number) ? field.as(encodings.get(number)) : field.codec());
+        fields.add(
+            encodings.containsKey(number) ? field.codecWith(encodings.get(number)) : field.codec());
       }
       numbers.add(number);
     }
     if (!numbers.containsAll(encodings.keySet()) || !numbers.containsAll(omitted.keySet())) {
       throw new UnsafeState(record.getName() + " has only the fields " + numbers);
     }
-    return new FieldsCodec<>(type(), cap(), fields, RecordCall.constructor(record, fixed));
+    return new FieldsCodec<>(type(), maxBytes(), fields, RecordCall.constructor(record, fixed));
   }
 }

@@ -12,12 +12,13 @@ final class UnionCodec<T> extends Codec<T> {
 
   UnionCodec(String type, int cap, Class<T> sealed) {
     super(type, cap);
-    Family.members(sealed).forEach(member -> codecs.add(forType(member.asSubclass(sealed))));
+    Family.concreteSubtypes(sealed)
+        .forEach(member -> codecs.add(forType(member.asSubclass(sealed))));
   }
 
   @Override
-  public List<Line> lines() {
-    List<Line> lines = codecs.stream().flatMap(c -> c.lines().stream()).toList();
+  public List<Line> schemaLines() {
+    List<Line> lines = codecs.stream().flatMap(c -> c.schemaLines().stream()).toList();
     // The build checks this for every codec. Checking it earlier would inspect unused records.
     if (lines.stream().map(Line::number).distinct().count() != lines.size()) {
       throw new UnsafeState("two subtypes of " + type() + " share a field number");
@@ -26,8 +27,8 @@ final class UnionCodec<T> extends Codec<T> {
   }
 
   @Override
-  boolean holds(int number) {
-    return codecs.stream().anyMatch(c -> c.holds(number));
+  boolean hasField(int number) {
+    return codecs.stream().anyMatch(c -> c.hasField(number));
   }
 
   @Override
@@ -38,13 +39,13 @@ final class UnionCodec<T> extends Codec<T> {
 
   @Override
   T read(CanonicalReader in, int end) {
-    int start = in.at();
+    int start = in.position();
     int number = end == start ? 0 : in.peekField(type(), end);
     for (Codec<? extends T> codec : codecs) {
-      if (codec.holds(number)) {
+      if (codec.hasField(number)) {
         return codec.read(in, end);
       }
     }
-    throw in.refused(type(), start, "field " + number, "a field of " + type());
+    throw in.layoutError(type(), start, "field " + number, "a field of " + type());
   }
 }

@@ -62,11 +62,11 @@ public record Condition(
     return value.map(known -> with(name, known)).orElse(this);
   }
 
-  public Condition naming(Collection<PublicKey> keys) {
+  public Condition withValidators(Collection<PublicKey> keys) {
     return new Condition(code, subject, sinceMillis, sentence, numbers, List.copyOf(keys), cause);
   }
 
-  public Condition since(long millis) {
+  public Condition withSinceMillis(long millis) {
     return new Condition(code, subject, millis, sentence, numbers, validators, cause);
   }
 

@@ -525,7 +525,7 @@ public enum ConditionCode implements Labeled {
   }
 
   /** Returns the path of the runbook, such as {@code docs/runbooks/full-disk.md}. */
-  public String page() {
+  public String runbookPath() {
     return "docs/runbooks/" + runbook + ".md";
   }
 

@@ -18,7 +18,7 @@ import org.alphadelta.store.disk.StoreDamage;
 public interface BlockTimes {
   BlockTimes UNKNOWN = decision -> Optional.empty();
 
-  Optional<Long> millis(RatifierEvent decision);
+  Optional<Long> findTimeMillis(RatifierEvent decision);
 
   /**
    * Returns a {@link BlockTimes} that reads timestamps from the Alpha block stores of a home. It

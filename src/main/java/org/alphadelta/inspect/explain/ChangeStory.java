@@ -69,7 +69,7 @@ public final class ChangeStory {
                         && own.sender().equals(proposed.proposer())
                         && own.change().kind().equals(proposed.change().kind()))
             .reduce((earlier, later) -> later);
-    return story(
+    return buildStory(
         one -> one.change().equals(Optional.of(proposed.id())) || request.equals(Optional.of(one)));
   }
 
@@ -87,14 +87,14 @@ public final class ChangeStory {
         .forEachOrdered(
             change -> {
               if (concerns(change, keys)) {
-                keys(change).forEach(keys::add);
+                affectedKeys(change).forEach(keys::add);
               }
             });
     Set<Hash> changes = new TreeSet<>();
     all.events(ChangeProposed.class).stream()
         .filter(one -> concerns(one.change(), keys))
         .forEach(one -> changes.add(one.id()));
-    return all.story(
+    return all.buildStory(
         one ->
             one.change().filter(changes::contains).isPresent()
                 || switch (one.event()) {
@@ -105,12 +105,12 @@ public final class ChangeStory {
   }
 
   private static boolean concerns(ValidatorChange change, Set<PublicKey> keys) {
-    return keys(change).anyMatch(keys::contains);
+    return affectedKeys(change).anyMatch(keys::contains);
   }
 
-  private static Stream<PublicKey> keys(ValidatorChange change) {
+  private static Stream<PublicKey> affectedKeys(ValidatorChange change) {
     return Stream.concat(
-        change.member().stream(), change.incoming().map(Application::key).stream());
+        change.member().stream(), change.incomingApplication().map(Application::key).stream());
   }
 
   private <E> List<E> events(Class<E> type) {
@@ -121,9 +121,9 @@ public final class ChangeStory {
         .toList();
   }
 
-  private Story story(Predicate<RecordedChange> belongs) {
+  private Story buildStory(Predicate<RecordedChange> belongs) {
     Story.Draft draft = new Story.Draft(codecs);
-    recorded.stream().filter(belongs).forEach(one -> draft.say(one.record()));
+    recorded.stream().filter(belongs).forEach(one -> draft.addSentence(one.record()));
     citeRequests(
         recorded.stream()
             .filter(belongs)
@@ -132,10 +132,12 @@ public final class ChangeStory {
         draft);
     recorded.reversed().stream()
         .filter(belongs)
-        .filter(one -> verdict(one.event()).isPresent())
+        .filter(one -> findVerdict(one.event()).isPresent())
         .findFirst()
-        .ifPresent(last -> draft.lead(verdict(last.event()).orElseThrow(), last.record().id()));
-    return draft.story();
+        .ifPresent(
+            last ->
+                draft.prependSentence(findVerdict(last.event()).orElseThrow(), last.record().id()));
+    return draft.toStory();
   }
 
   /** Release 0.3.0 wrote the requests to the stream {@code node}. */
@@ -150,23 +152,24 @@ public final class ChangeStory {
                 requests.cite(record, request);
               }
             });
-    requests.end();
+    requests.addOmittedCount();
   }
 
   /** Returns the state in which an event leaves its change, if it alters that state. */
-  private static Optional<String> verdict(ChangeEvent event) {
+  private static Optional<String> findVerdict(ChangeEvent event) {
     return switch (event) {
-      case ChangeProposed e -> verdict(e.id(), "was proposed at height " + e.height());
+      case ChangeProposed e -> formatVerdict(e.id(), "was proposed at height " + e.height());
       case ChangeEvent.ChangeScheduled e ->
-          verdict(e.id(), "is approved for height " + e.effectiveHeight());
-      case ChangeEvent.ChangeClosed e -> verdict(e.id(), "ended as " + e.status());
-      case ChangeEffective e -> verdict(e.id(), "is in effect on Alpha, and not yet on Delta");
-      case ChangeEvent.DeltaFollowed e -> verdict(e.id(), "is in effect on both chains");
+          formatVerdict(e.id(), "is approved for height " + e.effectiveHeight());
+      case ChangeEvent.ChangeClosed e -> formatVerdict(e.id(), "ended as " + e.status());
+      case ChangeEffective e ->
+          formatVerdict(e.id(), "is in effect on Alpha, and not yet on Delta");
+      case ChangeEvent.DeltaFollowed e -> formatVerdict(e.id(), "is in effect on both chains");
       case ChangeEvent other -> Optional.empty();
     };
   }
 
-  private static Optional<String> verdict(Hash id, String state) {
+  private static Optional<String> formatVerdict(Hash id, String state) {
     return Optional.of("Change " + id.brief() + " " + state + ".");
   }
 }

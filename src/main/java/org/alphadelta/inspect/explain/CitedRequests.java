@@ -27,7 +27,7 @@ final class CitedRequests {
   void cite(JournalRecord record, AdminEvent event) {
     boolean isAccepted = event instanceof AdminEvent.AdminOutcome outcome && outcome.isAccepted();
     if ((isAccepted ? ++accepted : ++others) <= MAX_OF_A_KIND) {
-      draft.say(record);
+      draft.addSentence(record);
     } else {
       omitted++;
       lastOmitted = Optional.of(record.id());
@@ -35,10 +35,10 @@ final class CitedRequests {
   }
 
   /** Says how many events were not cited, if any. */
-  void end() {
+  void addOmittedCount() {
     lastOmitted.ifPresent(
         last ->
-            draft.say(
+            draft.addSentence(
                 "Further events of admin requests about it are left out, "
                     + omitted
                     + " in all. 'adn journal show "

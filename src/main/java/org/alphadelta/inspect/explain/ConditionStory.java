@@ -39,7 +39,7 @@ public final class ConditionStory {
       this.sinceMillis = start.sinceMillis();
     }
 
-    private void say(String text, JournalRecord record) {
+    private void addSentence(String text, JournalRecord record) {
       sentences.add(new Story.Sentence(text, List.of(record.id())));
     }
   }
@@ -65,20 +65,20 @@ public final class ConditionStory {
   /** Explains each condition whose code passes the test, in the order of their starts. */
   public static Story of(Predicate<String> code, RecordSource source, EventCodecs codecs) {
     ConditionStory story = new ConditionStory(codecs);
-    Timeline.of(source, List.of(Streams.NODE)).forEachEvent(codecs, story::take);
-    story.open.values().forEach(story::unfinished);
+    Timeline.of(source, List.of(Streams.NODE)).forEachEvent(codecs, story::onEvent);
+    story.open.values().forEach(story::addUnfinishedSentence);
     List<Episode> told =
         story.episodes.stream().filter(episode -> code.test(episode.start.code())).toList();
     return new Story(
         told.isEmpty()
             ? List.of()
             : Stream.concat(
-                    Stream.of(story.verdict(told)),
+                    Stream.of(story.summarize(told)),
                     told.stream().flatMap(episode -> episode.sentences.stream()))
                 .toList());
   }
 
-  private Story.Sentence verdict(List<Episode> told) {
+  private Story.Sentence summarize(List<Episode> told) {
     List<String> lasting =
         told.stream().filter(open::containsValue).map(one -> one.start.key()).toList();
     Episode newest = told.getLast();
@@ -90,33 +90,38 @@ public final class ConditionStory {
                 : "Active at the end of the journal: " + String.join(", ", lasting),
             told.size(),
             newest.start.key(),
-            Timeline.time(newest.sinceMillis)),
+            Timeline.formatTime(newest.sinceMillis)),
         List.of(newest.first.id()));
   }
 
-  private void take(JournalRecord record, Object event) {
+  private void onEvent(JournalRecord record, Object event) {
     switch (event) {
-      case ConditionStarted started -> started(record, started);
+      case ConditionStarted started -> onConditionStarted(record, started);
       case ConditionChanged changed ->
           Optional.ofNullable(open.get(changed.key()))
               .ifPresent(
-                  one -> one.say("At " + time(record) + ": " + codecs.sentence(record), record));
+                  one ->
+                      one.addSentence(
+                          "At " + formatTime(record) + ": " + codecs.describe(record), record));
       case ConditionEnded ended ->
-          Optional.ofNullable(open.remove(ended.key())).ifPresent(one -> ended(one, record, ended));
+          Optional.ofNullable(open.remove(ended.key()))
+              .ifPresent(one -> onConditionEnded(one, record, ended));
       case HomeEvent home when home.mayHaveLostEvents() ->
-          open.values().forEach(one -> one.say(codecs.sentence(record), record));
-      case NodeEvent.NodeStopped stopped -> stop(record, "the node stopped");
+          open.values().forEach(one -> one.addSentence(codecs.describe(record), record));
+      case NodeEvent.NodeStopped stopped -> onRunEnded(record, "the node stopped");
       // A machine's own stream has this event too, but no holder: its conditions go on.
       case NodeEvent.SeatLost lost when holder.isPresent() ->
-          stop(record, "machine " + lost.machine() + " left the seat");
+          onRunEnded(record, "machine " + lost.machine() + " left the seat");
       case NodeEvent.NodeStarted started -> {
-        resume((holder.isPresent() ? "A node started at " : "It started again at ") + time(record));
+        onRunStarted(
+            (holder.isPresent() ? "A node started at " : "It started again at ")
+                + formatTime(record));
         holder = Optional.empty();
       }
       case NodeEvent.SeatTaken taken -> {
         // A start precedes the first takeover, and in version 0.2.0 every takeover.
         if (holder.isPresent()) {
-          resume("Machine " + taken.machine() + " took the seat at " + time(record));
+          onRunStarted("Machine " + taken.machine() + " took the seat at " + formatTime(record));
         }
         holder = Optional.of(taken.machine());
       }
@@ -124,11 +129,11 @@ public final class ConditionStory {
     }
   }
 
-  private void stop(JournalRecord record, String what) {
-    stop = Optional.of(new End(record, what + " at " + time(record)));
+  private void onRunEnded(JournalRecord record, String what) {
+    stop = Optional.of(new End(record, what + " at " + formatTime(record)));
   }
 
-  private void resume(String how) {
+  private void onRunStarted(String how) {
     restart =
         stop.map(end -> "It had not ended when " + end.text())
                 .orElse(
@@ -141,53 +146,53 @@ public final class ConditionStory {
     stop = Optional.empty();
   }
 
-  private void started(JournalRecord record, ConditionStarted started) {
+  private void onConditionStarted(JournalRecord record, ConditionStarted started) {
     Episode episode = new Episode(record, started);
     episodes.add(episode);
     open.put(started.key(), episode);
-    episode.say("From " + time(record) + ": " + codecs.sentence(record), record);
+    episode.addSentence("From " + formatTime(record) + ": " + codecs.describe(record), record);
     Episode before = interrupted.remove(started.key());
     if (before != null
         && started.code().equals(ConditionCode.CHAIN_STALLED.label())
         && started.height().equals(before.start.height())) {
       episode.sinceMillis = before.sinceMillis;
-      episode.say(
+      episode.addSentence(
           "The height is the same as before the "
               + (holder.isPresent() ? "takeover" : "restart")
               + ", so it has lasted since "
-              + Timeline.time(before.sinceMillis)
+              + Timeline.formatTime(before.sinceMillis)
               + ".",
           before.first);
     }
   }
 
-  private void ended(Episode episode, JournalRecord record, ConditionEnded ended) {
+  private void onConditionEnded(Episode episode, JournalRecord record, ConditionEnded ended) {
     if (ended.lastedMillis().isEmpty()) {
       interrupted.put(ended.key(), episode);
-      episode.say(restart + ".", record);
+      episode.addSentence(restart + ".", record);
       return;
     }
     long beforeRestartMillis = episode.start.sinceMillis() - episode.sinceMillis;
-    episode.say(
+    episode.addSentence(
         lenientFormat(
             "It ended at %s, after %s.",
-            time(record), Durations.text(beforeRestartMillis + ended.lastedMillis().get())),
+            formatTime(record), Durations.format(beforeRestartMillis + ended.lastedMillis().get())),
         record);
   }
 
-  private void unfinished(Episode episode) {
-    episode.say(
+  private void addUnfinishedSentence(Episode episode) {
+    episode.addSentence(
         stop.map(
                 at ->
                     lenientFormat(
                         "It had lasted %s when %s.",
-                        Durations.text(codecs.occurredMillis(at.record()) - episode.sinceMillis),
+                        Durations.format(codecs.occurredMillis(at.record()) - episode.sinceMillis),
                         at.text()))
             .orElse("The journal records no end, so whether it still lasts is unknown."),
         stop.map(End::record).orElse(episode.first));
   }
 
-  private String time(JournalRecord record) {
-    return Timeline.time(codecs.occurredMillis(record));
+  private String formatTime(JournalRecord record) {
+    return Timeline.formatTime(codecs.occurredMillis(record));
   }
 }

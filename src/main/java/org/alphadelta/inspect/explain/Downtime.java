@@ -51,17 +51,17 @@ final class Downtime {
     this.codecs = codecs;
   }
 
-  void see(JournalRecord record, NodeEvent event) {
+  void onEvent(JournalRecord record, NodeEvent event) {
     if (event instanceof HomeEvent home && home.mayHaveLostEvents()) {
       loss = Optional.of(record);
-      pendingLoss = draft.last().map(any -> record);
+      pendingLoss = draft.lastCitedEvent().map(any -> record);
     } else if (event instanceof NodeEvent.NodeStarted started) {
       lastStart = Optional.of(record);
-      if (draft.last().isPresent()) {
+      if (draft.lastCitedEvent().isPresent()) {
         pendingStarts++;
         String text =
             "The node started again at "
-                + Timeline.time(codecs.occurredMillis(record))
+                + Timeline.formatTime(codecs.occurredMillis(record))
                 + (pendingStarts > 1 ? " (started " + pendingStarts + " times)" : "")
                 + ". Previous run: "
                 + started.previousRun()
@@ -71,13 +71,13 @@ final class Downtime {
                 new Story.Sentence(
                     text, Stream.concat(lastOfProcess.stream(), Stream.of(record.id())).toList()));
       }
-    } else if (event instanceof NodeEvent.SeatTaken taken && draft.last().isPresent()) {
+    } else if (event instanceof NodeEvent.SeatTaken taken && draft.lastCitedEvent().isPresent()) {
       pendingTakeovers++;
       String text =
           lenientFormat(
               "Machine %s took the seat at %s%s: %s.",
               taken.machine(),
-              Timeline.time(codecs.occurredMillis(record)),
+              Timeline.formatTime(codecs.occurredMillis(record)),
               pendingTakeovers > 1 ? " (the last of " + pendingTakeovers + " takeovers)" : "",
               taken.reason());
       pendingTakeover = Optional.of(new Story.Sentence(text, List.of(record.id())));
@@ -89,13 +89,13 @@ final class Downtime {
    * Adds the restarts and takeovers since the last event that was explained. Returns whether the
    * node has restarted.
    */
-  boolean tell() {
+  boolean flushRestarts() {
     boolean any = pendingStart.isPresent();
-    pendingLoss.ifPresent(draft::say);
+    pendingLoss.ifPresent(draft::addSentence);
     pendingLoss = Optional.empty();
     Stream.concat(pendingStart.stream(), pendingTakeover.stream())
         .sorted(Comparator.comparingLong(sentence -> sentence.events().getLast().sequence()))
-        .forEachOrdered(sentence -> draft.say(sentence.text(), sentence.events()));
+        .forEachOrdered(sentence -> draft.addSentence(sentence.text(), sentence.events()));
     pendingStart = Optional.empty();
     pendingStarts = 0;
     pendingTakeover = Optional.empty();
@@ -110,7 +110,7 @@ final class Downtime {
    * @param followsStart whether {@code record} is the first journal record about the proposal since
    *     the node last started
    */
-  void addDecision(
+  void noteIfDownAtDecision(
       JournalRecord record,
       RatifierEvent decision,
       Optional<Long> blockMillis,
@@ -120,22 +120,22 @@ final class Downtime {
     }
     long started = codecs.occurredMillis(lastStart.get());
     List<EventId> events = List.of(lastStart.get().id(), record.id());
-    Optional<Long> made = blockMillis.or(() -> times.millis(decision));
+    Optional<Long> made = blockMillis.or(() -> times.findTimeMillis(decision));
     if (made.isPresent() && loss.isPresent() && made.get() < codecs.occurredMillis(loss.get())) {
-      draft.say(
+      draft.addSentence(
           lenientFormat(
               "Whether the node ran when height %s was decided is unknown, because its journal may have lost events since.",
               decision.height()),
           List.of(loss.get().id(), record.id()));
     } else if (made.isPresent() && made.get() < started) {
-      draft.say(
+      draft.addSentence(
           lenientFormat(
               "Height %s was decided while the node was down or catching up. The block is dated"
                   + " %s, and the node received it after starting at %s.",
-              decision.height(), Timeline.time(made.get()), Timeline.time(started)),
+              decision.height(), Timeline.formatTime(made.get()), Timeline.formatTime(started)),
           events);
     } else if (made.isEmpty() && followsStart) {
-      draft.say(
+      draft.addSentence(
           lenientFormat(
               "The node recorded the decision %s s after that start. It may have been down at"
                   + " height %s, but the block that would show this is not available.",

@@ -102,7 +102,7 @@ public record Incident(
         Set.of());
   }
 
-  Incident with(Meanwhile found) {
+  Incident withMeanwhile(Meanwhile found) {
     return new Incident(kind, origin, span, validator, heights, sentence, links, found);
   }
 
@@ -142,12 +142,12 @@ public record Incident(
     String amount =
         parts.getLast().isOpen()
             ? "the rest"
-            : Durations.text(parts.stream().mapToLong(TimeSpan::lengthMillis).sum());
+            : Durations.format(parts.stream().mapToLong(TimeSpan::lengthMillis).sum());
     return Optional.of(
         "No recorded observation explains "
             + amount
             + " of this, from "
-            + Timeline.time(parts.getFirst().fromMillis())
+            + Timeline.formatTime(parts.getFirst().fromMillis())
             + ".");
   }
 }

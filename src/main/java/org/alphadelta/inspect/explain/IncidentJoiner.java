@@ -113,7 +113,7 @@ final class IncidentJoiner {
     return Objects.requireNonNull(subjects.get(observation.origin()));
   }
 
-  private RangeSet<Long> toldTimesOf(Subject subject) {
+  private RangeSet<Long> reportedTimesOf(Subject subject) {
     return toldTimes.computeIfAbsent(subject, first -> TreeRangeSet.create());
   }
 
@@ -135,15 +135,15 @@ final class IncidentJoiner {
     }
     lanes.forEach(
         (lane, stretches) -> {
-          RangeSet<Long> told = toldTimesOf(lane.subject());
+          RangeSet<Long> told = reportedTimesOf(lane.subject());
           for (List<Stretch> group : groupAdjacent(stretches)) {
-            Incident incident = describeStretches(kind, journal.origin(), group);
+            Incident incident = toIncident(kind, journal.origin(), group);
             if (kind == Kind.MISSED || !told.encloses(incident.span().range())) {
               gaps.add(
                   new Draft(incident, lane.subject(), lane.isUnbroken(), Set.of(journal.origin())));
             }
             if (lane.isUnbroken()) {
-              told.add(incident.span().widened());
+              told.add(incident.span().rangeWithMargin());
             }
           }
         });
@@ -163,13 +163,13 @@ final class IncidentJoiner {
         nextHeights.clear();
       }
       groups.getLast().add(one);
-      span = span.including(one.span());
+      span = span.extendTo(one.span());
       nextHeights.put(duty.chain(), duty.lastHeight() + 1);
     }
     return groups;
   }
 
-  private static Incident describeStretches(Kind kind, String origin, List<Stretch> group) {
+  private static Incident toIncident(Kind kind, String origin, List<Stretch> group) {
     Map<String, Heights> byChain = new TreeMap<>();
     Set<String> guesses = new LinkedHashSet<>();
     for (Stretch one : group) {
@@ -182,7 +182,7 @@ final class IncidentJoiner {
           new Heights(duty.chain(), duty.firstHeight(), duty.lastHeight(), duty.missed(), guess),
           Heights::plus);
     }
-    TimeSpan span = group.stream().map(Stretch::span).reduce(TimeSpan::including).orElseThrow();
+    TimeSpan span = group.stream().map(Stretch::span).reduce(TimeSpan::extendTo).orElseThrow();
     Address validator = group.getLast().validator();
     String text =
         span
@@ -215,11 +215,10 @@ final class IncidentJoiner {
     Stream<Observation> stalls =
         observations.stream()
             .filter(one -> one.label().equals(ConditionCode.CHAIN_STALLED.label()))
-            .filter(one -> !toldTimesOf(subjectOf(one)).encloses(one.span().range()));
+            .filter(one -> !reportedTimesOf(subjectOf(one)).encloses(one.span().range()));
     for (List<Observation> group : groupByBeginning(stalls)) {
       gaps.add(
-          describeGroup(
-              Kind.STALLED, group, "blocks stopped arriving" + describePlaces(group) + "."));
+          toDraft(Kind.STALLED, group, "blocks stopped arriving" + describePlaces(group) + "."));
     }
   }
 
@@ -233,7 +232,7 @@ final class IncidentJoiner {
       String labels =
           group.stream().map(Observation::label).distinct().collect(Collectors.joining(", "));
       found.add(
-          describeGroup(
+          toDraft(
               Kind.INTERRUPTED,
               group,
               "an interruption" + describePlaces(group) + " (" + labels + ")."));
@@ -269,9 +268,9 @@ final class IncidentJoiner {
     return some.sorted(Comparator.comparingLong(one -> one.span().fromMillis())).toList();
   }
 
-  private Draft describeGroup(Kind kind, List<Observation> group, String text) {
+  private Draft toDraft(Kind kind, List<Observation> group, String text) {
     Observation first = group.getFirst();
-    TimeSpan span = group.stream().map(Observation::span).reduce(TimeSpan::including).orElseThrow();
+    TimeSpan span = group.stream().map(Observation::span).reduce(TimeSpan::extendTo).orElseThrow();
     List<EventId> events =
         group.stream()
             .filter(one -> one.origin().equals(first.origin()))
@@ -293,7 +292,7 @@ final class IncidentJoiner {
     List<Incident> all = new ArrayList<>();
     drafts.sort(Comparator.comparingLong(draft -> draft.incident().span().fromMillis()));
     for (Draft draft : drafts) {
-      Range<Long> time = draft.incident().span().widened();
+      Range<Long> time = draft.incident().span().rangeWithMargin();
       while (!later.isEmpty() && later.element().earliestMillis() <= time.lowerEndpoint()) {
         begun.add(later.remove());
       }
@@ -302,16 +301,16 @@ final class IncidentJoiner {
           Stream.concat(
                   begun.stream(),
                   later.stream().takeWhile(one -> time.contains(one.earliestMillis())))
-              .filter(one -> standsBeside(draft, one))
+              .filter(one -> isShownWith(draft, one))
               .toList();
-      all.add(draft.incident().with(selectObservations(draft, beside)));
+      all.add(draft.incident().withMeanwhile(selectObservations(draft, beside)));
     }
     return all;
   }
 
-  private boolean standsBeside(Draft draft, Observation one) {
+  private boolean isShownWith(Draft draft, Observation one) {
     Incident incident = draft.incident();
-    boolean overlaps = one.span().reach().isConnected(incident.span().range());
+    boolean overlaps = one.span().impactRange().isConnected(incident.span().range());
     boolean isOwn = subjectOf(one).equals(draft.subject());
     boolean mayBeSentry = subjectOf(one).validator().isEmpty();
     return switch (incident.kind()) {
@@ -339,7 +338,7 @@ final class IncidentJoiner {
     ObservedJournal observer = Objects.requireNonNull(byOrigin.get(one.origin()));
     return draft.reporters().stream()
         .map(origin -> Objects.requireNonNull(byOrigin.get(origin)))
-        .anyMatch(stalled -> observer.mayHoldUp(stalled, one.span().fromMillis()));
+        .anyMatch(stalled -> observer.canCauseStallOf(stalled, one.span().fromMillis()));
   }
 
   /** Shows each kind of context once. If there are too many, other nodes and context give way. */
@@ -373,7 +372,7 @@ final class IncidentJoiner {
           one.label().equals(ConditionCode.NODE_BEHIND.label())
               && explained.contains(one.span().fromMillis());
       if (concerns(draft, one) && (one.role().explainsGaps() || isAftermath)) {
-        explained.add(one.fullReach());
+        explained.add(one.widestImpactRange());
       }
     }
     if (explained.isEmpty()) {

@@ -57,7 +57,7 @@ public record MissedStory(List<ObservedJournal> journals, List<Incident> inciden
   }
 
   /** Keeps the incidents that touch a period, each as a whole. A {@code since} of 0 is no limit. */
-  public MissedStory between(long since, long until) {
+  public MissedStory limitToPeriod(long since, long until) {
     List<Incident> kept = new ArrayList<>(incidents);
     kept.removeIf(one -> one.span().fromMillis() > until || one.span().untilMillis() < since);
     for (ObservedJournal journal : journals) {
@@ -94,7 +94,7 @@ public record MissedStory(List<ObservedJournal> journals, List<Incident> inciden
     return index;
   }
 
-  public List<Incident> only(Kind... kinds) {
+  public List<Incident> incidentsOf(Kind... kinds) {
     Set<Kind> wanted = Set.of(kinds);
     return incidents.stream().filter(one -> wanted.contains(one.kind())).toList();
   }
@@ -104,17 +104,18 @@ public record MissedStory(List<ObservedJournal> journals, List<Incident> inciden
     List<String> sentences = new ArrayList<>();
     journals.forEach(journal -> summarizeMisses(journal).ifPresent(sentences::add));
     boolean hasNoMiss = sentences.isEmpty();
-    summarizePeriods("Blocks stopped arriving", only(Kind.STALLED)).ifPresent(sentences::add);
+    summarizePeriods("Blocks stopped arriving", incidentsOf(Kind.STALLED))
+        .ifPresent(sentences::add);
     summarizePeriods(
             (journals.size() > 1 ? "A" : "The")
                 + " node was "
                 + (sentences.isEmpty() ? "" : "also ")
                 + "interrupted",
-            only(Kind.INTERRUPTED))
+            incidentsOf(Kind.INTERRUPTED))
         .ifPresent(sentences::add);
     if (hasNoMiss) {
       sentences.add(
-          !only(Kind.UNRECORDED).isEmpty()
+          !incidentsOf(Kind.UNRECORDED).isEmpty()
               ? "Whether heights were missed is not fully known."
               : sentences.isEmpty()
                   ? "No missed height is recorded."
@@ -122,11 +123,13 @@ public record MissedStory(List<ObservedJournal> journals, List<Incident> inciden
     }
     long unexplained =
         incidents.stream().filter(one -> !one.meanwhile().unexplained().isEmpty()).count();
-    long absent = only(Kind.ABSENT).stream().map(Incident::validator).distinct().count();
+    long absent = incidentsOf(Kind.ABSENT).stream().map(Incident::validator).distinct().count();
     return String.join(" ", sentences)
-        + ifAny(" The recorded observations do not fully explain %s.", unexplained, "incident")
-        + ifAny(" The record is incomplete for %s.", only(Kind.UNRECORDED).size(), "period")
-        + ifAny(" Votes of %s did not arrive for a while.", absent, "validator");
+        + formatIfNonZero(
+            " The recorded observations do not fully explain %s.", unexplained, "incident")
+        + formatIfNonZero(
+            " The record is incomplete for %s.", incidentsOf(Kind.UNRECORDED).size(), "period")
+        + formatIfNonZero(" Votes of %s did not arrive for a while.", absent, "validator");
   }
 
   private Optional<String> summarizeMisses(ObservedJournal journal) {
@@ -138,7 +141,9 @@ public record MissedStory(List<ObservedJournal> journals, List<Incident> inciden
               + " missed heights is unknown.");
     }
     List<Incident> missed =
-        only(Kind.MISSED).stream().filter(one -> one.origin().equals(journal.origin())).toList();
+        incidentsOf(Kind.MISSED).stream()
+            .filter(one -> one.origin().equals(journal.origin()))
+            .toList();
     if (missed.isEmpty()) {
       return Optional.empty();
     }
@@ -150,11 +155,11 @@ public record MissedStory(List<ObservedJournal> journals, List<Incident> inciden
         lenientFormat(
             "%s missed %s (%s) in %s.",
             isAlone ? "This validator" : journal.origin(),
-            count(byChain.values().stream().mapToLong(Long::longValue).sum(), "height"),
+            formatCount(byChain.values().stream().mapToLong(Long::longValue).sum(), "height"),
             byChain.entrySet().stream()
                 .map(sum -> sum.getKey() + " " + sum.getValue())
                 .collect(Collectors.joining(", ")),
-            count(missed.size(), "incident")));
+            formatCount(missed.size(), "incident")));
   }
 
   private static Optional<String> summarizePeriods(String what, List<Incident> some) {
@@ -171,19 +176,19 @@ public record MissedStory(List<ObservedJournal> journals, List<Incident> inciden
       return Optional.of(times + ", and no end is recorded.");
     }
     String length =
-        (some.size() == 1 ? ", for " : ", for up to ") + Durations.text(longest.lengthMillis());
+        (some.size() == 1 ? ", for " : ", for up to ") + Durations.format(longest.lengthMillis());
     return Optional.of(times + (longest.lengthMillis() < 1_000 ? "" : length) + ".");
   }
 
   /** Returns the summary, the incidents, the limits of the journals, and then the absences. */
-  public Story story() {
+  public Story toStory() {
     List<Story.Sentence> all = new ArrayList<>();
     all.add(new Story.Sentence(summary(), List.of()));
     for (Incident one :
         Iterables.concat(
-            only(Kind.MISSED, Kind.STALLED, Kind.INTERRUPTED),
-            only(Kind.UNRECORDED),
-            only(Kind.ABSENT))) {
+            incidentsOf(Kind.MISSED, Kind.STALLED, Kind.INTERRUPTED),
+            incidentsOf(Kind.UNRECORDED),
+            incidentsOf(Kind.ABSENT))) {
       all.add(one.sentence());
       one.meanwhile().observations().stream()
           .map(Observation::sentence)
@@ -196,7 +201,7 @@ public record MissedStory(List<ObservedJournal> journals, List<Incident> inciden
               .filter(one -> one.endsMillis() > 0)
               .map(
                   one ->
-                      Timeline.time(one.endsMillis())
+                      Timeline.formatTime(one.endsMillis())
                           + (one.origin().isEmpty() ? "" : " on " + one.origin()))
               .collect(Collectors.joining(", "));
       all.add(
@@ -209,11 +214,11 @@ public record MissedStory(List<ObservedJournal> journals, List<Incident> inciden
     return new Story(all);
   }
 
-  private static String ifAny(String sentence, long number, String noun) {
-    return number == 0 ? "" : lenientFormat(sentence, count(number, noun));
+  private static String formatIfNonZero(String sentence, long number, String noun) {
+    return number == 0 ? "" : lenientFormat(sentence, formatCount(number, noun));
   }
 
-  private static String count(long number, String noun) {
+  private static String formatCount(long number, String noun) {
     return number + " " + noun + (number == 1 ? "" : "s");
   }
 }

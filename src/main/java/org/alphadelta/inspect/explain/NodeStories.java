@@ -34,7 +34,7 @@ public final class NodeStories {
    *
    * @param alpha the Alpha genesis hash, or empty for every genesis
    */
-  public static Story join(Optional<Hash> alpha, RecordSource source, EventCodecs codecs) {
+  public static Story explainJoin(Optional<Hash> alpha, RecordSource source, EventCodecs codecs) {
     Story.Draft draft = new Story.Draft(codecs);
     Timeline.of(source, List.of(Streams.GENESIS, Streams.NODE))
         .forEachEvent(
@@ -42,27 +42,30 @@ public final class NodeStories {
             (record, event) -> {
               if (event instanceof GenesisEvent genesis
                   && alpha.filter(hash -> !hash.equals(genesis.pair().alpha())).isEmpty()) {
-                draft.say(record);
+                draft.addSentence(record);
                 if (genesis instanceof GenesisEvent.GenesisAccepted accepted) {
-                  draft.say(attested(accepted, codecs), record.id());
+                  draft.addSentence(describeAttesters(accepted, codecs), record.id());
                 }
               } else if (event instanceof HomeEvent.Restored && alpha.isEmpty()) {
-                draft.say(record);
+                draft.addSentence(record);
               } else if (event instanceof NodeEvent.AccountsInherited inherited
                   && alpha.filter(hash -> !hash.equals(inherited.pair().alpha())).isEmpty()) {
-                draft.say(record);
+                draft.addSentence(record);
               }
             });
-    return draft.story();
+    return draft.toStory();
   }
 
-  private static String attested(GenesisEvent.GenesisAccepted accepted, EventCodecs codecs) {
+  private static String describeAttesters(
+      GenesisEvent.GenesisAccepted accepted, EventCodecs codecs) {
     return "These governors attested it: "
         + String.join(
             ", ",
             accepted.attestations().stream()
                 .map(
-                    signed -> codecs.name(accepted.pair().alpha(), signed.attestation().governor()))
+                    signed ->
+                        codecs.validatorName(
+                            accepted.pair().alpha(), signed.attestation().governor()))
                 .toList())
         + ".";
   }
@@ -73,9 +76,10 @@ public final class NodeStories {
    * identified by the record of the next start. In the journal of a clustered validator, the end of
    * a holder's term counts as a stop. So it does in the stream of a machine that has never stopped.
    */
-  public static Story stop(Optional<EventId> event, RecordSource source, EventCodecs codecs) {
+  public static Story explainStop(
+      Optional<EventId> event, RecordSource source, EventCodecs codecs) {
     Ends ends = new Ends(event, codecs);
-    Timeline.withoutAudit(source).forEachEvent(codecs, ends::take);
+    Timeline.withoutAudit(source).forEachEvent(codecs, ends::onEvent);
     return ends.story;
   }
 
@@ -94,16 +98,17 @@ public final class NodeStories {
       this.codecs = codecs;
     }
 
-    private void take(JournalRecord record, Object event) {
+    private void onEvent(JournalRecord record, Object event) {
       switch (event) {
-        case NodeEvent.NodeStopped stopped -> ended(record, Optional.empty());
+        case NodeEvent.NodeStopped stopped -> onRunEnded(record, Optional.empty());
         // A machine's own stream has this event too, but no holder: its node runs on.
-        case NodeEvent.SeatLost lost when holder.isPresent() -> ended(record, Optional.empty());
+        case NodeEvent.SeatLost lost when holder.isPresent() ->
+            onRunEnded(record, Optional.empty());
         case NodeEvent.SeatLost lost when wanted.isPresent() || !hasEnded ->
-            tell(record, Optional.empty());
-        case NodeEvent.NodeStarted started -> began(record, running);
+            buildStoryIfWanted(record, Optional.empty());
+        case NodeEvent.NodeStarted started -> onRunStarted(record, running);
         case NodeEvent.SeatTaken taken -> {
-          began(record, holder.isPresent());
+          onRunStarted(record, holder.isPresent());
           holder = Optional.of(taken.machine());
         }
         case HomeEvent home -> {
@@ -117,16 +122,16 @@ public final class NodeStories {
       before = Optional.of(record);
     }
 
-    private void began(JournalRecord record, boolean lacksEnd) {
+    private void onRunStarted(JournalRecord record, boolean lacksEnd) {
       if (holder.isPresent()) {
-        ended(record, holder.map(Ends::fenced));
+        onRunEnded(record, holder.map(Ends::describeSeatLoss));
       } else if (!losses.isEmpty()) {
-        ended(
+        onRunEnded(
             record,
             Optional.of(
                 "When and why the node stopped is unknown, because the journal may have lost events."));
       } else if (lacksEnd) {
-        ended(
+        onRunEnded(
             record,
             Optional.of(
                 "When and why the node stopped is unknown, because no end is recorded."
@@ -136,14 +141,14 @@ public final class NodeStories {
       running = true;
     }
 
-    private static String fenced(String machine) {
+    private static String describeSeatLoss(String machine) {
       return lenientFormat(
           "Machine %s lost the seat, and this stream does not record why. Its own stream, %s, may say more.",
           machine, Streams.ofMachine(Streams.NODE, machine));
     }
 
-    private void ended(JournalRecord record, Optional<String> inferred) {
-      tell(record, inferred);
+    private void onRunEnded(JournalRecord record, Optional<String> inferred) {
+      buildStoryIfWanted(record, inferred);
       hasEnded = true;
       running = false;
       holder = Optional.empty();
@@ -153,29 +158,29 @@ public final class NodeStories {
      * {@code inferred} describes an end that has no record, so that only the next beginning shows
      * it.
      */
-    private void tell(JournalRecord record, Optional<String> inferred) {
+    private void buildStoryIfWanted(JournalRecord record, Optional<String> inferred) {
       if (wanted.filter(id -> !id.equals(record.id())).isPresent()) {
         return;
       }
       Story.Draft draft = new Story.Draft(codecs);
-      draft.say(inferred.orElseGet(() -> codecs.sentence(record)), record.id());
-      losses.forEach(draft::say);
+      draft.addSentence(inferred.orElseGet(() -> codecs.describe(record)), record.id());
+      losses.forEach(draft::addSentence);
       before.ifPresent(
           last ->
-              draft.say(
+              draft.addSentence(
                   lenientFormat(
                       "The last event before that was at %s: %s",
-                      Timeline.time(codecs.occurredMillis(last)), codecs.sentence(last)),
+                      Timeline.formatTime(codecs.occurredMillis(last)), codecs.describe(last)),
                   last.id()));
       if (inferred.isPresent()) {
-        draft.say(record);
+        draft.addSentence(record);
       }
-      story = draft.story();
+      story = draft.toStory();
     }
   }
 
   /** Explains the evidence against validators, on both chains and in genesis attestations. */
-  public static Story evidence(RecordSource source, EventCodecs codecs) {
+  public static Story explainEvidence(RecordSource source, EventCodecs codecs) {
     Story.Draft draft = new Story.Draft(codecs);
     Map<PublicKey, String> offenders = new LinkedHashMap<>();
     List<EventId> proofs = new ArrayList<>();
@@ -191,55 +196,55 @@ public final class NodeStories {
               if (event instanceof Offence offence) {
                 offenders.computeIfAbsent(
                     offence.evidence().offender(),
-                    key -> codecs.name(offence.chain().genesis(), key));
+                    key -> codecs.validatorName(offence.chain().genesis(), key));
               } else if (event instanceof GenesisEvent.AttestedTwice twice) {
                 offenders.computeIfAbsent(
                     twice.evidence().first().attestation().governor(),
-                    key -> codecs.name(twice.pair().alpha(), key));
+                    key -> codecs.validatorName(twice.pair().alpha(), key));
               } else {
                 return;
               }
               proofs.add(record.id());
-              draft.say(
+              draft.addSentence(
                   "At "
-                      + Timeline.time(codecs.occurredMillis(record))
+                      + Timeline.formatTime(codecs.occurredMillis(record))
                       + ": "
-                      + codecs.sentence(record),
+                      + codecs.describe(record),
                   record.id());
             });
     if (!proofs.isEmpty()) {
-      draft.lead(
+      draft.prependSentence(
           lenientFormat(
               "The journal holds evidence against %s. 'adn journal verify' checks its signatures; see %s.",
-              String.join(", ", offenders.values()), ConditionCode.EVIDENCE_FOUND.page()),
+              String.join(", ", offenders.values()), ConditionCode.EVIDENCE_FOUND.runbookPath()),
           proofs);
     }
-    return draft.story();
+    return draft.toStory();
   }
 
   /** Lists every event that mentions this height, on any chain. */
-  public static Story height(long height, RecordSource source, EventCodecs codecs) {
+  public static Story explainHeight(long height, RecordSource source, EventCodecs codecs) {
     Story.Draft draft = new Story.Draft(codecs);
     String wanted = Long.toString(height);
     Timeline.withoutAudit(source)
         .forEachEvent(
             codecs,
             (record, event) -> {
-              if (names(EventJson.of(event), wanted)) {
-                draft.say(record);
+              if (mentionsHeight(EventJson.of(event), wanted)) {
+                draft.addSentence(record);
               }
             });
-    return draft.story();
+    return draft.toStory();
   }
 
-  private static boolean names(JsonNode json, String height) {
+  private static boolean mentionsHeight(JsonNode json, String height) {
     for (Map.Entry<String, JsonNode> field : json.properties()) {
       if (field.getKey().endsWith("height") && field.getValue().asText().equals(height)) {
         return true;
       }
     }
     for (JsonNode child : json) {
-      if (names(child, height)) {
+      if (mentionsHeight(child, height)) {
         return true;
       }
     }

@@ -59,9 +59,9 @@ public record Observation(
         .orElse(origin);
   }
 
-  /** Like {@link TimeSpan#reach}, from {@link #earliestMillis} on. */
-  Range<Long> fullReach() {
-    return new TimeSpan(earliestMillis, span.untilMillis()).reach();
+  /** Like {@link TimeSpan#impactRange}, from {@link #earliestMillis} on. */
+  Range<Long> widestImpactRange() {
+    return new TimeSpan(earliestMillis, span.untilMillis()).impactRange();
   }
 
   /** Returns a few words, such as "node-paused on v2 for 57 s". */
@@ -70,7 +70,7 @@ public record Observation(
         + (place().isEmpty() ? "" : " on " + place())
         + (span.isOpen() || span.lengthMillis() < 1_000
             ? ""
-            : " for " + Durations.text(span.lengthMillis()));
+            : " for " + Durations.format(span.lengthMillis()));
   }
 
   public Story.Sentence sentence() {
@@ -91,7 +91,7 @@ public record Observation(
         link);
   }
 
-  Observation reachingBackTo(long millis) {
+  Observation withEarliestMillis(long millis) {
     return new Observation(
         origin,
         machine,
@@ -105,7 +105,7 @@ public record Observation(
   }
 
   /** Returns this observation as one of a machine that was not expected to sign. */
-  Observation onStandby() {
+  Observation asStandby() {
     return new Observation(
         origin,
         machine,

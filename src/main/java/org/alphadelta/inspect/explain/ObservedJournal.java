@@ -139,7 +139,7 @@ public final class ObservedJournal {
     List<String> streams = source.allStreams();
     ObservedJournal journal = new ObservedJournal(origin, codecs, streams.contains(Streams.NODE));
     for (String stream : streams) {
-      if (Streams.isOfMachine(stream) && Streams.stored(stream).equals(Streams.NODE)) {
+      if (Streams.isOfMachine(stream) && Streams.withoutMachine(stream).equals(Streams.NODE)) {
         journal.new NodeStream(stream).read(source, maxEvents);
       }
     }
@@ -150,7 +150,7 @@ public final class ObservedJournal {
           Incident.unrecorded(
               origin,
               new TimeSpan(journal.beginsMillis, TimeSpan.OPEN),
-              source.hasOnlyMachines()
+              source.hasOnlyMachineStreams()
                   ? "only the machine's own events could be read. A cluster records missed heights in its database."
                   : "the stream 'node' could not be read.",
               List.of()));
@@ -158,8 +158,8 @@ public final class ObservedJournal {
     if (streams.contains(Streams.SUCCESSION)) {
       journal.readUpgrades(source, maxEvents);
     }
-    journal.observations.replaceAll(journal::narrowKill);
-    journal.observations.replaceAll(one -> journal.wasOnStandby(one) ? one.onStandby() : one);
+    journal.observations.replaceAll(journal::narrowKillTime);
+    journal.observations.replaceAll(one -> journal.wasOnStandby(one) ? one.asStandby() : one);
     journal.addVacantSeat();
     if (journal.knowsMisses) { // the takeovers say who held the seat
       journal.observations.removeIf(
@@ -196,7 +196,7 @@ public final class ObservedJournal {
    * Returns false if, at that time, this node ran chains that {@code other} had never joined. The
    * reverse proves nothing, because new chains may wait for a validator that is late.
    */
-  boolean mayHoldUp(ObservedJournal other, long millis) {
+  boolean canCauseStallOf(ObservedJournal other, long millis) {
     List<ChainId> own = listChainsAt(millis);
     List<ChainId> others = other.listChainsAt(millis);
     return own.isEmpty()
@@ -209,7 +209,9 @@ public final class ObservedJournal {
   }
 
   private static long countOlder(RecordSource source, String stream, long maxEvents) {
-    return maxEvents == Long.MAX_VALUE ? 0 : Math.max(0, source.last(stream) - maxEvents);
+    return maxEvents == Long.MAX_VALUE
+        ? 0
+        : Math.max(0, source.readLastSequence(stream) - maxEvents);
   }
 
   /** Goes by the events' names, because the mainnet build lacks their classes. */
@@ -217,10 +219,10 @@ public final class ObservedJournal {
     Optional<Observation> open = Optional.empty();
     Map<String, Long> start =
         Map.of(Streams.SUCCESSION, countOlder(source, Streams.SUCCESSION, maxEvents));
-    for (var records = Timeline.after(source, start, Map.of()).records().iterator();
+    for (var records = Timeline.forwardFrom(source, start, Map.of()).records().iterator();
         records.hasNext(); ) {
       JournalRecord record = records.next();
-      String kind = EventCodecs.kind(record.manifest());
+      String kind = EventCodecs.kindOf(record.manifest());
       long millis = codecs.occurredMillis(record);
       if (kind.equals("activated")) {
         open =
@@ -245,11 +247,11 @@ public final class ObservedJournal {
   }
 
   /** A machine that was killed had still run at its last record as the holder. */
-  private Observation narrowKill(Observation one) {
+  private Observation narrowKillTime(Observation one) {
     return one.machine()
         .map(name -> timesAsHolder.get(name).lower(one.span().fromMillis()))
         .filter(alive -> alive > one.earliestMillis())
-        .map(one::reachingBackTo)
+        .map(one::withEarliestMillis)
         .orElse(one);
   }
 
@@ -323,16 +325,16 @@ public final class ObservedJournal {
                     "only 'adn journal explain missed' reads these older events.",
                     List.of(new EventId(name, older))));
       }
-      Timeline.after(source, Map.of(name, older), Map.of()).forEachRemaining(this::readItem);
+      Timeline.forwardFrom(source, Map.of(name, older), Map.of()).forEachRemaining(this::readItem);
       endsMillis = Math.max(endsMillis, lastAliveMillis());
-      endUnread(TimeSpan.OPEN);
+      endUnreadPeriod(TimeSpan.OPEN);
       endOldRelease(TimeSpan.OPEN);
       observations.addAll(conditions.values());
       stop.ifPresent(observations::add);
     }
 
     private void readItem(Timeline.Item item) {
-      Optional<EventReading> reading = item.readable().map(codecs::read);
+      Optional<EventReading> reading = item.asRecord().map(codecs::decode);
       if (reading.isEmpty() || reading.get() instanceof EventReading.Malformed) {
         unread =
             Optional.of(
@@ -340,9 +342,9 @@ public final class ObservedJournal {
                     "events cannot be read. Run 'adn journal verify'.", List.of(item.at())));
       } else if (reading.get() instanceof EventReading.Known known
           && known.event() instanceof NodeEvent event) {
-        JournalRecord record = item.readable().orElseThrow();
+        JournalRecord record = item.asRecord().orElseThrow();
         Entry entry = new Entry(item.at(), record, known.sentence(), codecs.occurredMillis(record));
-        endUnread(entry.millis());
+        endUnreadPeriod(entry.millis());
         trackOldRelease(event, entry);
         interpretEvent(event, entry);
         if (last.isEmpty()) {
@@ -385,7 +387,7 @@ public final class ObservedJournal {
                 "stopped",
                 codecs.severity(entry.record()) == Severity.INFO ? Role.OBSTACLE : Role.FAULT,
                 entry);
-        case NodeEvent.SeatLost lost -> loseSeat(lost, entry);
+        case NodeEvent.SeatLost lost -> onSeatLost(lost, entry);
         case NodeEvent.ConditionStarted started -> startCondition(started, entry);
         case NodeEvent.ConditionEnded ended -> endCondition(ended, entry);
         case NodeEvent.ConditionChanged changed -> {}
@@ -414,8 +416,8 @@ public final class ObservedJournal {
               ? Role.NOTABLE
               : Role.CONTEXT;
       observations.add(
-          observe(
-              EventCodecs.kind(entry.record().manifest()),
+          newObservation(
+              EventCodecs.kindOf(entry.record().manifest()),
               role,
               entry,
               entry.millis(),
@@ -444,7 +446,8 @@ public final class ObservedJournal {
     private void addWatermark(NodeEvent.SignStateRaised raised, Entry entry) {
       if (!raised.isForEver()) {
         observations.add(
-            observe("watermark-raised", Role.OBSTACLE, entry, entry.millis(), entry.sentence()));
+            newObservation(
+                "watermark-raised", Role.OBSTACLE, entry, entry.millis(), entry.sentence()));
         addUnrecorded(
             entry.millis(),
             entry.millis(),
@@ -467,7 +470,7 @@ public final class ObservedJournal {
               : " At its start: " + String.join("; ", started.recovered()) + ".";
       if (last.filter(before -> before.id().sequence() == 1).isPresent()) {
         observations.add(
-            observe(
+            newObservation(
                 "first-start",
                 Role.OBSTACLE,
                 entry,
@@ -480,7 +483,7 @@ public final class ObservedJournal {
             "The node started again."
                 + repairs
                 + " Its previous run has no recorded stop, as after a kill, a power cut, a failed disk or a restore. It ended some time after "
-                + Timeline.time(lastAliveMillis())
+                + Timeline.formatTime(lastAliveMillis())
                 + ".");
       }
       resumeAt(entry, repairs);
@@ -491,7 +494,7 @@ public final class ObservedJournal {
       machine = Optional.empty();
       if (stop.isPresent()) {
         observations.add(
-            observe("takeover", Role.NOTABLE, entry, entry.millis(), entry.sentence()));
+            newObservation("takeover", Role.NOTABLE, entry, entry.millis(), entry.sentence()));
       } else if (!awaitsFirstSeat) {
         addUnrecordedEnd("takeover", entry, entry.sentence());
       }
@@ -503,7 +506,8 @@ public final class ObservedJournal {
 
     private void addUnrecordedEnd(String label, Entry next, String text) {
       observations.add(
-          observe(label, Role.FAULT, next, next.millis(), text).reachingBackTo(lastAliveMillis()));
+          newObservation(label, Role.FAULT, next, next.millis(), text)
+              .withEarliestMillis(lastAliveMillis()));
     }
 
     private void resumeAt(Entry entry, String remark) {
@@ -514,11 +518,11 @@ public final class ObservedJournal {
     }
 
     /** A machine runs on without the seat. It records the loss even if the database cannot. */
-    private void loseSeat(NodeEvent.SeatLost lost, Entry entry) {
+    private void onSeatLost(NodeEvent.SeatLost lost, Entry entry) {
       seatLossesByEpoch.put(lost.epoch(), entry);
       if (Streams.isOfMachine(name)) {
         observations.add(
-            observe("seat-lost", Role.CONTEXT, entry, entry.millis(), entry.sentence()));
+            newObservation("seat-lost", Role.CONTEXT, entry, entry.millis(), entry.sentence()));
       } else {
         endRun("seat-lost", Role.OBSTACLE, entry);
       }
@@ -526,7 +530,7 @@ public final class ObservedJournal {
 
     private void endRun(String label, Role role, Entry entry) {
       cutConditionsAt(entry);
-      stop = Optional.of(observe(label, role, entry, TimeSpan.OPEN, entry.sentence()));
+      stop = Optional.of(newObservation(label, role, entry, TimeSpan.OPEN, entry.sentence()));
     }
 
     private void startCondition(NodeEvent.ConditionStarted started, Entry entry) {
@@ -539,11 +543,12 @@ public final class ObservedJournal {
       if (code.equals(Optional.of(ConditionCode.EVIDENCE_FOUND))) {
         // The condition lasts for a day, but the offence does not.
         observations.add(
-            observe(started.code(), Role.NOTABLE, entry, entry.millis(), entry.sentence()));
+            newObservation(started.code(), Role.NOTABLE, entry, entry.millis(), entry.sentence()));
       } else if (code.filter(LONG_LASTING::contains).isEmpty()) {
         Role role = code.map(known -> classify(known, started.sentence())).orElse(Role.CONTEXT);
         conditions.put(
-            started.key(), observe(started.code(), role, entry, TimeSpan.OPEN, entry.sentence()));
+            started.key(),
+            newObservation(started.code(), role, entry, TimeSpan.OPEN, entry.sentence()));
       }
     }
 
@@ -570,7 +575,7 @@ public final class ObservedJournal {
       return last.map(entry -> entry.record().timeMillis()).orElse(0L);
     }
 
-    private Observation observe(
+    private Observation newObservation(
         String label, Role role, Entry entry, long untilMillis, String text) {
       return new Observation(
           origin,
@@ -613,7 +618,7 @@ public final class ObservedJournal {
       oldRelease = Optional.empty();
     }
 
-    private void endUnread(long millis) {
+    private void endUnreadPeriod(long millis) {
       unread.ifPresent(
           why ->
               unrecorded.add(

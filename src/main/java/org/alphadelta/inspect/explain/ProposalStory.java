@@ -78,17 +78,17 @@ public final class ProposalStory {
 
   public static Story of(Hash proposal, RecordSource source, EventCodecs codecs, BlockTimes times) {
     ProposalStory story = new ProposalStory(proposal, codecs, times);
-    Timeline.of(source, source.streams()).records().forEachOrdered(story::take);
-    story.end();
-    story.advice();
-    story.verdict();
-    story.requests.end();
-    return story.draft.story();
+    Timeline.of(source, source.streams()).records().forEachOrdered(story::onRecord);
+    story.addClosingSentences();
+    story.addAdvice();
+    story.prependVerdict();
+    story.requests.addOmittedCount();
+    return story.draft.toStory();
   }
 
   /** Returns the id of the proposal that the journal mentions last, if any. */
-  static Optional<Hash> newest(RecordSource source) {
-    return last(
+  static Optional<Hash> findNewestProposal(RecordSource source) {
+    return findLastId(
         Timeline.records(source)
             .flatMap(
                 record -> record.correlation().filter(Correlation::isAboutAProposal).stream()));
@@ -98,8 +98,8 @@ public final class ProposalStory {
    * Returns the proposal id of the latest upgrade in the journal. A proposal counts as an upgrade
    * once the chain has approved it, or once this node has begun to prepare for it.
    */
-  static Optional<Hash> newestUpgrade(RecordSource source) {
-    return last(
+  static Optional<Hash> findNewestUpgrade(RecordSource source) {
+    return findLastId(
         Timeline.records(source)
             .flatMap(
                 record -> record.correlation().filter(of -> showsUpgrade(record, of)).stream()));
@@ -107,11 +107,11 @@ public final class ProposalStory {
 
   private static boolean showsUpgrade(JournalRecord record, Correlation of) {
     return of.subject() == Correlation.Subject.UPGRADE
-        ? !is(record, "dropped")
-        : is(record, "proposal-approved");
+        ? !hasKind(record, "dropped")
+        : hasKind(record, "proposal-approved");
   }
 
-  private static Optional<Hash> last(Stream<Correlation> subjects) {
+  private static Optional<Hash> findLastId(Stream<Correlation> subjects) {
     return subjects.reduce((earlier, later) -> later).map(Correlation::id);
   }
 
@@ -120,36 +120,36 @@ public final class ProposalStory {
    * compares names instead of classes, because the mainnet build lacks the classes of the upgrade
    * events.
    */
-  private static boolean is(JournalRecord record, String kind) {
-    return EventCodecs.kind(record.manifest()).equals(kind);
+  private static boolean hasKind(JournalRecord record, String kind) {
+    return EventCodecs.kindOf(record.manifest()).equals(kind);
   }
 
-  private void take(JournalRecord record) {
+  private void onRecord(JournalRecord record) {
     Optional<Correlation> subject =
         record.correlation().filter(of -> of.id().equals(id) && of.isAboutAProposal());
     if (subject.isPresent()) {
-      tell(record, subject.get().subject());
-    } else if (is(record, "proposal-approved")
-        && codecs.read(record) instanceof EventReading.Known known
+      onProposalRecord(record, subject.get().subject());
+    } else if (hasKind(record, "proposal-approved")
+        && codecs.decode(record) instanceof EventReading.Known known
         && known.event() instanceof RatifierEvent.ProposalApproved approved) {
       approvals.put(approved.block(), record.id());
     } else if (record.stream().equals(Streams.GENESIS)
-        && codecs.read(record) instanceof EventReading.Known known
+        && codecs.decode(record) instanceof EventReading.Known known
         && known.event() instanceof GenesisEvent.GenesisAccepted accepted
         && isTarget(accepted.pair())) {
       joined = Optional.of(record.id());
     } else if ((record.stream().equals(Streams.NODE) || Streams.isAudit(record.stream()))
-        && codecs.read(record) instanceof EventReading.Known known
+        && codecs.decode(record) instanceof EventReading.Known known
         && known.event() instanceof NodeEvent event) {
-      downtime.see(record, event);
+      downtime.onEvent(record, event);
       if (event instanceof AdminEvent request
           && request.proposal().equals(Optional.of(id))
-          && draft.last().isPresent()) {
+          && draft.lastCitedEvent().isPresent()) {
         requests.cite(record, request);
       }
       if (event instanceof NodeEvent.AccountsInherited inherited && isTarget(inherited.pair())) {
-        downtime.tell();
-        draft.say(record);
+        downtime.flushRestarts();
+        draft.addSentence(record);
       }
     }
   }
@@ -165,43 +165,43 @@ public final class ProposalStory {
    * treatment, or that this build cannot decode, is added with its standard one-sentence
    * description.
    */
-  private void tell(JournalRecord record, Correlation.Subject subject) {
-    EventReading reading = codecs.read(record);
+  private void onProposalRecord(JournalRecord record, Correlation.Subject subject) {
+    EventReading reading = codecs.decode(record);
     // A status record accompanies the decision, so it does not count as separate activity.
-    boolean followsStart = !is(record, "status-recorded") && downtime.tell();
+    boolean followsStart = !hasKind(record, "status-recorded") && downtime.flushRestarts();
     if (reading instanceof EventReading.Known known
         && known.event() instanceof GovernorEvent event) {
-      governor(record, event);
+      onGovernorEvent(record, event);
     } else if (reading instanceof EventReading.Known known
         && known.event() instanceof RatifierEvent event) {
       addVotes();
-      downtime.addDecision(record, event, known.blockMillis(), followsStart);
-      decided(record, event);
+      downtime.noteIfDownAtDecision(record, event, known.blockMillis(), followsStart);
+      onDecision(record, event);
     } else if (subject == Correlation.Subject.UPGRADE) {
-      upgraded(record);
+      onUpgradeStep(record);
     } else {
-      draft.say(record);
+      draft.addSentence(record);
     }
   }
 
-  private void governor(JournalRecord record, GovernorEvent event) {
+  private void onGovernorEvent(JournalRecord record, GovernorEvent event) {
     switch (event) {
       case GovernorEvent.ProposalRecorded e -> {
         proposal = Optional.of(e);
-        draft.say(record);
+        draft.addSentence(record);
       }
       case GovernorEvent.VoteRecorded e ->
           votes.put(e.voter(), new Vote(e.chain(), e.cast().ballot(), e.role(), record.id()));
       case GovernorEvent.VoteCast e -> {
         own = Optional.of(new Vote(e.chain(), e.ballot(), Role.GOVERNOR, record.id()));
-        draft.say(record);
+        draft.addSentence(record);
       }
       case GovernorEvent.YesDismissed e -> {
         own = Optional.empty();
-        draft.say(record);
+        draft.addSentence(record);
       }
-      case GovernorEvent.Own e -> draft.say(record);
-      case GovernorEvent.ReadinessRecorded e -> attested(record, e);
+      case GovernorEvent.Own e -> draft.addSentence(record);
+      case GovernorEvent.ReadinessRecorded e -> onReadinessRecorded(record, e);
       case GovernorEvent.TallyRecorded e -> {}
       case GovernorEvent.StatusRecorded e -> {}
     }
@@ -212,21 +212,21 @@ public final class ProposalStory {
    * report states the genesis hashes that the validator computed, and these should equal the hashes
    * in the proposal.
    */
-  private void attested(JournalRecord record, GovernorEvent.ReadinessRecorded event) {
+  private void onReadinessRecorded(JournalRecord record, GovernorEvent.ReadinessRecorded event) {
     if (proposal
         .filter(p -> !Approval.matches(p.proposal().terms(), event.readiness()))
         .isPresent()) {
-      draft.say(record);
-      draft.say(
-          codecs.name(event.chain(), event.voter())
+      draft.addSentence(record);
+      draft.addSentence(
+          codecs.validatorName(event.chain(), event.voter())
               + " computed a genesis that differs from the one in the proposal.",
           record.id());
     }
   }
 
-  private void decided(JournalRecord record, RatifierEvent event) {
+  private void onDecision(JournalRecord record, RatifierEvent event) {
 
-    draft.say(record);
+    draft.addSentence(record);
     decision = Optional.of(event);
     decidedAt = Optional.of(record.id());
     Optional<Decision> rules =
@@ -237,24 +237,24 @@ public final class ProposalStory {
           case RatifierEvent.ProposalClosed e -> Optional.empty();
         };
     rules.ifPresent(
-        decided -> decided.rules().forEach(rule -> draft.say(describe(rule), record.id())));
+        decided -> decided.rules().forEach(rule -> draft.addSentence(describe(rule), record.id())));
     if (event instanceof RatifierEvent.ProposalClosed closed
         && closed.status() == ProposalStatus.WITHDRAWN) {
-      draft.say("Its proposer withdrew it.", record.id());
+      draft.addSentence("Its proposer withdrew it.", record.id());
     }
   }
 
   /** Runs after the last record, because the rival's approval may be recorded after the lapse. */
-  private void lapsed(RatifierEvent.ProposalClosed closed) {
+  private void addLapseReason(RatifierEvent.ProposalClosed closed) {
     EventId at = decidedAt.orElseThrow();
     Optional.ofNullable(approvals.get(closed.block()))
         .ifPresentOrElse(
             rival ->
-                draft.say(
+                draft.addSentence(
                     "Another proposal was approved first, and a chain can approve only one upgrade.",
                     List.of(rival, at)),
             () ->
-                draft.say(
+                draft.addSentence(
                     "A validator change was approved first, and votes count only for the committee in which they were cast. The proposal can be submitted again once the change is effective.",
                     at));
   }
@@ -277,60 +277,61 @@ public final class ProposalStory {
         votes.forEach(
             (voter, vote) -> {
               if (vote.role() == role && vote.ballot() == ballot) {
-                voters.add(codecs.name(vote.chain(), voter));
+                voters.add(codecs.validatorName(vote.chain(), voter));
                 events.add(vote.at());
               }
             });
         if (!voters.isEmpty()) {
           String who = role == Role.GOVERNOR ? "Governors" : "Public validators";
-          draft.say(who + " that voted " + ballot + ": " + String.join(", ", voters) + ".", events);
+          draft.addSentence(
+              who + " that voted " + ballot + ": " + String.join(", ", voters) + ".", events);
         }
       }
     }
     votes.clear();
   }
 
-  private void upgraded(JournalRecord record) {
-    if (is(record, "activated")) {
+  private void onUpgradeStep(JournalRecord record) {
+    if (hasKind(record, "activated")) {
       activated = Optional.of(record.id());
     }
-    if (is(record, "completed") || is(record, "handed-over")) {
+    if (hasKind(record, "completed") || hasKind(record, "handed-over")) {
       finished = Optional.of(record);
     }
     upgraded = decision.isPresent() || activated.isPresent() || upgraded;
-    blocked = is(record, "blocked") ? Optional.of(record.id()) : Optional.empty();
-    draft.say(record);
+    blocked = hasKind(record, "blocked") ? Optional.of(record.id()) : Optional.empty();
+    draft.addSentence(record);
   }
 
-  private void end() {
+  private void addClosingSentences() {
     if (decision.isEmpty() || blocked.isPresent()) {
-      downtime.tell();
+      downtime.flushRestarts();
     }
     addVotes(); // a node that catches up may record them after the decision
     if (decision.isEmpty() && activated.isPresent()) {
-      draft.say(
+      draft.addSentence(
           "This node never executed the activation block. It relied on the upgrade certificate.",
           activated.get());
     } else if (decision.isEmpty()) {
       proposal.ifPresent(
           open ->
-              draft.say(
+              draft.addSentence(
                   "No decision is recorded yet. Voting ends at height "
                       + open.proposal().votingEndsHeight()
                       + ", and the proposal is decided at height "
                       + open.proposal().terms().activationHeight()
                       + ".",
-                  draft.last().orElseThrow()));
+                  draft.lastCitedEvent().orElseThrow()));
     } else if (decision.get() instanceof RatifierEvent.ProposalClosed closed
         && closed.status() == ProposalStatus.LAPSED) {
-      lapsed(closed);
+      addLapseReason(closed);
     }
   }
 
   /** Says where the operator can go on from a handover, or from staying. */
-  private void advice() {
-    if (finished.filter(last -> is(last, "handed-over")).isPresent()) {
-      draft.say(
+  private void addAdvice() {
+    if (finished.filter(last -> hasKind(last, "handed-over")).isPresent()) {
+      draft.addSentence(
           "The next build begins a new journal, and moves this one to archive/. Read it there with --home HOME/archive.",
           finished.get().id());
     } else if (decision.orElse(null) instanceof RatifierEvent.ProposalApproved
@@ -338,21 +339,21 @@ public final class ProposalStory {
         && blocked.isEmpty()
         && joined.isEmpty()
         && own.filter(vote -> vote.ballot() == Ballot.YES).isEmpty()) {
-      draft.say(
+      draft.addSentence(
           "To move to the new chains, run 'adn upgrade follow'; see docs/runbooks/left-behind.md.",
           decidedAt.orElseThrow());
     }
   }
 
-  private void verdict() {
+  private void prependVerdict() {
     String name = "Proposal " + id.brief();
     if (decision.orElse(null) instanceof RatifierEvent.ProposalClosed closed) {
-      draft.lead(
+      draft.prependSentence(
           lenientFormat("%s ended as %s at height %s.", name, closed.status(), closed.height()),
           decidedAt.orElseThrow());
     } else if (decision.isPresent() || activated.isPresent()) {
-      draft.lead(
-          name + " was approved. " + outcome(),
+      draft.prependSentence(
+          name + " was approved. " + describeOutcome(),
           Stream.of(
                   own.map(Vote::at),
                   decidedAt.or(() -> activated),
@@ -362,13 +363,16 @@ public final class ProposalStory {
               .flatMap(Optional::stream)
               .toList());
     } else {
-      draft.last().ifPresent(last -> draft.lead(name + " is not decided in this journal.", last));
+      draft
+          .lastCitedEvent()
+          .ifPresent(
+              last -> draft.prependSentence(name + " is not decided in this journal.", last));
     }
   }
 
-  private String outcome() {
+  private String describeOutcome() {
     if (finished.isPresent()) {
-      return is(finished.get(), "completed")
+      return hasKind(finished.get(), "completed")
           ? "This node has completed the upgrade."
           : "This node has handed its home over to the next build.";
     }

@@ -81,7 +81,7 @@ public record Question(Topic topic, Optional<String> id) {
    * @throws OperatorError if several ids begin with the given digits
    */
   public Story answer(RecordSource source, EventCodecs codecs, BlockTimes times) {
-    if (topic != Topic.MISSED && source.hasOnlyMachines()) {
+    if (topic != Topic.MISSED && source.hasOnlyMachineStreams()) {
       return new Story(
           source.allStreams().stream()
               .flatMap(stream -> Streams.machineOf(stream).stream())
@@ -92,24 +92,27 @@ public record Question(Topic topic, Optional<String> id) {
     Function<Optional<Hash>, Story> proposal =
         named ->
             named
-                .or(() -> ProposalStory.newest(source))
+                .or(() -> ProposalStory.findNewestProposal(source))
                 .map(found -> ProposalStory.of(found, source, codecs, times))
                 .orElse(Story.NONE);
     return switch (topic) {
       case UPGRADE ->
-          about(
-              source, named -> proposal.apply(named.or(() -> ProposalStory.newestUpgrade(source))));
-      case PROPOSAL -> about(source, proposal);
-      case CHANGE -> about(source, named -> ChangeStory.ofChange(named, source, codecs));
-      case JOIN -> about(source, named -> NodeStories.join(named, source, codecs));
+          answerWithResolvedId(
+              source,
+              named -> proposal.apply(named.or(() -> ProposalStory.findNewestUpgrade(source))));
+      case PROPOSAL -> answerWithResolvedId(source, proposal);
+      case CHANGE ->
+          answerWithResolvedId(source, named -> ChangeStory.ofChange(named, source, codecs));
+      case JOIN ->
+          answerWithResolvedId(source, named -> NodeStories.explainJoin(named, source, codecs));
       case VALIDATOR -> ChangeStory.ofValidator(PublicKey.ofHex(id.orElseThrow()), source, codecs);
-      case HEIGHT -> NodeStories.height(Digits.toLong(id.orElseThrow()), source, codecs);
+      case HEIGHT -> NodeStories.explainHeight(Digits.toLong(id.orElseThrow()), source, codecs);
       case STOP ->
-          NodeStories.stop(
+          NodeStories.explainStop(
               id.map(number -> new EventId(Streams.NODE, Digits.toLong(number))), source, codecs);
-      case MISSED -> MissedStory.of(source, codecs, MissedStory.RECENT_EVENTS).story();
+      case MISSED -> MissedStory.of(source, codecs, MissedStory.RECENT_EVENTS).toStory();
       case STALL -> ConditionStory.of(ConditionCode.CHAIN_STALLED.label()::equals, source, codecs);
-      case EVIDENCE -> NodeStories.evidence(source, codecs);
+      case EVIDENCE -> NodeStories.explainEvidence(source, codecs);
       case CONDITIONS -> ConditionStory.of(code -> id.orElse(code).equals(code), source, codecs);
     };
   }
@@ -124,12 +127,12 @@ public record Question(Topic topic, Optional<String> id) {
                 one ->
                     new Story.Sentence(
                         one.text(),
-                        one.events().stream().map(event -> event.beside(stream)).toList()))
+                        one.events().stream().map(event -> event.onSameMachineAs(stream)).toList()))
             .toList());
   }
 
-  private Story about(RecordSource source, Function<Optional<Hash>, Story> story) {
-    Optional<Hash> named = id.flatMap(digits -> expand(digits, source));
+  private Story answerWithResolvedId(RecordSource source, Function<Optional<Hash>, Story> story) {
+    Optional<Hash> named = id.flatMap(digits -> resolvePrefix(digits, source));
     return id.isPresent() && named.isEmpty() ? Story.NONE : story.apply(named);
   }
 
@@ -138,7 +141,7 @@ public record Question(Topic topic, Optional<String> id) {
    *
    * @throws OperatorError if the journal has several
    */
-  public static Optional<Hash> expand(String digits, RecordSource source) {
+  public static Optional<Hash> resolvePrefix(String digits, RecordSource source) {
     if (digits.length() == 2 * Hash.LENGTH) {
       return Optional.of(Hash.ofHex(digits));
     }

@@ -43,22 +43,22 @@ public record Story(List<Sentence> sentences) {
    * Scans a journal for the networks that its chains belong to. Returns a copy of {@code codecs}
    * that prints each validator address with the prefix of the right network.
    */
-  public static EventCodecs named(EventCodecs codecs, RecordSource source) {
+  public static EventCodecs codecsWithNetworks(EventCodecs codecs, RecordSource source) {
     EventCodecs[] named = {codecs};
     List<String> without =
         List.of(
             Streams.GOVERNOR, Streams.RATIFIER, Streams.VALIDATORS, Streams.NODE, Streams.AUDIT);
     List<String> streams =
-        (source.hasOnlyMachines() ? source.allStreams() : source.streams())
-            .stream().filter(stream -> !without.contains(Streams.stored(stream))).toList();
+        (source.hasOnlyMachineStreams() ? source.allStreams() : source.streams())
+            .stream().filter(stream -> !without.contains(Streams.withoutMachine(stream))).toList();
     Timeline.of(source, streams)
         .forEachEvent(
             codecs,
             (record, event) -> {
               if (event instanceof GenesisEvent genesis) {
-                named[0] = named[0].knowing(genesis.pair());
+                named[0] = named[0].withPair(genesis.pair());
               } else if (event instanceof PairStarted started) {
-                named[0] = named[0].knowing(started.target());
+                named[0] = named[0].withPair(started.target());
               }
             });
     return named[0];
@@ -73,39 +73,40 @@ public record Story(List<Sentence> sentences) {
       this.codecs = codecs;
     }
 
-    void say(String text, List<EventId> events) {
+    void addSentence(String text, List<EventId> events) {
       sentences.add(new Sentence(text, events));
     }
 
-    void say(String text, EventId event) {
-      say(text, List.of(event));
+    void addSentence(String text, EventId event) {
+      addSentence(text, List.of(event));
     }
 
     /**
      * Adds a sentence to the explanation: the one-line description that {@link EventCodecs} gives
      * for this journal record, after its block's time if it has one.
      */
-    void say(JournalRecord record) {
-      String when = codecs.ownMillis(record).map(own -> Timeline.time(own) + ": ").orElse("");
-      say(when + codecs.sentence(record), record.id());
+    void addSentence(JournalRecord record) {
+      String when =
+          codecs.findEventTimeMillis(record).map(own -> Timeline.formatTime(own) + ": ").orElse("");
+      addSentence(when + codecs.describe(record), record.id());
     }
 
     /** Puts a sentence before all others. */
-    void lead(String text, List<EventId> events) {
+    void prependSentence(String text, List<EventId> events) {
       sentences.addFirst(new Sentence(text, events));
     }
 
-    void lead(String text, EventId event) {
-      lead(text, List.of(event));
+    void prependSentence(String text, EventId event) {
+      prependSentence(text, List.of(event));
     }
 
-    Optional<EventId> last() {
+    Optional<EventId> lastCitedEvent() {
       return sentences.isEmpty()
           ? Optional.empty()
           : Optional.of(sentences.getLast().events().getLast());
     }
 
-    Story story() {
+    Story toStory() {
       return new Story(sentences);
     }
   }

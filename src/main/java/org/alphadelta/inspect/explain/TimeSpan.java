@@ -43,20 +43,20 @@ public record TimeSpan(long fromMillis, long untilMillis) {
   }
 
   /** Returns the range with {@link #NEAR_MILLIS} added at both ends. */
-  Range<Long> widened() {
+  Range<Long> rangeWithMargin() {
     return Range.closed(fromMillis - NEAR_MILLIS, LongMath.saturatedAdd(untilMillis, NEAR_MILLIS));
   }
 
   /** Returns the times of the blocks that an obstacle during this span can have cost. */
-  Range<Long> reach() {
-    return Range.closed(fromMillis - LEAD_MILLIS, widened().upperEndpoint());
+  Range<Long> impactRange() {
+    return Range.closed(fromMillis - LEAD_MILLIS, rangeWithMargin().upperEndpoint());
   }
 
   boolean isNear(TimeSpan other) {
-    return widened().isConnected(other.range());
+    return rangeWithMargin().isConnected(other.range());
   }
 
-  TimeSpan including(TimeSpan other) {
+  TimeSpan extendTo(TimeSpan other) {
     return new TimeSpan(
         Math.min(fromMillis, other.fromMillis), Math.max(untilMillis, other.untilMillis));
   }
@@ -65,12 +65,12 @@ public record TimeSpan(long fromMillis, long untilMillis) {
   @Override
   public String toString() {
     if (fromMillis == 0) {
-      return isOpen() ? "At an unknown time" : "Before " + Timeline.time(untilMillis);
+      return isOpen() ? "At an unknown time" : "Before " + Timeline.formatTime(untilMillis);
     }
     if (isOpen()) {
-      return "Since " + Timeline.time(fromMillis);
+      return "Since " + Timeline.formatTime(fromMillis);
     }
-    return Timeline.time(fromMillis)
-        + (lengthMillis() < 1_000 ? "" : ", for " + Durations.text(lengthMillis()));
+    return Timeline.formatTime(fromMillis)
+        + (lengthMillis() < 1_000 ? "" : ", for " + Durations.format(lengthMillis()));
   }
 }

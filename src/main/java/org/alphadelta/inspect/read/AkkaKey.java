@@ -49,19 +49,19 @@ public record AkkaKey(int stream, long sequence, int mapping) {
     }
     AkkaKey key = of(bytes);
     return key.stream == NAMES
-        ? key.mapping >= FIRST_STREAM && Arrays.equals(bytes, name(key.mapping))
+        ? key.mapping >= FIRST_STREAM && Arrays.equals(bytes, encodeNameKey(key.mapping))
         : key.stream >= FIRST_STREAM
             && key.sequence >= 0
-            && Arrays.equals(bytes, record(key.stream, key.sequence));
+            && Arrays.equals(bytes, encodeRecordKey(key.stream, key.sequence));
   }
 
   /** Returns the key of a stream's record. */
-  public static byte[] record(int stream, long sequence) {
+  public static byte[] encodeRecordKey(int stream, long sequence) {
     return ByteBuffer.allocate(BYTES).putInt(stream).putLong(sequence).array();
   }
 
   /** Returns the key that maps a stream's number to its name. */
-  public static byte[] name(int stream) {
+  public static byte[] encodeNameKey(int stream) {
     return ByteBuffer.allocate(BYTES).putInt(NAMES).putLong(0).putInt(stream).array();
   }
 

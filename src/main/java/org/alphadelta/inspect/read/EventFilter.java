@@ -14,7 +14,7 @@ import org.alphadelta.journal.Streams;
  * Selects journal events, for {@code adn journal show} and for the web console. An empty criterion
  * matches everything. Both times are inclusive, and apply to {@link EventCodecs#occurredMillis}.
  *
- * @param types event kinds, see {@link EventCodecs#kind}
+ * @param types event kinds, see {@link EventCodecs#kindOf}
  * @param subject a proposal id, a change id or an Alpha genesis hash, or its first digits
  * @param text a part of the event's sentence, in any case
  * @param severity the least urgent severity that matches. A recovery matches if its trouble does,
@@ -57,17 +57,18 @@ public record EventFilter(
 
   boolean isUrgentEnough(Timeline.Item item, EventCodecs codecs) {
     return severity == Severity.INFO
-        || item.readable()
+        || item.asRecord()
             .map(record -> codecs.troubleSeverity(record).compareTo(severity) <= 0)
             .orElse(true);
   }
 
   /** Ignores the severity. The text may also be in the sentence as any of the names shows it. */
   boolean matches(Timeline.Item item, EventCodecs codecs, Supplier<List<ValidatorNames>> names) {
-    return item.readable()
+    return item.asRecord()
         .map(
             record ->
-                matches(record, codecs) && (text.isEmpty() || isIn(codecs.sentence(record), names)))
+                matches(record, codecs)
+                    && (text.isEmpty() || containsSearchText(codecs.describe(record), names)))
         .orElse(true);
   }
 
@@ -81,14 +82,15 @@ public record EventFilter(
 
   private boolean matches(JournalRecord record, EventCodecs codecs) {
     return isInPeriod(record, codecs)
-        && (types.isEmpty() || types.contains(EventCodecs.kind(record.manifest())))
+        && (types.isEmpty() || types.contains(EventCodecs.kindOf(record.manifest())))
         && (subject.isEmpty()
             || record.correlation().filter(of -> of.id().hex().startsWith(subject)).isPresent());
   }
 
-  private boolean isIn(String sentence, Supplier<List<ValidatorNames>> names) {
+  private boolean containsSearchText(String sentence, Supplier<List<ValidatorNames>> names) {
     return sentence.toLowerCase(Locale.ROOT).contains(text)
         || names.get().stream()
-            .anyMatch(known -> known.in(sentence).toLowerCase(Locale.ROOT).contains(text));
+            .anyMatch(
+                known -> known.nameAddressesIn(sentence).toLowerCase(Locale.ROOT).contains(text));
   }
 }

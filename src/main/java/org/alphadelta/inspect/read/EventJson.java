@@ -58,21 +58,21 @@ public final class EventJson {
       case Boolean truth -> JSON.booleanNode(truth);
       case Optional<?> optional ->
           optional.map(inner -> render(inner, hasNumbers)).orElse(JSON.nullNode());
-      case Iterable<?> list -> array(list, hasNumbers);
+      case Iterable<?> list -> renderArray(list, hasNumbers);
       case CastBallot cast ->
-          object(cast, hasNumbers).without("changes"); // the journal does not record it
-      case Record record -> object(record, hasNumbers);
+          renderRecord(cast, hasNumbers).without("changes"); // the journal does not record it
+      case Record record -> renderRecord(record, hasNumbers);
       default -> JSON.textNode(value.toString());
     };
   }
 
-  private static ArrayNode array(Iterable<?> list, boolean hasNumbers) {
+  private static ArrayNode renderArray(Iterable<?> list, boolean hasNumbers) {
     ArrayNode array = JSON.arrayNode();
     list.forEach(element -> array.add(render(element, hasNumbers)));
     return array;
   }
 
-  private static ObjectNode object(Record value, boolean hasNumbers) {
+  private static ObjectNode renderRecord(Record value, boolean hasNumbers) {
     ObjectNode object = JSON.objectNode();
     Class<?> type = value.getClass();
     if (IS_OF_A_FAMILY.computeIfAbsent(
@@ -80,24 +80,24 @@ public final class EventJson {
       object.put("type", type.getSimpleName());
     }
     COMPONENTS
-        .computeIfAbsent(type, EventJson::components)
+        .computeIfAbsent(type, EventJson::componentsByName)
         .forEach(
             (name, component) -> {
               boolean isCredits = component.isAnnotationPresent(Credits.class);
-              object.set(name, render(component(value, component), hasNumbers && !isCredits));
+              object.set(name, render(componentValue(value, component), hasNumbers && !isCredits));
             });
     return object;
   }
 
-  private static Map<String, RecordComponent> components(Class<?> type) {
+  private static Map<String, RecordComponent> componentsByName(Class<?> type) {
     Map<String, RecordComponent> byName = new LinkedHashMap<>();
     for (RecordComponent component : type.getRecordComponents()) {
-      byName.put(snake(component.getName()), component);
+      byName.put(toSnakeCase(component.getName()), component);
     }
     return byName;
   }
 
-  private static Object component(Record value, RecordComponent component) {
+  private static Object componentValue(Record value, RecordComponent component) {
     try {
       return component.getAccessor().invoke(value);
     } catch (ReflectiveOperationException e) {
@@ -105,7 +105,7 @@ public final class EventJson {
     }
   }
 
-  private static String snake(String camel) {
+  private static String toSnakeCase(String camel) {
     return camel.replaceAll("([a-z0-9])([A-Z])", "$1_$2").toLowerCase(Locale.ROOT);
   }
 }

@@ -22,7 +22,7 @@ import org.alphadelta.journal.Streams;
 
 /**
  * Reads an exported journal, which has one record per line as written by {@link
- * RecordJson#exported}. Only one line is in memory at a time.
+ * RecordJson#toExportJson}. Only one line is in memory at a time.
  */
 public final class ExportFile implements RecordSource {
   /**
@@ -39,7 +39,7 @@ public final class ExportFile implements RecordSource {
 
   /** Receives a line and its byte offset. Returns false to stop reading. */
   private interface Lines {
-    boolean take(long offset, byte[] line);
+    boolean visit(long offset, byte[] line);
   }
 
   /**
@@ -67,7 +67,7 @@ public final class ExportFile implements RecordSource {
       lastOffset = offset;
     }
 
-    private long begin(long from) {
+    private long startOffset(long from) {
       return Objects.requireNonNull(offsets.lowerEntry(Math.max(1, from))).getValue();
     }
   }
@@ -88,7 +88,7 @@ public final class ExportFile implements RecordSource {
   /** Scans the file once to index its streams and to find invalid lines. */
   public static ExportFile open(Path file) throws IOException {
     ExportFile export = new ExportFile(file);
-    export.lines(
+    export.forEachLine(
         0,
         (offset, line) -> {
           try {
@@ -98,7 +98,7 @@ public final class ExportFile implements RecordSource {
                 .computeIfAbsent(parsed.stream(), name -> new Index())
                 .add(parsed.record().sequence(), offset);
           } catch (IllegalArgumentException e) {
-            export.add(offset, "the line is not a journal record: " + e.getMessage());
+            export.reportInvalidLine(offset, "the line is not a journal record: " + e.getMessage());
           }
           return export.invalidLines < MAX_INVALID_LINES;
         });
@@ -113,7 +113,7 @@ public final class ExportFile implements RecordSource {
     return export;
   }
 
-  private void add(long offset, String what) {
+  private void reportInvalidLine(long offset, String what) {
     if (invalidLines++ < Findings.MAX_OF_A_KIND) {
       findings.add(Finding.of(Finding.Kind.DAMAGED, file, offset, what));
     }
@@ -143,15 +143,16 @@ public final class ExportFile implements RecordSource {
       return;
     }
     try {
-      lines(
-          index.begin(from),
-          (offset, line) -> take(line, stream, from, visitor) && offset < index.lastOffset);
+      forEachLine(
+          index.startOffset(from),
+          (offset, line) ->
+              visitIfWanted(line, stream, from, visitor) && offset < index.lastOffset);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private static boolean take(byte[] line, String stream, long from, Visitor visitor) {
+  private static boolean visitIfWanted(byte[] line, String stream, long from, Visitor visitor) {
     Parsed parsed;
     try {
       parsed = parseLine(line);
@@ -161,14 +162,14 @@ public final class ExportFile implements RecordSource {
     JournalRecord record = parsed.record();
     return !parsed.stream().equals(stream)
         || record.sequence() < from
-        || visitor.take(new StoredEntry.Recorded(record.sequence(), record));
+        || visitor.visit(new StoredEntry.Recorded(record.sequence(), record));
   }
 
   private static Parsed parseLine(byte[] line) {
     try {
       JsonNode json = JSON.readTree(line);
       JsonNode machine = json.get("machine");
-      JournalRecord record = RecordJson.read(json);
+      JournalRecord record = RecordJson.parse(json);
       String stream =
           machine == null ? record.stream() : Streams.ofMachine(record.stream(), machine.asText());
       Preconditions.checkArgument(
@@ -181,7 +182,7 @@ public final class ExportFile implements RecordSource {
     }
   }
 
-  private void lines(long from, Lines lines) throws IOException {
+  private void forEachLine(long from, Lines lines) throws IOException {
     try (InputStream in = Files.newInputStream(file)) {
       // The JDK loses its place in an uncompressed ZIP entry if a skip precedes the first read.
       if (from > 0 && in.read() >= 0) {
@@ -196,7 +197,7 @@ public final class ExportFile implements RecordSource {
         for (int i = 0; i < size; i++) {
           if (piece[i] == '\n' || at + i - begin > MAX_LINE) {
             line.write(piece, rest, i - rest);
-            if (!lines.take(begin, line.toByteArray())) {
+            if (!lines.visit(begin, line.toByteArray())) {
               return;
             }
             line.reset();
@@ -208,7 +209,7 @@ public final class ExportFile implements RecordSource {
         at += size;
       }
       if (line.size() > 0) {
-        lines.take(begin, line.toByteArray());
+        lines.visit(begin, line.toByteArray());
       }
     }
   }

@@ -28,21 +28,21 @@ public final class Findings {
     return List.copyOf(all);
   }
 
-  public void wrong(EventId event, String what) {
+  public void addWrong(EventId event, String what) {
     add(Finding.of(Finding.Kind.WRONG, event, what));
   }
 
   /** Reports an event that cannot be checked, although a sound journal would allow that. */
-  public void unknown(EventId event, String what) {
+  public void addUnknown(EventId event, String what) {
     add(Finding.of(Finding.Kind.UNKNOWN, event, what));
   }
 
   /** Reports an event that even a sound home need not be able to confirm. */
-  public void unchecked(EventId event, String what) {
+  public void addUnchecked(EventId event, String what) {
     add(Finding.of(Finding.Kind.UNCHECKED, event, what));
   }
 
-  public void damaged(StoreDamage damage) {
+  public void addDamage(StoreDamage damage) {
     add(Finding.of(damage));
   }
 }

@@ -25,7 +25,7 @@ public final class JournalAnchorFindings {
    * it returns that problem instead.
    */
   public interface Comparison {
-    List<Finding> with(RecordSource source);
+    List<Finding> compareWith(RecordSource source);
   }
 
   /**
@@ -33,12 +33,12 @@ public final class JournalAnchorFindings {
    * the journal. If the node is running, call this before reading the journal. Otherwise the file
    * could name a record that was written after the journal was read.
    */
-  public static Comparison begin(HomeLayout home) {
+  public static Comparison readAnchor(HomeLayout home) {
     Finding problem;
     try {
       Optional<JournalAnchor> anchor = StoredJournalAnchor.read(home);
       if (anchor.isPresent()) {
-        return source -> of(anchor.get(), source);
+        return source -> compare(anchor.get(), source);
       }
       problem =
           Finding.of(
@@ -60,19 +60,19 @@ public final class JournalAnchorFindings {
     return source -> findings;
   }
 
-  private static List<Finding> of(JournalAnchor anchor, RecordSource source) {
+  private static List<Finding> compare(JournalAnchor anchor, RecordSource source) {
     List<Finding> findings = new ArrayList<>();
     for (HashChain known : anchor.newest()) {
-      Optional<Hash> link = source.link(new EventId(known.stream(), known.sequence()));
-      long last = link.isPresent() ? known.sequence() : last(source, known.stream());
-      JournalAnchor.judge(known, last, link)
-          .map(JournalAnchorFindings::finding)
+      Optional<Hash> link = source.findRecordHash(new EventId(known.stream(), known.sequence()));
+      long last = link.isPresent() ? known.sequence() : readLastSequence(source, known.stream());
+      JournalAnchor.findMismatch(known, last, link)
+          .map(JournalAnchorFindings::toFinding)
           .ifPresent(findings::add);
     }
     return findings;
   }
 
-  private static long last(RecordSource source, String stream) {
+  private static long readLastSequence(RecordSource source, String stream) {
     long[] last = new long[1];
     source.read(
         stream,
@@ -84,7 +84,7 @@ public final class JournalAnchorFindings {
     return last[0];
   }
 
-  private static Finding finding(JournalAnchorMismatch mismatch) {
+  private static Finding toFinding(JournalAnchorMismatch mismatch) {
     return switch (mismatch) {
       case JournalAnchorMismatch.RolledBack(String stream, long last, long anchored) ->
           Finding.of(Finding.Kind.ROLLED_BACK, new EventId(stream, anchored), mismatch.sentence());

@@ -38,16 +38,16 @@ public record JournalFiles(
    * @throws DiskFailure if a file cannot be read
    */
   public static JournalFiles open(Path directory) {
-    SortedMap<String, Integer> numbers = readNumbers(directory);
+    SortedMap<String, Integer> numbers = readStreamNumbers(directory);
     Map<Bytes, byte[]> stored =
-        LevelEntries.values(
+        LevelEntries.readValues(
             directory,
             LevelLog.Content.OWN,
-            numbers.values().stream().map(number -> AkkaKey.record(number, 0)).toList());
+            numbers.values().stream().map(number -> AkkaKey.encodeRecordKey(number, 0)).toList());
     Map<String, Long> counters = new TreeMap<>();
     numbers.forEach(
         (name, number) -> {
-          byte[] counter = stored.get(Bytes.of(AkkaKey.record(number, 0)));
+          byte[] counter = stored.get(Bytes.of(AkkaKey.encodeRecordKey(number, 0)));
           if (counter != null && counter.length == Long.BYTES) {
             counters.put(name, Longs.fromByteArray(counter));
           }
@@ -57,11 +57,12 @@ public record JournalFiles(
   }
 
   /** Reads Akka's number for each stream that this version knows. */
-  static SortedMap<String, Integer> readNumbers(Path directory) {
+  static SortedMap<String, Integer> readStreamNumbers(Path directory) {
     SortedMap<String, Integer> numbers = new TreeMap<>();
     LevelEntries.walk(
         directory,
-        new LevelEntries.Range(AkkaKey.name(AkkaKey.FIRST_STREAM), AkkaKey.name(Integer.MAX_VALUE)),
+        new LevelEntries.Range(
+            AkkaKey.encodeNameKey(AkkaKey.FIRST_STREAM), AkkaKey.encodeNameKey(Integer.MAX_VALUE)),
         entry -> {
           entry
               .value()
@@ -79,7 +80,7 @@ public record JournalFiles(
   }
 
   @Override
-  public OptionalLong highest(String stream) {
+  public OptionalLong storedSequenceCounter(String stream) {
     Long counter = counters.get(stream);
     return counter == null ? OptionalLong.empty() : OptionalLong.of(counter);
   }
@@ -92,14 +93,15 @@ public record JournalFiles(
       try {
         LevelEntries.walk(
             directory,
-            new LevelEntries.Range(AkkaKey.record(number, from), AkkaKey.record(number + 1, 0)),
+            new LevelEntries.Range(
+                AkkaKey.encodeRecordKey(number, from), AkkaKey.encodeRecordKey(number + 1, 0)),
             records);
       } catch (DiskFailure failure) {
         // The stream ends here, and the file check reports the damage. This call only rethrows a
         // permission error.
         StoreDamage.of(failure);
       }
-      records.end();
+      records.flush();
     }
   }
 
@@ -117,8 +119,8 @@ public record JournalFiles(
     }
 
     @Override
-    public boolean take(LevelEntries.Entry found) {
-      Optional<StoredEntry> next = entry(found);
+    public boolean visit(LevelEntries.Entry found) {
+      Optional<StoredEntry> next = toStoredEntry(found);
       if (next.isEmpty()) {
         return true;
       }
@@ -127,16 +129,16 @@ public record JournalFiles(
         last = Optional.of(new StoredEntry.Unreadable(sequence, "the record was overwritten"));
         return true;
       }
-      boolean more = last.isEmpty() || visitor.take(last.get());
+      boolean more = last.isEmpty() || visitor.visit(last.get());
       last = more ? next : Optional.empty();
       return more;
     }
 
-    private void end() {
-      last.ifPresent(visitor::take);
+    private void flush() {
+      last.ifPresent(visitor::visit);
     }
 
-    private static Optional<StoredEntry> entry(LevelEntries.Entry found) {
+    private static Optional<StoredEntry> toStoredEntry(LevelEntries.Entry found) {
       if (found.key().length != AkkaKey.BYTES) {
         return Optional.empty(); // not an Akka key; reported as damage elsewhere
       }

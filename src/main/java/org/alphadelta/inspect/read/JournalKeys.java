@@ -41,63 +41,65 @@ final class JournalKeys implements LevelFiles.Entries {
 
   /** A value and its position. Of two values, the one with the higher {@code rank} counts. */
   private record Stored<T>(T value, long rank, Path file, long offset) {
-    Stored<T> or(Stored<T> other) {
+    Stored<T> maxByRank(Stored<T> other) {
       return rank > other.rank ? this : other;
     }
 
-    LevelFiles.Damage damage(String template, Object... values) {
+    LevelFiles.Damage toDamage(String template, Object... values) {
       return new LevelFiles.Damage(file, offset, lenientFormat(template, values));
     }
   }
 
   @Override
-  public void take(Path file, long offset, long change, byte[] bytes, Optional<byte[]> value) {
+  public void accept(Path file, long offset, long change, byte[] bytes, Optional<byte[]> value) {
     if (value.isEmpty()) {
-      stray(file, offset, bytes, "is marked as deleted, but the node never deletes a key");
+      reportStrayKey(file, offset, bytes, "is marked as deleted, but the node never deletes a key");
       return;
     }
     if (!AkkaKey.isWrittenByNode(bytes)) {
-      stray(file, offset, bytes, "is not the key of a stream's name, counter or record");
+      reportStrayKey(file, offset, bytes, "is not the key of a stream's name, counter or record");
       return;
     }
     AkkaKey key = AkkaKey.of(bytes);
     byte[] content = value.get();
     if (key.kind() == AkkaKey.Kind.NAME) {
-      String name = new String(shown(content), StandardCharsets.UTF_8);
-      names.merge(key.mapping(), new Stored<>(name, change, file, offset), Stored::or);
+      String name = new String(truncate(content), StandardCharsets.UTF_8);
+      names.merge(key.mapping(), new Stored<>(name, change, file, offset), Stored::maxByRank);
     } else if (key.kind() == AkkaKey.Kind.RECORD) {
       long sequence = key.sequence();
-      lastRecords.merge(key.stream(), new Stored<>(sequence, sequence, file, offset), Stored::or);
+      lastRecords.merge(
+          key.stream(), new Stored<>(sequence, sequence, file, offset), Stored::maxByRank);
     } else if (content.length == Long.BYTES) {
       long counter = Longs.fromByteArray(content);
-      counters.merge(key.stream(), new Stored<>(counter, change, file, offset), Stored::or);
+      counters.merge(key.stream(), new Stored<>(counter, change, file, offset), Stored::maxByRank);
     } else {
-      stray(file, offset, bytes, "holds a counter of " + content.length + " bytes instead of 8");
+      reportStrayKey(
+          file, offset, bytes, "holds a counter of " + content.length + " bytes instead of 8");
     }
   }
 
-  private void stray(Path file, long offset, byte[] key, String what) {
+  private void reportStrayKey(Path file, long offset, byte[] key, String what) {
     if (stray.size() < MAX_STRAY_KEYS) {
-      String hex = Bytes.of(shown(key)).hex();
+      String hex = Bytes.of(truncate(key)).hex();
       stray.add(new LevelFiles.Damage(file, offset, "the key " + hex + " " + what));
     }
   }
 
-  private static byte[] shown(byte[] bytes) {
+  private static byte[] truncate(byte[] bytes) {
     return Arrays.copyOf(bytes, Math.min(bytes.length, SHOWN_BYTES));
   }
 
   /** Returns the name of a stream number, or an empty text if it has no valid name. */
-  String name(int number) {
+  String streamName(int number) {
     Stored<String> name = names.get(number);
-    return name != null && JournalRecord.isStream(name.value()) ? name.value() : "";
+    return name != null && JournalRecord.isValidStreamName(name.value()) ? name.value() : "";
   }
 
   /** Returns the highest sequence number among a stream's record keys, or 0. */
-  long lastRecord(String stream) {
+  long lastSequence(String stream) {
     return names.keySet().stream()
-        .filter(number -> name(number).equals(stream))
-        .mapToLong(number -> value(lastRecords, number))
+        .filter(number -> streamName(number).equals(stream))
+        .mapToLong(number -> valueOrZero(lastRecords, number))
         .max()
         .orElse(0);
   }
@@ -108,20 +110,20 @@ final class JournalKeys implements LevelFiles.Entries {
     checkNames(found);
     counters.forEach(
         (number, counter) -> {
-          long last = value(lastRecords, number);
+          long last = valueOrZero(lastRecords, number);
           if (!names.containsKey(number)) {
-            found.add(counter.damage("the id map has no name for stream number %s", number));
+            found.add(counter.toDamage("the id map has no name for stream number %s", number));
           } else if (counter.value() != last) {
             found.add(
-                counter.damage(
+                counter.toDamage(
                     "the counter of stream '%s' is %s, but its records end at %s",
-                    name(number), counter.value(), last));
+                    streamName(number), counter.value(), last));
           }
         });
     lastRecords.forEach(
         (number, last) -> {
           if (!counters.containsKey(number)) {
-            found.add(last.damage("stream number %s has records, but no counter", number));
+            found.add(last.toDamage("stream number %s has records, but no counter", number));
           }
         });
     return found;
@@ -132,16 +134,17 @@ final class JournalKeys implements LevelFiles.Entries {
     names.forEach(
         (number, name) -> {
           Integer first = numbers.putIfAbsent(name.value(), number);
-          if (!JournalRecord.isStream(name.value())) {
+          if (!JournalRecord.isValidStreamName(name.value())) {
             found.add(
-                name.damage("the id map gives the number %s to a tag or an invalid name", number));
+                name.toDamage(
+                    "the id map gives the number %s to a tag or an invalid name", number));
           } else if (first != null) {
             found.add(
-                name.damage(
+                name.toDamage(
                     "the id map gives stream '%s' two numbers, %s and %s",
                     name.value(), first, number));
           } else if (number > AkkaKey.FIRST_STREAM && !names.containsKey(number - 1)) {
-            found.add(name.damage("the id map has no name for stream number %s", number - 1));
+            found.add(name.toDamage("the id map has no name for stream number %s", number - 1));
           }
         });
   }
@@ -154,30 +157,31 @@ final class JournalKeys implements LevelFiles.Entries {
     return names.entrySet().stream()
         .filter(entry -> !lastRecords.containsKey(entry.getKey()))
         .map(Map.Entry::getValue)
-        .filter(name -> JournalRecord.isStream(name.value()) && !Streams.isKnown(name.value()))
-        .map(name -> name.damage("the id map lists the unknown, empty stream '%s'", name.value()))
+        .filter(
+            name -> JournalRecord.isValidStreamName(name.value()) && !Streams.isKnown(name.value()))
+        .map(name -> name.toDamage("the id map lists the unknown, empty stream '%s'", name.value()))
         .toList();
   }
 
   /** Returns a reader for the streams that have a counter or records. Call this after the scan. */
-  JournalFiles source(Path journal) {
+  JournalFiles toRecordSource(Path journal) {
     SortedMap<String, Integer> numbers = new TreeMap<>();
     Map<String, Long> highest = new TreeMap<>();
     SortedMap<Integer, Stored<Long>> used = new TreeMap<>(counters);
     used.putAll(lastRecords);
     for (int number : used.keySet()) {
-      String name = name(number);
+      String name = streamName(number);
       // Keep the names unique, or a second stream with the same name would hide the first.
       String unique = name.isEmpty() || numbers.containsKey(name) ? "unnamed-" + number : name;
       numbers.put(unique, number);
-      if (value(counters, number) > 0) {
-        highest.put(unique, value(counters, number));
+      if (valueOrZero(counters, number) > 0) {
+        highest.put(unique, valueOrZero(counters, number));
       }
     }
     return new JournalFiles(journal, numbers, highest);
   }
 
-  private static long value(Map<Integer, Stored<Long>> values, int number) {
+  private static long valueOrZero(Map<Integer, Stored<Long>> values, int number) {
     Stored<Long> stored = values.get(number);
     return stored == null ? 0 : stored.value();
   }

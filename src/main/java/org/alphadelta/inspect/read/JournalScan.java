@@ -45,32 +45,33 @@ public final class JournalScan implements LevelFiles.Entries {
    * in full. The cost therefore does not grow with the number of admin requests.
    */
   public LevelFiles.Report runForStart(Path journal) {
-    long anchored = anchor.of(Streams.AUDIT).map(HashChain::sequence).orElse(0L);
+    long anchored = anchor.findEnd(Streams.AUDIT).map(HashChain::sequence).orElse(0L);
     skipped =
-        (anchored > 1 ? findAudit(journal) : Optional.<Integer>empty())
+        (anchored > 1 ? findAuditStreamNumber(journal) : Optional.<Integer>empty())
             .map(
                 audit ->
                     new LevelEntries.Range(
-                        AkkaKey.record(audit, 1), AkkaKey.record(audit, anchored)));
+                        AkkaKey.encodeRecordKey(audit, 1),
+                        AkkaKey.encodeRecordKey(audit, anchored)));
     return skipped
-        .map(keys -> LevelFiles.lookAround(journal, keys, this))
-        .orElseGet(() -> LevelFiles.look(journal, this));
+        .map(keys -> LevelFiles.checkExceptRange(journal, keys, this))
+        .orElseGet(() -> LevelFiles.checkAll(journal, this));
   }
 
-  private static Optional<Integer> findAudit(Path journal) {
+  private static Optional<Integer> findAuditStreamNumber(Path journal) {
     try {
-      return Optional.ofNullable(JournalFiles.readNumbers(journal).get(Streams.AUDIT));
+      return Optional.ofNullable(JournalFiles.readStreamNumbers(journal).get(Streams.AUDIT));
     } catch (DiskFailure failure) {
       return Optional.empty(); // the scan reports the file
     }
   }
 
   @Override
-  public void take(Path file, long offset, long change, byte[] name, Optional<byte[]> value) {
-    keys.take(file, offset, change, name, value);
+  public void accept(Path file, long offset, long change, byte[] name, Optional<byte[]> value) {
+    keys.accept(file, offset, change, name, value);
     if (value.isEmpty()
         || !AkkaKey.isWrittenByNode(name)
-        || skipped.filter(range -> range.holds(name)).isPresent()) {
+        || skipped.filter(range -> range.contains(name)).isPresent()) {
       return;
     }
     AkkaKey key = AkkaKey.of(name);
@@ -79,7 +80,7 @@ public final class JournalScan implements LevelFiles.Entries {
         case StoredEntry.Recorded(long sequence, JournalRecord record) ->
             streams
                 .computeIfAbsent(key.stream(), number -> new Links(record.stream()))
-                .take(sequence, record, file, offset);
+                .addRecord(sequence, record, file, offset);
         case StoredEntry.Unreadable unreadable ->
             damages.add(new LevelFiles.Damage(file, offset, unreadable.why()));
       }
@@ -92,8 +93,8 @@ public final class JournalScan implements LevelFiles.Entries {
   }
 
   /** Returns a reader for the scanned streams. Call this after the scan. */
-  public JournalFiles source(Path journal) {
-    return keys.source(journal);
+  public JournalFiles toRecordSource(Path journal) {
+    return keys.toRecordSource(journal);
   }
 
   /**
@@ -105,42 +106,44 @@ public final class JournalScan implements LevelFiles.Entries {
     found.addAll(keys.damages());
     streams.forEach(
         (number, stream) -> {
-          String expected = keys.name(number);
-          if (!stream.name.equals(expected) || !stream.isWhole()) {
+          String expected = keys.streamName(number);
+          if (!stream.name.equals(expected) || !stream.isIntact()) {
             found.add(
-                stream.damage(
+                stream.toDamage(
                     "the records of stream '"
                         + expected
                         + "' are incomplete or their hash links are broken"));
           }
         });
-    LevelFiles.Torn end = LevelFiles.end(journal);
+    LevelFiles.Torn end = LevelFiles.endOfNewestLog(journal);
     for (HashChain known : anchor.newest()) {
-      mismatch(known)
+      findAnchorMismatch(known)
           .ifPresent(
               mismatch ->
                   found.add(
                       mismatch instanceof JournalAnchorMismatch.Rewritten
-                          ? stream(known).orElseThrow().damage(mismatch.sentence())
+                          ? findStream(known).orElseThrow().toDamage(mismatch.sentence())
                           : new LevelFiles.Damage(end.file(), end.offset(), mismatch.sentence())));
     }
     return found;
   }
 
-  private Optional<JournalAnchorMismatch> mismatch(HashChain known) {
-    return stream(known)
-        .map(stream -> JournalAnchor.judge(known, stream.highest, stream.anchored))
+  private Optional<JournalAnchorMismatch> findAnchorMismatch(HashChain known) {
+    return findStream(known)
+        .map(stream -> JournalAnchor.findMismatch(known, stream.highest, stream.anchored))
         .orElseGet(
-            () -> JournalAnchor.judge(known, keys.lastRecord(known.stream()), Optional.empty()));
+            () ->
+                JournalAnchor.findMismatch(
+                    known, keys.lastSequence(known.stream()), Optional.empty()));
   }
 
-  private Optional<Links> stream(HashChain known) {
+  private Optional<Links> findStream(HashChain known) {
     return streams.values().stream().filter(s -> s.name.equals(known.stream())).findFirst();
   }
 
   /** Returns the last sequence number and record hash of every stream. */
-  public List<HashChain> newest() {
-    return newest(List.of());
+  public List<HashChain> streamHeads() {
+    return streamHeads(List.of());
   }
 
   /**
@@ -148,7 +151,7 @@ public final class JournalScan implements LevelFiles.Entries {
    * of this scan with {@code others}. If both have an entry for a stream, the one with the higher
    * sequence number wins.
    */
-  public List<HashChain> newest(List<HashChain> others) {
+  public List<HashChain> streamHeads(List<HashChain> others) {
     SortedMap<String, HashChain> newest = new TreeMap<>();
     Stream.concat(
             others.stream(),
@@ -190,17 +193,18 @@ public final class JournalScan implements LevelFiles.Entries {
 
     private Links(String name) {
       this.name = name;
-      this.known = anchor.of(name).map(HashChain::sequence).orElse(0L);
+      this.known = anchor.findEnd(name).map(HashChain::sequence).orElse(0L);
       this.first = skipped.isPresent() && Streams.isAudit(name) ? known : 1;
     }
 
-    private void take(long storedAs, JournalRecord record, Path from, long at) {
+    private void addRecord(long storedAs, JournalRecord record, Path from, long at) {
       sound &= record.sequence() == storedAs;
       sound &= record.stream().equals(name) && record.link().equals(record.expectedLink());
       records++;
       manifests.add(record.manifest());
       links +=
-          mark(record.sequence(), record.link()) - mark(record.sequence() - 1, record.previous());
+          checksumTerm(record.sequence(), record.link())
+              - checksumTerm(record.sequence() - 1, record.previous());
       if (record.sequence() == first) {
         beforeFirst = record.previous();
       }
@@ -216,17 +220,17 @@ public final class JournalScan implements LevelFiles.Entries {
       }
     }
 
-    private boolean isWhole() {
+    private boolean isIntact() {
       return sound
           && records == highest - first + 1
-          && links == mark(highest, newest) - mark(first - 1, beforeFirst);
+          && links == checksumTerm(highest, newest) - checksumTerm(first - 1, beforeFirst);
     }
 
-    private LevelFiles.Damage damage(String what) {
+    private LevelFiles.Damage toDamage(String what) {
       return new LevelFiles.Damage(file.orElseThrow(), offset, what);
     }
 
-    private static long mark(long sequence, Hash link) {
+    private static long checksumTerm(long sequence, Hash link) {
       return (2 * sequence + 1) * ByteBuffer.wrap(link.bytes().toArray()).getLong();
     }
   }

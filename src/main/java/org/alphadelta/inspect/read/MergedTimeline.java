@@ -59,19 +59,20 @@ public final class MergedTimeline {
     /** The first record has only a time, so the second identifies a journal. */
     public static Origin of(
         String name, RecordSource source, EventCodecs codecs, Supplier<ValidatorNames> names) {
-      String lineage = source.link(new EventId(Streams.NODE, 2)).map(Hash::hex).orElse(name);
+      String lineage =
+          source.findRecordHash(new EventId(Streams.NODE, 2)).map(Hash::hex).orElse(name);
       return new Origin(name, codecs, lineage, names);
     }
 
     /**
      * Returns items as this journal's copies. An unreadable item gets the time of the one before.
      */
-    public Iterator<Copy> copies(Iterator<Timeline.Item> items) {
+    public Iterator<Copy> toCopies(Iterator<Timeline.Item> items) {
       long[] millis = {0};
       return Iterators.transform(
           items,
           item -> {
-            item.readable().ifPresent(record -> millis[0] = codecs.occurredMillis(record));
+            item.asRecord().ifPresent(record -> millis[0] = codecs.occurredMillis(record));
             return new Copy(this, item, millis[0]);
           });
     }
@@ -80,17 +81,17 @@ public final class MergedTimeline {
   /** An event as one journal has it. */
   public record Copy(Origin origin, Timeline.Item item, long occurredMillis) {
     public long recordedMillis() {
-      return item.readable().map(JournalRecord::timeMillis).orElse(occurredMillis);
+      return item.asRecord().map(JournalRecord::timeMillis).orElse(occurredMillis);
     }
 
     /** Events of 0.2.0 have only the time of recording. */
-    private boolean isDated() {
+    private boolean hasOwnTime() {
       return occurredMillis != recordedMillis();
     }
 
     /** Estimates the memory that this copy takes. */
-    public long bytes() {
-      return (long) COPY_BYTES + item.readable().map(record -> record.payload().length()).orElse(0);
+    public long estimatedBytes() {
+      return (long) COPY_BYTES + item.asRecord().map(record -> record.payload().length()).orElse(0);
     }
   }
 
@@ -104,20 +105,20 @@ public final class MergedTimeline {
     }
 
     /** Returns the copy to show, which is the first. */
-    public Copy shown() {
+    public Copy firstCopy() {
       return copies.getFirst();
     }
 
     /** Returns the event's Unix time, from a copy that has a block time if there is one. */
     public long occurredMillis() {
-      return findDated().orElse(shown()).occurredMillis();
+      return findCopyWithOwnTime().orElse(firstCopy()).occurredMillis();
     }
 
-    private Optional<Copy> findDated() {
-      return copies.stream().filter(Copy::isDated).findFirst();
+    private Optional<Copy> findCopyWithOwnTime() {
+      return copies.stream().filter(Copy::hasOwnTime).findFirst();
     }
 
-    /** Returns the journals' names, beginning with that of {@link #shown}. */
+    /** Returns the journals' names, beginning with that of {@link #firstCopy}. */
     public List<String> origins() {
       return copies.stream().map(copy -> copy.origin().name()).toList();
     }
@@ -128,15 +129,18 @@ public final class MergedTimeline {
     }
 
     public Severity severity() {
-      return isDisputed ? Severity.CRITICAL : shown().item().severity(shown().origin().codecs());
+      return isDisputed
+          ? Severity.CRITICAL
+          : firstCopy().item().severity(firstCopy().origin().codecs());
     }
 
     /** One matching copy is enough, or a journal could hide an event by dating its own copy. */
     public boolean matches(EventFilter filter, Supplier<List<ValidatorNames>> names) {
-      return filter.includes(shown().item().at().stream())
+      return filter.includes(firstCopy().item().at().stream())
           && copies.stream()
               .anyMatch(copy -> filter.matches(copy.item(), copy.origin().codecs(), names))
-          && (isDisputed || filter.isUrgentEnough(shown().item(), shown().origin().codecs()));
+          && (isDisputed
+              || filter.isUrgentEnough(firstCopy().item(), firstCopy().origin().codecs()));
     }
   }
 
@@ -147,8 +151,8 @@ public final class MergedTimeline {
     private boolean agrees(Claim other, Copy copy) {
 
       return claim.equals(other)
-          && (line.findDated().isEmpty()
-              || !copy.isDated()
+          && (line.findCopyWithOwnTime().isEmpty()
+              || !copy.hasOwnTime()
               || line.occurredMillis() == copy.occurredMillis());
     }
   }
@@ -168,11 +172,11 @@ public final class MergedTimeline {
   }
 
   /** Returns all lines of journals that fit in memory. */
-  public static List<Line> all(List<Iterator<Copy>> journals) {
+  public static List<Line> mergeAll(List<Iterator<Copy>> journals) {
     List<Line> all = new ArrayList<>();
     MergedTimeline merged = new MergedTimeline(all::add);
-    merged.read(journals);
-    merged.release(merged.lines());
+    merged.merge(journals);
+    merged.emitLinesUpTo(merged.lineCount());
     return all;
   }
 
@@ -180,7 +184,7 @@ public final class MergedTimeline {
    * Reads journals to their ends, and passes on what the window cannot hold. Returns false if
    * stopped.
    */
-  public boolean read(List<Iterator<Copy>> journals) {
+  public boolean merge(List<Iterator<Copy>> journals) {
     Iterator<Copy> copies =
         Iterators.mergeSorted(
             journals,
@@ -191,7 +195,7 @@ public final class MergedTimeline {
       while (bytes > WINDOW_BYTES) {
         Waiting oldest = window.removeFirst();
         bySubject.remove(oldest.claim().subject(), oldest);
-        bytes -= oldest.line().copies.stream().mapToLong(Copy::bytes).sum();
+        bytes -= oldest.line().copies.stream().mapToLong(Copy::estimatedBytes).sum();
         if (oldest.number() >= released && !output.test(oldest.line())) {
           return false;
         }
@@ -201,7 +205,7 @@ public final class MergedTimeline {
   }
 
   /** Returns the number of lines so far. */
-  public long lines() {
+  public long lineCount() {
     return lines;
   }
 
@@ -209,7 +213,7 @@ public final class MergedTimeline {
    * Passes on the lines that existed when {@link #lines} was {@code count}. Returns false if
    * stopped.
    */
-  public boolean release(long count) {
+  public boolean emitLinesUpTo(long count) {
     long from = released;
     released = Math.max(from, count);
     return window.stream()
@@ -219,8 +223,8 @@ public final class MergedTimeline {
   }
 
   private void add(Copy copy) {
-    bytes += copy.bytes();
-    Claim claim = claim(copy);
+    bytes += copy.estimatedBytes();
+    Claim claim = claimOf(copy);
     List<Waiting> related = bySubject.get(claim.subject());
     for (Waiting other : related) {
       if (other.number() >= released
@@ -244,15 +248,15 @@ public final class MergedTimeline {
     window.add(fresh);
   }
 
-  private static Claim claim(Copy copy) {
+  private static Claim claimOf(Copy copy) {
     Origin origin = copy.origin();
     EventId id = copy.item().at();
     if (!(copy.item() instanceof Timeline.Recorded recorded)) {
       return new Claim(List.of(origin.name(), id), List.of());
     }
     JournalRecord record = recorded.record();
-    if (origin.codecs().read(record) instanceof EventReading.Known known) {
-      List<?> fact = fact(known.event());
+    if (origin.codecs().decode(record) instanceof EventReading.Known known) {
+      List<?> fact = sharedFactKey(known.event());
       if (!fact.isEmpty()) {
         // The event is encoded again, because the versions of a manifest have different payloads.
         return new Claim(
@@ -270,7 +274,7 @@ public final class MergedTimeline {
   /**
    * Identifies a fact that every node learns alike. Returns an empty list for a node's own event.
    */
-  private static List<?> fact(Canonical event) {
+  private static List<?> sharedFactKey(Canonical event) {
     return switch (event) {
       case GovernorEvent.ProposalRecorded e -> List.of("proposal", e.proposal().id());
       case GovernorEvent.VoteRecorded e ->

@@ -29,10 +29,10 @@ public final class RecordJson {
    * readable time. If this build can decode the event, the JSON also has the event's fields and a
    * one-sentence description.
    */
-  public static ObjectNode write(JournalRecord record, EventCodecs codecs) {
-    ObjectNode json = exported(record);
+  public static ObjectNode toDisplayJson(JournalRecord record, EventCodecs codecs) {
+    ObjectNode json = toExportJson(record);
     json.put("time", Instant.ofEpochMilli(record.timeMillis()).toString());
-    switch (codecs.read(record)) {
+    switch (codecs.decode(record)) {
       case EventReading.Known known -> {
         json.put("sentence", known.sentence());
         json.set("event", EventJson.of(known.event()));
@@ -44,29 +44,30 @@ public final class RecordJson {
   }
 
   /**
-   * Like {@link #write(JournalRecord, EventCodecs)}, with the names that a cluster gives to a
-   * machine's streams.
+   * Like {@link #toDisplayJson(JournalRecord, EventCodecs)}, with the names that a cluster gives to
+   * a machine's streams.
    */
-  public static ObjectNode write(Timeline.Recorded recorded, EventCodecs codecs) {
-    ObjectNode json = write(recorded.record(), codecs).put("stream", recorded.at().stream());
+  public static ObjectNode toDisplayJson(Timeline.Recorded recorded, EventCodecs codecs) {
+    ObjectNode json =
+        toDisplayJson(recorded.record(), codecs).put("stream", recorded.at().stream());
     recorded.cause().ifPresent(cause -> json.put("cause", cause.toString()));
     return putOccurred(json, codecs.occurredMillis(recorded.record()))
-        .put("type", EventCodecs.kind(recorded.record().manifest()))
+        .put("type", EventCodecs.kindOf(recorded.record().manifest()))
         .put("severity", recorded.severity(codecs).label());
   }
 
   private static ObjectNode putOccurred(ObjectNode json, long millis) {
-    return json.put("occurred", Timeline.time(millis))
+    return json.put("occurred", Timeline.formatTime(millis))
         .put("occurred_millis", Long.toString(millis));
   }
 
   /** Converts a line of {@code adn journal show}. */
-  public static ObjectNode write(MergedTimeline.Line line) {
-    MergedTimeline.Copy copy = line.shown();
+  public static ObjectNode toDisplayJson(MergedTimeline.Line line) {
+    MergedTimeline.Copy copy = line.firstCopy();
     ObjectNode json =
         switch (copy.item()) {
           case Timeline.Recorded recorded ->
-              putOccurred(write(recorded, copy.origin().codecs()), line.occurredMillis());
+              putOccurred(toDisplayJson(recorded, copy.origin().codecs()), line.occurredMillis());
           case Timeline.Skipped(EventId at, long last, String why) ->
               JsonNodeFactory.instance
                   .objectNode()
@@ -89,14 +90,14 @@ public final class RecordJson {
    * @param names validators' names by their keys in hexadecimal; a field with such a key gets a
    *     sibling {@code _name}
    */
-  public static ObjectNode flat(MergedTimeline.Line line, Map<String, String> names) {
-    ObjectNode json = write(line);
-    Timeline.Item item = line.shown().item();
+  public static ObjectNode toFlatJson(MergedTimeline.Line line, Map<String, String> names) {
+    ObjectNode json = toDisplayJson(line);
+    Timeline.Item item = line.firstCopy().item();
     json.put("sequence", item.at().sequence());
     switch (item) {
       case Timeline.Recorded(EventId at, JournalRecord record) -> {
         json.put("time_millis", record.timeMillis()).put("occurred_millis", line.occurredMillis());
-        if (line.shown().origin().codecs().read(record) instanceof EventReading.Known known) {
+        if (line.firstCopy().origin().codecs().decode(record) instanceof EventReading.Known known) {
           json.set("event", EventJson.withNumbers(known.event()));
         }
       }
@@ -134,12 +135,12 @@ public final class RecordJson {
    * without the decoded event, so that every build of adn produces the same output. The keys are
    * sorted and the values are texts, so {@code toString} gives canonical JSON (RFC 8785).
    */
-  public static ObjectNode exported(JournalRecord record) {
-    return exported(record, Optional.empty());
+  public static ObjectNode toExportJson(JournalRecord record) {
+    return toExportJson(record, Optional.empty());
   }
 
   /** Also marks a machine's own record, so that no reader takes it for the validator's. */
-  public static ObjectNode exported(JournalRecord record, Optional<String> machine) {
+  public static ObjectNode toExportJson(JournalRecord record, Optional<String> machine) {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     record.cause().ifPresent(event -> json.put("cause", event.toString()));
     record.correlation().ifPresent(subject -> json.put("correlation", subject.toString()));
@@ -155,33 +156,33 @@ public final class RecordJson {
   }
 
   /**
-   * Parses the JSON of a record. Fields that {@link #write} adds for users are ignored.
+   * Parses the JSON of a record. Fields that {@link #toDisplayJson} adds for users are ignored.
    *
    * @throws IllegalArgumentException if a field is missing or malformed
    */
-  public static JournalRecord read(JsonNode json) {
+  public static JournalRecord parse(JsonNode json) {
     return new JournalRecord(
-        text(json, "stream"),
-        number(json, "sequence"),
-        Hash.ofHex(text(json, "previous")),
-        text(json, "manifest"),
-        Bytes.ofHex(text(json, "payload")),
-        number(json, "time_millis"),
-        Hash.ofHex(text(json, "link")),
+        requireText(json, "stream"),
+        requireNumber(json, "sequence"),
+        Hash.ofHex(requireText(json, "previous")),
+        requireText(json, "manifest"),
+        Bytes.ofHex(requireText(json, "payload")),
+        requireNumber(json, "time_millis"),
+        Hash.ofHex(requireText(json, "link")),
         Optional.ofNullable(json.get("correlation")).map(JsonNode::asText).map(Correlation::parse),
         Optional.ofNullable(json.get("cause")).map(JsonNode::asText).map(EventId::parse));
   }
 
-  private static long number(JsonNode json, String field) {
+  private static long requireNumber(JsonNode json, String field) {
     try {
-      return Digits.toLong(text(json, field));
+      return Digits.toLong(requireText(json, field));
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(
-          "found '" + text(json, field) + "' in " + field + ", expected a number", e);
+          "found '" + requireText(json, field) + "' in " + field + ", expected a number", e);
     }
   }
 
-  private static String text(JsonNode json, String field) {
+  private static String requireText(JsonNode json, String field) {
     JsonNode value = json.get(field);
     if (value == null || !value.isTextual()) {
       throw new IllegalArgumentException("the record has no string field named " + field);

@@ -18,7 +18,7 @@ import org.alphadelta.journal.Streams;
 public interface RecordSource {
   /** Receives an entry. Returns false to stop reading. */
   interface Visitor {
-    boolean take(StoredEntry entry);
+    boolean visit(StoredEntry entry);
   }
 
   /** Returns the names of the node's streams, sorted. In a cluster, these are the validator's. */
@@ -32,7 +32,7 @@ public interface RecordSource {
   }
 
   /** Without its database, or before its first holder, a cluster has only its machines' streams. */
-  default boolean hasOnlyMachines() {
+  default boolean hasOnlyMachineStreams() {
     return Streams.areOnlyOfMachines(allStreams());
   }
 
@@ -44,7 +44,7 @@ public interface RecordSource {
       public List<String> streams() {
         return whole.allStreams().stream()
             .filter(name -> name.endsWith(Streams.ofMachine("", machine)))
-            .map(Streams::stored)
+            .map(Streams::withoutMachine)
             .toList();
       }
 
@@ -66,13 +66,13 @@ public interface RecordSource {
    * if the store has no such counter. In a damaged journal, the record with that number may be
    * missing.
    */
-  default OptionalLong highest(String stream) {
+  default OptionalLong storedSequenceCounter(String stream) {
     return OptionalLong.empty();
   }
 
   /** Returns the last sequence number of a stream, or 0, without reading the whole stream. */
-  default long last(String stream) {
-    long[] last = {highest(stream).orElseGet(() -> nearEnd(stream))};
+  default long readLastSequence(String stream) {
+    long[] last = {storedSequenceCounter(stream).orElseGet(() -> estimateLastSequence(stream))};
     read(
         stream,
         Math.max(1, last[0]),
@@ -84,43 +84,43 @@ public interface RecordSource {
   }
 
   /** Finds by bisection a sequence number that is at most 1,000 before the stream's end. */
-  private long nearEnd(String stream) {
+  private long estimateLastSequence(String stream) {
     long reached = 0;
     long step = 1_000;
-    while (step < Integer.MAX_VALUE && !page(stream, reached + step, 1).isEmpty()) {
+    while (step < Integer.MAX_VALUE && !readPage(stream, reached + step, 1).isEmpty()) {
       reached += step;
       step *= 2;
     }
     for (step /= 2; step >= 1_000; step /= 2) {
-      reached += page(stream, reached + step, 1).isEmpty() ? 0 : step;
+      reached += readPage(stream, reached + step, 1).isEmpty() ? 0 : step;
     }
     return reached;
   }
 
   /** Returns up to {@code limit} entries of a stream, from sequence number {@code from} on. */
-  default List<StoredEntry> page(String stream, long from, int limit) {
+  default List<StoredEntry> readPage(String stream, long from, int limit) {
     List<StoredEntry> entries = new ArrayList<>();
     read(stream, from, entry -> entries.add(entry) && entries.size() < limit);
     return entries;
   }
 
   default Optional<StoredEntry> find(EventId id) {
-    return page(id.stream(), id.sequence(), 1).stream()
+    return readPage(id.stream(), id.sequence(), 1).stream()
         .filter(entry -> entry.sequence() == id.sequence())
         .findFirst();
   }
 
   /** Returns the hash of a record, or empty if it is missing or unreadable. */
-  default Optional<Hash> link(EventId id) {
-    return find(id).flatMap(StoredEntry::readable).map(JournalRecord::link);
+  default Optional<Hash> findRecordHash(EventId id) {
+    return find(id).flatMap(StoredEntry::asRecord).map(JournalRecord::link);
   }
 
   /** Returns a view that runs {@code action} before each entry that is read. */
-  default RecordSource onEach(Runnable action) {
+  default RecordSource withEntryCallback(Runnable action) {
     return new Watched(this, action);
   }
 
-  /** See {@link #onEach}. */
+  /** See {@link #withEntryCallback}. */
   record Watched(RecordSource source, Runnable action) implements RecordSource {
     @Override
     public List<String> streams() {
@@ -133,8 +133,8 @@ public interface RecordSource {
     }
 
     @Override
-    public OptionalLong highest(String stream) {
-      return source.highest(stream);
+    public OptionalLong storedSequenceCounter(String stream) {
+      return source.storedSequenceCounter(stream);
     }
 
     @Override
@@ -144,7 +144,7 @@ public interface RecordSource {
           from,
           entry -> {
             action.run();
-            return visitor.take(entry);
+            return visitor.visit(entry);
           });
     }
   }
@@ -170,7 +170,7 @@ public interface RecordSource {
     @Override
     public void read(String stream, long from, Visitor visitor) {
       for (StoredEntry entry : all.getOrDefault(stream, List.of())) {
-        if (entry.sequence() >= from && !visitor.take(entry)) {
+        if (entry.sequence() >= from && !visitor.visit(entry)) {
           return;
         }
       }

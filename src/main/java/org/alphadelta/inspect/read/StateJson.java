@@ -65,7 +65,7 @@ public final class StateJson {
       case Map<?, ?> map -> {
         out.writeStartObject();
         for (Map.Entry<?, ?> entry : map.entrySet()) {
-          out.writeFieldName(name(entry.getKey()));
+          out.writeFieldName(toFieldName(entry.getKey()));
           write(entry.getValue(), out);
         }
         out.writeEndObject();
@@ -79,7 +79,7 @@ public final class StateJson {
       }
       case Bytes bytes -> out.writeTree(EventJson.of(bytes));
       case Object other when other.getClass().getName().startsWith("org.alphadelta.") ->
-          fields(other, out);
+          writeFields(other, out);
       default -> out.writeTree(EventJson.of(value));
     }
   }
@@ -87,30 +87,30 @@ public final class StateJson {
   /**
    * Renders a map key as a JSON field name. A key that is not a simple value becomes its JSON text.
    */
-  private static String name(Object key) {
+  private static String toFieldName(Object key) {
     JsonNode node = of(key);
     return node.isValueNode() ? node.asText() : node.toString();
   }
 
   /** Writes an object's fields. An object with a single field is written as that field's value. */
-  private static void fields(Object value, JsonGenerator out) throws IOException {
+  private static void writeFields(Object value, JsonGenerator out) throws IOException {
     List<Field> fields =
         Arrays.stream(value.getClass().getDeclaredFields())
             .filter(field -> !Modifier.isStatic(field.getModifiers()))
             .toList();
     if (fields.size() == 1) {
-      write(content(value, fields.getFirst()), out);
+      write(fieldValue(value, fields.getFirst()), out);
       return;
     }
     out.writeStartObject();
     for (Field field : fields) {
       out.writeFieldName(field.getName());
-      write(content(value, field), out);
+      write(fieldValue(value, field), out);
     }
     out.writeEndObject();
   }
 
-  private static Object content(Object value, Field field) {
+  private static Object fieldValue(Object value, Field field) {
     try {
       field.setAccessible(true);
       return field.get(value);
@@ -130,7 +130,7 @@ public final class StateJson {
 
     @Override
     public void write(byte[] bytes, int offset, int length) {
-      hash.add(Bytes.between(bytes, offset, offset + length));
+      hash.add(Bytes.copyOfRange(bytes, offset, offset + length));
     }
   }
 }

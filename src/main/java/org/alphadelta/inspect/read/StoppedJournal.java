@@ -46,7 +46,7 @@ public record StoppedJournal(RecordSource source, LevelFiles.Report files, List<
   }
 
   public static Outcome read(HomeLayout home) {
-    Optional<HomeLock.InUse> holder = HomeLock.heldBy(home);
+    Optional<HomeLock.InUse> holder = HomeLock.findHolder(home);
     if (holder.isPresent()) {
       return new InUse(holder.get());
     }
@@ -56,7 +56,7 @@ public record StoppedJournal(RecordSource source, LevelFiles.Report files, List<
     }
     StoppedJournal journal = of(directory);
     // If a node has started in the meantime, the files may have changed during the read.
-    holder = HomeLock.heldBy(home);
+    holder = HomeLock.findHolder(home);
     return holder.isPresent() ? new InUse(holder.get()) : new Read(journal);
   }
 
@@ -80,7 +80,7 @@ public record StoppedJournal(RecordSource source, LevelFiles.Report files, List<
     if (OtherPrograms.haveOpen(directory(home))) {
       findings.add(Finding.ofOpenDatabase(directory(home)));
     }
-    findings.addAll(JournalAnchorFindings.begin(home).with(source));
+    findings.addAll(JournalAnchorFindings.readAnchor(home).compareWith(source));
     return findings;
   }
 
@@ -98,13 +98,13 @@ public record StoppedJournal(RecordSource source, LevelFiles.Report files, List<
    */
   public static StoppedJournal of(Path directory) {
     JournalKeys keys = new JournalKeys();
-    LevelFiles.Report files = LevelFiles.look(directory, keys);
+    LevelFiles.Report files = LevelFiles.checkAll(directory, keys);
     List<Finding> found = new ArrayList<>();
     // Keys that are missing because a file is damaged would only repeat that damage.
     if (files.damages().isEmpty()) {
       keys.damages().forEach(key -> found.add(Finding.of(Finding.Kind.WRONG, key)));
       keys.unknownStreams().forEach(key -> found.add(Finding.of(Finding.Kind.UNKNOWN, key)));
     }
-    return new StoppedJournal(keys.source(directory), files, found);
+    return new StoppedJournal(keys.toRecordSource(directory), files, found);
   }
 }

@@ -15,7 +15,7 @@ public sealed interface StoredEntry {
   /** Returns the sequence number under which the entry is stored, starting at 1. */
   long sequence();
 
-  default Optional<JournalRecord> readable() {
+  default Optional<JournalRecord> asRecord() {
     return this instanceof Recorded recorded ? Optional.of(recorded.record()) : Optional.empty();
   }
 

@@ -57,25 +57,25 @@ public final class Timeline implements Iterator<Timeline.Item> {
       return at().sequence();
     }
 
-    default Optional<JournalRecord> readable() {
+    default Optional<JournalRecord> asRecord() {
       return this instanceof Recorded journaled
           ? Optional.of(journaled.record())
           : Optional.empty();
     }
 
     default Optional<EventId> cause() {
-      return readable().flatMap(JournalRecord::cause).map(id -> id.beside(at().stream()));
+      return asRecord().flatMap(JournalRecord::cause).map(id -> id.onSameMachineAs(at().stream()));
     }
 
     default String sentence(EventCodecs codecs) {
       return switch (this) {
-        case Recorded journaled -> codecs.sentence(journaled.record());
+        case Recorded journaled -> codecs.describe(journaled.record());
         case Skipped skipped -> skipped.sentence();
       };
     }
 
     default Severity severity(EventCodecs codecs) {
-      return readable().map(codecs::severity).orElse(Severity.CRITICAL);
+      return asRecord().map(codecs::severity).orElse(Severity.CRITICAL);
     }
 
     static Item of(String stream, StoredEntry entry) {
@@ -117,7 +117,7 @@ public final class Timeline implements Iterator<Timeline.Item> {
 
   /** Reads whole streams, oldest first. */
   public static Timeline of(RecordSource source, List<String> streams) {
-    return after(source, Maps.toMap(streams, stream -> 0L), Map.of());
+    return forwardFrom(source, Maps.toMap(streams, stream -> 0L), Map.of());
   }
 
   /** Reads all streams but the audit, oldest first. */
@@ -130,13 +130,13 @@ public final class Timeline implements Iterator<Timeline.Item> {
    *
    * @param ends the last sequence numbers to read; a stream without one is read to its end
    */
-  public static Timeline after(
+  public static Timeline forwardFrom(
       RecordSource source, Map<String, Long> position, Map<String, Long> ends) {
     return new Timeline(source, true, position, ends);
   }
 
   /** Reads the streams of a position from there back, newest first. */
-  public static Timeline before(RecordSource source, Map<String, Long> position) {
+  public static Timeline backwardFrom(RecordSource source, Map<String, Long> position) {
     return new Timeline(source, false, position, Map.of());
   }
 
@@ -146,7 +146,7 @@ public final class Timeline implements Iterator<Timeline.Item> {
   }
 
   /** Formats a record's time in UTC, with milliseconds. */
-  public static String time(long millis) {
+  public static String formatTime(long millis) {
     return TIME.format(Instant.ofEpochMilli(millis));
   }
 
@@ -156,7 +156,7 @@ public final class Timeline implements Iterator<Timeline.Item> {
   }
 
   public Stream<JournalRecord> records() {
-    return items().flatMap(item -> item.readable().stream());
+    return items().flatMap(item -> item.asRecord().stream());
   }
 
   /** Visits the remaining events that this build can decode. */
@@ -164,7 +164,7 @@ public final class Timeline implements Iterator<Timeline.Item> {
     records()
         .forEachOrdered(
             record -> {
-              if (codecs.read(record) instanceof EventReading.Known known) {
+              if (codecs.decode(record) instanceof EventReading.Known known) {
                 visitor.accept(record, known.event());
               }
             });
@@ -176,13 +176,13 @@ public final class Timeline implements Iterator<Timeline.Item> {
   }
 
   /** Returns whether {@link #next} has an item without reading the source. */
-  public boolean hasPage() {
+  public boolean hasBufferedItem() {
     return !open.isEmpty() && open.stream().noneMatch(cursor -> cursor.items.isEmpty());
   }
 
   @Override
   public boolean hasNext() {
-    open.removeIf(cursor -> !cursor.fill());
+    open.removeIf(cursor -> !cursor.tryFill());
     return !open.isEmpty();
   }
 
@@ -198,7 +198,7 @@ public final class Timeline implements Iterator<Timeline.Item> {
 
   private Cursor nextCursor() {
     Comparator<Cursor> byTime =
-        Comparator.comparingLong(Cursor::time).thenComparing(cursor -> cursor.stream);
+        Comparator.comparingLong(Cursor::nextTimeMillis).thenComparing(cursor -> cursor.stream);
     Cursor next = Collections.min(open, isForward ? byTime : byTime.reversed());
     // The number of steps is limited, because the causes in a forged journal may form a cycle.
     for (int step = 0; step < open.size(); step++) {
@@ -226,13 +226,14 @@ public final class Timeline implements Iterator<Timeline.Item> {
     }
 
     /** Reads the next page if necessary. Returns false at the end of the stream. */
-    private boolean fill() {
+    private boolean tryFill() {
       if (items.isEmpty() && !hasEnded) {
         long older = position.getOrDefault(stream, 0L);
         if (isForward) {
           long last = ends.getOrDefault(stream, Long.MAX_VALUE);
           Page page = new Page(stream, older + 1, last, PAGE_BYTES);
-          items.addAll(page.read(source, Math.min(last, source.highest(stream).orElse(0))));
+          items.addAll(
+              page.read(source, Math.min(last, source.storedSequenceCounter(stream).orElse(0))));
           hasEnded = !page.isFull();
         } else {
           Page page = new Page(stream, Math.max(1, older - PAGE + 1), older, Long.MAX_VALUE);
@@ -243,28 +244,28 @@ public final class Timeline implements Iterator<Timeline.Item> {
     }
 
     /** Unreadable records have no time, so they directly follow their neighbour. */
-    private long time() {
+    private long nextTimeMillis() {
       return items
           .element()
-          .readable()
+          .asRecord()
           .map(JournalRecord::timeMillis)
           .orElse(isForward ? 0 : Long.MAX_VALUE);
     }
 
-    private Optional<EventId> cause() {
+    private Optional<EventId> nextCause() {
       return items.element().cause();
     }
 
     private boolean holdsCauseOf(Cursor other) {
       EventId first = items.element().at();
       return other
-          .cause()
+          .nextCause()
           .filter(id -> id.stream().equals(stream) && id.sequence() >= first.sequence())
           .isPresent();
     }
 
     private boolean isCausedBy(Cursor other) {
-      return cause().equals(Optional.of(other.items.element().at()));
+      return nextCause().equals(Optional.of(other.items.element().at()));
     }
   }
 
@@ -302,7 +303,7 @@ public final class Timeline implements Iterator<Timeline.Item> {
       }
       items.add(Item.of(stream, entry));
       next = entry.sequence() + 1;
-      freeBytes -= entry.readable().map(record -> record.payload().length()).orElse(0);
+      freeBytes -= entry.asRecord().map(record -> record.payload().length()).orElse(0);
       return next <= last && !isFull();
     }
 

@@ -43,7 +43,9 @@ final class ChainFacts {
 
     static Fact of(VoteKey key, CastBallot cast) {
       return new Fact(
-          "vote of " + key.voter() + " on " + key.proposal(), cast.height(), cast.recorded());
+          "vote of " + key.voter() + " on " + key.proposal(),
+          cast.height(),
+          cast.withoutChangeCount());
     }
 
     static Fact of(VoteKey key, Readiness ready) {
@@ -73,10 +75,10 @@ final class ChainFacts {
     this.chain = chain;
     this.last = governance.lastEvents().getOrDefault(chain, new EventId(Streams.GOVERNOR, 1));
     for (ProposalFacts facts : governance.all()) {
-      facts.recorded.ifPresent(this::remember);
-      facts.votes.values().forEach(this::remember);
-      facts.ready.values().forEach(this::remember);
-      facts.status.ifPresent(this::remember);
+      facts.recorded.ifPresent(this::addRecordedFact);
+      facts.votes.values().forEach(this::addRecordedFact);
+      facts.ready.values().forEach(this::addRecordedFact);
+      facts.status.ifPresent(this::addRecordedFact);
       facts
           .tally
           .filter(tally -> tally.chain().equals(chain))
@@ -84,7 +86,7 @@ final class ChainFacts {
     }
   }
 
-  private void remember(RecordedEvent<? extends GovernorEvent> journaled) {
+  private void addRecordedFact(RecordedEvent<? extends GovernorEvent> journaled) {
     if (journaled.event().chain().equals(chain)) {
       Fact fact =
           switch (journaled.event()) {
@@ -107,10 +109,10 @@ final class ChainFacts {
   /** Compares the journal with {@code state}, the chain's state after its newest block. */
   void compare(GovernanceState state, HeldChain alpha, Findings findings) {
     if (observed > alpha.height()) {
-      alpha.lacks(last, observed, true, findings);
+      alpha.reportMissingBlock(last, observed, true, findings);
     }
     Map<String, RecordedEvent<Fact>> unmatched = new TreeMap<>(recordedFacts);
-    for (Fact fact : facts(state)) {
+    for (Fact fact : extractFacts(state)) {
       compare(fact, findings);
       unmatched.remove(fact.name());
     }
@@ -118,7 +120,7 @@ final class ChainFacts {
         .filter(journaled -> journaled.event().height() <= alpha.height())
         .forEach(
             journaled ->
-                findings.wrong(
+                findings.addWrong(
                     journaled.at(),
                     "the chain does not contain the recorded " + journaled.event().name()));
   }
@@ -129,7 +131,7 @@ final class ChainFacts {
    *
    * @param raised the height of a raised watermark; a restored journal may lack votes up to there
    */
-  void compareOwn(
+  void checkOwnVotes(
       GovernanceState state, Set<PublicKey> own, long raised, BiConsumer<EventId, String> report) {
     state
         .votes()
@@ -138,7 +140,7 @@ final class ChainFacts {
               if (own.contains(key.voter())
                   && counted.height() > raised
                   && counted.height() <= observed
-                  && !governance.of(key.proposal()).ownBallots.contains(counted.ballot())) {
+                  && !governance.factsOf(key.proposal()).ownBallots.contains(counted.ballot())) {
                 report.accept(
                     last,
                     "the chain holds this validator's vote "
@@ -155,17 +157,17 @@ final class ChainFacts {
     RecordedEvent<Fact> entry = recordedFacts.get(name);
     boolean recorded = fact.height() <= observed;
     if (entry == null && recorded) {
-      findings.wrong(last, "the journal lacks the " + name + " at height " + fact.height());
+      findings.addWrong(last, "the journal lacks the " + name + " at height " + fact.height());
     } else if (entry == null) {
       // The node records a block after it has stored it, and may have stopped in between.
-      findings.unchecked(
+      findings.addUnchecked(
           last, "the journal ends before recording the " + name + " at height " + fact.height());
     } else if (recorded && !entry.event().equals(fact)) {
-      findings.wrong(entry.at(), "the " + name + " differs between the journal and the chain");
+      findings.addWrong(entry.at(), "the " + name + " differs between the journal and the chain");
     }
   }
 
-  private static List<Fact> facts(GovernanceState state) {
+  private static List<Fact> extractFacts(GovernanceState state) {
     List<Fact> facts = new ArrayList<>();
     state.proposals().values().forEach(proposal -> facts.add(Fact.of(proposal)));
     state.votes().forEach((key, cast) -> facts.add(Fact.of(key, cast)));

@@ -23,7 +23,7 @@ import org.alphadelta.journal.JournalRecord;
 
 /**
  * Checks the journal stream {@code validators}. The steps of each change must be in a possible
- * order, and {@link #compare} holds them against the chain.
+ * order, and {@link #compareAlpha} holds them against the chain.
  */
 final class ChangeCheck implements SemanticCheck {
 
@@ -31,12 +31,12 @@ final class ChangeCheck implements SemanticCheck {
   private final Map<Hash, RecordedEvent<DeltaFollowed>> closings = new TreeMap<>();
 
   @Override
-  public void see(JournalRecord record, Canonical event, Consumer<String> wrong) {
+  public void checkEvent(JournalRecord record, Canonical event, Consumer<String> wrong) {
     if (event instanceof ChangeEvent change) {
       switch (change) {
         case Own decision -> {}
         case Step step -> {
-          if (!mayFollow(last(step.id()), step)) {
+          if (!isValidNextStep(findLastStep(step.id()), step)) {
             wrong.accept("this step of change " + step.id() + " cannot follow the steps before it");
           }
           steps
@@ -45,7 +45,7 @@ final class ChangeCheck implements SemanticCheck {
         }
         case DeltaFollowed delta -> {
           if (closings.put(delta.id(), new RecordedEvent<>(record.id(), delta)) != null
-              || last(delta.id()).filter(ChangeEffective.class::isInstance).isEmpty()) {
+              || findLastStep(delta.id()).filter(ChangeEffective.class::isInstance).isEmpty()) {
             wrong.accept(
                 "Delta follows change " + delta.id() + " twice, or before it is effective");
           }
@@ -54,11 +54,11 @@ final class ChangeCheck implements SemanticCheck {
     }
   }
 
-  private Optional<Step> last(Hash change) {
+  private Optional<Step> findLastStep(Hash change) {
     return Optional.ofNullable(steps.get(change)).map(recorded -> recorded.getLast().event());
   }
 
-  private static boolean mayFollow(Optional<Step> last, Step next) {
+  private static boolean isValidNextStep(Optional<Step> last, Step next) {
     if (last.isEmpty() || next instanceof ChangeProposed) {
       return last.isEmpty() && next instanceof ChangeProposed;
     }
@@ -71,7 +71,7 @@ final class ChangeCheck implements SemanticCheck {
   /**
    * Compares the events of one chain with its stored state. The journal may be behind that state.
    */
-  void compare(
+  void compareAlpha(
       Hash chain,
       ValidatorChanges changes,
       CommitteeHistory committees,
@@ -91,9 +91,9 @@ final class ChangeCheck implements SemanticCheck {
         Step step = recorded.get(i).event();
         long block = step.place().height();
         if (i >= real.size() && block > alpha.height()) {
-          alpha.lacks(recorded.get(i).at(), block, true, findings);
+          alpha.reportMissingBlock(recorded.get(i).at(), block, true, findings);
         } else if (i >= real.size() || !real.get(i).equals(step)) {
-          findings.wrong(
+          findings.addWrong(
               recorded.get(i).at(),
               "the chain's state does not have this step of change " + step.id());
         }
@@ -119,7 +119,7 @@ final class ChangeCheck implements SemanticCheck {
             .ifPresentOrElse(
                 height -> {
                   if (height != event.closingHeight()) {
-                    findings.wrong(
+                    findings.addWrong(
                         closing.at(),
                         "Delta followed this change with block "
                             + height
@@ -129,9 +129,9 @@ final class ChangeCheck implements SemanticCheck {
                 },
                 () -> {
                   if (event.closingHeight() > held.height()) {
-                    held.lacks(closing.at(), event.closingHeight(), true, findings);
+                    held.reportMissingBlock(closing.at(), event.closingHeight(), true, findings);
                   } else if (changes.get(event.id()).isPresent()) {
-                    findings.wrong(closing.at(), "Delta has not followed this change");
+                    findings.addWrong(closing.at(), "Delta has not followed this change");
                   }
                 });
       }

@@ -37,7 +37,7 @@ public final class CompletenessCheck implements SemanticCheck {
   }
 
   /** Returns what a verification without the home cannot show, in sentences for users. */
-  public static List<String> limits(boolean hasCheckpoint, boolean isDump) {
+  public static List<String> describeLimitations(boolean hasCheckpoint, boolean isDump) {
     return List.of(
         hasCheckpoint
             ? "whether events newer than the checkpoint were removed or rewritten"
@@ -53,7 +53,7 @@ public final class CompletenessCheck implements SemanticCheck {
   }
 
   @Override
-  public void see(JournalRecord record, Canonical event, Consumer<String> wrong) {
+  public void checkEvent(JournalRecord record, Canonical event, Consumer<String> wrong) {
     record
         .cause()
         .filter(cause -> Streams.isKnown(cause.stream()))
@@ -81,22 +81,25 @@ public final class CompletenessCheck implements SemanticCheck {
   }
 
   @Override
-  public void end(Findings findings) {
-    if (lacks(Streams.NODE) && !source.hasOnlyMachines()) {
-      findings.add(missing(Finding.Kind.ROLLED_BACK, Streams.NODE, "every journal has it"));
+  public void finish(Findings findings) {
+    if (isStreamMissing(Streams.NODE) && !source.hasOnlyMachineStreams()) {
+      findings.add(
+          missingStreamFinding(Finding.Kind.ROLLED_BACK, Streams.NODE, "every journal has it"));
     }
-    if (lacks(Streams.GENESIS)
+    if (isStreamMissing(Streams.GENESIS)
         && Streams.withoutAudit(source.streams()).stream()
-            .anyMatch(other -> !other.equals(Streams.NODE) && !lacks(other))) {
+            .anyMatch(other -> !other.equals(Streams.NODE) && !isStreamMissing(other))) {
       suggested.remove(Streams.GENESIS);
-      findings.add(missing(Finding.Kind.ROLLED_BACK, Streams.GENESIS, "the node has run a chain"));
+      findings.add(
+          missingStreamFinding(
+              Finding.Kind.ROLLED_BACK, Streams.GENESIS, "the node has run a chain"));
     }
-    citing.values().forEach(record -> requireCause(record, findings));
+    citing.values().forEach(record -> checkCauseExists(record, findings));
     suggested.forEach(
         (stream, by) -> {
-          if (lacks(stream) && !citing.containsKey(stream)) {
+          if (isStreamMissing(stream) && !citing.containsKey(stream)) {
             findings.add(
-                missing(
+                missingStreamFinding(
                     Finding.Kind.UNKNOWN,
                     stream,
                     by + " normally comes with it; it was removed, or not written"));
@@ -104,24 +107,24 @@ public final class CompletenessCheck implements SemanticCheck {
         });
   }
 
-  private void requireCause(JournalRecord record, Findings findings) {
+  private void checkCauseExists(JournalRecord record, Findings findings) {
     EventId cause = record.cause().orElseThrow();
     String cited = record.id() + " names " + cause + " as its cause";
-    if (lacks(cause.stream())) {
-      findings.add(missing(Finding.Kind.ROLLED_BACK, cause.stream(), cited));
+    if (isStreamMissing(cause.stream())) {
+      findings.add(missingStreamFinding(Finding.Kind.ROLLED_BACK, cause.stream(), cited));
     } else if (source.find(cause).isEmpty()) {
       // A running node's streams are read one after another.
-      findings.unknown(
+      findings.addUnknown(
           cause,
           "the record is missing, but " + cited + "; it was removed, or written during the export");
     }
   }
 
-  private boolean lacks(String stream) {
-    return !source.streams().contains(stream) || source.page(stream, 1, 1).isEmpty();
+  private boolean isStreamMissing(String stream) {
+    return !source.streams().contains(stream) || source.readPage(stream, 1, 1).isEmpty();
   }
 
-  private static Finding missing(Finding.Kind kind, String stream, String why) {
+  private static Finding missingStreamFinding(Finding.Kind kind, String stream, String why) {
     return Finding.of(kind, new EventId(stream, 1), "the whole stream is missing, but " + why);
   }
 }

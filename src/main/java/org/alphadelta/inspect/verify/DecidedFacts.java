@@ -78,7 +78,7 @@ public final class DecidedFacts {
       return !content.equals(other.content) && !isReplacedBy(other) && !other.isReplacedBy(this);
     }
 
-    private Fact settled() {
+    private Fact asFinal() {
       return new Fact(content, event, sentence, height, true);
     }
   }
@@ -91,7 +91,7 @@ public final class DecidedFacts {
 
   private DecidedFacts(RecordSource source, EventCodecs codecs) {
     this.codecs = codecs;
-    Timeline.records(source).forEachOrdered(this::take);
+    Timeline.records(source).forEachOrdered(this::onRecord);
   }
 
   public static Both of(RecordSource one, RecordSource other, EventCodecs codecs) {
@@ -114,7 +114,7 @@ public final class DecidedFacts {
   }
 
   /** Notes this validator's votes, also those that were signed elsewhere and only seen on chain. */
-  private void noteOwn(JournalRecord record, Object event) {
+  private void trackOwnVotes(JournalRecord record, Object event) {
     if (event instanceof NodeEvent.SignStateCreated e) {
       ownKeys.add(e.key().firstKey());
     } else if (event instanceof ChangeEvent.ChangeEffective e
@@ -130,77 +130,84 @@ public final class DecidedFacts {
     }
   }
 
-  private void take(JournalRecord record) {
-    Object event = codecs.read(record) instanceof EventReading.Known known ? known.event() : record;
-    noteOwn(record, event);
+  private void onRecord(JournalRecord record) {
+    Object event =
+        codecs.decode(record) instanceof EventReading.Known known ? known.event() : record;
+    trackOwnVotes(record, event);
     switch (event) {
-      case GovernorEvent e -> governor(record, e);
-      case RatifierEvent e -> decision(record, e);
-      case GenesisEvent e -> genesis(record, e);
+      case GovernorEvent e -> onGovernorEvent(record, e);
+      case RatifierEvent e -> addDecision(record, e);
+      case GenesisEvent e -> onGenesisEvent(record, e);
       // Comparable with a node that joined the target chain directly.
-      case PairStarted e -> accepted(record, e.target());
-      case Offence e -> add(record, codecs.sentence(record), "");
+      case PairStarted e -> addAcceptedGenesis(record, e.target());
+      case Offence e -> addFact(record, codecs.describe(record), "");
       case NodeEvent own -> {}
-      case ChangeEvent e -> other(record, e.canonical()); // without its block's time
-      default -> other(record, record.payload());
+      case ChangeEvent e -> addGenericFact(record, e.canonical()); // without its block's time
+      default -> addGenericFact(record, record.payload());
     }
   }
 
-  private void decision(JournalRecord record, RatifierEvent e) {
+  private void addDecision(JournalRecord record, RatifierEvent e) {
     String outcome =
         switch (e) {
           case RatifierEvent.ProposalApproved approved -> approved.stayers().hash().hex();
           case RatifierEvent.ProposalClosed closed -> closed.status().toString();
         };
-    add(
+    addFact(
         record,
         "decision on proposal " + e.proposal(),
         e.chain() + " " + e.height() + " " + e.block() + e.governors() + e.publics() + outcome);
   }
 
-  private void genesis(JournalRecord record, GenesisEvent event) {
+  private void onGenesisEvent(JournalRecord record, GenesisEvent event) {
     switch (event) {
-      case GenesisEvent.GenesisAccepted e -> accepted(record, e.pair());
-      case GenesisEvent.GenesisImported e -> accepted(record, e.pair());
-      case GenesisEvent.AttestedTwice e -> add(record, codecs.sentence(record), "");
+      case GenesisEvent.GenesisAccepted e -> addAcceptedGenesis(record, e.pair());
+      case GenesisEvent.GenesisImported e -> addAcceptedGenesis(record, e.pair());
+      case GenesisEvent.AttestedTwice e -> addFact(record, codecs.describe(record), "");
       case GenesisEvent.GenesisAttested own -> {}
       case GenesisEvent.CacheQuarantined own -> {}
     }
   }
 
-  private void governor(JournalRecord record, GovernorEvent event) {
+  private void onGovernorEvent(JournalRecord record, GovernorEvent event) {
     switch (event) {
       case GovernorEvent.ProposalRecorded e ->
-          add(record, "proposal " + e.proposal().id(), e.canonical().hex());
-      case GovernorEvent.VoteRecorded e -> vote(record, e);
+          addFact(record, "proposal " + e.proposal().id(), e.canonical().hex());
+      case GovernorEvent.VoteRecorded e -> addVote(record, e);
       case GovernorEvent.ReadinessRecorded e ->
-          add(
+          addFact(
               record,
-              "readiness of " + codecs.name(e.chain(), e.voter()) + " for proposal " + e.proposal(),
+              "readiness of "
+                  + codecs.validatorName(e.chain(), e.voter())
+                  + " for proposal "
+                  + e.proposal(),
               e.canonical().hex());
       case GovernorEvent.StatusRecorded e -> {
-        add(record, "status of proposal " + e.proposal(), e.canonical().hex());
+        addFact(record, "status of proposal " + e.proposal(), e.canonical().hex());
         open.removeAll(e.proposal())
-            .forEach(about -> facts.computeIfPresent(about, (same, vote) -> vote.settled()));
+            .forEach(about -> facts.computeIfPresent(about, (same, vote) -> vote.asFinal()));
       }
       case GovernorEvent.TallyRecorded e -> {} // derived from the votes
       case GovernorEvent.Own e -> {}
     }
   }
 
-  private void vote(JournalRecord record, GovernorEvent.VoteRecorded vote) {
+  private void addVote(JournalRecord record, GovernorEvent.VoteRecorded vote) {
     String about =
-        "vote of " + codecs.name(vote.chain(), vote.voter()) + " on proposal " + vote.proposal();
+        "vote of "
+            + codecs.validatorName(vote.chain(), vote.voter())
+            + " on proposal "
+            + vote.proposal();
     open.put(vote.proposal(), about);
     Hash content = Sha256.plain(vote.canonical());
     boolean isFinal = vote.cast().ballot() == Ballot.YES;
     facts.put(
         about,
-        new Fact(content, record.id(), codecs.sentence(record), vote.cast().height(), isFinal));
+        new Fact(content, record.id(), codecs.describe(record), vote.cast().height(), isFinal));
   }
 
-  private void accepted(JournalRecord record, GenesisPairId pair) {
-    add(
+  private void addAcceptedGenesis(JournalRecord record, GenesisPairId pair) {
+    addFact(
         record,
         "genesis of " + pair.network() + " generation " + pair.generation(),
         pair.alpha() + " " + pair.delta());
@@ -211,18 +218,18 @@ public final class DecidedFacts {
    * compared. For a step of an upgrade, only the kind of step and its upgrade are kept, because the
    * details differ between nodes. Any other event is identified by the hash of its bytes.
    */
-  private void other(JournalRecord record, Bytes event) {
+  private void addGenericFact(JournalRecord record, Bytes event) {
     String about =
         record
             .correlation()
             .filter(subject -> subject.subject() == Correlation.Subject.UPGRADE)
             .map(Correlation::toString)
             .orElseGet(() -> Sha256.plain(event).hex());
-    add(record, EventCodecs.kind(record.manifest()) + " of " + about, "");
+    addFact(record, EventCodecs.kindOf(record.manifest()) + " of " + about, "");
   }
 
-  private void add(JournalRecord record, String about, String content) {
+  private void addFact(JournalRecord record, String about, String content) {
     Hash digest = Sha256.plain(Bytes.utf8(content));
-    facts.put(about, new Fact(digest, record.id(), codecs.sentence(record), 0, true));
+    facts.put(about, new Fact(digest, record.id(), codecs.describe(record), 0, true));
   }
 }

@@ -28,24 +28,24 @@ final class EvidenceCheck implements SemanticCheck {
   }
 
   @Override
-  public void see(JournalRecord record, Canonical event, Consumer<String> wrong) {
+  public void checkEvent(JournalRecord record, Canonical event, Consumer<String> wrong) {
     if (event instanceof Offence(ChainId chain, Evidence evidence)) {
-      if (!evidence.proves(chain, verifier)) {
+      if (!evidence.verify(chain, verifier)) {
         wrong.accept("the evidence does not prove misbehaviour by " + evidence.offender());
       } else if (!evidence.isDoubleSigning()) {
         departures.add(record.id());
       }
-      if (!seen.add(record.stream() + " " + evidence.essence().hex())) {
+      if (!seen.add(record.stream() + " " + evidence.deduplicationKey().hex())) {
         wrong.accept("the same evidence is recorded twice");
       }
     }
   }
 
   @Override
-  public void end(Findings findings) {
+  public void finish(Findings findings) {
     departures.forEach(
         event ->
-            findings.unchecked(
+            findings.addUnchecked(
                 event,
                 "the signature is genuine, but only this journal says that the key had left; compare with your own node"));
   }

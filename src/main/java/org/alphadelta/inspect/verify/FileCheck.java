@@ -55,43 +55,46 @@ public final class FileCheck {
   }
 
   /** Checks a stopped node's files other than its journal, with every byte of its block stores. */
-  public static List<Finding> ofStopped(HomeLayout home) {
-    return ofStopped(home, file -> false);
+  public static List<Finding> checkStoppedHome(HomeLayout home) {
+    return checkStoppedHome(home, file -> false);
   }
 
   /** Leaves out the content of the segments and page files that the caller vouches for. */
-  public static List<Finding> ofStopped(HomeLayout home, Predicate<Path> isVouchedFor) {
+  public static List<Finding> checkStoppedHome(HomeLayout home, Predicate<Path> isVouchedFor) {
     List<Finding> findings = new ArrayList<>();
     FileCheck files = new FileCheck(home, damage -> findings.add(Finding.of(damage)));
     files.view.databases().stream()
         .filter(OtherPrograms::haveOpen)
         .map(Finding::ofOpenDatabase)
         .forEach(findings::add);
-    files.chains(store -> store.audit(isVouchedFor));
+    files.checkChains(store -> store.audit(isVouchedFor));
     files.torn.forEach(torn -> findings.add(Finding.of(torn)));
-    files.restorable();
+    files.checkRestorableFiles();
     return findings;
   }
 
   /** Checks only the files that can be read safely while the node is running. */
-  public static List<Finding> ofRunning(HomeLayout home) {
+  public static List<Finding> checkRunningHome(HomeLayout home) {
     List<Finding> findings = new ArrayList<>();
     FileCheck files = new FileCheck(home, damage -> findings.add(Finding.of(damage)));
     SigningCheck.runBesideNode(home, files.genesis, files.found);
     files.view.databases().stream()
-        .forEach(store -> LevelFiles.checkTables(store).damages().forEach(files::damaged));
-    files.view.stores().forEach(store -> store.auditFiles(file -> false).forEach(files::damaged));
-    files.restorable();
+        .forEach(store -> LevelFiles.checkTables(store).damages().forEach(files::reportDamage));
+    files
+        .view
+        .stores()
+        .forEach(store -> store.auditFiles(file -> false).forEach(files::reportDamage));
+    files.checkRestorableFiles();
     return findings;
   }
 
   /** Checks the files that a node restores or fetches again by itself. */
-  private void restorable() {
+  private void checkRestorableFiles() {
     genesis.faults().forEach(fault -> found.accept(new StoreDamage(fault.file(), 0, fault.what())));
-    ParameterStore.damages(disk, home).forEach(found);
+    ParameterStore.findDamage(disk, home).forEach(found);
     for (GenesisSummary pair : genesis.pairs()) {
       new AttestationFile(disk, home, pair.pair())
-          .damage(Ed25519.verifier())
+          .findDamage(Ed25519.verifier())
           .ifPresent(
               what -> found.accept(new StoreDamage(home.attestations(pair.pair()), 0, what)));
     }
@@ -101,7 +104,7 @@ public final class FileCheck {
    * Returns the incomplete writes that this check has found. A crash can leave one at the end of an
    * append-only file, such as a LevelDB log.
    */
-  public List<LevelFiles.Torn> torn() {
+  public List<LevelFiles.Torn> tornWrites() {
     return torn;
   }
 
@@ -119,21 +122,21 @@ public final class FileCheck {
    *
    * @return the event types in the journal
    */
-  public List<String> journal() {
-    JournalScan scan = new JournalScan(anchor());
-    return report(scan, LevelFiles.look(home.journal(), scan));
+  public List<String> checkJournal() {
+    JournalScan scan = new JournalScan(readJournalAnchor());
+    return reportScan(scan, LevelFiles.checkAll(home.journal(), scan));
   }
 
-  /** Like {@link #journal}, but checks the audit only from its anchored record on. */
-  public List<String> journalForStart() {
-    JournalScan scan = new JournalScan(anchor());
-    return report(scan, scan.runForStart(home.journal()));
+  /** Like {@link #checkJournal}, but checks the audit only from its anchored record on. */
+  public List<String> checkJournalForStart() {
+    JournalScan scan = new JournalScan(readJournalAnchor());
+    return reportScan(scan, scan.runForStart(home.journal()));
   }
 
-  private List<String> report(JournalScan scan, LevelFiles.Report files) {
-    files.damages().forEach(this::damaged);
+  private List<String> reportScan(JournalScan scan, LevelFiles.Report files) {
+    files.damages().forEach(this::reportDamage);
     if (files.damages().isEmpty()) {
-      scan.damages(home.journal()).forEach(this::damaged);
+      scan.damages(home.journal()).forEach(this::reportDamage);
     }
     torn.addAll(files.torn());
     return scan.manifests();
@@ -144,9 +147,9 @@ public final class FileCheck {
    * saved in {@code signing/journal.anchor}. This detects a shortened or rewritten journal. The
    * full hash chain is verified later, when the actors replay the journal.
    */
-  public static void sharedJournal(
+  public static void checkSharedJournal(
       HomeLayout home, RecordSource records, Consumer<StoreDamage> found) {
-    JournalAnchorFindings.begin(home).with(records).stream()
+    JournalAnchorFindings.readAnchor(home).compareWith(records).stream()
         .map(finding -> new StoreDamage(home.journalAnchor(), 0, finding.sentence()))
         .forEach(found);
   }
@@ -155,16 +158,16 @@ public final class FileCheck {
    * Checks every chain's block store and consensus log, the signing states, the attestations and
    * the certificates.
    */
-  public void chains(Function<StoreFiles, LevelFiles.Report> look) {
+  public void checkChains(Function<StoreFiles, LevelFiles.Report> look) {
     for (StoreFiles store : view.stores()) {
       LevelFiles.Report files = look.apply(store);
-      files.damages().forEach(this::damaged);
+      files.damages().forEach(this::reportDamage);
       torn.addAll(files.torn());
     }
     torn.addAll(SigningCheck.run(home, genesis, found));
   }
 
-  private void damaged(LevelFiles.Damage damage) {
+  private void reportDamage(LevelFiles.Damage damage) {
     found.accept(new StoreDamage(damage.file(), damage.offset(), damage.what()));
   }
 
@@ -172,10 +175,10 @@ public final class FileCheck {
    * Returns the journal anchor (the newest record hash of each stream). A missing anchor file is
    * damage, unless no node has ever run in this home.
    */
-  private JournalAnchor anchor() {
+  private JournalAnchor readJournalAnchor() {
     try {
       Optional<JournalAnchor> anchor = StoredJournalAnchor.read(home);
-      if (anchor.isEmpty() && !isNew()) {
+      if (anchor.isEmpty() && !hasNeverRun()) {
         found.accept(
             new StoreDamage(
                 home.journalAnchor(),
@@ -192,7 +195,7 @@ public final class FileCheck {
     return JournalAnchor.EMPTY;
   }
 
-  private boolean isNew() {
+  private boolean hasNeverRun() {
     return disk.list(home.journal()).isEmpty()
         && home.pairNames(disk).stream()
             .noneMatch(name -> new FileTree(disk, home.chains().resolve(name)).isUsed());

@@ -35,39 +35,39 @@ final class GenesisCheck implements SemanticCheck {
   }
 
   @Override
-  public void see(JournalRecord record, Canonical event, Consumer<String> wrong) {
+  public void checkEvent(JournalRecord record, Canonical event, Consumer<String> wrong) {
     if (event instanceof GenesisEvent genesis) {
       switch (genesis) {
-        case GenesisEvent.GenesisImported e -> one(pairs, e.pair(), wrong);
+        case GenesisEvent.GenesisImported e -> checkOnePerGeneration(pairs, e.pair(), wrong);
         case GenesisEvent.GenesisAccepted e -> {
-          one(pairs, e.pair(), wrong);
-          accepted(e, wrong);
+          checkOnePerGeneration(pairs, e.pair(), wrong);
+          checkAcceptance(e, wrong);
         }
         case GenesisEvent.GenesisAttested e -> {
-          one(attested, e.pair(), wrong);
-          signed(e.attestation(), e.pair(), wrong);
+          checkOnePerGeneration(attested, e.pair(), wrong);
+          checkAttestation(e.attestation(), e.pair(), wrong);
         }
-        case GenesisEvent.AttestedTwice e -> twice(e, wrong);
+        case GenesisEvent.AttestedTwice e -> checkDoubleAttestation(e, wrong);
         case GenesisEvent.CacheQuarantined e -> {}
       }
     }
   }
 
   @Override
-  public Set<GenesisPairId> running() {
+  public Set<GenesisPairId> possiblyRunningPairs() {
     return Set.copyOf(pairs.values());
   }
 
-  private void accepted(GenesisEvent.GenesisAccepted event, Consumer<String> wrong) {
+  private void checkAcceptance(GenesisEvent.GenesisAccepted event, Consumer<String> wrong) {
     Set<PublicKey> governors = new TreeSet<>();
     for (SignedAttestation attestation : event.attestations()) {
       PublicKey governor = attestation.attestation().governor();
       governors.add(governor);
 
-      signed(attestation, event.pair(), wrong);
+      checkAttestation(attestation, event.pair(), wrong);
     }
 
-    if (!Quorum.governance(governors.size(), event.pinned())) {
+    if (!Quorum.isGovernanceQuorum(governors.size(), event.pinned())) {
       wrong.accept(
           lenientFormat(
               "the genesis was accepted with attestations from only %s of %s governors",
@@ -75,21 +75,22 @@ final class GenesisCheck implements SemanticCheck {
     }
   }
 
-  private void twice(GenesisEvent.AttestedTwice event, Consumer<String> wrong) {
-    if (!event.evidence().proves(verifier)) {
+  private void checkDoubleAttestation(GenesisEvent.AttestedTwice event, Consumer<String> wrong) {
+    if (!event.evidence().verify(verifier)) {
       wrong.accept("the two attestations in the evidence do not contradict each other");
     }
-    if (!offenders.add(offence(event.evidence().offender(), event.pair()))) {
+    if (!offenders.add(offenceKey(event.evidence().offender(), event.pair()))) {
       wrong.accept(
           "a double attestation is recorded twice for governor " + event.evidence().offender());
     }
   }
 
-  private static String offence(PublicKey governor, GenesisPairId pair) {
+  private static String offenceKey(PublicKey governor, GenesisPairId pair) {
     return governor + " " + pair.network() + " " + pair.generation();
   }
 
-  private void signed(SignedAttestation attestation, GenesisPairId pair, Consumer<String> wrong) {
+  private void checkAttestation(
+      SignedAttestation attestation, GenesisPairId pair, Consumer<String> wrong) {
     if (!attestation.attestation().pair().equals(pair)) {
       wrong.accept(
           "found an attestation of " + attestation.attestation().pair() + ", expected " + pair);
@@ -102,7 +103,7 @@ final class GenesisCheck implements SemanticCheck {
     }
   }
 
-  private static void one(
+  private static void checkOnePerGeneration(
       Map<String, GenesisPairId> seen, GenesisPairId pair, Consumer<String> wrong) {
     GenesisPairId before = seen.putIfAbsent(pair.network() + " " + pair.generation(), pair);
     if (before != null && !before.equals(pair)) {

@@ -22,13 +22,13 @@ final class GenesisEvents {
   private final List<RecordedEvent<GenesisPairId>> accepted = new ArrayList<>();
   private final List<SignedAttestation> attested = new ArrayList<>();
 
-  void see(JournalRecord record, Canonical event) {
+  void onEvent(JournalRecord record, Canonical event) {
     if (event instanceof GenesisEvent seen) {
-      see(record.id(), seen);
+      onEvent(record.id(), seen);
     }
   }
 
-  private void see(EventId at, GenesisEvent event) {
+  private void onEvent(EventId at, GenesisEvent event) {
     switch (event) {
       case GenesisEvent.GenesisImported e -> accepted.add(new RecordedEvent<>(at, e.pair()));
       case GenesisEvent.GenesisAccepted e -> accepted.add(new RecordedEvent<>(at, e.pair()));
@@ -46,7 +46,7 @@ final class GenesisEvents {
    * @param slots the genesis attestations that this node signed as a governor, as stored in {@code
    *     signing/}
    */
-  void compare(
+  void compareWithHome(
       Collection<GenesisPairId> pairs,
       List<GenesisPairId> joinable,
       List<SignedAttestation> slots,
@@ -59,7 +59,7 @@ final class GenesisEvents {
                   .filter(pairs::contains)
                   .anyMatch(later -> later.isLaterThan(entry.event()));
       if (!passed && !pairs.contains(entry.event())) {
-        findings.wrong(
+        findings.addWrong(
             entry.at(),
             "the journal accepts the genesis of "
                 + entry.event()
@@ -72,12 +72,12 @@ final class GenesisEvents {
         .filter(first -> !isAccepted(first) && !joinable.contains(first))
         .ifPresent(
             first ->
-                findings.wrong(
+                findings.addWrong(
                     new EventId(Streams.GENESIS, 1),
                     "this home has chains of " + first + ", but no event accepts their genesis"));
     for (SignedAttestation slot : slots) {
       if (isAccepted(slot.attestation().pair()) && !attested.contains(slot)) {
-        findings.wrong(
+        findings.addWrong(
             new EventId(Streams.GENESIS, 1),
             "no event records the attestation in signing/ of " + slot.attestation().pair());
       }

@@ -49,40 +49,42 @@ final class GovernorCheck implements SemanticCheck {
   }
 
   @Override
-  public void see(JournalRecord record, Canonical event, Consumer<String> wrong) {
+  public void checkEvent(JournalRecord record, Canonical event, Consumer<String> wrong) {
     if (event instanceof GovernorEvent governor) {
       switch (governor) {
-        case ProposalRecorded e -> proposal(e, wrong);
-        case VoteRecorded e -> vote(e, wrong);
-        case ReadinessRecorded e -> readiness(e, wrong);
-        case TallyRecorded e -> tally(e, wrong);
-        case StatusRecorded e -> status(e, wrong);
-        case VoteCast e -> ownVote(e, wrong);
+        case ProposalRecorded e -> checkProposal(e, wrong);
+        case VoteRecorded e -> checkVote(e, wrong);
+        case ReadinessRecorded e -> checkReadiness(e, wrong);
+        case TallyRecorded e -> checkTally(e, wrong);
+        case StatusRecorded e -> checkStatus(e, wrong);
+        case VoteCast e -> checkOwnVote(e, wrong);
         case YesDismissed e -> {
-          known(e, e.proposal(), wrong);
-          require(
+          checkProposalKnown(e, e.proposal(), wrong);
+          reportUnless(
               cast.remove(e.proposal()) == Ballot.YES,
               wrong,
               "a Yes is dismissed that this validator had not cast");
         }
-        case ReadinessAttested e -> ownReadiness(e, wrong);
-        case GenesisRebuilt e -> rebuilt(e, wrong);
+        case ReadinessAttested e -> checkOwnReadiness(e, wrong);
+        case GenesisRebuilt e -> checkRebuiltGenesis(e, wrong);
         case ParametersPinned e -> {
           pinned.add(e.cid());
-          require(e.size() > 0, wrong, "the pinned parameter file is empty");
+          reportUnless(e.size() > 0, wrong, "the pinned parameter file is empty");
         }
       }
     }
   }
 
-  private void proposal(ProposalRecorded e, Consumer<String> wrong) {
+  private void checkProposal(ProposalRecorded e, Consumer<String> wrong) {
     Hash id = e.proposal().id();
-    require(
-        before.of(id).recorded.isEmpty(), wrong, "proposal " + id + " is recorded a second time");
+    reportUnless(
+        before.factsOf(id).recorded.isEmpty(),
+        wrong,
+        "proposal " + id + " is recorded a second time");
   }
 
-  private void vote(VoteRecorded e, Consumer<String> wrong) {
-    ProposalFacts facts = known(e, e.proposal(), wrong);
+  private void checkVote(VoteRecorded e, Consumer<String> wrong) {
+    ProposalFacts facts = checkProposalKnown(e, e.proposal(), wrong);
     long height = e.cast().height();
     facts
         .proposal()
@@ -96,31 +98,31 @@ final class GovernorCheck implements SemanticCheck {
     RecordedEvent<VoteRecorded> replaced = facts.votes.get(e.voter());
     if (replaced != null) {
       VoteRecorded old = replaced.event();
-      require(
+      reportUnless(
           old.cast().ballot() != Ballot.YES,
           wrong,
           "the vote " + e.cast().ballot() + " of " + e.voter() + " follows a Yes, which is final");
-      require(
+      reportUnless(
           old.role() == e.role(),
           wrong,
           "voter " + e.voter() + " changed its role between two votes");
-      require(
+      reportUnless(
           old.cast().height() <= height,
           wrong,
           "the vote has a lower height than the vote that it replaces");
     }
   }
 
-  private void readiness(ReadinessRecorded e, Consumer<String> wrong) {
-    boolean isFirst = !known(e, e.proposal(), wrong).ready.containsKey(e.voter());
-    require(isFirst, wrong, "the readiness of " + e.voter() + " is recorded twice");
+  private void checkReadiness(ReadinessRecorded e, Consumer<String> wrong) {
+    boolean isFirst = !checkProposalKnown(e, e.proposal(), wrong).ready.containsKey(e.voter());
+    reportUnless(isFirst, wrong, "the readiness of " + e.voter() + " is recorded twice");
   }
 
-  private void tally(TallyRecorded e, Consumer<String> wrong) {
-    ProposalFacts facts = known(e, e.proposal(), wrong);
-    BallotCount governors = facts.count(Role.GOVERNOR);
-    BallotCount publics = facts.count(Role.PUBLIC);
-    require(
+  private void checkTally(TallyRecorded e, Consumer<String> wrong) {
+    ProposalFacts facts = checkProposalKnown(e, e.proposal(), wrong);
+    BallotCount governors = facts.countBallots(Role.GOVERNOR);
+    BallotCount publics = facts.countBallots(Role.PUBLIC);
+    reportUnless(
         e.governors().equals(governors) && e.publics().equals(publics),
         wrong,
         lenientFormat(
@@ -137,53 +139,56 @@ final class GovernorCheck implements SemanticCheck {
     return lenientFormat("%s yes, %s no, %s abstain", count.yes(), count.no(), count.abstain());
   }
 
-  private void status(StatusRecorded e, Consumer<String> wrong) {
-    boolean isOpen = known(e, e.proposal(), wrong).status.isEmpty();
-    require(e.status() != ProposalStatus.OPEN, wrong, "a proposal's status changes back to open");
-    require(isOpen, wrong, "proposal " + e.proposal() + " is closed a second time");
+  private void checkStatus(StatusRecorded e, Consumer<String> wrong) {
+    boolean isOpen = checkProposalKnown(e, e.proposal(), wrong).status.isEmpty();
+    reportUnless(
+        e.status() != ProposalStatus.OPEN, wrong, "a proposal's status changes back to open");
+    reportUnless(isOpen, wrong, "proposal " + e.proposal() + " is closed a second time");
   }
 
   /**
    * Checks a vote that this validator cast. Before a Yes vote, the journal must show that the node
    * stored the proposal's two parameter files and rebuilt the proposed genesis from them.
    */
-  private void ownVote(VoteCast e, Consumer<String> wrong) {
-    Optional<ProposalTerms> terms = known(e, e.proposal(), wrong).proposal().map(Proposal::terms);
+  private void checkOwnVote(VoteCast e, Consumer<String> wrong) {
+    Optional<ProposalTerms> terms =
+        checkProposalKnown(e, e.proposal(), wrong).proposal().map(Proposal::terms);
     if (e.ballot() == Ballot.YES && terms.isPresent()) {
-      require(
+      reportUnless(
           pinned.containsAll(terms.get().parameterFiles()),
           wrong,
           "this validator voted Yes without having both parameter files");
       GenesisRebuilt own = rebuilt.get(e.proposal());
-      require(
+      reportUnless(
           own != null && own.matches(),
           wrong,
           "this validator voted Yes without having rebuilt a matching genesis");
     }
-    require(
+    reportUnless(
         cast.put(e.proposal(), e.ballot()) != Ballot.YES,
         wrong,
         "this validator voted " + e.ballot() + " after voting Yes, which is final");
   }
 
-  private void ownReadiness(ReadinessAttested e, Consumer<String> wrong) {
-    known(e, e.proposal(), wrong);
-    require(attested.add(e.proposal()), wrong, "this validator attested readiness twice");
+  private void checkOwnReadiness(ReadinessAttested e, Consumer<String> wrong) {
+    checkProposalKnown(e, e.proposal(), wrong);
+    reportUnless(attested.add(e.proposal()), wrong, "this validator attested readiness twice");
     GenesisRebuilt own = rebuilt.get(e.proposal());
-    require(
+    reportUnless(
         own != null && own.alpha().equals(e.alpha()) && own.delta().equals(e.delta()),
         wrong,
         "this validator attested readiness for a genesis that it had not rebuilt");
   }
 
-  private void rebuilt(GenesisRebuilt e, Consumer<String> wrong) {
+  private void checkRebuiltGenesis(GenesisRebuilt e, Consumer<String> wrong) {
     rebuilt.put(e.proposal(), e);
-    Optional<ProposalTerms> terms = known(e, e.proposal(), wrong).proposal().map(Proposal::terms);
+    Optional<ProposalTerms> terms =
+        checkProposalKnown(e, e.proposal(), wrong).proposal().map(Proposal::terms);
     if (terms.isPresent()) {
       boolean matches =
           terms.get().alphaExpectedHash().equals(e.alpha())
               && terms.get().deltaExpectedHash().equals(e.delta());
-      require(
+      reportUnless(
           matches == e.matches(),
           wrong,
           "the event says matches="
@@ -194,23 +199,24 @@ final class GovernorCheck implements SemanticCheck {
   }
 
   /** Checks that an event's proposal was recorded on the same chain, and returns its facts. */
-  private ProposalFacts known(GovernorEvent event, Hash proposal, Consumer<String> wrong) {
-    ProposalFacts facts = before.of(proposal);
+  private ProposalFacts checkProposalKnown(
+      GovernorEvent event, Hash proposal, Consumer<String> wrong) {
+    ProposalFacts facts = before.factsOf(proposal);
     Hash chain = facts.recorded.map(recorded -> recorded.event().chain()).orElse(event.chain());
-    require(
+    reportUnless(
         chain.equals(event.chain()),
         wrong,
         lenientFormat(
             "the event refers to chain %s, but its proposal belongs to chain %s",
             event.chain(), chain));
-    require(
+    reportUnless(
         facts.recorded.isPresent(),
         wrong,
         "the event refers to proposal " + proposal + ", which was not recorded before");
     return facts;
   }
 
-  private static void require(boolean holds, Consumer<String> wrong, String what) {
+  private static void reportUnless(boolean holds, Consumer<String> wrong, String what) {
     if (!holds) {
       wrong.accept(what);
     }

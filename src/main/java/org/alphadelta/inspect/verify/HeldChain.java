@@ -20,7 +20,11 @@ import org.alphadelta.store.disk.StoreDamage;
 record HeldChain(Path store, ChainKind kind, long height, long pruned, boolean isShared) {
   static HeldChain read(Path store, ChainKind kind, boolean isShared) {
     return new HeldChain(
-        store, kind, StoredBlocks.height(store), StoredBlocks.pruned(store), isShared);
+        store,
+        kind,
+        StoredBlocks.readHeight(store),
+        StoredBlocks.readPrunedHeight(store),
+        isShared);
   }
 
   /**
@@ -28,24 +32,26 @@ record HeldChain(Path store, ChainKind kind, long height, long pruned, boolean i
    *
    * @param wasStored whether the node records such an event only after it has stored the block
    */
-  void lacks(EventId at, long block, boolean wasStored, Findings findings) {
+  void reportMissingBlock(EventId at, long block, boolean wasStored, Findings findings) {
     if (block <= pruned) {
-      findings.unchecked(
+      findings.addUnchecked(
           at,
           lenientFormat(
               "this node began from a snapshot above %s block %s, and never had it", kind, block));
     } else if (block <= height) {
-      findings.damaged(
+      findings.addDamage(
           new StoreDamage(store, 0, lenientFormat("%s block %s cannot be read", kind, block)));
     } else if (wasStored && !isShared) {
-      findings.damaged(lost(store, "the journal records blocks after height " + height));
+      findings.addDamage(
+          lostBlocksDamage(store, "the journal records blocks after height " + height));
     } else {
-      findings.unchecked(at, lenientFormat("this node has not fetched %s block %s", kind, block));
+      findings.addUnchecked(
+          at, lenientFormat("this node has not fetched %s block %s", kind, block));
     }
   }
 
   /** Returns the damage of a block store that is missing or too short, given the evidence. */
-  static StoreDamage lost(Path store, String evidence) {
+  static StoreDamage lostBlocksDamage(Path store, String evidence) {
     return new StoreDamage(
         store,
         0,

@@ -119,11 +119,11 @@ final class HomeComparison implements SemanticCheck {
   }
 
   @Override
-  public void see(JournalRecord record, Canonical event, Consumer<String> wrong) {
+  public void checkEvent(JournalRecord record, Canonical event, Consumer<String> wrong) {
 
-    signing.see(record, event);
-    genesis.see(record, event);
-    changes.see(record, event, reportedByTheVerifier -> {});
+    signing.onEvent(record, event);
+    genesis.onEvent(record, event);
+    changes.checkEvent(record, event, reportedByTheVerifier -> {});
 
     if (event instanceof ParametersPinned pinned) {
       parameters.add(pinned.cid());
@@ -133,24 +133,24 @@ final class HomeComparison implements SemanticCheck {
     }
     if (event instanceof GovernorEvent.StatusRecorded end
         && end.status() != ProposalStatus.APPROVED) {
-      release(end.proposal());
+      forgetParameterFiles(end.proposal());
     }
     if (event instanceof NodeEvent.AccountsInherited accounts) {
       inherited.add(accounts.chain());
     }
     isShared |= event instanceof NodeEvent.SeatTaken;
     if (event instanceof GenesisEvent.GenesisImported imported) {
-      requireAdmitted(imported.pair(), wrong);
+      checkAdmittedByPins(imported.pair(), wrong);
     }
     if (event instanceof GenesisEvent.GenesisAccepted accepted) {
-      requireAdmitted(accepted.pair(), wrong);
-      pins.filter(trusted -> isOf(trusted, accepted.pair()))
-          .ifPresent(trusted -> accepted(accepted, trusted, wrong));
+      checkAdmittedByPins(accepted.pair(), wrong);
+      pins.filter(trusted -> isSameGeneration(trusted, accepted.pair()))
+          .ifPresent(trusted -> checkAttestationQuorum(accepted, trusted, wrong));
     }
   }
 
   @Override
-  public void seeTime(EventId at, FromBlock.Place block, long millis) {
+  public void onBlockTime(EventId at, FromBlock.Place block, long millis) {
     times.add(new TimeClaim(at, block, millis));
   }
 
@@ -162,7 +162,7 @@ final class HomeComparison implements SemanticCheck {
         times.stream().filter(claim -> claim.block().kind() == held.kind()).toList();
     for (List<TimeClaim> page : Lists.partition(own, MAX_HEADERS)) {
       Map<Long, Header> headers =
-          StoredBlocks.headers(
+          StoredBlocks.readHeaders(
               held.store(),
               page.stream().map(claim -> claim.block().height()).collect(Collectors.toSet()));
       for (TimeClaim claim : page) {
@@ -170,34 +170,37 @@ final class HomeComparison implements SemanticCheck {
         if (header != null
             && header.timeMillis() != claim.millis()
             && claim.block().matches(alpha, header)) {
-          findings.wrong(
+          findings.addWrong(
               claim.at(),
               lenientFormat(
                   "the event is dated %s, but %s block %s has the time %s",
-                  Timeline.time(claim.millis()),
+                  Timeline.formatTime(claim.millis()),
                   held.kind(),
                   header.height(),
-                  Timeline.time(header.timeMillis())));
+                  Timeline.formatTime(header.timeMillis())));
         }
       }
     }
   }
 
-  private void requireAdmitted(GenesisPairId pair, Consumer<String> wrong) {
+  private void checkAdmittedByPins(GenesisPairId pair, Consumer<String> wrong) {
     if (pins.isPresent() && !pins.get().admits(pair)) {
       wrong.accept("the node accepted " + pair + ", but the pin file names another genesis");
     }
   }
 
-  private void release(Hash proposal) {
+  private void forgetParameterFiles(Hash proposal) {
     Stream.ofNullable(needed.remove(proposal))
-        .flatMap(HomeComparison::files)
+        .flatMap(HomeComparison::parameterFilesOf)
         .filter(
-            cid -> needed.values().stream().flatMap(HomeComparison::files).noneMatch(cid::equals))
+            cid ->
+                needed.values().stream()
+                    .flatMap(HomeComparison::parameterFilesOf)
+                    .noneMatch(cid::equals))
         .forEach(parameters::remove);
   }
 
-  private static Stream<Cid> files(GovernorEvent.ProposalRecorded recorded) {
+  private static Stream<Cid> parameterFilesOf(GovernorEvent.ProposalRecorded recorded) {
     return recorded.proposal().terms().parameterFiles().stream();
   }
 
@@ -206,31 +209,31 @@ final class HomeComparison implements SemanticCheck {
    * has left, it needs only the one whose chains it has run.
    */
   private boolean keepsFiles(GovernorEvent.ProposalRecorded recorded) {
-    if (isShared && !holds(recorded.chain())) {
+    if (isShared && !hasPair(recorded.chain())) {
       return false; // another machine had them
     }
-    return !isLeft(recorded.chain())
-        || (governance.of(recorded.proposal().id()).isComplete()
-            && holds(recorded.proposal().terms().alphaExpectedHash()));
+    return !hasLeftChain(recorded.chain())
+        || (governance.factsOf(recorded.proposal().id()).isComplete()
+            && hasPair(recorded.proposal().terms().alphaExpectedHash()));
   }
 
-  private boolean holds(Hash alpha) {
+  private boolean hasPair(Hash alpha) {
     return pairs.stream().anyMatch(pair -> pair.pair().alpha().equals(alpha));
   }
 
-  private boolean isLeft(Hash alpha) {
+  private boolean hasLeftChain(Hash alpha) {
     return pairs.stream()
         .map(GenesisSummary::pair)
         .filter(pair -> pair.alpha().equals(alpha))
         .anyMatch(pair -> PairStatus.of(pair, current) == PairStatus.LEFT);
   }
 
-  private static void accepted(
+  private static void checkAttestationQuorum(
       GenesisEvent.GenesisAccepted accepted, Pins pins, Consumer<String> wrong) {
     SortedSet<PublicKey> attested = new TreeSet<>();
     accepted.attestations().forEach(a -> attested.add(a.attestation().governor()));
     attested.retainAll(pins.governors());
-    if (!Quorum.governance(attested.size(), pins.governors().size())) {
+    if (!Quorum.isGovernanceQuorum(attested.size(), pins.governors().size())) {
       wrong.accept(
           lenientFormat(
               "the genesis was accepted with attestations from only %s of the %s governors in the"
@@ -239,7 +242,7 @@ final class HomeComparison implements SemanticCheck {
     }
   }
 
-  private static boolean isOf(Pins pins, GenesisPairId pair) {
+  private static boolean isSameGeneration(Pins pins, GenesisPairId pair) {
     return pair.network() == pins.network() && pair.generation() == pins.generation();
   }
 
@@ -248,17 +251,17 @@ final class HomeComparison implements SemanticCheck {
    * the other checks of this verification. They supply the blocks and upgrade certificates that the
    * journal refers to.
    */
-  void end(List<SemanticCheck> others, Findings findings) {
-    List<BlockClaim> claims = others.stream().flatMap(c -> c.blocks().stream()).toList();
-    guarded(
+  void compareWithHome(List<SemanticCheck> others, Findings findings) {
+    List<BlockClaim> claims = others.stream().flatMap(c -> c.blockClaims().stream()).toList();
+    runReportingDamage(
         findings,
         () -> {
           if (isArchive()) {
-            findings.unchecked(
+            findings.addUnchecked(
                 new EventId(Streams.NODE, 1),
                 "an archive has no signing state; that stays in the node's home");
           } else {
-            signing.compare(findings);
+            signing.compareWithFiles(findings);
           }
         });
     // A cluster's machine may have been added after any of the validator's upgrades.
@@ -268,52 +271,53 @@ final class HomeComparison implements SemanticCheck {
             .filter(any -> isShared)
             .map(upgrade -> UpgradeCertificates.successor(upgrade.terms()))
             .toList();
-    genesis.compare(
+    genesis.compareWithHome(
         pairs.stream().map(GenesisSummary::pair).toList(),
         joinable,
         new SigningFolder(home)
-            .entries().stream()
+            .readEntries().stream()
                 .filter(SigningFolder.Attested.class::isInstance)
                 .map(entry -> ((SigningFolder.Attested) entry).attestation())
                 .toList(),
         findings);
-    guarded(findings, () -> certificates(findings));
+    runReportingDamage(findings, () -> compareCertificates(findings));
     CertificateStore store = new CertificateStore(new ReadOnlyDisk(), home);
     Stream.concat(
             needed.values().stream()
                 .filter(this::keepsFiles)
-                .flatMap(HomeComparison::files)
+                .flatMap(HomeComparison::parameterFilesOf)
                 .filter(parameters::contains)
                 .map(home::parameters),
             others.stream().flatMap(c -> c.certificates().stream()).map(store::path))
         .filter(file -> !Files.exists(file))
         .forEach(
             file ->
-                findings.damaged(
+                findings.addDamage(
                     new StoreDamage(
                         file, 0, "the file is missing, although the journal refers to it")));
     for (GenesisSummary pair : pairs) {
-      guarded(findings, () -> pins(pair, findings));
+      runReportingDamage(findings, () -> checkPinnedGovernors(pair, findings));
       if (new ChainDirectory(new ReadOnlyDisk(), home, pair.pair()).isDropped()) {
-        findings.unchecked(
+        findings.addUnchecked(
             governance
                 .lastEvents()
                 .getOrDefault(pair.pair().alpha(), new EventId(Streams.GENESIS, 1)),
             "the blocks of " + pair.pair() + " were dropped, so no event was compared with them");
       } else {
-        guarded(findings, () -> stores(pair.pair(), findings));
-        guarded(findings, () -> blocks(pair, claims, findings));
+        runReportingDamage(findings, () -> checkStoresExist(pair.pair(), findings));
+        runReportingDamage(findings, () -> compareWithBlocks(pair, claims, findings));
       }
     }
     claims.stream()
-        .filter(claim -> !holds(claim.alpha()))
-        .forEach(claim -> withoutPair(claim.at(), claim.alpha(), claim.wasStored(), findings));
+        .filter(claim -> !hasPair(claim.alpha()))
+        .forEach(
+            claim -> reportMissingPair(claim.at(), claim.alpha(), claim.wasStored(), findings));
     governance
         .lastEvents()
         .forEach(
             (chain, at) -> {
-              if (!holds(chain)) {
-                withoutPair(at, chain, true, findings);
+              if (!hasPair(chain)) {
+                reportMissingPair(at, chain, true, findings);
               }
             });
   }
@@ -321,75 +325,77 @@ final class HomeComparison implements SemanticCheck {
   /** A handover to mainnet moves the journal to a home without keys and signing state. */
   private boolean isArchive() {
     return !Files.exists(home.nodeKey())
-        && new SigningFolder(home).entries().isEmpty()
+        && new SigningFolder(home).readEntries().isEmpty()
         && new CertificateStore(new ReadOnlyDisk(), home)
-            .all().stream()
+            .readAll().stream()
                 .map(upgrade -> upgrade.terms().targetNetwork())
                 .anyMatch(
                     next -> current.filter(last -> next.isLaterThan(last.network())).isPresent());
   }
 
-  private void withoutPair(EventId at, Hash alpha, boolean wasStored, Findings findings) {
+  private void reportMissingPair(EventId at, Hash alpha, boolean wasStored, Findings findings) {
     if (wasStored && !isShared) {
-      findings.damaged(
-          HeldChain.lost(home.chains(), "the journal records blocks of chain " + alpha.brief()));
+      findings.addDamage(
+          HeldChain.lostBlocksDamage(
+              home.chains(), "the journal records blocks of chain " + alpha.brief()));
     } else {
-      findings.unchecked(at, "this node has not run chain " + alpha.brief());
+      findings.addUnchecked(at, "this node has not run chain " + alpha.brief());
     }
   }
 
   /** Reports the block stores that are gone, although another file shows that their chain ran. */
-  private void stores(GenesisPairId pair, Findings findings) {
+  private void checkStoresExist(GenesisPairId pair, Findings findings) {
     boolean hasSnapshot = new SnapshotFiles(new ReadOnlyDisk(), home).offered(pair).isPresent();
     for (ChainKind kind : ChainKind.values()) {
       boolean hasRun =
           hasSnapshot
               || Files.exists(home.consensusLog(pair, kind))
               || (inherited.contains(pair.chain(kind)) && !isShared)
-              || StoredBlocks.height(home.blocks(pair, ChainKind.DELTA)) > 0;
+              || StoredBlocks.readHeight(home.blocks(pair, ChainKind.DELTA)) > 0;
       if (hasRun && !LevelCopy.isDatabase(home.blocks(pair, kind))) {
-        findings.damaged(HeldChain.lost(home.blocks(pair, kind), "this node has run that chain"));
+        findings.addDamage(
+            HeldChain.lostBlocksDamage(home.blocks(pair, kind), "this node has run that chain"));
       }
     }
   }
 
-  private static void guarded(Findings findings, Runnable comparison) {
+  private static void runReportingDamage(Findings findings, Runnable comparison) {
     try {
       comparison.run();
     } catch (StoreDamage damage) {
-      findings.damaged(damage);
+      findings.addDamage(damage);
     } catch (DiskFailure failure) {
-      findings.damaged(StoreDamage.of(failure));
+      findings.addDamage(StoreDamage.of(failure));
     }
   }
 
   /**
    * Compares the journal with the stored certificates, except those that the home has ruled out.
    */
-  private void certificates(Findings findings) {
+  private void compareCertificates(Findings findings) {
     Disk disk = new ReadOnlyDisk();
     Optional<Trust> trust =
         pins.map(pinned -> new TrustStore(disk, home, pinned, Ed25519.verifier()).get());
-    for (UpgradeCertificate certificate : new CertificateStore(disk, home).all()) {
-      if (trust.flatMap(known -> known.rulesOut(certificate.history())).isEmpty()) {
+    for (UpgradeCertificate certificate : new CertificateStore(disk, home).readAll()) {
+      if (trust.flatMap(known -> known.findExclusion(certificate.history())).isEmpty()) {
         governance.compare(certificate, findings);
       }
     }
   }
 
-  private void pins(GenesisSummary pair, Findings findings) {
-    pins.filter(trusted -> isOf(trusted, pair.pair()))
+  private void checkPinnedGovernors(GenesisSummary pair, Findings findings) {
+    pins.filter(trusted -> isSameGeneration(trusted, pair.pair()))
         .filter(trusted -> !trusted.governors().equals(pair.committee().keys(Role.GOVERNOR)))
         .ifPresent(
             trusted ->
-                findings.damaged(
+                findings.addDamage(
                     new StoreDamage(
                         home.pins(),
                         0,
                         "the pin file lists other governors than the genesis of " + pair.pair())));
   }
 
-  private void blocks(GenesisSummary pair, List<BlockClaim> claims, Findings findings) {
+  private void compareWithBlocks(GenesisSummary pair, List<BlockClaim> claims, Findings findings) {
     Hash chain = pair.pair().alpha();
     List<RecordedEvent<VoteRecorded>> votes =
         governance.all().stream()
@@ -407,7 +413,7 @@ final class HomeComparison implements SemanticCheck {
     approvals.forEach(approval -> ofAlpha.add(approval.event().height()));
     Path alpha = home.blocks(pair.pair(), ChainKind.ALPHA);
     StoredBlocks alphaBlocks = StoredBlocks.read(alpha, ofAlpha);
-    GovernanceState state = StoredBlocks.governance(alpha, pair.pair().network());
+    GovernanceState state = StoredBlocks.readGovernance(alpha, pair.pair().network());
     CommitteeHistory committees = state.changes().committees(pair.committee());
     HeldChain heldAlpha = HeldChain.read(alpha, ChainKind.ALPHA, isShared);
     HeldChain heldDelta =
@@ -417,41 +423,44 @@ final class HomeComparison implements SemanticCheck {
       if (vote.event().cast().height() <= heldAlpha.height() + 1) {
         ProposalFacts.checkVoter(vote, committees.at(vote.event().cast().height()), findings);
       }
-      vote(vote, alphaBlocks, heldAlpha, findings);
+      checkVoteInBlock(vote, alphaBlocks, heldAlpha, findings);
     }
-    changes.compare(chain, state.changes(), committees, heldAlpha, findings);
+    changes.compareAlpha(chain, state.changes(), committees, heldAlpha, findings);
     changes.compareDelta(
         chain,
         state.changes(),
-        StoredBlocks.committees(heldDelta.store(), pair.committee()),
+        StoredBlocks.readCommittees(heldDelta.store(), pair.committee()),
         heldDelta,
         findings);
-    approvals.forEach(approval -> approval(approval, alphaBlocks, findings));
+    approvals.forEach(approval -> checkApprovalInBlock(approval, alphaBlocks, findings));
     for (HeldChain held : List.of(heldAlpha, heldDelta)) {
       List<BlockClaim> own =
           claims.stream()
               .filter(claim -> claim.alpha().equals(chain) && claim.kind() == held.kind())
               .toList();
       Map<Long, Hash> hashes =
-          StoredBlocks.hashes(
+          StoredBlocks.readHashes(
               held.store(), own.stream().map(BlockClaim::height).collect(Collectors.toSet()));
-      own.forEach(claim -> claim(claim, hashes, held, findings));
+      own.forEach(claim -> checkBlockClaim(claim, hashes, held, findings));
       compareTimes(chain, held, findings);
     }
     ChainFacts facts = new ChainFacts(governance, chain);
     facts.compare(state, heldAlpha, findings);
-    Set<PublicKey> own = Set.copyOf(home.validatorKeyFiles().publicKeys());
+    Set<PublicKey> own = Set.copyOf(home.validatorKeyFiles().readPublicKeys());
     // A cluster recovers from a restored database without a raised watermark.
     home.validatorId()
-        .filter(id -> signing.isFirst() && !signing.isAtSigner(pair.pair().chain(ChainKind.ALPHA)))
-        .map(id -> signing.raised(pair.pair().chain(ChainKind.ALPHA), id))
+        .filter(
+            id ->
+                signing.isOriginalJournal()
+                    && !signing.isAtSigner(pair.pair().chain(ChainKind.ALPHA)))
+        .map(id -> signing.raisedHeight(pair.pair().chain(ChainKind.ALPHA), id))
         .ifPresent(
             raised ->
-                facts.compareOwn(
-                    state, own, raised, isShared ? findings::unchecked : findings::wrong));
+                facts.checkOwnVotes(
+                    state, own, raised, isShared ? findings::addUnchecked : findings::addWrong));
   }
 
-  private void vote(
+  private void checkVoteInBlock(
       RecordedEvent<VoteRecorded> vote, StoredBlocks blocks, HeldChain alpha, Findings findings) {
     VoteRecorded cast = vote.event();
     long height = cast.cast().height();
@@ -459,18 +468,18 @@ final class HomeComparison implements SemanticCheck {
     // Pruning keeps all hashes of Alpha, and every block that holds a vote.
     if (block.isEmpty()
         && (height > alpha.pruned()
-            || StoredBlocks.hashes(alpha.store(), Set.of(height)).isEmpty())) {
-      alpha.lacks(vote.at(), height, true, findings);
+            || StoredBlocks.readHashes(alpha.store(), Set.of(height)).isEmpty())) {
+      alpha.reportMissingBlock(vote.at(), height, true, findings);
     } else if (block.stream()
         .flatMap(one -> one.block().transactions().stream())
-        .noneMatch(t -> casts(t, cast))) {
-      findings.wrong(
+        .noneMatch(t -> isTransactionOfVote(t, cast))) {
+      findings.addWrong(
           vote.at(),
           "block " + cast.cast().height() + " of this chain does not contain the recorded vote");
     }
   }
 
-  private boolean casts(SignedTransaction signed, VoteRecorded vote) {
+  private boolean isTransactionOfVote(SignedTransaction signed, VoteRecorded vote) {
     return signed.id().equals(vote.cast().transaction())
         && signed.transaction().sender().equals(vote.voter())
         && signed
@@ -480,7 +489,7 @@ final class HomeComparison implements SemanticCheck {
         && signed.verify(verifier);
   }
 
-  private static void approval(
+  private static void checkApprovalInBlock(
       RecordedEvent<ProposalApproved> approval, StoredBlocks blocks, Findings findings) {
     ProposalApproved approved = approval.event();
     Optional.ofNullable(blocks.blocks().get(approved.height()))
@@ -491,19 +500,19 @@ final class HomeComparison implements SemanticCheck {
                     || !header.nextCommittee().equals(approved.stayers().hash()))
         .ifPresent(
             header ->
-                findings.wrong(
+                findings.addWrong(
                     approval.at(),
                     "block " + approved.height() + " does not contain the recorded approval"));
   }
 
-  private static void claim(
+  private static void checkBlockClaim(
       BlockClaim claim, Map<Long, Hash> hashes, HeldChain held, Findings findings) {
     Optional<Hash> block = Optional.ofNullable(hashes.get(claim.height()));
     String name = claim.kind() + " block " + claim.height();
     if (block.isEmpty()) {
-      held.lacks(claim.at(), claim.height(), claim.wasStored(), findings);
+      held.reportMissingBlock(claim.at(), claim.height(), claim.wasStored(), findings);
     } else if (!block.get().equals(claim.block())) {
-      findings.wrong(
+      findings.addWrong(
           claim.at(),
           lenientFormat(
               "the event refers to %s %s, but this home has %s",

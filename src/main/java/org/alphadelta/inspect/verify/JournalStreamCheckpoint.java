@@ -79,7 +79,7 @@ public record JournalStreamCheckpoint(String origin, long size, Hash root) {
     }
 
     @Override
-    public boolean take(StoredEntry entry) {
+    public boolean visit(StoredEntry entry) {
       if (!(entry instanceof StoredEntry.Recorded(long sequence, JournalRecord record))) {
         return false;
       }
@@ -87,7 +87,7 @@ public record JournalStreamCheckpoint(String origin, long size, Hash root) {
       if (sequence != tree.size() + 1 || tree.size() >= most) {
         return false;
       }
-      tree.add(MerkleTree.leaf(record.link().bytes()));
+      tree.add(MerkleTree.leafHash(record.link().bytes()));
       return tree.size() < most;
     }
   }
@@ -97,13 +97,13 @@ public record JournalStreamCheckpoint(String origin, long size, Hash root) {
    * and its origin names the key. Each other is an extension line {@code ORIGIN SIZE ROOT}.
    */
   public static SignedNote sign(List<JournalStreamCheckpoint> all, KeyPair key) {
-    return SignedNote.sign(text(all), all.getFirst().origin(), key);
+    return SignedNote.sign(format(all), all.getFirst().origin(), key);
   }
 
   /** Returns the text that {@link #sign} signs. */
-  public static String text(List<JournalStreamCheckpoint> all) {
-    StringBuilder text = new StringBuilder(all.getFirst().text("\n"));
-    all.stream().skip(1).forEach(other -> text.append(other.text(" ")));
+  public static String format(List<JournalStreamCheckpoint> all) {
+    StringBuilder text = new StringBuilder(all.getFirst().format("\n"));
+    all.stream().skip(1).forEach(other -> text.append(other.format(" ")));
     return text.toString();
   }
 
@@ -131,7 +131,7 @@ public record JournalStreamCheckpoint(String origin, long size, Hash root) {
         new Hash(Bytes.of(Base64.getDecoder().decode(fields.get(2)))));
   }
 
-  private String text(String separator) {
+  private String format(String separator) {
     String hash = Base64.getEncoder().encodeToString(root.bytes().toArray());
     return origin + separator + size + separator + hash + "\n";
   }
@@ -144,53 +144,55 @@ public record JournalStreamCheckpoint(String origin, long size, Hash root) {
    * Checks that the journal stream still starts with the records that this checkpoint covers.
    * Returns the problem if it does not.
    */
-  public Optional<Finding> missingIn(RecordSource source) {
-    return difference(source)
+  public Optional<Finding> checkAgainst(RecordSource source) {
+    return findDifference(source)
         .map(
             found ->
                 Finding.of(
                     found.kind(),
                     new EventId(stream(), size),
-                    found.what() + "; " + excuse(source)));
+                    found.what() + "; " + describeMatchingRestore(source)));
   }
 
   /**
    * Names a recorded restore that fits the loss. Whoever can rewrite a journal can forge that
    * event, so it never changes the verdict.
    */
-  private String excuse(RecordSource source) {
+  private String describeMatchingRestore(RecordSource source) {
     List<String> excuses = new ArrayList<>(List.of("no recorded restore explains this"));
     Timeline.of(source, List.of(Streams.NODE))
         .forEachEvent(
             EventCodecs.of(HomeCodecs.ALL),
             (record, event) -> {
-              if (event instanceof HomeEvent.Restored restore && fits(restore, source)) {
+              if (event instanceof HomeEvent.Restored restore && isExplainedBy(restore, source)) {
                 excuses.add(
                     lenientFormat(
                         "the restore that %s claims would explain this if the checkpoint is from between %s and %s;"
                             + " confirm it with the backup and the operator",
                         record.id(),
-                        Timeline.time(restore.backupMillis()),
-                        Timeline.time(restore.occurredMillis())));
+                        Timeline.formatTime(restore.backupMillis()),
+                        Timeline.formatTime(restore.occurredMillis())));
               }
             });
     return excuses.getLast();
   }
 
   /** A restore keeps the backup's records, and loses only those that the replaced journal had. */
-  private boolean fits(HomeEvent.Restored restore, RecordSource source) {
-    HashChain kept = HashChain.among(restore.kept(), stream());
+  private boolean isExplainedBy(HomeEvent.Restored restore, RecordSource source) {
+    HashChain kept = HashChain.findOrStart(restore.kept(), stream());
     return kept.sequence() < size
         && (restore.replaced().isEmpty()
-            || size <= HashChain.among(restore.replaced(), stream()).sequence())
+            || size <= HashChain.findOrStart(restore.replaced(), stream()).sequence())
         && (kept.sequence() == 0
-            || (source.link(new EventId(stream(), kept.sequence())).equals(Optional.of(kept.link()))
+            || (source
+                    .findRecordHash(new EventId(stream(), kept.sequence()))
+                    .equals(Optional.of(kept.link()))
                 && of(source, stream(), 1)
                     .filter(first -> first.origin().equals(origin))
                     .isPresent()));
   }
 
-  private Optional<Finding> difference(RecordSource source) {
+  private Optional<Finding> findDifference(RecordSource source) {
     Optional<JournalStreamCheckpoint> now = of(source, stream(), size);
     EventId last = new EventId(stream(), size);
     if (now.filter(found -> found.origin().equals(origin)).isEmpty()) {

@@ -74,8 +74,8 @@ public final class JournalVerifier {
    */
   public VerificationReport verify(RecordSource source, List<Finding> before) {
     Verification records = new Verification(before, false);
-    records.walk(source);
-    return records.report(source);
+    records.verifyStreams(source);
+    return records.toReport(source);
   }
 
   /** Verifies the journal and compares it with the other files of its home. */
@@ -84,10 +84,10 @@ public final class JournalVerifier {
     Verification all = new Verification(before, true);
     HomeComparison comparison = new HomeComparison(home, pins, verifier, all.governance);
     all.checks.add(comparison);
-    all.walk(source);
-    comparison.end(all.checks, all.findings);
-    all.pointer(home);
-    return all.report(source);
+    all.verifyStreams(source);
+    comparison.compareWithHome(all.checks, all.findings);
+    all.checkChainPointer(home);
+    return all.toReport(source);
   }
 
   /**
@@ -96,7 +96,7 @@ public final class JournalVerifier {
    * node started in its own upgrades. It also has each pair in {@code accepted} (the node fetched
    * or imported its genesis) that is newer than all of those.
    */
-  private static Set<GenesisPairId> running(
+  private static Set<GenesisPairId> mergePossiblePairs(
       Set<GenesisPairId> accepted, Set<GenesisPairId> upgraded) {
     return Stream.concat(
             upgraded.stream(),
@@ -126,27 +126,27 @@ public final class JournalVerifier {
       more.forEach(check -> checks.add(check.get()));
     }
 
-    private void walk(RecordSource source) {
-      if (source.hasOnlyMachines()) {
+    private void verifyStreams(RecordSource source) {
+      if (source.hasOnlyMachineStreams()) {
         findings.add(Finding.of(Finding.Kind.UNKNOWN, JournalUnavailable.LACKING));
       }
       for (String stream : source.allStreams()) {
-        new StreamWalk(stream).walk(source);
+        new StreamWalk(stream).verifyStream(source);
       }
-      checks.forEach(check -> check.end(findings));
+      checks.forEach(check -> check.finish(findings));
     }
 
-    private VerificationReport report(RecordSource source) {
+    private VerificationReport toReport(RecordSource source) {
       return new VerificationReport(source.allStreams().size(), events, findings.all());
     }
 
-    private void pointer(HomeLayout home) {
+    private void checkChainPointer(HomeLayout home) {
 
       Set<GenesisPairId> running =
           checks.stream()
-              .map(SemanticCheck::running)
+              .map(SemanticCheck::possiblyRunningPairs)
               .filter(pairs -> !pairs.isEmpty())
-              .reduce(Set.of(), JournalVerifier::running);
+              .reduce(Set.of(), JournalVerifier::mergePossiblePairs);
       try {
         new ChainPointer(new ReadOnlyDisk(), home)
             .read()
@@ -156,7 +156,7 @@ public final class JournalVerifier {
                     findings.add(
                         Finding.of(
                             Finding.Kind.WRONG,
-                            home.current(),
+                            home.currentPairFile(),
                             0,
                             "the file points to "
                                 + pair
@@ -177,11 +177,11 @@ public final class JournalVerifier {
         this.stream = stream;
       }
 
-      private void walk(RecordSource source) {
-        source.read(stream, 1, this::take);
-        OptionalLong remembered = source.highest(stream);
+      private void verifyStream(RecordSource source) {
+        source.read(stream, 1, this::checkEntry);
+        OptionalLong remembered = source.storedSequenceCounter(stream);
         if (remembered.isPresent() && remembered.getAsLong() != sequence) {
-          wrong(
+          reportWrong(
               remembered.getAsLong(),
               "the stored counter says that the stream has "
                   + remembered.getAsLong()
@@ -190,40 +190,42 @@ public final class JournalVerifier {
         }
       }
 
-      private boolean take(StoredEntry entry) {
+      private boolean checkEntry(StoredEntry entry) {
         events++;
 
         if (entry.sequence() != sequence + 1) {
-          wrong(
+          reportWrong(
               entry.sequence(),
               "found sequence number " + entry.sequence() + ", expected " + (sequence + 1));
         }
         sequence = entry.sequence();
         switch (entry) {
-          case StoredEntry.Unreadable unreadable -> wrong(sequence, unreadable.why());
-          case StoredEntry.Recorded recorded -> record(recorded.record());
+          case StoredEntry.Unreadable unreadable -> reportWrong(sequence, unreadable.why());
+          case StoredEntry.Recorded recorded -> checkRecord(recorded.record());
         }
         return true;
       }
 
-      private void record(JournalRecord record) {
-        if (!record.stream().equals(Streams.stored(stream)) || record.sequence() != sequence) {
-          wrong(
+      private void checkRecord(JournalRecord record) {
+        if (!record.stream().equals(Streams.withoutMachine(stream))
+            || record.sequence() != sequence) {
+          reportWrong(
               sequence,
               "this position holds the record " + record.stream() + " " + record.sequence());
         }
         if (!record.previous().equals(link)) {
-          wrong(sequence, "found previous link " + record.previous() + ", expected " + link);
+          reportWrong(sequence, "found previous link " + record.previous() + ", expected " + link);
         }
         if (!record.link().equals(record.expectedLink())) {
-          wrong(sequence, "found link " + record.link() + ", expected " + record.expectedLink());
+          reportWrong(
+              sequence, "found link " + record.link() + ", expected " + record.expectedLink());
         }
         link = record.link();
-        EventReading reading = codecs.read(record);
+        EventReading reading = codecs.decode(record);
         if (reading instanceof EventReading.Known known
             && known.event() instanceof HomeEvent home
             && home.mayHaveLostEvents()) {
-          findings.unchecked(new EventId(stream, sequence), known.sentence());
+          findings.addUnchecked(new EventId(stream, sequence), known.sentence());
         }
         if (Streams.isOfMachine(stream)) {
           return; // the checks below relate the events of one writer to each other
@@ -238,30 +240,31 @@ public final class JournalVerifier {
                       new EventId(stream, sequence),
                       "this build has no codec for " + unknown.manifest()));
           case EventReading.Malformed malformed ->
-              wrong(sequence, malformed.manifest() + " is malformed: " + malformed.why());
+              reportWrong(sequence, malformed.manifest() + " is malformed: " + malformed.why());
           case EventReading.Known known -> {
             boolean belongs =
                 Streams.isAudit(stream)
                     ? known.event() instanceof AdminEvent
                     : record.manifest().startsWith(stream.split("-", 2)[0] + ".");
             if (!belongs) {
-              wrong(
+              reportWrong(
                   sequence,
                   "the event " + record.manifest() + " does not belong in stream " + stream);
             }
             checks.forEach(
-                check -> check.see(record, known.event(), what -> wrong(sequence, what)));
-            governance.see(record, known.event());
+                check ->
+                    check.checkEvent(record, known.event(), what -> reportWrong(sequence, what)));
+            governance.onEvent(record, known.event());
             if (known.event() instanceof FromBlock from && known.blockMillis().isPresent()) {
               checks.forEach(
-                  check -> check.seeTime(record.id(), from.place(), known.blockMillis().get()));
+                  check -> check.onBlockTime(record.id(), from.place(), known.blockMillis().get()));
             }
           }
         }
       }
 
-      private void wrong(long at, String what) {
-        findings.wrong(new EventId(stream, at), what);
+      private void reportWrong(long at, String what) {
+        findings.addWrong(new EventId(stream, at), what);
       }
     }
   }

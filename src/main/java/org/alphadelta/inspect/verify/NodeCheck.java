@@ -29,7 +29,7 @@ final class NodeCheck implements SemanticCheck {
   private final List<BlockClaim> blocks = new ArrayList<>();
 
   @Override
-  public void see(JournalRecord record, Canonical event, Consumer<String> wrong) {
+  public void checkEvent(JournalRecord record, Canonical event, Consumer<String> wrong) {
     if (event instanceof NodeEvent next && !(next instanceof NodeEvent.Informational)) {
       if (before.isEmpty() != next instanceof JournalBegan) {
         wrong.accept(
@@ -42,7 +42,7 @@ final class NodeCheck implements SemanticCheck {
       }
       before = Optional.of(next);
     }
-    if (event instanceof NodeEvent.OfCondition next && !isInOrder(next)) {
+    if (event instanceof NodeEvent.OfCondition next && !tryApplyCondition(next)) {
       wrong.accept("a condition must start once, before it changes or ends");
     }
     if (event instanceof NodeEvent.AccountsInherited next) {
@@ -56,11 +56,11 @@ final class NodeCheck implements SemanticCheck {
   }
 
   @Override
-  public List<BlockClaim> blocks() {
+  public List<BlockClaim> blockClaims() {
     return blocks;
   }
 
-  private boolean isInOrder(NodeEvent.OfCondition event) {
+  private boolean tryApplyCondition(NodeEvent.OfCondition event) {
     return switch (event) {
       case NodeEvent.ConditionStarted started -> conditions.add(event.key());
       case NodeEvent.ConditionChanged changed -> conditions.contains(event.key());

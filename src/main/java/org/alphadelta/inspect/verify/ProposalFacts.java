@@ -80,7 +80,7 @@ final class ProposalFacts {
     return recorded.isPresent() && status.isPresent() && !hasFailed();
   }
 
-  BallotCount count(Role role) {
+  BallotCount countBallots(Role role) {
     BallotCount count = BallotCount.NONE;
     for (RecordedEvent<VoteRecorded> vote : votes.values()) {
       if (vote.event().role() == role) {
@@ -96,7 +96,7 @@ final class ProposalFacts {
     VoteRecorded cast = vote.event();
     boolean isMember = committee.role(cast.voter()).equals(Optional.of(cast.role()));
     if (!isMember) {
-      findings.wrong(
+      findings.addWrong(
           vote.at(),
           "voter " + cast.voter() + " is not a " + cast.role() + " member of the committee");
     }
@@ -108,7 +108,7 @@ final class ProposalFacts {
    * is reconstructed as the Yes voters plus the validators that stay on the old chain. Requires
    * {@link #isComplete}.
    */
-  void justify(RecordedEvent<ProposalApproved> approval, Findings findings) {
+  void checkApproval(RecordedEvent<ProposalApproved> approval, Findings findings) {
     Committee stayers = approval.event().stayers();
     List<Member> members = new ArrayList<>(stayers.members());
     SortedSet<PublicKey> yes = new TreeSet<>();
@@ -119,7 +119,7 @@ final class ProposalFacts {
         isConsistent &= checkVoter(vote, stayers, findings);
       } else if (stayers.contains(cast.voter())) {
         isConsistent = false;
-        findings.wrong(
+        findings.addWrong(
             vote.at(),
             "validator "
                 + cast.voter()
@@ -130,15 +130,15 @@ final class ProposalFacts {
       }
     }
     if (isConsistent) {
-      recount(
+      recountVotes(
           approval.event(),
           Committee.of(members),
           yes,
-          what -> findings.wrong(approval.at(), what));
+          what -> findings.addWrong(approval.at(), what));
     }
   }
 
-  private void recount(
+  private void recountVotes(
       ProposalApproved approved,
       Committee committee,
       SortedSet<PublicKey> yes,
@@ -178,7 +178,7 @@ final class ProposalFacts {
 
   void compare(UpgradeCertificate certificate, Findings findings) {
     if (proposal().filter(known -> !known.terms().equals(certificate.terms())).isPresent()) {
-      findings.wrong(
+      findings.addWrong(
           recorded.orElseThrow().at(),
           "the proposal's terms differ from those in the upgrade certificate");
     }
@@ -186,7 +186,7 @@ final class ProposalFacts {
     if (approval.isPresent()
         && !(approval.get().event().block().equals(certificate.activation().hash())
             && approval.get().event().stayers().equals(certificate.stayers()))) {
-      findings.wrong(
+      findings.addWrong(
           approval.get().at(),
           "the block or the remaining validators differ from those in the upgrade certificate");
     }
@@ -205,7 +205,7 @@ final class ProposalFacts {
       Optional<Hash> claimed =
           cast.ballot() == Ballot.YES ? Optional.of(cast.transaction()) : Optional.empty();
       if (checkVoter(vote, certificate.committee(), findings) && !certified.equals(claimed)) {
-        findings.wrong(
+        findings.addWrong(
             vote.at(),
             lenientFormat(
                 "the recorded vote %s of %s contradicts the signed votes in the upgrade certificate",
@@ -213,7 +213,7 @@ final class ProposalFacts {
       }
     }
     if (isComplete() && !signed.isEmpty()) {
-      findings.wrong(
+      findings.addWrong(
           status.orElseThrow().at(),
           "the journal lacks Yes votes that the upgrade certificate contains, from "
               + signed.keySet());

@@ -46,14 +46,14 @@ final class RatifierCheck implements SemanticCheck {
   }
 
   @Override
-  public void see(JournalRecord record, Canonical event, Consumer<String> wrong) {
+  public void checkEvent(JournalRecord record, Canonical event, Consumer<String> wrong) {
     if (!(event instanceof RatifierEvent decision)) {
       return;
     }
     blocks.add(
         new BlockClaim(
             record.id(), decision.chain(), ChainKind.ALPHA, decision.height(), decision.block()));
-    if (before.of(decision.proposal()).decision.isPresent()) {
+    if (before.factsOf(decision.proposal()).decision.isPresent()) {
       wrong.accept("a second decision is recorded for proposal " + decision.proposal());
     }
     switch (decision) {
@@ -61,7 +61,7 @@ final class RatifierCheck implements SemanticCheck {
         if (!upgraded.add(e.chain())) {
           wrong.accept("a second upgrade is approved for chain " + e.chain());
         }
-        agree(e, ProposalStatus.APPROVED, wrong);
+        compareWithGovernorStream(e, ProposalStatus.APPROVED, wrong);
       }
       case ProposalClosed e -> {
         if (e.status() == ProposalStatus.OPEN || e.status() == ProposalStatus.APPROVED) {
@@ -72,13 +72,14 @@ final class RatifierCheck implements SemanticCheck {
         if (e.status() == ProposalStatus.REJECTED && passed) {
           wrong.accept("the proposal was rejected although it met every rule");
         }
-        agree(e, e.status(), wrong);
+        compareWithGovernorStream(e, e.status(), wrong);
       }
     }
   }
 
-  private void agree(RatifierEvent decision, ProposalStatus status, Consumer<String> wrong) {
-    ProposalFacts facts = before.of(decision.proposal());
+  private void compareWithGovernorStream(
+      RatifierEvent decision, ProposalStatus status, Consumer<String> wrong) {
+    ProposalFacts facts = before.factsOf(decision.proposal());
     if (facts.status.isEmpty()) {
       return;
     }
@@ -100,28 +101,28 @@ final class RatifierCheck implements SemanticCheck {
   }
 
   @Override
-  public void end(Findings findings) {
+  public void finish(Findings findings) {
     for (ProposalFacts facts : before.all()) {
-      facts.approval().ifPresent(approval -> justify(facts, approval, findings));
+      facts.approval().ifPresent(approval -> checkApproval(facts, approval, findings));
     }
   }
 
-  private void justify(
+  private void checkApproval(
       ProposalFacts facts, RecordedEvent<ProposalApproved> approval, Findings findings) {
     if (facts.isComplete()) {
-      facts.justify(approval, findings);
+      facts.checkApproval(approval, findings);
     } else if (hasHome) {
-      findings.unchecked(
+      findings.addUnchecked(
           approval.at(), "stream governor ends before the votes that justify this approval");
     } else {
-      findings.unknown(
+      findings.addUnknown(
           approval.at(),
           "the approval cannot be checked, because stream governor lacks the proposal or its final status");
     }
   }
 
   @Override
-  public List<BlockClaim> blocks() {
+  public List<BlockClaim> blockClaims() {
     return blocks;
   }
 }

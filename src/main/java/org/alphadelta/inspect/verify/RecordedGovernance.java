@@ -35,22 +35,24 @@ public final class RecordedGovernance {
   }
 
   /** Takes the next event. Only the streams {@code governor} and {@code ratifier} count. */
-  public void see(JournalRecord record, Canonical event) {
+  public void onEvent(JournalRecord record, Canonical event) {
     EventId at = record.id();
     if (event instanceof GovernorEvent governor && !(event instanceof GovernorEvent.Own)) {
       lastEvents.put(governor.chain(), at);
     }
     switch (event) {
       case ProposalRecorded e ->
-          add(e.proposal().id()).recorded = Optional.of(new RecordedEvent<>(at, e));
-      case VoteRecorded e -> add(e.proposal()).votes.put(e.voter(), new RecordedEvent<>(at, e));
+          findOrCreateFacts(e.proposal().id()).recorded = Optional.of(new RecordedEvent<>(at, e));
+      case VoteRecorded e ->
+          findOrCreateFacts(e.proposal()).votes.put(e.voter(), new RecordedEvent<>(at, e));
       case ReadinessRecorded e ->
-          add(e.proposal()).ready.put(e.voter(), new RecordedEvent<>(at, e));
-      case TallyRecorded e -> add(e.proposal()).tally = Optional.of(e);
-      case GovernorEvent.VoteCast e -> add(e.proposal()).ownBallots.add(e.ballot());
-      case RatifierEvent e -> add(e.proposal()).decision = Optional.of(new RecordedEvent<>(at, e));
+          findOrCreateFacts(e.proposal()).ready.put(e.voter(), new RecordedEvent<>(at, e));
+      case TallyRecorded e -> findOrCreateFacts(e.proposal()).tally = Optional.of(e);
+      case GovernorEvent.VoteCast e -> findOrCreateFacts(e.proposal()).ownBallots.add(e.ballot());
+      case RatifierEvent e ->
+          findOrCreateFacts(e.proposal()).decision = Optional.of(new RecordedEvent<>(at, e));
       case StatusRecorded e -> {
-        ProposalFacts facts = add(e.proposal());
+        ProposalFacts facts = findOrCreateFacts(e.proposal());
         facts.status = Optional.of(new RecordedEvent<>(at, e));
         if (facts.hasFailed() && !keepsAllVotes) {
           facts.votes.clear();
@@ -60,12 +62,12 @@ public final class RecordedGovernance {
     }
   }
 
-  private ProposalFacts add(Hash proposal) {
+  private ProposalFacts findOrCreateFacts(Hash proposal) {
     return proposals.computeIfAbsent(proposal, id -> new ProposalFacts());
   }
 
   /** Returns the facts so far, which are empty for an unknown proposal. */
-  ProposalFacts of(Hash proposal) {
+  ProposalFacts factsOf(Hash proposal) {
     return proposals.getOrDefault(proposal, new ProposalFacts());
   }
 
@@ -80,6 +82,6 @@ public final class RecordedGovernance {
 
   /** Compares the journal with an upgrade certificate, which the caller must have verified. */
   public void compare(UpgradeCertificate certificate, Findings findings) {
-    of(certificate.proposal()).compare(certificate, findings);
+    factsOf(certificate.proposal()).compare(certificate, findings);
   }
 }

@@ -20,20 +20,20 @@ import org.alphadelta.journal.JournalRecord;
  */
 public interface SemanticCheck {
   /** Checks one record and passes a description of each problem to {@code wrong}. */
-  void see(JournalRecord record, Canonical event, Consumer<String> wrong);
+  void checkEvent(JournalRecord record, Canonical event, Consumer<String> wrong);
 
   /** Notes that the event {@code at} gives a block this time. */
-  default void seeTime(EventId at, FromBlock.Place block, long millis) {}
+  default void onBlockTime(EventId at, FromBlock.Place block, long millis) {}
 
   /** Runs the checks that need the whole journal. Called after the last event. */
-  default void end(Findings findings) {}
+  default void finish(Findings findings) {}
 
   /**
    * Returns the chain pairs that the node may be running, according to the journal events that this
    * check has seen. The verifier compares them with the file {@code chains/current}. The set is
    * empty if this check has no such information.
    */
-  default Set<GenesisPairId> running() {
+  default Set<GenesisPairId> possiblyRunningPairs() {
     return Set.of();
   }
 
@@ -41,7 +41,7 @@ public interface SemanticCheck {
    * Returns the Alpha genesis hashes of the chains that this validator has begun to leave, and
    * whose closing block it has not recorded.
    */
-  default Set<Hash> unclosed() {
+  default Set<Hash> unclosedSources() {
     return Set.of();
   }
 
@@ -49,7 +49,7 @@ public interface SemanticCheck {
    * Returns the blocks that are mentioned in the journal events that this check has seen. The
    * verifier compares them with the home's block stores.
    */
-  default List<BlockClaim> blocks() {
+  default List<BlockClaim> blockClaims() {
     return List.of();
   }
 

@@ -42,7 +42,7 @@ public record SignedNote(String text, List<String> signatures) {
   }
 
   /** Returns a key as {@code NAME+ID+KEY}, the form that verifiers of signed notes take. */
-  public static String verifierKey(String name, PublicKey key) {
+  public static String formatVerifierKey(String name, PublicKey key) {
     byte[] typed = new byte[1 + PublicKey.LENGTH];
     typed[0] = ED25519;
     System.arraycopy(key.bytes().toArray(), 0, typed, 1, PublicKey.LENGTH);
@@ -54,16 +54,16 @@ public record SignedNote(String text, List<String> signatures) {
   }
 
   /**
-   * Returns the key in the output of {@link #verifierKey}.
+   * Returns the key in the output of {@link #formatVerifierKey}.
    *
    * @throws IllegalArgumentException if the text has any other form
    */
-  public static PublicKey publicKey(String verifierKey) {
+  public static PublicKey parseVerifierKey(String verifierKey) {
     String[] parts = verifierKey.split("\\+", 3);
-    byte[] typed = decoded(parts[parts.length - 1]);
+    byte[] typed = decodeBase64OrEmpty(parts[parts.length - 1]);
     if (typed.length == 1 + PublicKey.LENGTH) {
       PublicKey key = new PublicKey(Bytes.of(Arrays.copyOfRange(typed, 1, typed.length)));
-      if (verifierKey(parts[0], key).equals(verifierKey)) {
+      if (formatVerifierKey(parts[0], key).equals(verifierKey)) {
         return key;
       }
     }
@@ -97,14 +97,14 @@ public record SignedNote(String text, List<String> signatures) {
     byte[] id = keyId(name, key);
     return signatures.stream()
         .filter(line -> line.startsWith(SIGNATURE + name + " "))
-        .map(line -> decoded(line.substring(line.lastIndexOf(' ') + 1)))
+        .map(line -> decodeBase64OrEmpty(line.substring(line.lastIndexOf(' ') + 1)))
         .filter(both -> both.length == KEY_ID + Signature.LENGTH)
         .filter(both -> Arrays.equals(both, 0, KEY_ID, id, 0, KEY_ID))
         .map(both -> new Signature(Bytes.of(Arrays.copyOfRange(both, KEY_ID, both.length))))
         .anyMatch(signature -> verifier.verify(key, Bytes.utf8(text), signature));
   }
 
-  private static byte[] decoded(String base64) {
+  private static byte[] decodeBase64OrEmpty(String base64) {
     try {
       return Base64.getDecoder().decode(base64);
     } catch (IllegalArgumentException e) {

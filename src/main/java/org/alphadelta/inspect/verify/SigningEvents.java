@@ -51,23 +51,24 @@ final class SigningEvents {
     this.home = home;
   }
 
-  void see(JournalRecord record, Canonical event) {
+  void onEvent(JournalRecord record, Canonical event) {
     EventId at = record.id();
     if (event instanceof GenesisAttested e) {
       attestations.add(new RecordedEvent<>(at, e.attestation()));
     } else if (event instanceof NodeEvent seen) {
-      see(at, seen);
+      onEvent(at, seen);
     }
   }
 
-  private void see(EventId at, NodeEvent event) {
+  private void onEvent(EventId at, NodeEvent event) {
     switch (event) {
       case NodeEvent.Informational e -> {}
-      case NodeEvent.SignStateCreated e -> state(at, e.chain(), e.key(), 0, Optional.empty());
+      case NodeEvent.SignStateCreated e ->
+          recordSignState(at, e.chain(), e.key(), 0, Optional.empty());
       case NodeEvent.SignStateRaised e ->
-          state(at, e.chain(), e.key(), e.height(), Optional.empty());
+          recordSignState(at, e.chain(), e.key(), e.height(), Optional.empty());
       case NodeEvent.SignStateEnded e ->
-          state(at, e.chain(), e.key(), 0, Optional.of(e.lastHeight()));
+          recordSignState(at, e.chain(), e.key(), 0, Optional.of(e.lastHeight()));
       case NodeEvent.NodeStopped e -> stopped = Optional.of(at);
       case NodeEvent.NodeStarted e -> stopped = Optional.empty();
       case NodeEvent.JournalBegan e -> isFirst = e.before().isEmpty();
@@ -78,7 +79,7 @@ final class SigningEvents {
     }
   }
 
-  private void state(
+  private void recordSignState(
       EventId at, ChainId chain, ValidatorId validator, long raised, Optional<Long> lastHeight) {
     states.merge(
         home.signState(chain, validator),
@@ -94,7 +95,7 @@ final class SigningEvents {
    * Returns whether the journal is the home's original one, and not a replacement for an earlier
    * journal. Only the original is sure to contain all of this validator's votes.
    */
-  boolean isFirst() {
+  boolean isOriginalJournal() {
     return isFirst;
   }
 
@@ -103,7 +104,7 @@ final class SigningEvents {
    */
   boolean isAtSigner(ChainId chain) {
     return new SigningFolder(home)
-        .entries().stream()
+        .readEntries().stream()
             .anyMatch(
                 entry ->
                     entry instanceof SigningFolder.State state
@@ -112,20 +113,20 @@ final class SigningEvents {
   }
 
   /** Returns the height up to which an operator has raised a watermark, or 0. */
-  long raised(ChainId chain, ValidatorId validator) {
+  long raisedHeight(ChainId chain, ValidatorId validator) {
     return Optional.ofNullable(states.get(home.signState(chain, validator)))
         .map(Known::raised)
         .orElse(0L);
   }
 
-  void compare(Findings findings) {
-    List<SigningFolder.Entry> entries = new SigningFolder(home).entries();
+  void compareWithFiles(Findings findings) {
+    List<SigningFolder.Entry> entries = new SigningFolder(home).readEntries();
     Map<Path, SigningFolder.Entry> found = new TreeMap<>();
     entries.forEach(entry -> found.put(entry.path(), entry));
     states.forEach(
         (path, known) ->
-            objection(known, Optional.ofNullable(found.get(path)))
-                .ifPresent(what -> findings.wrong(known.at(), what)));
+            findMismatch(known, Optional.ofNullable(found.get(path)))
+                .ifPresent(what -> findings.addWrong(known.at(), what)));
     stopped.ifPresent(
         at ->
             entries.stream()
@@ -133,23 +134,23 @@ final class SigningEvents {
                 .filter(entry -> !states.containsKey(entry.path()))
                 .forEach(
                     entry ->
-                        findings.wrong(
+                        findings.addWrong(
                             at,
                             "no event records the creation of the signing state "
                                 + entry.path().getFileName())));
     for (RecordedEvent<SignedAttestation> attested : attestations) {
-      if (entries.stream().noneMatch(entry -> holds(entry, attested.event()))) {
-        findings.wrong(attested.at(), "the recorded attestation is missing from signing/");
+      if (entries.stream().noneMatch(entry -> hasAttestation(entry, attested.event()))) {
+        findings.addWrong(attested.at(), "the recorded attestation is missing from signing/");
       }
     }
   }
 
-  private static boolean holds(SigningFolder.Entry entry, SignedAttestation attestation) {
+  private static boolean hasAttestation(SigningFolder.Entry entry, SignedAttestation attestation) {
     return entry instanceof SigningFolder.Attested attested
         && attested.attestation().equals(attestation);
   }
 
-  private static Optional<String> objection(Known known, Optional<SigningFolder.Entry> found) {
+  private static Optional<String> findMismatch(Known known, Optional<SigningFolder.Entry> found) {
     if (found.isEmpty()) {
       return Optional.of("the recorded signing state is missing from signing/");
     }

@@ -36,7 +36,7 @@ final class Candidates {
     Cursor(SenderQueue queue) {
       later = queue.waiting().iterator();
       first = later.next();
-      governing = queue.governing();
+      governing = queue.governanceCount();
     }
   }
 
@@ -59,36 +59,36 @@ final class Candidates {
   static List<SignedTransaction> choose(
       Collection<SenderQueue> queues, int blockBytes, Predicate<PooledTransaction> applies) {
     Candidates block = new Candidates(queues, applies);
-    block.roundRobin(
+    block.chooseRoundRobin(
         sender -> sender.governing > 0, blockBytes / 2, BlockLimits.MAX_TRANSACTIONS / 2);
     // A vote may depend on a proposal that arrived before it.
     block.chosen.sort(Comparator.comparingLong(PooledTransaction::arrival));
-    block.oldestFirst(Math.min(blockBytes, block.bytes + blockBytes / 2));
-    block.roundRobin(sender -> true, blockBytes, BlockLimits.MAX_TRANSACTIONS);
+    block.chooseOldestFirst(Math.min(blockBytes, block.bytes + blockBytes / 2));
+    block.chooseRoundRobin(sender -> true, blockBytes, BlockLimits.MAX_TRANSACTIONS);
     return block.chosen.stream().map(PooledTransaction::signed).toList();
   }
 
-  private void roundRobin(Predicate<Cursor> takesPart, int maxBytes, int maxTransactions) {
+  private void chooseRoundRobin(Predicate<Cursor> takesPart, int maxBytes, int maxTransactions) {
     Deque<Cursor> turns = new ArrayDeque<>(senders);
     while (!turns.isEmpty() && chosen.size() < maxTransactions) {
       Cursor sender = turns.removeFirst();
-      if (!sender.ended && takesPart.test(sender) && fits(sender, maxBytes) && take(sender)) {
+      if (!sender.ended && takesPart.test(sender) && fits(sender, maxBytes) && takeNextOf(sender)) {
         turns.addLast(sender);
       }
     }
   }
 
-  private void oldestFirst(int maxBytes) {
+  private void chooseOldestFirst(int maxBytes) {
     PriorityQueue<Cursor> oldest =
         new PriorityQueue<>(Comparator.comparingLong(sender -> sender.first.arrival()));
     senders.stream().filter(sender -> !sender.ended).forEach(oldest::add);
     while (!oldest.isEmpty() && chosen.size() < BlockLimits.MAX_TRANSACTIONS) {
       Cursor sender = oldest.remove();
       if (fits(sender, maxBytes)) {
-        if (take(sender)) {
+        if (takeNextOf(sender)) {
           oldest.add(sender);
         }
-      } else if (!sender.first.governs()) {
+      } else if (!sender.first.isGovernance()) {
         return;
       }
     }
@@ -100,12 +100,12 @@ final class Candidates {
   }
 
   /** Takes a sender's first transaction, and returns whether another one can follow. */
-  private boolean take(Cursor sender) {
+  private boolean takeNextOf(Cursor sender) {
     boolean taken = applies.test(sender.first);
     if (taken) {
       chosen.add(sender.first);
       bytes += sender.first.size();
-      sender.governing -= sender.first.governs() ? 1 : 0;
+      sender.governing -= sender.first.isGovernance() ? 1 : 0;
     }
     sender.ended = !taken || !sender.later.hasNext();
     if (!sender.ended) {

@@ -28,7 +28,7 @@ final class ConditionalTransfers {
                   .thenComparing(Transaction::sender)
                   .thenComparingLong(Transaction::sequence)));
 
-  void added(SignedTransaction signed) {
+  void add(SignedTransaction signed) {
     if (signed.transaction().payload() instanceof Payload.TransferPublic transfer
         && transfer.idempotent()) {
       byReceipt.put(Receipt.treeKey(signed.transaction().sender(), transfer.nonce()), signed);
@@ -38,7 +38,7 @@ final class ConditionalTransfers {
     }
   }
 
-  void removed(SignedTransaction signed) {
+  void remove(SignedTransaction signed) {
     if (signed.transaction().payload() instanceof Payload.TransferPublic transfer
         && transfer.idempotent()) {
       byReceipt.remove(Receipt.treeKey(signed.transaction().sender(), transfer.nonce()));
@@ -49,7 +49,7 @@ final class ConditionalTransfers {
   }
 
   /** Returns a sender's pending idempotent transfer with this nonce. */
-  Optional<SignedTransaction> withNonce(PublicKey sender, Bytes nonce) {
+  Optional<SignedTransaction> findByNonce(PublicKey sender, Bytes nonce) {
     return Optional.ofNullable(byReceipt.get(Receipt.treeKey(sender, nonce)));
   }
 

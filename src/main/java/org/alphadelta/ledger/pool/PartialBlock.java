@@ -34,7 +34,7 @@ public final class PartialBlock {
   /** Fills gaps with the candidates whose short ids fit. Each costs at most one hash. */
   public PartialBlock with(Iterable<SignedTransaction> candidates) {
     Map<Bytes, Integer> gaps = new LinkedHashMap<>();
-    missing().stream().forEach(position -> gaps.put(compact.idAt(position), position));
+    missingPositions().stream().forEach(position -> gaps.put(compact.idAt(position), position));
     SignedTransaction[] more = found.clone();
     for (SignedTransaction candidate : candidates) {
       if (gaps.isEmpty()) {
@@ -53,7 +53,7 @@ public final class PartialBlock {
   }
 
   /** Returns the positions of the transactions that have not been found. */
-  public BitSet missing() {
+  public BitSet missingPositions() {
     BitSet missing = new BitSet(found.length);
     for (int position = 0; position < found.length; position++) {
       missing.set(position, found[position] == null);
@@ -65,8 +65,8 @@ public final class PartialBlock {
    * Returns the block. It is empty if a transaction is missing, or if the transactions are too
    * large for a block or not those of the header.
    */
-  public Optional<Block> block() {
-    if (!missing().isEmpty()
+  public Optional<Block> tryAssemble() {
+    if (!missingPositions().isEmpty()
         || Arrays.stream(found).mapToLong(SignedTransaction::size).sum()
             > BlockLimits.MAX_TRANSACTION_BYTES_TOTAL) {
       return Optional.empty();

@@ -78,32 +78,34 @@ final class PoolCapacity {
     if (!governs && queue.size() < MAX_PER_SENDER && hasRoomFor(source, 1, 0)) {
       return Optional.empty();
     }
-    return full("transactions of this sender", queue.size(), MAX_PER_SENDER)
-        .or(() -> governs ? checkGovernance(queue.governing()) : checkTransfer(source));
+    return checkBelowLimit("transactions of this sender", queue.size(), MAX_PER_SENDER)
+        .or(() -> governs ? checkGovernance(queue.governanceCount()) : checkTransfer(source));
   }
 
   /** Returns whether this many more transfers fit the source's quota, and evict nothing. */
   boolean hasRoomFor(Source source, int count, long bytes) {
     return source.equals(Source.LOCAL)
         ? local + count <= localLimit(localBytes + bytes)
-        : transfers() + count <= most && (!isRemote(source) || remote + count <= remoteLimit());
+        : countNonLocalTransfers() + count <= most
+            && (!isRemote(source) || remote + count <= remoteLimit());
   }
 
   private Optional<Rejection> checkGovernance(int ofSender) {
     int room = ofSender < RESERVED_GOVERNANCE ? MAX_GOVERNANCE : MAX_GOVERNANCE / 2;
-    return full("governance transactions of this sender", ofSender, MAX_GOVERNANCE_PER_SENDER)
-        .or(() -> full("governance transactions", governance, room));
+    return checkBelowLimit(
+            "governance transactions of this sender", ofSender, MAX_GOVERNANCE_PER_SENDER)
+        .or(() -> checkBelowLimit("governance transactions", governance, room));
   }
 
   private Optional<Rejection> checkTransfer(Source source) {
-    if (!stuck(source.share()).isEmpty()) {
+    if (!stuckTransfers(source.share()).isEmpty()) {
       return Optional.empty();
     }
     return checkQuota(source, List.of())
         .or(
             () ->
-                mustEvict(source) && evictable(source.share()).isEmpty()
-                    ? Optional.of(noRoom())
+                mustEvict(source) && evictableTransfers(source.share()).isEmpty()
+                    ? Optional.of(poolFullRejection())
                     : Optional.empty());
   }
 
@@ -117,10 +119,11 @@ final class PoolCapacity {
       for (PooledTransaction one : earlier) {
         bytes += one.size();
       }
-      return full("transfers from local clients", local + earlier.size(), localLimit(bytes));
+      return checkBelowLimit(
+          "transfers from local clients", local + earlier.size(), localLimit(bytes));
     }
     return isRemote(source)
-        ? full("transfers from remote clients", remote + earlier.size(), remoteLimit())
+        ? checkBelowLimit("transfers from remote clients", remote + earlier.size(), remoteLimit())
         : Optional.empty();
   }
 
@@ -136,28 +139,28 @@ final class PoolCapacity {
     return source.isClient() && !source.member();
   }
 
-  private static Optional<Rejection> full(String what, int found, int most) {
+  private static Optional<Rejection> checkBelowLimit(String what, int found, int most) {
     return found < most
         ? Optional.empty()
         : Optional.of(LedgerRejections.poolFull(what, found, most));
   }
 
-  Rejection noRoom() {
+  Rejection poolFullRejection() {
     return LedgerRejections.poolFull("transfers", most, most);
   }
 
   /** Returns whether a transfer of this source can enter only in place of another. */
   boolean mustEvict(Source source) {
-    return transfers() >= most && !source.equals(Source.LOCAL);
+    return countNonLocalTransfers() >= most && !source.equals(Source.LOCAL);
   }
 
   /** Returns a view of the transfers that a newcomer of this share may evict, newest first. */
-  Collection<PooledTransaction> evictable(Share newcomer) {
-    int held = of(newcomer).size();
+  Collection<PooledTransaction> evictableTransfers(Share newcomer) {
+    int held = transfersOf(newcomer).size();
     long wanted = weight(newcomer.kind(), held + 1, held == 0 ? 1 : 0);
-    return largest()
-        .filter(share -> weight(share.kind(), of(share).size(), 0) > wanted)
-        .<Collection<PooledTransaction>>map(share -> of(share).reversed())
+    return largestShare()
+        .filter(share -> weight(share.kind(), transfersOf(share).size(), 0) > wanted)
+        .<Collection<PooledTransaction>>map(share -> transfersOf(share).reversed())
         .orElse(List.of());
   }
 
@@ -171,11 +174,11 @@ final class PoolCapacity {
   }
 
   /** Returns a view of a share's stuck transfers, in the order in which they give way. */
-  Collection<PooledTransaction> stuck(Share share) {
+  Collection<PooledTransaction> stuckTransfers(Share share) {
     return stuck.getOrDefault(share, Collections.emptyNavigableSet());
   }
 
-  private Optional<Share> largest() {
+  private Optional<Share> largestShare() {
     if (largest.isEmpty()) {
       largest =
           shares.entrySet().stream()
@@ -195,24 +198,24 @@ final class PoolCapacity {
     };
   }
 
-  private SequencedSet<PooledTransaction> of(Share share) {
+  private SequencedSet<PooledTransaction> transfersOf(Share share) {
     return shares.getOrDefault(share, Collections.emptyNavigableSet());
   }
 
-  private int transfers() {
+  private int countNonLocalTransfers() {
     return ofPeers + remote + own;
   }
 
-  int taken() {
-    return transfers() + local + governance;
+  int countAll() {
+    return countNonLocalTransfers() + local + governance;
   }
 
-  int ofClients() {
+  int countOfClients() {
     return remote + own + local;
   }
 
   /** Returns the number of transfers in the largest shares of this many validators. */
-  int ofLargestValidators(int validators) {
+  int countOfLargestValidators(int validators) {
     return shares.entrySet().stream()
         .filter(one -> one.getKey().kind() == Share.Kind.VALIDATOR)
         .map(one -> one.getValue().size())
@@ -224,40 +227,40 @@ final class PoolCapacity {
   Optional<FullPool> fullness() {
     int remoteRoom = Math.min(remoteLimit(), most - own) - remote;
     int localRoom = localLimit(localBytes) - local;
-    if (Math.min(remoteRoom, localRoom) > 0 && transfers() < most - most / 4) {
+    if (Math.min(remoteRoom, localRoom) > 0 && countNonLocalTransfers() < most - most / 4) {
       return Optional.empty();
     }
     int clientRoom =
         Math.min(
-            remoteRoom + stuck(Source.PORT.share()).size(),
-            localRoom + stuck(Source.LOCAL.share()).size());
+            remoteRoom + stuckTransfers(Source.PORT.share()).size(),
+            localRoom + stuckTransfers(Source.LOCAL.share()).size());
     return Optional.of(
         shares.keySet().stream()
-            .map(share -> new FullPool(taken(), share, of(share).size(), clientRoom))
+            .map(share -> new FullPool(countAll(), share, transfersOf(share).size(), clientRoom))
             .reduce(
-                new FullPool(taken(), Source.LOCAL.share(), ofClients(), clientRoom),
+                new FullPool(countAll(), Source.LOCAL.share(), countOfClients(), clientRoom),
                 (one, other) -> one.ofLargest() > other.ofLargest() ? one : other));
   }
 
-  void added(PooledTransaction one) {
-    count(one, 1);
+  void onAdded(PooledTransaction one) {
+    adjustCounts(one, 1);
   }
 
-  void removed(PooledTransaction one) {
-    count(one, -1);
+  void onRemoved(PooledTransaction one) {
+    adjustCounts(one, -1);
     SequencedSet<PooledTransaction> ofShare = stuck.get(one.source().share());
     if (ofShare != null) {
       ofShare.remove(one);
     }
   }
 
-  private void count(PooledTransaction one, int by) {
+  private void adjustCounts(PooledTransaction one, int by) {
     Source source = one.source();
-    if (one.governs()) {
+    if (one.isGovernance()) {
       governance += by;
     } else if (!source.isClient()) {
       ofPeers += by;
-      index(source.share(), one, by > 0);
+      updateShareIndex(source.share(), one, by > 0);
     } else if (source.equals(Source.LOCAL)) {
       local += by;
       localBytes += (long) by * one.size();
@@ -268,7 +271,7 @@ final class PoolCapacity {
     }
   }
 
-  private void index(Share share, PooledTransaction one, boolean added) {
+  private void updateShareIndex(Share share, PooledTransaction one, boolean added) {
     largest = Optional.empty();
     SequencedSet<PooledTransaction> held =
         shares.computeIfAbsent(share, first -> new LinkedHashSet<>());

@@ -34,10 +34,10 @@ record PooledTransaction(
   }
 
   boolean isTransferOfPeer() {
-    return !governs() && !source.isClient();
+    return !isGovernance() && !source.isClient();
   }
 
-  boolean governs() {
+  boolean isGovernance() {
     return !signed.isTransfer();
   }
 }

@@ -24,7 +24,7 @@ final class SenderQueue {
   }
 
   /** Returns the number of pending governance transactions. */
-  int governing() {
+  int governanceCount() {
     return governing;
   }
 
@@ -50,13 +50,13 @@ final class SenderQueue {
   /** Returns the last transfer that is charged to a share, which must have one. */
   PooledTransaction lastTransferOf(Share share) {
     return waiting.reversed().stream()
-        .filter(one -> !one.governs() && one.source().share().equals(share))
+        .filter(one -> !one.isGovernance() && one.source().share().equals(share))
         .findFirst()
         .orElseThrow();
   }
 
   /** Returns the transfers up to a sequence number that are charged to peers, in order. */
-  List<PooledTransaction> ofPeersUpTo(long sequence) {
+  List<PooledTransaction> peerTransfersUpTo(long sequence) {
     return ofPeers == 0
         ? List.of()
         : waiting.subList(0, countBelow(sequence + 1)).stream()
@@ -65,7 +65,7 @@ final class SenderQueue {
   }
 
   /** Returns the account as it will be after all pending transactions. */
-  Account after(Account account) {
+  Account accountAfterPending(Account account) {
     return waiting.isEmpty()
         ? account
         : new Account(account.balance() - reserved, waiting.getLast().sequence() + 1);
@@ -75,7 +75,7 @@ final class SenderQueue {
     waiting.add(last);
     peak = Math.max(peak, size());
     reserved += last.cost();
-    governing += last.governs() ? 1 : 0;
+    governing += last.isGovernance() ? 1 : 0;
     ofPeers += last.isTransferOfPeer() ? 1 : 0;
   }
 
@@ -90,7 +90,7 @@ final class SenderQueue {
    * Updates this sender's queue after a new block. Removes and returns the transactions whose
    * sequence numbers are now used, and those that the account's balance no longer covers.
    */
-  List<PooledTransaction> settle(Account account) {
+  List<PooledTransaction> removeUsedAndUnfunded(Account account) {
     List<PooledTransaction> removed = remove(0, countBelow(account.nextSequence()));
     while (reserved > account.balance()) {
       removed.addAll(remove(size() - 1, size()));
@@ -99,7 +99,7 @@ final class SenderQueue {
   }
 
   /** Removes and returns a transaction and all later ones, which would be invalid without it. */
-  List<PooledTransaction> cut(long sequence) {
+  List<PooledTransaction> removeFrom(long sequence) {
     return remove(countBelow(sequence), size());
   }
 
@@ -114,7 +114,7 @@ final class SenderQueue {
     }
     for (PooledTransaction gone : removed) {
       reserved -= gone.cost();
-      governing -= gone.governs() ? 1 : 0;
+      governing -= gone.isGovernance() ? 1 : 0;
       ofPeers -= gone.isTransferOfPeer() ? 1 : 0;
     }
     return removed;

@@ -131,7 +131,7 @@ public final class TransactionPool {
     this.capacity = new PoolCapacity(most);
     this.state = state;
     this.next = next;
-    this.governance = opening();
+    this.governance = governanceAtBlockStart();
   }
 
   /**
@@ -154,25 +154,27 @@ public final class TransactionPool {
   public void setStuck(List<PublicKey> senders) {
     capacity.clearStuck();
     for (PublicKey sender : senders) {
-      queue(sender).waiting().forEach(this::addStuck);
+      queueOf(sender).waiting().forEach(this::addStuck);
     }
   }
 
   /** Lets one more pending transfer give way, until the next {@link #setStuck}. */
   public void addStuck(SignedTransaction signed) {
-    queue(signed.transaction().sender())
+    queueOf(signed.transaction().sender())
         .at(signed.transaction().sequence())
         .ifPresent(this::addStuck);
   }
 
   private void addStuck(PooledTransaction one) {
-    if (!proposes && !one.governs() && !isSpared(queue(one.signed().transaction().sender()))) {
+    if (!proposes
+        && !one.isGovernance()
+        && !isExemptFromEviction(queueOf(one.signed().transaction().sender()))) {
       capacity.addStuck(one);
     }
   }
 
   public int size() {
-    return capacity.taken();
+    return capacity.countAll();
   }
 
   /**
@@ -180,11 +182,12 @@ public final class TransactionPool {
    * have filled.
    */
   public int credibleSize() {
-    return size() - capacity.ofLargestValidators(Math.max(1, next.committee().tolerates()));
+    return size()
+        - capacity.countOfLargestValidators(Math.max(1, next.committee().toleratedFaults()));
   }
 
   public boolean hasTransfersOfClients() {
-    return capacity.ofClients() > 0;
+    return capacity.countOfClients() > 0;
   }
 
   /** Returns empty while the mempool has ample room. */
@@ -196,21 +199,21 @@ public final class TransactionPool {
    * Returns an account as it will be after its pending transactions. Credits that it is about to
    * receive do not count.
    */
-  public Account available(PublicKey sender) {
-    return queue(sender).after(state.account(sender));
+  public Account accountAfterPending(PublicKey sender) {
+    return queueOf(sender).accountAfterPending(state.account(sender));
   }
 
   /** Checks everything about a transaction except its {@link CostlyCheck}s. */
   public Check check(SignedTransaction signed, Source source) {
     Transaction transaction = signed.transaction();
-    SenderQueue queue = queue(transaction.sender());
+    SenderQueue queue = queueOf(transaction.sender());
     Optional<PooledTransaction> twin = queue.at(transaction.sequence());
     if (twin.isPresent() && transaction.chain().equals(next.chain())) {
       return twin.get().signed().transaction().equals(transaction)
           ? new Check.Known()
           : new Check.Refused(LedgerRejections.sequenceTaken(transaction.sequence()));
     }
-    Account account = queue.after(state.account(transaction.sender()));
+    Account account = queue.accountAfterPending(state.account(transaction.sender()));
     Optional<Rejection> refused =
         TransactionRules.checkForm(signed, signed.size(), next.chain(), account);
     if (refused.isEmpty()) {
@@ -235,11 +238,11 @@ public final class TransactionPool {
         refused = checkHeight(transfer, source);
       }
       if (refused.isEmpty()) {
-        refused = TransactionRules.checkCovered(account, transfer, fee(transfer));
+        refused = TransactionRules.checkFeeAndBalance(account, transfer, worstCaseFee(transfer));
       }
       return refused.isEmpty() ? checkRecipient(transaction) : refused;
     }
-    return outcome(transaction) instanceof GovernanceOutcome.Refused refused
+    return evaluateGovernance(transaction) instanceof GovernanceOutcome.Refused refused
         ? Optional.of(refused.rejection())
         : Optional.empty();
   }
@@ -252,7 +255,7 @@ public final class TransactionPool {
         .or(
             () ->
                 conditional
-                    .withNonce(sender, nonce)
+                    .findByNonce(sender, nonce)
                     .map(first -> LedgerRejections.noncePending(first.id())));
   }
 
@@ -285,8 +288,8 @@ public final class TransactionPool {
    * recipient's account first, but that one may never be included. Accounts are never deleted, so
    * the fee can only fall while the parameters stay.
    */
-  private long fee(Payload.TransferPublic transfer) {
-    boolean newAccount = state.existing(transfer.recipient()).isEmpty();
+  private long worstCaseFee(Payload.TransferPublic transfer) {
+    boolean newAccount = state.findAccount(transfer.recipient()).isEmpty();
     return transfer.fee(next.parameters(), newAccount);
   }
 
@@ -303,10 +306,10 @@ public final class TransactionPool {
       Check check = check(signed, source);
       checks.add(check);
       if (interact && check instanceof Check.Applies && checks.size() < batch.size()) {
-        held.add(hold(signed, source));
+        held.add(insert(signed, source));
       }
     }
-    held.reversed().forEach(one -> cut(one.signed())); // undo: each is its sender's last
+    held.reversed().forEach(one -> removeFrom(one.signed())); // undo: each is its sender's last
     governance = before;
     return List.copyOf(checks);
   }
@@ -355,8 +358,8 @@ public final class TransactionPool {
     Transaction transaction = signed.transaction();
     List<PooledTransaction> claimed =
         check instanceof Check.Known
-                && queue(transaction.sender()).at(transaction.sequence()).isPresent()
-            ? claimedBy(signed, source)
+                && queueOf(transaction.sender()).at(transaction.sequence()).isPresent()
+            ? transfersToClaim(signed, source)
             : List.of();
     if (claimed.isEmpty()) {
       return check;
@@ -365,7 +368,7 @@ public final class TransactionPool {
     if (full.isPresent()) {
       return new Check.Refused(full.get());
     }
-    claim(claimed, source);
+    chargeToClient(claimed, source);
     return check;
   }
 
@@ -374,24 +377,24 @@ public final class TransactionPool {
    * before it. Otherwise other senders could evict an accepted transfer. A node that proposes
    * nothing takes over none, because they might never leave the clients' quota.
    */
-  private List<PooledTransaction> claimedBy(SignedTransaction signed, Source source) {
+  private List<PooledTransaction> transfersToClaim(SignedTransaction signed, Source source) {
     Transaction transaction = signed.transaction();
     return proposes && source.isClient() && signed.isTransfer()
-        ? queue(transaction.sender()).ofPeersUpTo(transaction.sequence())
+        ? queueOf(transaction.sender()).peerTransfersUpTo(transaction.sequence())
         : List.of();
   }
 
   /** Charges transfers to a client. Only an accepted request may do so. */
-  private void claim(List<PooledTransaction> claimed, Source source) {
+  private void chargeToClient(List<PooledTransaction> claimed, Source source) {
     for (PooledTransaction one : claimed) {
       replace(one, one.with(one.cost(), source));
     }
   }
 
   private void replace(PooledTransaction old, PooledTransaction changed) {
-    queue(old.signed().transaction().sender()).replace(old, changed);
-    capacity.removed(old);
-    capacity.added(changed);
+    queueOf(old.signed().transaction().sender()).replace(old, changed);
+    capacity.onRemoved(old);
+    capacity.onAdded(changed);
   }
 
   /**
@@ -403,7 +406,7 @@ public final class TransactionPool {
     if (signed.isTransfer()) {
       freeQuotaFor(signed, source);
     }
-    List<PooledTransaction> claimed = claimedBy(signed, source);
+    List<PooledTransaction> claimed = transfersToClaim(signed, source);
     Optional<Rejection> refused =
         signed.transaction().payload() instanceof Payload.SubmitProposal(ProposalTerms terms)
             ? ProposalRules.checkCommittees(terms, next.committee())
@@ -414,12 +417,12 @@ public final class TransactionPool {
     }
     if (signed.isTransfer()
         && capacity.mustEvict(source)
-        && !evictFor(signed, capacity.evictable(source.share()))
-        && !evictFor(signed, capacity.stuck(source.share()))) {
-      return new Check.Refused(capacity.noRoom());
+        && !evictFor(signed, capacity.evictableTransfers(source.share()))
+        && !evictFor(signed, capacity.stuckTransfers(source.share()))) {
+      return new Check.Refused(capacity.poolFullRejection());
     }
-    claim(claimed, source);
-    hold(signed, source);
+    chargeToClient(claimed, source);
+    insert(signed, source);
     return applies;
   }
 
@@ -427,7 +430,7 @@ public final class TransactionPool {
   private void freeQuotaFor(SignedTransaction newcomer, Source source) {
     boolean evicted = true;
     while (evicted && capacity.checkQuota(source, List.of()).isPresent()) {
-      evicted = evictFor(newcomer, capacity.stuck(source.share()));
+      evicted = evictFor(newcomer, capacity.stuckTransfers(source.share()));
     }
   }
 
@@ -438,8 +441,9 @@ public final class TransactionPool {
   private boolean evictFor(SignedTransaction newcomer, Collection<PooledTransaction> transfers) {
     for (PooledTransaction one : transfers) {
       PublicKey sender = one.signed().transaction().sender();
-      if (!sender.equals(newcomer.transaction().sender()) && !isSpared(queue(sender))) {
-        drop(queue(sender).lastTransferOf(one.source().share()).signed(), DropReasons.EVICTED);
+      if (!sender.equals(newcomer.transaction().sender())
+          && !isExemptFromEviction(queueOf(sender))) {
+        drop(queueOf(sender).lastTransferOf(one.source().share()).signed(), DropReasons.EVICTED);
         return true;
       }
     }
@@ -450,22 +454,22 @@ public final class TransactionPool {
    * A vote would be dropped with the transfers before it. Only a short queue is spared, or a vote
    * could shield a flood.
    */
-  private static boolean isSpared(SenderQueue queue) {
-    return queue.governing() > 0 && queue.size() <= PoolCapacity.MAX_GOVERNANCE_PER_SENDER;
+  private static boolean isExemptFromEviction(SenderQueue queue) {
+    return queue.governanceCount() > 0 && queue.size() <= PoolCapacity.MAX_GOVERNANCE_PER_SENDER;
   }
 
-  private PooledTransaction hold(SignedTransaction signed, Source source) {
+  private PooledTransaction insert(SignedTransaction signed, Source source) {
     long cost =
         signed.transaction().payload() instanceof Payload.TransferPublic transfer
-            ? transfer.amount() + fee(transfer)
+            ? transfer.amount() + worstCaseFee(transfer)
             : 0;
     var one = new PooledTransaction(signed, signed.size(), cost, source, arrivals++);
     queues.computeIfAbsent(signed.transaction().sender(), key -> new SenderQueue()).add(one);
-    capacity.added(one);
-    conditional.added(signed);
-    if (one.governs()) {
+    capacity.onAdded(one);
+    conditional.add(signed);
+    if (one.isGovernance()) {
       governing.add(one);
-      govern(one);
+      applyGovernance(one);
     }
     return one;
   }
@@ -490,8 +494,8 @@ public final class TransactionPool {
         }
       }
     }
-    served.forEach(this::settle);
-    included.forEach(this::dropRepeatOf);
+    served.forEach(this::removeUsedAndUnfunded);
+    included.forEach(this::dropWithSameNonce);
     for (SignedTransaction late : conditional.expiredAt(next.height())) {
       dropFrom(late, LedgerRejections.expired(late.transaction().lastValidHeight()));
     }
@@ -504,10 +508,10 @@ public final class TransactionPool {
   /** Reserves the new fees for a sender's transfers, and drops them from the first that fails. */
   private void reprice(PublicKey sender) {
     Account left = state.account(sender);
-    for (PooledTransaction one : List.copyOf(queue(sender).waiting())) {
+    for (PooledTransaction one : List.copyOf(queueOf(sender).waiting())) {
       if (one.signed().transaction().payload() instanceof Payload.TransferPublic transfer) {
-        long fee = fee(transfer);
-        Optional<Rejection> refused = TransactionRules.checkCovered(left, transfer, fee);
+        long fee = worstCaseFee(transfer);
+        Optional<Rejection> refused = TransactionRules.checkFeeAndBalance(left, transfer, fee);
         if (refused.isPresent()) {
           dropFrom(one.signed(), refused.get());
           return;
@@ -520,21 +524,21 @@ public final class TransactionPool {
   }
 
   /** Drops the pending transfer, if any, that the receipt of an executed transfer rules out. */
-  private void dropRepeatOf(SignedTransaction executed) {
+  private void dropWithSameNonce(SignedTransaction executed) {
     if (executed.transaction().payload() instanceof Payload.TransferPublic transfer
         && transfer.idempotent()) {
       PublicKey sender = executed.transaction().sender();
       conditional
-          .withNonce(sender, transfer.nonce())
+          .findByNonce(sender, transfer.nonce())
           .ifPresent(
               repeat -> dropFrom(repeat, checkNonce(sender, transfer.nonce()).orElseThrow()));
     }
   }
 
-  private void settle(PublicKey sender, SenderQueue queue) {
+  private void removeUsedAndUnfunded(PublicKey sender, SenderQueue queue) {
     Account account = state.account(sender);
-    List<PooledTransaction> gone = queue.settle(account);
-    removed(sender, gone);
+    List<PooledTransaction> gone = queue.removeUsedAndUnfunded(account);
+    removeFromIndexes(sender, gone);
     if (queue.size() > 0) {
       queues.putLast(sender, queue);
     }
@@ -556,21 +560,21 @@ public final class TransactionPool {
 
   /** Takes back the transaction that was added last, without reporting it as dropped. */
   public void undoAdd(SignedTransaction last) {
-    cut(last);
+    removeFrom(last);
     replayGovernance();
   }
 
   public void dropAll(Rejection reason) {
     for (PublicKey sender : List.copyOf(queues.keySet())) {
-      List<PooledTransaction> gone = queue(sender).cut(0);
-      removed(sender, gone);
+      List<PooledTransaction> gone = queueOf(sender).removeFrom(0);
+      removeFromIndexes(sender, gone);
       gone.forEach(one -> dropped.accept(one.signed(), reason));
     }
-    governance = opening();
+    governance = governanceAtBlockStart();
   }
 
   /** Returns the transactions to offer for the next block, as {@link Candidates} chooses them. */
-  public List<SignedTransaction> candidates() {
+  public List<SignedTransaction> selectCandidates() {
     Map<SignedTransaction, Rejection> doomed = new LinkedHashMap<>();
     List<SignedTransaction> chosen =
         Candidates.choose(
@@ -586,8 +590,8 @@ public final class TransactionPool {
   }
 
   /** Returns a sender's last pending transaction. */
-  public Optional<SignedTransaction> last(PublicKey sender) {
-    return queue(sender).last().map(PooledTransaction::signed);
+  public Optional<SignedTransaction> lastPendingOf(PublicKey sender) {
+    return queueOf(sender).last().map(PooledTransaction::signed);
   }
 
   /**
@@ -595,10 +599,10 @@ public final class TransactionPool {
    * those that are no longer valid.
    */
   private void replayGovernance() {
-    governance = opening();
+    governance = governanceAtBlockStart();
     for (PooledTransaction one : List.copyOf(governing)) {
       if (governing.contains(one)) {
-        govern(one).ifPresent(reason -> dropFrom(one.signed(), reason));
+        applyGovernance(one).ifPresent(reason -> dropFrom(one.signed(), reason));
       }
     }
   }
@@ -607,8 +611,8 @@ public final class TransactionPool {
    * Applies a pending governance transaction to the mempool's own copy of the governance state.
    * Returns the rejection if the transaction is no longer valid.
    */
-  private Optional<Rejection> govern(PooledTransaction one) {
-    return switch (outcome(one.signed().transaction())) {
+  private Optional<Rejection> applyGovernance(PooledTransaction one) {
+    return switch (evaluateGovernance(one.signed().transaction())) {
       case GovernanceOutcome.Refused refused -> Optional.of(refused.rejection());
       case GovernanceOutcome.Accepted accepted -> {
         governance = accepted.state();
@@ -618,46 +622,46 @@ public final class TransactionPool {
   }
 
   /** Applies a governance transaction without repeating or anticipating its costly checks. */
-  private GovernanceOutcome outcome(Transaction transaction) {
+  private GovernanceOutcome evaluateGovernance(Transaction transaction) {
     return transaction.payload() instanceof Payload.SubmitProposal(ProposalTerms terms)
         ? Governance.submitWithValidTerms(
             next.governance(), governance, transaction.sender(), transaction.sequence(), terms)
-        : TransactionRules.govern(next.governance(), governance, transaction);
+        : TransactionRules.applyGovernance(next.governance(), governance, transaction);
   }
 
-  private GovernanceState opening() {
-    return TransactionRules.opening(next, state.governance());
+  private GovernanceState governanceAtBlockStart() {
+    return TransactionRules.governanceAtBlockStart(next, state.governance());
   }
 
-  private SenderQueue queue(PublicKey sender) {
+  private SenderQueue queueOf(PublicKey sender) {
     SenderQueue queue = queues.get(sender);
     return queue == null ? new SenderQueue() : queue;
   }
 
   private void dropFrom(SignedTransaction first, Rejection reason) {
-    for (PooledTransaction one : cut(first)) {
+    for (PooledTransaction one : removeFrom(first)) {
       boolean later = one.sequence() > first.transaction().sequence();
       dropped.accept(one.signed(), later ? DropReasons.EARLIER_DROPPED : reason);
     }
   }
 
   /** Removes and returns a transaction and the later ones of its sender. */
-  private List<PooledTransaction> cut(SignedTransaction first) {
+  private List<PooledTransaction> removeFrom(SignedTransaction first) {
     PublicKey sender = first.transaction().sender();
-    List<PooledTransaction> gone = queue(sender).cut(first.transaction().sequence());
-    removed(sender, gone);
+    List<PooledTransaction> gone = queueOf(sender).removeFrom(first.transaction().sequence());
+    removeFromIndexes(sender, gone);
     return gone;
   }
 
-  private void removed(PublicKey sender, List<PooledTransaction> gone) {
+  private void removeFromIndexes(PublicKey sender, List<PooledTransaction> gone) {
     for (PooledTransaction one : gone) {
-      capacity.removed(one);
-      conditional.removed(one.signed());
-      if (one.governs()) {
+      capacity.onRemoved(one);
+      conditional.remove(one.signed());
+      if (one.isGovernance()) {
         governing.remove(one);
       }
     }
-    if (queue(sender).size() == 0) {
+    if (queueOf(sender).size() == 0) {
       queues.remove(sender);
     }
   }

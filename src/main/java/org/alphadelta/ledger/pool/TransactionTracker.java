@@ -38,14 +38,15 @@ public final class TransactionTracker {
 
   public static final long MAX_PAUSE_MILLIS = 12_000;
 
-  /** The most transactions that one call of {@link #offers} returns. */
+  /** The most transactions that one call of {@link #takeDueOffers} returns. */
   public static final int MAX_OFFERED = 300;
 
   static final int MAX_OFFERED_PER_SENDER = 100;
 
   /**
    * The time that a transaction may take for each earlier one of its sender, before it counts as
-   * {@link #stuck}. A long queue therefore stays in good standing while blocks take 50 a second.
+   * {@link #stuckSenders}. A long queue therefore stays in good standing while blocks take 50 a
+   * second.
    */
   static final long MILLIS_PER_PREDECESSOR = 20;
 
@@ -135,29 +136,29 @@ public final class TransactionTracker {
   }
 
   /** Starts to follow a transaction that has just entered the mempool. */
-  public void added(SignedTransaction signed, Source source, long now) {
-    follow(new Entry(signed, source, now + lifetimeMillis, now + FIRST_PAUSE_MILLIS), now);
+  public void onAdded(SignedTransaction signed, Source source, long now) {
+    track(new Entry(signed, source, now + lifetimeMillis, now + FIRST_PAUSE_MILLIS), now);
   }
 
   /** Follows a local transaction that waited before a restart. It is due to be offered. */
-  public void restored(TransactionFate.Pending before, Source source, long now) {
+  public void restore(TransactionFate.Pending before, Source source, long now) {
     long remaining = Math.min(before.remainingMillis(), lifetimeMillis);
     Entry entry = new Entry(before.transaction(), source, now + remaining, now);
     entry.local = true;
-    follow(entry, now);
+    track(entry, now);
   }
 
   /**
    * Remembers a local transaction that was dropped before a restart or a takeover, unless the
    * tracker knows it already.
    */
-  public void restored(TransactionFate.Dropped before, long now) {
+  public void restore(TransactionFate.Dropped before, long now) {
     if (fate(before.id(), now).isEmpty()) {
-      remember(droppedLocal, MAX_DROPPED_LOCAL, before.id(), new Drop(before.reason(), now, 0));
+      recordDrop(droppedLocal, MAX_DROPPED_LOCAL, before.id(), new Drop(before.reason(), now, 0));
     }
   }
 
-  private void follow(Entry entry, long now) {
+  private void track(Entry entry, long now) {
     forgetDrop(entry.id);
     pending.put(entry.id, entry);
     TreeMap<Long, Entry> queue = senders.computeIfAbsent(entry.sender(), key -> new TreeMap<>());
@@ -171,7 +172,7 @@ public final class TransactionTracker {
    *
    * @param again whether it was pending before. Its sender is then due for an offer.
    */
-  public void submitted(SignedTransaction signed, boolean again, long now) {
+  public void onSubmitted(SignedTransaction signed, boolean again, long now) {
     TreeMap<Long, Entry> queue = senders.get(signed.transaction().sender());
     if (queue == null) {
       return;
@@ -193,7 +194,7 @@ public final class TransactionTracker {
   }
 
   /** Notes that a block holds a transaction, which need not have been pending. */
-  public void included(SignedTransaction signed) {
+  public void onIncluded(SignedTransaction signed) {
     Hash id = signed.id();
     if (remove(id) || droppedLocal.containsKey(id)) {
       localChanges.accept(new TransactionFate.Included(id));
@@ -201,20 +202,20 @@ public final class TransactionTracker {
     forgetDrop(id);
   }
 
-  /** Notes that all transactions up to this height have been reported as {@link #included}. */
-  public void reached(long height) {
+  /** Notes that all transactions up to this height have been reported as {@link #onIncluded}. */
+  public void setHeight(long height) {
     this.height = height;
   }
 
   /** Notes that the mempool has dropped a pending transaction. */
-  public void dropped(SignedTransaction signed, Rejection reason, long now) {
+  public void onDropped(SignedTransaction signed, Rejection reason, long now) {
     Hash id = signed.id();
     Drop drop = new Drop(reason, now, signed.transaction().lastValidHeight());
     if (remove(id)) {
-      remember(droppedLocal, MAX_DROPPED_LOCAL, id, drop);
+      recordDrop(droppedLocal, MAX_DROPPED_LOCAL, id, drop);
       localChanges.accept(new TransactionFate.Dropped(id, drop.reasonAfter(height)));
     } else {
-      remember(droppedOfPeers, MAX_DROPPED_OF_PEERS, id, drop);
+      recordDrop(droppedOfPeers, MAX_DROPPED_OF_PEERS, id, drop);
     }
   }
 
@@ -231,7 +232,7 @@ public final class TransactionTracker {
     return entry.local;
   }
 
-  private static void remember(SequencedMap<Hash, Drop> drops, int most, Hash id, Drop drop) {
+  private static void recordDrop(SequencedMap<Hash, Drop> drops, int most, Hash id, Drop drop) {
     drops.putLast(id, drop);
     if (drops.size() > most) {
       drops.pollFirstEntry();
@@ -257,7 +258,7 @@ public final class TransactionTracker {
   }
 
   /** Returns the first pending transaction of each sender, if it has expired. */
-  public List<SignedTransaction> expired(long now) {
+  public List<SignedTransaction> findExpired(long now) {
     return senders.values().stream()
         .map(TransactionTracker::first)
         .filter(entry -> entry.expiresAt <= now)
@@ -269,7 +270,7 @@ public final class TransactionTracker {
    * Returns the senders whose first transaction should be in a block by now, the latest one last.
    * Sending a transaction again does not change that time.
    */
-  public List<PublicKey> stuck(long now) {
+  public List<PublicKey> stuckSenders(long now) {
     return senders.values().stream()
         .map(TransactionTracker::first)
         .filter(entry -> entry.stuckAt <= now)
@@ -286,7 +287,7 @@ public final class TransactionTracker {
    * shortest queue. A member's transactions come last there, because an honest member offers them
    * itself. The rest goes to the senders that have been due for the longest, so each gets its turn.
    */
-  public List<Offer> offers(long now) {
+  public List<Offer> takeDueOffers(long now) {
     List<Offer> offers = new ArrayList<>();
     int taken =
         addOffers(
@@ -316,19 +317,19 @@ public final class TransactionTracker {
         break;
       }
       taken += entries.size();
-      offers.add(offer(entries, now));
+      offers.add(offerAndReschedule(entries, now));
     }
     return taken;
   }
 
-  /** Returns whether a sender is among the {@link #stuck} ones. */
+  /** Returns whether a sender is among the {@link #stuckSenders} ones. */
   public boolean isStuck(PublicKey sender, long now) {
     TreeMap<Long, Entry> queue = senders.get(sender);
     return queue != null && first(queue).stuckAt <= now;
   }
 
   /** Returns the share through which a transaction arrived, or empty if it is not pending. */
-  public Optional<Share> share(SignedTransaction signed) {
+  public Optional<Share> shareOf(SignedTransaction signed) {
     return Optional.ofNullable(pending.get(signed.id())).map(entry -> entry.source.share());
   }
 
@@ -342,7 +343,7 @@ public final class TransactionTracker {
     return !first(queue).local && queue.lastEntry().getValue().source.member();
   }
 
-  private static Offer offer(List<Entry> entries, long now) {
+  private static Offer offerAndReschedule(List<Entry> entries, long now) {
     Entry first = entries.getFirst();
     first.pause = Math.min(2 * first.pause, MAX_PAUSE_MILLIS);
     entries.forEach(entry -> entry.offerAt = now + entry.pause);
@@ -372,7 +373,7 @@ public final class TransactionTracker {
   }
 
   /** Returns a view of the pending transactions, oldest first. */
-  public Iterable<SignedTransaction> all() {
+  public Iterable<SignedTransaction> allPending() {
     return Iterables.transform(pending.values(), entry -> entry.signed);
   }
 
@@ -386,7 +387,7 @@ public final class TransactionTracker {
   }
 
   /** Returns the dropped and then the pending local transactions, each oldest first. */
-  public List<TransactionFate> local(long now) {
+  public List<TransactionFate> localFates(long now) {
     return Stream.<TransactionFate>concat(
             droppedLocal.entrySet().stream()
                 .map(

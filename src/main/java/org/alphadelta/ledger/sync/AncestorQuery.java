@@ -26,7 +26,7 @@ public record AncestorQuery(@Field(1) ChainId chain, @Field(2) long height, @Fie
   /** Returns empty if the store lacks either block, or has another block than the known one. */
   public Optional<AncestorProof> answer(BlockStore store) {
     return store
-        .prove(height, known.height())
+        .proveAncestor(height, known.height())
         .filter(proof -> proof.descendant().hash().equals(known.hash()));
   }
 

@@ -61,11 +61,11 @@ public final class AncestorSearch<P> {
 
   /**
    * Returns the hash of the checkpoint's ancestor at a height, if it is proven. The question
-   * replaces any other as the goal of {@link #due}.
+   * replaces any other as the goal of {@link #takeDueRequests}.
    *
    * @param height from 1 to the checkpoint's height
    */
-  public Optional<Hash> hashAt(long height, BlockId checkpoint) {
+  public Optional<Hash> findOrRequestHash(long height, BlockId checkpoint) {
     if (height == checkpoint.height()) {
       clear();
       return Optional.of(checkpoint.hash());
@@ -85,8 +85,8 @@ public final class AncestorSearch<P> {
   }
 
   /** Returns the requests to send now. Call it periodically and after each response. */
-  public List<Ask<P>> due(Collection<P> peers, long nowMillis) {
-    if (goal.isEmpty() || proven.isPresent() || isAwaited(nowMillis)) {
+  public List<Ask<P>> takeDueRequests(Collection<P> peers, long nowMillis) {
+    if (goal.isEmpty() || proven.isPresent() || isWithinHedgeDelay(nowMillis)) {
       return List.of();
     }
     AncestorQuery query = goal.get();
@@ -104,7 +104,7 @@ public final class AncestorSearch<P> {
     return chosen.stream().map(peer -> new Ask<>(peer, query)).toList();
   }
 
-  private boolean isAwaited(long nowMillis) {
+  private boolean isWithinHedgeDelay(long nowMillis) {
     return askedMillis.filter(first -> nowMillis - first < HEDGE_MILLIS).isPresent()
         && requests.values().stream().anyMatch(one -> !one.lacked() && isGoal(one.query()));
   }
@@ -123,7 +123,8 @@ public final class AncestorSearch<P> {
    * may have pruned the block, or the checkpoint may be forged. A response that this search has not
    * requested is ignored.
    */
-  public Optional<Rejection> take(P from, AncestorQuery query, Optional<AncestorProof> proof) {
+  public Optional<Rejection> onResponse(
+      P from, AncestorQuery query, Optional<AncestorProof> proof) {
     Request request = requests.get(from);
     if (request == null || !request.query().equals(query)) {
       return Optional.empty();
@@ -141,7 +142,7 @@ public final class AncestorSearch<P> {
     return Optional.empty();
   }
 
-  public void left(P peer) {
+  public void onPeerLeft(P peer) {
     queue.remove(peer);
     requests.remove(peer);
   }

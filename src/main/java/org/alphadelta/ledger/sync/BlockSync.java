@@ -139,7 +139,7 @@ public final class BlockSync<P> {
     this.silentUntilMillis = nowMillis;
   }
 
-  public void joined(P peer) {
+  public void onPeerJoined(P peer) {
     states.put(peer, new PeerState(0, 0, 0));
     long last = standings.values().stream().mapToLong(other -> other.turn).max().orElse(0);
     standing(peer).turn = Math.max(turns++, last + 1);
@@ -152,7 +152,7 @@ public final class BlockSync<P> {
         : standings.computeIfAbsent(key, first -> new Standing(turns++));
   }
 
-  public void left(P peer) {
+  public void onPeerLeft(P peer) {
     // Hanging up just before the timeout must not spare a validator its suspension.
     asked.filter(a -> a.peer().equals(peer)).ifPresent(a -> suspend(peer, a.untilMillis()));
     states.remove(peer);
@@ -174,7 +174,7 @@ public final class BlockSync<P> {
         .toList();
   }
 
-  public void claimed(P peer, long height) {
+  public void onHeightClaimed(P peer, long height) {
     if (height < lacks.getOrDefault(peer, 0L)) {
       lacks.remove(peer); // it is not ahead after all
     }
@@ -186,7 +186,7 @@ public final class BlockSync<P> {
    * Returns by how many blocks the trusted peers claim to be ahead. It takes the lower median of
    * their claims, so a minority that lies cannot inflate the result.
    */
-  public long lag(ChainHead head) {
+  public long lagBlocks(ChainHead head) {
     long[] claims =
         states.entrySet().stream()
             .filter(peer -> !untrusted.test(peer.getKey()))
@@ -198,7 +198,7 @@ public final class BlockSync<P> {
             .mapToLong(Long::longValue)
             .sorted()
             .toArray();
-    return claims.length == 0 || finished(head)
+    return claims.length == 0 || isFinished(head)
         ? 0
         : Math.max(0, claims[(claims.length - 1) / 2] - head.height());
   }
@@ -207,7 +207,7 @@ public final class BlockSync<P> {
    * Counts the peers that lack the next block. Untrusted peers count only if there is no other, and
    * never for a member: any untrusted peer could hide the outage of its committee.
    */
-  public Gap gap(ChainHead head) {
+  public Gap pruningGap(ChainHead head) {
     if (!lacks.containsValue(head.nextHeight()) || !offers.isEmpty()) {
       return Gap.NONE;
     }
@@ -227,12 +227,12 @@ public final class BlockSync<P> {
    * Returns whether this node should stop syncing the chain. It stops if this validator, or the
    * whole committee, has left the chain in an upgrade.
    */
-  public boolean finished(ChainHead head) {
-    return head.concluded() || head.leftInUpgrade(own) || (endsAtSplit && head.split().isPresent());
+  public boolean isFinished(ChainHead head) {
+    return head.hasEnded() || head.leftInUpgrade(own) || (endsAtSplit && head.split().isPresent());
   }
 
   /** Sets whether syncing ends at the chain's split, whoever has left there. */
-  public void endAtSplit(boolean ends) {
+  public void setEndsAtSplit(boolean ends) {
     endsAtSplit = ends;
   }
 
@@ -240,15 +240,15 @@ public final class BlockSync<P> {
    * Returns the block request to send to a peer now, if any. Call it periodically and after each
    * response.
    */
-  public Optional<Ask<P>> due(ChainHead head, long nowMillis) {
-    giveUp(nowMillis);
-    if (finished(head) || !hasRoom(head)) {
+  public Optional<Ask<P>> takeDueRequest(ChainHead head, long nowMillis) {
+    expireRequest(nowMillis);
+    if (isFinished(head) || !hasRoom(head)) {
       return Optional.empty();
     }
-    long have = lastHeight(head);
+    long have = lastBufferedHeight(head);
     boolean patient = nowMillis - advancedAtMillis < PATIENCE_MILLIS;
     Optional<P> chosen =
-        choose(have + (patient ? 1 : 0), nowMillis)
+        choosePeer(have + (patient ? 1 : 0), nowMillis)
             .filter(peer -> offers.isEmpty() || !untrusted.test(peer))
             .filter(this::mayBeAsked);
     chosen.ifPresent(
@@ -263,13 +263,13 @@ public final class BlockSync<P> {
 
   /** Returns whether the buffer is empty, or holds only blocks of a single response. */
   private boolean hasRoom(ChainHead head) {
-    return next(head).isEmpty()
+    return nextBatch(head).isEmpty()
         || (offers.getFirst().from().isPresent()
-            && offers.getFirst().lastHeight() == lastHeight(head));
+            && offers.getFirst().lastHeight() == lastBufferedHeight(head));
   }
 
   /** Returns the height that the chain will have when the buffered blocks are applied. */
-  private long lastHeight(ChainHead head) {
+  private long lastBufferedHeight(ChainHead head) {
     return offers.isEmpty() ? head.height() : offers.getLast().lastHeight();
   }
 
@@ -277,13 +277,13 @@ public final class BlockSync<P> {
     return asked.isEmpty() || (untrusted.test(asked.get().peer()) && !untrusted.test(peer));
   }
 
-  private void giveUp(long nowMillis) {
+  private void expireRequest(long nowMillis) {
     Optional<Asked<P>> late = asked.filter(a -> nowMillis >= a.untilMillis());
-    late.ifPresent(a -> failed(a.peer(), nowMillis));
+    late.ifPresent(a -> onPeerFailed(a.peer(), nowMillis));
     asked = late.isPresent() ? Optional.empty() : asked;
   }
 
-  private Optional<P> choose(long above, long nowMillis) {
+  private Optional<P> choosePeer(long above, long nowMillis) {
     List<P> claimants =
         states.entrySet().stream()
             .filter(e -> e.getValue().claim() > above)
@@ -316,7 +316,7 @@ public final class BlockSync<P> {
    *
    * @return the batches that were buffered
    */
-  public List<BlockBatch> answered(
+  public List<BlockBatch> onResponse(
       P peer, List<CommittedBlock> blocks, ChainHead head, long nowMillis) {
     PeerState request = states.get(peer);
     if (request == null || request.askedFrom() == 0) {
@@ -325,14 +325,14 @@ public final class BlockSync<P> {
     long from = request.askedFrom();
     states.put(peer, new PeerState(request.claim(), 0, 0));
     asked = asked.filter(a -> !a.peer().equals(peer));
-    if (from >= head.nextHeight() && following(blocks, from).isEmpty()) {
+    if (from >= head.nextHeight() && consecutiveBatches(blocks, from).isEmpty()) {
       lacks.put(peer, from);
       states.put(peer, new PeerState(0, 0, 0));
-      failed(peer, nowMillis);
+      onPeerFailed(peer, nowMillis);
       return List.of();
     }
     List<BlockBatch> following =
-        hasRoom(head) ? following(blocks, lastHeight(head) + 1) : List.of();
+        hasRoom(head) ? consecutiveBatches(blocks, lastBufferedHeight(head) + 1) : List.of();
     long waited = Math.min(nowMillis - request.askedMillis(), ANSWER_MILLIS);
     long rounds = waited / ROUND_MILLIS + Math.max(0, following.size() - 1);
     standing(peer).turn += rounds * states.size();
@@ -341,7 +341,7 @@ public final class BlockSync<P> {
     return following;
   }
 
-  private static List<BlockBatch> following(List<CommittedBlock> blocks, long next) {
+  private static List<BlockBatch> consecutiveBatches(List<CommittedBlock> blocks, long next) {
     List<CommittedBlock> following = new ArrayList<>();
     for (CommittedBlock block : blocks) {
       if (block.block().height() == next + following.size()
@@ -357,30 +357,31 @@ public final class BlockSync<P> {
    * a Delta block whose Alpha block has not been executed. It replaces any buffered blocks from
    * peers.
    */
-  public void keep(CertifiedBlock decided) {
+  public void bufferDecidedBlock(CertifiedBlock decided) {
     offers.clear();
     offers.add(new Offer<>(BlockBatch.of(decided), Optional.empty(), decided.block().height()));
   }
 
   /**
    * Returns the batch to apply next, which begins right after the head. It stays buffered until
-   * {@link #advanced} or {@link #refused} is called.
+   * {@link #onHeadAdvanced} or {@link #onBatchRejected} is called.
    */
-  public Optional<BlockBatch> next(ChainHead head) {
-    if (finished(head)) {
+  public Optional<BlockBatch> nextBatch(ChainHead head) {
+    if (isFinished(head)) {
       offers.clear();
     }
     while (!offers.isEmpty() && offers.peekFirst().batch().height() < head.nextHeight()) {
       offers.removeFirst();
     }
-    return Optional.ofNullable(offers.peekFirst()).map(offer -> offer.batch().above(head.height()));
+    return Optional.ofNullable(offers.peekFirst())
+        .map(offer -> offer.batch().withoutBlocksUpTo(head.height()));
   }
 
   /**
    * Records that the chain has grown, whether by block sync or by consensus. {@code head} is the
    * new chain head.
    */
-  public void advanced(ChainHead head, long nowMillis) {
+  public void onHeadAdvanced(ChainHead head, long nowMillis) {
     advancedAtMillis = nowMillis;
     Optional.ofNullable(offers.peekFirst())
         .filter(offer -> offer.batch().height() == head.height())
@@ -391,20 +392,21 @@ public final class BlockSync<P> {
               helpful.failures = 0;
               helpful.suspendedUntilMillis = NEVER;
             });
-    next(head);
+    nextBatch(head);
   }
 
   /**
-   * Records that the batch from {@link #next} was rejected. Returns the peer that sent it, if any.
+   * Records that the batch from {@link #nextBatch} was rejected. Returns the peer that sent it, if
+   * any.
    */
-  public Optional<P> refused(long nowMillis) {
+  public Optional<P> onBatchRejected(long nowMillis) {
     Optional<P> from = Optional.ofNullable(offers.peekFirst()).flatMap(Offer::from);
     offers.clear();
-    from.ifPresent(peer -> failed(peer, nowMillis));
+    from.ifPresent(peer -> onPeerFailed(peer, nowMillis));
     return from;
   }
 
-  private void failed(P peer, long nowMillis) {
+  private void onPeerFailed(P peer, long nowMillis) {
     suspend(peer, nowMillis);
     if (!owner.apply(peer).equals(peer)) { // the validator's other connections come first next time
       Optional.ofNullable(states.remove(peer)).ifPresent(state -> states.put(peer, state));

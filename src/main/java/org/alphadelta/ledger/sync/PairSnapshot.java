@@ -38,12 +38,12 @@ public record PairSnapshot(@Field(1) StateSnapshot alpha, @Field(2) StateSnapsho
   }
 
   /** Returns the number of blocks of both chains that a node skips by starting here. */
-  public long blocks() {
+  public long countSkippedBlocks() {
     return LongMath.saturatedAdd(alpha.header().height(), delta.header().height());
   }
 
   /** Returns the distinct roots of the non-empty state trees of both chains. */
-  public Stream<Hash> trees() {
+  public Stream<Hash> treeRoots() {
     return Stream.of(alpha, delta)
         .flatMap(snapshot -> snapshot.trees().stream())
         .filter(tree -> !tree.equals(StateTree.EMPTY.root().hash()))
@@ -55,7 +55,7 @@ public record PairSnapshot(@Field(1) StateSnapshot alpha, @Field(2) StateSnapsho
    * beyond Alpha's snapshot.
    */
   public int changesNeeded(ChainKind kind) {
-    return Math.max(of(kind).changes(), delta.changes());
+    return Math.max(of(kind).countChanges(), delta.countChanges());
   }
 
   /**

@@ -69,22 +69,24 @@ public record StateChunk(@Field(value = 1, max = MAX_ENTRIES) List<Entry> entrie
     if (leaves.size() < 2) {
       return StateTree.subtree(0, leaves).hash().equals(hash);
     }
-    if (!ascend(leaves)) {
+    if (!arePathsAscending(leaves)) {
       return false;
     }
     Hash path = leaves.getFirst().path();
-    int depth = StateTree.common(path, leaves.getLast().path());
+    int depth = StateTree.commonPrefixBits(path, leaves.getLast().path());
     StateNode node = StateTree.subtree(depth, leaves);
     while (depth > 0 && !node.hash().equals(hash)) {
       depth--;
       node =
-          StateTree.bit(path, depth) ? Branch.of(new Empty(), node) : Branch.of(node, new Empty());
+          StateTree.isBitSet(path, depth)
+              ? Branch.of(new Empty(), node)
+              : Branch.of(node, new Empty());
     }
     return node.hash().equals(hash);
   }
 
   /** Returns whether the paths of the leaves are strictly ascending. */
-  static boolean ascend(List<Leaf> leaves) {
+  static boolean arePathsAscending(List<Leaf> leaves) {
     for (int i = 1; i < leaves.size(); i++) {
       if (leaves.get(i - 1).path().compareTo(leaves.get(i).path()) >= 0) {
         return false;

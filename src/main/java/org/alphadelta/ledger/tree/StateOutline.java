@@ -42,14 +42,14 @@ public record StateOutline(@Field(value = 1, max = MAX_PARTS) List<StatePart> pa
    * @throws IllegalArgumentException if the subtrees overlap or leave a gap
    */
   public Hash root() {
-    return tree(StateOutline::stub).hash();
+    return assembleTree(StateOutline::stub).hash();
   }
 
   /**
    * Returns whether this outline, which may come from an untrusted peer, describes the tree with
    * the given root.
    */
-  public boolean isOf(Hash root) {
+  public boolean matches(Hash root) {
     try {
       return root().equals(root);
     } catch (IllegalArgumentException notATree) {
@@ -58,9 +58,10 @@ public record StateOutline(@Field(value = 1, max = MAX_PARTS) List<StatePart> pa
   }
 
   /** Returns whether this outline divides a section into chunks. */
-  boolean isOf(StatePart section) {
+  boolean matches(StatePart section) {
     try {
-      return !hasSections() && subtree(section, StateOutline::stub).hash().equals(section.hash());
+      return !hasSections()
+          && assembleSubtree(section, StateOutline::stub).hash().equals(section.hash());
     } catch (IllegalArgumentException notATree) {
       return false;
     }
@@ -69,11 +70,12 @@ public record StateOutline(@Field(value = 1, max = MAX_PARTS) List<StatePart> pa
   /** Describes the subtree at {@code depth} that these parts make up. */
   StatePart asSection(int depth) {
     Hash prefix = parts.getFirst().prefix();
-    StateNode top = new Walk(parts, prefix.bytes().toArray(), StateOutline::stub).whole(depth);
+    StateNode top =
+        new Walk(parts, prefix.bytes().toArray(), StateOutline::stub).assembleAll(depth);
     return new StatePart(
         prefix,
         depth,
-        Math.toIntExact(entries()),
+        Math.toIntExact(countEntries()),
         top.hash(),
         Optional.of(Sha256.plain(canonical())));
   }
@@ -86,7 +88,7 @@ public record StateOutline(@Field(value = 1, max = MAX_PARTS) List<StatePart> pa
     return parts.stream().anyMatch(StatePart::isSection);
   }
 
-  public long entries() {
+  public long countEntries() {
     return parts.stream().mapToLong(StatePart::entries).sum();
   }
 
@@ -94,13 +96,13 @@ public record StateOutline(@Field(value = 1, max = MAX_PARTS) List<StatePart> pa
    * Assembles the state tree from the subtrees that this outline lists, and returns its root.
    * {@code nodes} supplies each subtree and is called from left to right.
    */
-  public StateNode tree(Function<StatePart, StateNode> nodes) {
-    return new Walk(parts, new byte[Hash.LENGTH], nodes).whole(0);
+  public StateNode assembleTree(Function<StatePart, StateNode> nodes) {
+    return new Walk(parts, new byte[Hash.LENGTH], nodes).assembleAll(0);
   }
 
-  /** Like {@link #tree}, for the outline of a section. */
-  public StateNode subtree(StatePart section, Function<StatePart, StateNode> nodes) {
-    return new Walk(parts, section.prefix().bytes().toArray(), nodes).whole(section.depth());
+  /** Like {@link #assembleTree}, for the outline of a section. */
+  public StateNode assembleSubtree(StatePart section, Function<StatePart, StateNode> nodes) {
+    return new Walk(parts, section.prefix().bytes().toArray(), nodes).assembleAll(section.depth());
   }
 
   /**
@@ -120,8 +122,8 @@ public record StateOutline(@Field(value = 1, max = MAX_PARTS) List<StatePart> pa
       this.nodes = nodes;
     }
 
-    StateNode whole(int depth) {
-      StateNode root = node(depth);
+    StateNode assembleAll(int depth) {
+      StateNode root = assembleNode(depth);
       if (next < parts.size()) {
         throw new IllegalArgumentException(
             "the state outline has the extra part "
@@ -131,7 +133,7 @@ public record StateOutline(@Field(value = 1, max = MAX_PARTS) List<StatePart> pa
       return root;
     }
 
-    private StateNode node(int depth) {
+    private StateNode assembleNode(int depth) {
       if (next == parts.size()
           || parts.get(next).depth() < depth
           || !parts.get(next).prefix().equals(Hash.of(prefix))) {
@@ -145,10 +147,10 @@ public record StateOutline(@Field(value = 1, max = MAX_PARTS) List<StatePart> pa
         return nodes.apply(part);
       }
       long before = entries;
-      StateNode zero = node(depth + 1);
+      StateNode zero = assembleNode(depth + 1);
       byte bit = (byte) (1 << (Byte.SIZE - 1 - depth % Byte.SIZE));
       prefix[depth / Byte.SIZE] |= bit;
-      StateNode one = node(depth + 1);
+      StateNode one = assembleNode(depth + 1);
       prefix[depth / Byte.SIZE] &= (byte) ~bit;
       checkArgument(
           entries - before >= 2, "the state outline has a branch with fewer than two entries");

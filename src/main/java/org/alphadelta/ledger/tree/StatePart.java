@@ -49,16 +49,16 @@ public record StatePart(
   }
 
   /** Returns the name under which the chunk, or the section's outline, is stored and requested. */
-  public Hash file() {
+  public Hash fileHash() {
     return section.orElse(hash);
   }
 
   /** Returns this section's outline, or empty if the bytes are anything else. */
-  public Optional<StateOutline> open(Bytes content) {
+  public Optional<StateOutline> decodeOutline(Bytes content) {
     return section
         .filter(Sha256.plain(content)::equals)
         .flatMap(named -> StateOutline.CODEC.decode(content).toOptional())
-        .filter(outline -> outline.isOf(this));
+        .filter(outline -> outline.matches(this));
   }
 
   /**
@@ -84,9 +84,9 @@ public record StatePart(
     // Ascending paths lie between the first and the last, so only those two can be astray.
     boolean astray =
         !leaves.isEmpty()
-            && !(isAbove(leaves.getFirst().path()) && isAbove(leaves.getLast().path()));
-    if (astray || !StateChunk.ascend(leaves)) {
-      return wrong(
+            && !(containsPath(leaves.getFirst().path()) && containsPath(leaves.getLast().path()));
+    if (astray || !StateChunk.arePathsAscending(leaves)) {
+      return rejectChunk(
           "a chunk of "
               + leaves.size()
               + " entries that are out of order or outside the requested subtree");
@@ -94,15 +94,15 @@ public record StatePart(
     StateNode node = StateTree.subtree(depth, leaves);
     return node.hash().equals(hash)
         ? new Content.Right(node)
-        : wrong("a chunk with hash " + node.hash().brief());
+        : rejectChunk("a chunk with hash " + node.hash().brief());
   }
 
-  private Content wrong(String found) {
+  private Content rejectChunk(String found) {
     return new Content.Wrong(
         Rejection.of("state-wrong-chunk", found, entries + " entries with hash " + hash.brief()));
   }
 
-  private boolean isAbove(Hash path) {
-    return StateTree.share(path, prefix, depth);
+  private boolean containsPath(Hash path) {
+    return StateTree.sharePrefix(path, prefix, depth);
   }
 }

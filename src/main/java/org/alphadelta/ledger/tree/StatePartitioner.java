@@ -39,8 +39,8 @@ public final class StatePartitioner {
     this.out = out;
     this.sections = sections;
     this.maxParts = maxParts;
-    this.first = read();
-    this.second = read();
+    this.first = readLeaf();
+    this.second = readLeaf();
   }
 
   /**
@@ -74,8 +74,8 @@ public final class StatePartitioner {
       BiConsumer<StatePart, StateOutline> sections,
       int maxParts) {
     StatePartitioner division = new StatePartitioner(sorted, out, sections, maxParts);
-    Piece all = division.first.isEmpty() ? Open.EMPTY : division.below(0);
-    return new StateOutline(division.parts(all, 0, Hash.of(new byte[Hash.LENGTH])));
+    Piece all = division.first.isEmpty() ? Open.EMPTY : division.divideSubtree(0);
+    return new StateOutline(division.emitParts(all, 0, Hash.of(new byte[Hash.LENGTH])));
   }
 
   /**
@@ -102,14 +102,14 @@ public final class StatePartitioner {
 
   private record Divided(List<StatePart> parts) implements Piece {}
 
-  private Optional<Leaf> read() {
+  private Optional<Leaf> readLeaf() {
     return sorted.hasNext() ? Optional.of(sorted.next()) : Optional.empty();
   }
 
-  private Leaf take() {
+  private Leaf takeLeaf() {
     Leaf taken = first.orElseThrow();
     first = second;
-    second = read();
+    second = readLeaf();
     return taken;
   }
 
@@ -117,35 +117,37 @@ public final class StatePartitioner {
    * Reads all entries of the subtree at {@code depth} that contains the next unread entry, and
    * divides them into chunks.
    */
-  private Piece below(int depth) {
+  private Piece divideSubtree(int depth) {
     Hash path = first.orElseThrow().path();
-    if (second.filter(leaf -> StateTree.share(leaf.path(), path, depth)).isEmpty()) {
-      return Open.of(take());
+    if (second.filter(leaf -> StateTree.sharePrefix(leaf.path(), path, depth)).isEmpty()) {
+      return Open.of(takeLeaf());
     }
-    Piece zero = StateTree.bit(path, depth) ? Open.EMPTY : below(depth + 1);
-    boolean more = first.filter(leaf -> StateTree.share(leaf.path(), path, depth)).isPresent();
-    Piece one = more ? below(depth + 1) : Open.EMPTY;
+    Piece zero = StateTree.isBitSet(path, depth) ? Open.EMPTY : divideSubtree(depth + 1);
+    boolean more =
+        first.filter(leaf -> StateTree.sharePrefix(leaf.path(), path, depth)).isPresent();
+    Piece one = more ? divideSubtree(depth + 1) : Open.EMPTY;
     if (zero instanceof Open left && one instanceof Open right && left.fits(right)) {
       return new Open(
           Stream.concat(left.leaves().stream(), right.leaves().stream()).toList(),
           left.bytes() + right.bytes());
     }
-    List<StatePart> parts = new ArrayList<>(parts(zero, depth + 1, prefix(path, depth, false)));
-    parts.addAll(parts(one, depth + 1, prefix(path, depth, true)));
+    List<StatePart> parts =
+        new ArrayList<>(emitParts(zero, depth + 1, childPrefix(path, depth, false)));
+    parts.addAll(emitParts(one, depth + 1, childPrefix(path, depth, true)));
     boolean isLarge = parts.size() > maxParts || parts.stream().anyMatch(StatePart::isSection);
-    return new Divided(isLarge ? grouped(parts, depth) : parts);
+    return new Divided(isLarge ? groupIntoSections(parts, depth) : parts);
   }
 
   /** Groups the parts of the subtree at {@code depth} into the largest sections that fit. */
-  private List<StatePart> grouped(List<StatePart> parts, int depth) {
+  private List<StatePart> groupIntoSections(List<StatePart> parts, int depth) {
     if (parts.size() == 1) {
       return parts;
     }
     StateOutline outline = new StateOutline(parts);
     if (parts.size() > maxParts / SECTIONS_PER_OUTLINE || outline.hasSections()) {
-      int middle = Iterables.indexOf(parts, part -> StateTree.bit(part.prefix(), depth));
+      int middle = Iterables.indexOf(parts, part -> StateTree.isBitSet(part.prefix(), depth));
       return Stream.of(parts.subList(0, middle), parts.subList(middle, parts.size()))
-          .flatMap(half -> grouped(half, depth + 1).stream())
+          .flatMap(half -> groupIntoSections(half, depth + 1).stream())
           .toList();
     }
     StatePart section = outline.asSection(depth);
@@ -153,7 +155,7 @@ public final class StatePartitioner {
     return List.of(section);
   }
 
-  private List<StatePart> parts(Piece piece, int depth, Hash prefix) {
+  private List<StatePart> emitParts(Piece piece, int depth, Hash prefix) {
     return switch (piece) {
       case Divided divided -> divided.parts();
       case Open open -> {
@@ -166,10 +168,10 @@ public final class StatePartitioner {
   }
 
   /** Returns the first {@code depth} bits of a path, followed by {@code bit} and then zeros. */
-  private static Hash prefix(Hash path, int depth, boolean bit) {
+  private static Hash childPrefix(Hash path, int depth, boolean bit) {
     byte[] prefix = new byte[Hash.LENGTH];
     for (int i = 0; i <= depth; i++) {
-      if (i < depth ? StateTree.bit(path, i) : bit) {
+      if (i < depth ? StateTree.isBitSet(path, i) : bit) {
         prefix[i / Byte.SIZE] |= (byte) (1 << (Byte.SIZE - 1 - i % Byte.SIZE));
       }
     }

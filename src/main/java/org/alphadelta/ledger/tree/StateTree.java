@@ -46,7 +46,7 @@ public final class StateTree {
     this.replaced = replaced;
   }
 
-  public static StateTree stored(StateNode root, StateReader reader) {
+  public static StateTree ofStored(StateNode root, StateReader reader) {
     return new StateTree(root, reader, List.of());
   }
 
@@ -58,7 +58,7 @@ public final class StateTree {
    * Returns the ids of the stored tree nodes that updates have replaced since this tree was loaded.
    * This version of the tree no longer needs those nodes.
    */
-  public List<Long> replaced() {
+  public List<Long> replacedNodeIds() {
     return replaced;
   }
 
@@ -74,7 +74,7 @@ public final class StateTree {
       } else if (node instanceof Folded folded) {
         node = folded.unfold();
       } else if (node instanceof Branch branch) {
-        node = bit(path, depth++) ? branch.one() : branch.zero();
+        node = isBitSet(path, depth++) ? branch.one() : branch.zero();
       } else {
         return node instanceof Leaf leaf && leaf.key().equals(key)
             ? Optional.of(leaf.value())
@@ -89,11 +89,11 @@ public final class StateTree {
    */
   public record Way(List<Hash> siblings, StateNode end) {}
 
-  public Way way(Hash path) {
+  public Way proofPath(Hash path) {
     List<Hash> siblings = new ArrayList<>();
     StateNode node = read(root);
     while (node instanceof Branch branch) {
-      boolean one = bit(path, siblings.size());
+      boolean one = isBitSet(path, siblings.size());
       siblings.add((one ? branch.zero() : branch.one()).hash());
       node = read(one ? branch.one() : branch.zero());
     }
@@ -166,21 +166,21 @@ public final class StateTree {
     }
     StateNode node = read(at);
     if (node instanceof Branch branch) {
-      int split = split(depth, changes);
+      int split = splitIndex(depth, changes);
       StateNode zero = with(branch.zero(), depth + 1, slice(changes, 0, split), gone);
       StateNode one = with(branch.one(), depth + 1, slice(changes, split, changes.size()), gone);
       if (zero == branch.zero() && one == branch.one()) {
         return at;
       }
-      forget(at, gone);
+      markReplaced(at, gone);
       return Branch.of(zero, one);
     }
     if (node instanceof Leaf leaf) {
       return changes.size() == 1 && changes.getFirst().leaf().hash().equals(leaf.hash())
           ? at
-          : join(depth, withLeaf(at, leaf.path(), changes, gone));
+          : buildSubtree(depth, withLeaf(at, leaf.path(), changes, gone));
     }
-    return join(depth, changes);
+    return buildSubtree(depth, changes);
   }
 
   /** Deep in a large tree, all changes go to one side, which needs no new list. */
@@ -199,7 +199,7 @@ public final class StateTree {
       StateNode at, Hash path, List<Placed> changes, List<Long> gone) {
     for (Placed change : changes) {
       if (change.path().equals(path)) {
-        forget(at, gone);
+        markReplaced(at, gone);
         return changes;
       }
     }
@@ -209,36 +209,36 @@ public final class StateTree {
     return all;
   }
 
-  private static void forget(StateNode node, List<Long> gone) {
+  private static void markReplaced(StateNode node, List<Long> gone) {
     if (node instanceof Stored stored) {
       gone.add(stored.number());
     }
   }
 
   /** Builds the subtree that holds exactly these leaves. */
-  private static StateNode join(int depth, List<Placed> leaves) {
+  private static StateNode buildSubtree(int depth, List<Placed> leaves) {
     if (leaves.isEmpty()) {
       return new Empty();
     }
     if (leaves.size() == 1) {
       return leaves.get(0).leaf();
     }
-    int split = split(depth, leaves);
+    int split = splitIndex(depth, leaves);
     return Branch.of(
-        join(depth + 1, leaves.subList(0, split)),
-        join(depth + 1, leaves.subList(split, leaves.size())));
+        buildSubtree(depth + 1, leaves.subList(0, split)),
+        buildSubtree(depth + 1, leaves.subList(split, leaves.size())));
   }
 
   /**
    * Returns how many of the sorted leaves belong in the left subtree, because their key hash has a
    * 0 bit at this depth.
    */
-  private static int split(int depth, List<Placed> sorted) {
+  private static int splitIndex(int depth, List<Placed> sorted) {
     int low = 0;
     int high = sorted.size();
     while (low < high) {
       int middle = (low + high) / 2;
-      if (bit(sorted.get(middle).path(), depth)) {
+      if (isBitSet(sorted.get(middle).path(), depth)) {
         high = middle;
       } else {
         low = middle + 1;
@@ -249,16 +249,16 @@ public final class StateTree {
 
   /** Builds the subtree at a depth from leaves that are sorted by path. */
   static StateNode subtree(int depth, List<Leaf> leaves) {
-    return join(depth, leaves.stream().map(leaf -> new Placed(leaf.path(), leaf)).toList());
+    return buildSubtree(depth, leaves.stream().map(leaf -> new Placed(leaf.path(), leaf)).toList());
   }
 
   /** Returns whether two paths share their first {@code depth} bits. */
-  static boolean share(Hash one, Hash other, int depth) {
-    return common(one, other) >= depth;
+  static boolean sharePrefix(Hash one, Hash other, int depth) {
+    return commonPrefixBits(one, other) >= depth;
   }
 
   /** Returns the number of leading bits that two paths share. */
-  static int common(Hash one, Hash other) {
+  static int commonPrefixBits(Hash one, Hash other) {
     for (int i = 0; i < Hash.LENGTH; i++) {
       int differing = (one.bytes().at(i) ^ other.bytes().at(i)) & 0xFF;
       if (differing != 0) {
@@ -268,7 +268,7 @@ public final class StateTree {
     return Hash.LENGTH * Byte.SIZE;
   }
 
-  public static boolean bit(Hash path, int depth) {
+  public static boolean isBitSet(Hash path, int depth) {
     return (path.bytes().at(depth / Byte.SIZE) >> (Byte.SIZE - 1 - depth % Byte.SIZE) & 1) == 1;
   }
 

@@ -31,7 +31,7 @@ public record AddressRange(Bytes prefix) {
    * Returns the subnet that contains this range: an IPv4 /24 or an IPv6 /48 (RFC 6177). One
    * customer of an internet provider is assumed to control a whole subnet of this size.
    */
-  public Bytes network() {
+  public Bytes subnet() {
     int length = prefix.length() < IPV6_PREFIX_BYTES ? IPV4_NETWORK_BYTES : IPV6_NETWORK_BYTES;
     return Bytes.of(Arrays.copyOf(prefix.toArray(), length));
   }

@@ -24,7 +24,7 @@ public final class Bans {
     untilMillis.put(address, nowMillis + MILLIS);
   }
 
-  public boolean has(CostAccount address, long nowMillis) {
+  public boolean isBanned(CostAccount address, long nowMillis) {
     return untilMillis.get(address).filter(until -> nowMillis < until).isPresent();
   }
 }

@@ -14,7 +14,7 @@ public record CostAccount(Object group, Object holder) {
    * Accounts in the same subnet form one group and split that group's budget.
    */
   public static CostAccount of(AddressRange range) {
-    return new CostAccount(range.network(), range);
+    return new CostAccount(range.subnet(), range);
   }
 
   /**

@@ -40,17 +40,17 @@ public final class GroupedQueue<T> {
   }
 
   /** Returns the next item without removing it. The queue must not be empty. */
-  public T first() {
-    return first(first(groups).getValue()).getValue().getFirst();
+  public T peek() {
+    return firstEntry(firstEntry(groups).getValue()).getValue().getFirst();
   }
 
   /**
    * Removes the next item, round-robin over groups (such as subnets) and then over the accounts in
    * each group.
    */
-  public T remove() {
-    Map.Entry<Object, Map<Object, Deque<T>>> group = first(groups);
-    Map.Entry<Object, Deque<T>> holder = first(group.getValue());
+  public T removeNext() {
+    Map.Entry<Object, Map<Object, Deque<T>>> group = firstEntry(groups);
+    Map.Entry<Object, Deque<T>> holder = firstEntry(group.getValue());
     T item = holder.getValue().remove();
     group.getValue().remove(holder.getKey());
     if (!holder.getValue().isEmpty()) {
@@ -83,9 +83,9 @@ public final class GroupedQueue<T> {
    */
   T removeFromLargest() {
     Map.Entry<Object, Map<Object, Deque<T>>> group =
-        last(groups, Comparator.comparingInt(GroupedQueue::size));
+        lastMaxEntry(groups, Comparator.comparingInt(GroupedQueue::size));
     Map.Entry<Object, Deque<T>> holder =
-        last(group.getValue(), Comparator.comparingInt(Deque::size));
+        lastMaxEntry(group.getValue(), Comparator.comparingInt(Deque::size));
     T item = holder.getValue().getLast();
     remove(new CostAccount(group.getKey(), holder.getKey()), item);
     return item;
@@ -95,11 +95,11 @@ public final class GroupedQueue<T> {
     return holders.values().stream().mapToInt(Deque::size).sum();
   }
 
-  private static <V> Map.Entry<Object, V> first(Map<Object, V> turns) {
+  private static <V> Map.Entry<Object, V> firstEntry(Map<Object, V> turns) {
     return turns.entrySet().iterator().next();
   }
 
-  private static <V> Map.Entry<Object, V> last(Map<Object, V> turns, Comparator<V> order) {
+  private static <V> Map.Entry<Object, V> lastMaxEntry(Map<Object, V> turns, Comparator<V> order) {
     return turns.entrySet().stream()
         .reduce((one, other) -> order.compare(other.getValue(), one.getValue()) >= 0 ? other : one)
         .orElseThrow();

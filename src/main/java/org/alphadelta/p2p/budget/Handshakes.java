@@ -40,7 +40,7 @@ public final class Handshakes<C, P> {
    * handshakes stay within the CPU budget for untrusted peers.
    */
   public static final long PACE_MILLIS =
-      Cost.HANDSHAKE.toMillis() * 1_000 / WorkBudget.share(PeerClass.UNTRUSTED);
+      Cost.HANDSHAKE.toMillis() * 1_000 / WorkBudget.cpuSharePermille(PeerClass.UNTRUSTED);
 
   /**
    * The number of handshakes that one of the {@code KnownHosts} may start in a burst. After that,
@@ -70,7 +70,7 @@ public final class Handshakes<C, P> {
    * limit, in total or for the host's IP range, one connection is dropped and returned. It may be
    * the new connection. The caller must close it.
    */
-  public Optional<C> offer(AddressRange range, C connection) {
+  public Optional<C> enqueueOrEvict(AddressRange range, C connection) {
     CostAccount account = CostAccount.of(range);
     if (waiting.size(account) >= MAX_WAITING_PER_RANGE) {
       return Optional.of(connection);
@@ -86,13 +86,13 @@ public final class Handshakes<C, P> {
    * counts the handshake against the rate limit of the host's {@code payer}. Known hosts need a
    * rate limit too, because an untrusted peer may have the same IP address.
    */
-  public boolean admitsKnown(Object payer, long nowMillis) {
+  public boolean tryAdmitKnownHost(Object payer, long nowMillis) {
     RateLimiter<Object> limiter = payer instanceof AddressRange ? ofHosts : ofValidators;
     limiter.forgetIdle(nowMillis);
-    if (count(true) >= MAX_PER_KIND || !limiter.allows(payer, nowMillis)) {
+    if (countRunning(true) >= MAX_PER_KIND || !limiter.allows(payer, nowMillis)) {
       return false;
     }
-    limiter.count(payer, nowMillis);
+    limiter.recordEvent(payer, nowMillis);
     return true;
   }
 
@@ -100,31 +100,31 @@ public final class Handshakes<C, P> {
     return !waiting.isEmpty();
   }
 
-  public void begun(P connection, boolean known, long nowMillis) {
+  public void onHandshakeStarted(P connection, boolean known, long nowMillis) {
     running.put(connection, new Running(known, nowMillis));
   }
 
   /** Records that a handshake has completed or its connection has closed. */
-  public void ended(P connection) {
+  public void onHandshakeEnded(P connection) {
     running.remove(connection);
   }
 
   /** Returns the next queued connection, if its handshake may start now. */
-  public Optional<C> next(long nowMillis) {
-    if (waiting.isEmpty() || nowMillis < nextMillis || count(false) >= MAX_PER_KIND) {
+  public Optional<C> dequeueIfAllowed(long nowMillis) {
+    if (waiting.isEmpty() || nowMillis < nextMillis || countRunning(false) >= MAX_PER_KIND) {
       return Optional.empty();
     }
     nextMillis = Math.max(nextMillis, nowMillis - PACE_MILLIS) + PACE_MILLIS;
-    return Optional.of(waiting.remove());
+    return Optional.of(waiting.removeNext());
   }
 
   /**
    * Returns the handshakes with untrusted hosts that should be aborted, because they are slow and
    * other connections are waiting to start a handshake.
    */
-  public List<P> late(long nowMillis) {
+  public List<P> findOverdue(long nowMillis) {
     List<P> late = new ArrayList<>();
-    if (!waiting.isEmpty() && count(false) >= MAX_PER_KIND) {
+    if (!waiting.isEmpty() && countRunning(false) >= MAX_PER_KIND) {
       running.forEach(
           (connection, begun) -> {
             if (!begun.known() && nowMillis - begun.sinceMillis() > GRACE_MILLIS) {
@@ -135,7 +135,7 @@ public final class Handshakes<C, P> {
     return late;
   }
 
-  private long count(boolean known) {
+  private long countRunning(boolean known) {
     return running.values().stream().filter(begun -> begun.known() == known).count();
   }
 }

@@ -110,13 +110,13 @@ public final class PeerMemory {
    * Registers a connection or a tunnel. {@code evict} runs at most once, on any thread, and must
    * close it.
    */
-  public synchronized Holder open(CostOwner owner, Kind kind, Runnable evict) {
+  public synchronized Holder registerHolder(CostOwner owner, Kind kind, Runnable evict) {
     return new Holder(owner, kind, evict);
   }
 
   /** Evicts a slow peer if others wait for its memory. Call this several times a second. */
   public void tick() {
-    update(
+    updateAndRunCallbacks(
         () -> {
           boolean halves = clock.millis() - halvedMillis > HALF_LIFE_MILLIS;
           halvedMillis = halves ? clock.millis() : halvedMillis;
@@ -131,14 +131,14 @@ public final class PeerMemory {
   }
 
   /** Notes that an owner has asked for more than its share. */
-  public synchronized void exhaustedBy(CostOwner owner) {
+  public synchronized void recordExhaustedShare(CostOwner owner) {
     if (owner.peerClass() == PeerClass.MEMBER) {
       exhaustedMillis.put(owner, clock.millis());
     }
   }
 
   /** Returns the keys of the validators that have exhausted their share within the last minute. */
-  public synchronized List<PublicKey> exhausted() {
+  public synchronized List<PublicKey> exhaustedValidators() {
 
     return exhaustedMillis.keySet().stream()
         .map(owner -> owner.account().holder())
@@ -150,12 +150,12 @@ public final class PeerMemory {
   /** Returns the bytes that are charged to all peers together. */
   public synchronized long usedBytes() {
     return trusted.sharedBytes
-        + trusted.leased(any -> true)
+        + trusted.leasedBytes(any -> true)
         + untrusted.sharedBytes
-        + untrusted.leased(any -> true);
+        + untrusted.leasedBytes(any -> true);
   }
 
-  private void update(Runnable change) {
+  private void updateAndRunCallbacks(Runnable change) {
     List<Runnable> due;
     synchronized (this) {
       change.run();
@@ -180,10 +180,10 @@ public final class PeerMemory {
     private Holder(CostOwner owner, Kind kind, Runnable evict) {
       this.kind = kind;
       this.evict = evict;
-      this.share = join(owner);
+      this.share = joinShare(owner);
     }
 
-    private Share join(CostOwner owner) {
+    private Share joinShare(CostOwner owner) {
       Part part = owner.peerClass() == PeerClass.UNTRUSTED ? untrusted : trusted;
       Share joined = part.shares.computeIfAbsent(owner, first -> new Share(part, first));
       joined.holders.add(this);
@@ -191,43 +191,43 @@ public final class PeerMemory {
     }
 
     /** Moves this holder's bytes to another share. Its leases keep their owner. */
-    public void belongTo(CostOwner owner) {
-      update(
+    public void setOwner(CostOwner owner) {
+      updateAndRunCallbacks(
           () -> {
             if (!closed && !owner.equals(share.owner)) {
               share.holders.remove(this);
-              share.add(-buffered - unhandled);
-              share = join(owner);
-              share.add(buffered + unhandled);
+              share.addAndEnforceLimit(-buffered - unhandled);
+              share = joinShare(owner);
+              share.addAndEnforceLimit(buffered + unhandled);
             }
           });
     }
 
     /** Charges bytes that closing frees, or returns them if the number is negative. */
     public void addBuffered(long bytes) {
-      update(
+      updateAndRunCallbacks(
           () -> {
             if (!closed) {
               buffered += bytes;
-              share.add(bytes);
+              share.addAndEnforceLimit(bytes);
             }
           });
     }
 
     /** Sets the bytes of the messages that wait in mailboxes. They outlast {@link #close}. */
     public void setUnhandled(long bytes) {
-      update(
+      updateAndRunCallbacks(
           () -> {
             long more = bytes - unhandled;
             if (more < 0 || !closed) {
               unhandled = bytes;
-              share.add(more);
+              share.addAndEnforceLimit(more);
             }
           });
     }
 
     /** Returns whether memory is so short that the connection should not read ahead. */
-    public boolean isTight() {
+    public boolean isMemoryLow() {
       synchronized (PeerMemory.this) {
         long limit = share.part.sharesLimit();
         return share.bytes > limit / 4 || share.part.sharedBytes > limit * 3 / 4;
@@ -235,7 +235,7 @@ public final class PeerMemory {
     }
 
     /** Returns the most bytes that one frame can get, of the room for consensus or of the rest. */
-    public long roomForFrame(boolean ofConsensus) {
+    public long maxFrameBytes(boolean ofConsensus) {
       synchronized (PeerMemory.this) {
         Part part = share.part;
         return ofConsensus ? part.consensusBytes : part.size.leases() - part.consensusBytes;
@@ -248,7 +248,8 @@ public final class PeerMemory {
      * @param awaited says whether consensus is waiting for this peer's block
      * @param granted runs if the lease had to wait, once it is held
      */
-    public Lease forFrame(long length, long bytes, BooleanSupplier awaited, Runnable granted) {
+    public Lease requestFrameLease(
+        long length, long bytes, BooleanSupplier awaited, Runnable granted) {
       Use use = kind == Kind.CONNECTION ? Use.FRAME : Use.TUNNELED_FRAME;
       Lease lease = new Lease(this, use, bytes, new Object());
       lease.blamedBytes = 2 * length;
@@ -256,7 +257,7 @@ public final class PeerMemory {
     }
 
     /** Requests memory for a large response that this node is about to build. */
-    public Lease forAnswer(long bytes, Runnable granted) {
+    public Lease requestAnswerLease(long bytes, Runnable granted) {
       Lease lease = new Lease(this, Use.ANSWER, bytes, new Object());
       lease.awaitsPeer = false;
       return request(lease, () -> false, granted);
@@ -268,12 +269,12 @@ public final class PeerMemory {
             lenientFormat(
                 "A frame needs %s bytes, which is more than the whole budget", lease.bytes));
       }
-      update(
+      updateAndRunCallbacks(
           () -> {
             if (!closed) {
               lease.awaited = awaited;
               lease.part.waiting.add(lease);
-              lease.part.serve();
+              lease.part.grantWaitingLeases();
               lease.granted = granted;
             }
           });
@@ -285,34 +286,37 @@ public final class PeerMemory {
       synchronized (PeerMemory.this) {
         Part part = share.part;
         return part.isWithinQuota(share.owner, Use.ANSWER, bytes)
-            && part.leased(any -> true) + bytes <= part.size.leases() - part.consensusBytes / 2;
+            && part.leasedBytes(any -> true) + bytes
+                <= part.size.leases() - part.consensusBytes / 2;
       }
     }
 
-    /** Charges a queued response, after {@link #forAnswer} or {@link #hasRoomForAnswer}. */
-    public Lease queueAnswer(long bytes) {
-      return queue(new Lease(this, Use.ANSWER, bytes, new Object()));
+    /**
+     * Charges a queued response, after {@link #requestAnswerLease} or {@link #hasRoomForAnswer}.
+     */
+    public Lease chargeQueuedAnswer(long bytes) {
+      return grantImmediately(new Lease(this, Use.ANSWER, bytes, new Object()));
     }
 
     /** Charges a queued block. The same {@code frame} object counts once for all connections. */
-    public Lease queueBlock(Object frame, long bytes) {
-      return queue(new Lease(this, Use.SENT_BLOCK, bytes, frame));
+    public Lease chargeQueuedBlock(Object frame, long bytes) {
+      return grantImmediately(new Lease(this, Use.SENT_BLOCK, bytes, frame));
     }
 
-    private Lease queue(Lease lease) {
-      update(
+    private Lease grantImmediately(Lease lease) {
+      updateAndRunCallbacks(
           () -> {
             if (!closed) {
-              lease.part.limitUnread(lease);
+              lease.part.enforceUnreadLimit(lease);
             }
             if (!closed) {
-              lease.part.hold(lease);
+              lease.part.grantLease(lease);
             }
           });
       return lease;
     }
 
-    /** Returns whether the owner is among the {@link PeerMemory#exhausted} validators. */
+    /** Returns whether the owner is among the {@link PeerMemory#exhaustedValidators} validators. */
     public boolean hasExhaustedShare() {
       synchronized (PeerMemory.this) {
         return exhaustedMillis.containsKey(share.owner);
@@ -326,11 +330,11 @@ public final class PeerMemory {
 
     /** Frees all memory but that of messages which actors have yet to handle. */
     public void close() {
-      update(
+      updateAndRunCallbacks(
           () -> {
             free();
-            trusted.serve();
-            untrusted.serve();
+            trusted.grantWaitingLeases();
+            untrusted.grantWaitingLeases();
           });
     }
 
@@ -338,17 +342,20 @@ public final class PeerMemory {
       if (!closed) {
         closed = true;
         share.holders.remove(this);
-        share.add(-buffered);
+        share.addAndEnforceLimit(-buffered);
         for (Part part : List.of(trusted, untrusted)) {
           part.waiting.removeIf(lease -> lease.holder == this);
-          part.slow().filter(lease -> lease.holder == this).toList().forEach(Lease::end);
+          part.leasesWaitingOnPeer()
+              .filter(lease -> lease.holder == this)
+              .toList()
+              .forEach(Lease::removeFromBudget);
         }
       }
     }
 
     private void evictAndReport() {
       if (kind != Kind.TUNNEL) {
-        exhaustedBy(share.owner);
+        recordExhaustedShare(share.owner);
       }
       evict();
     }
@@ -392,7 +399,7 @@ public final class PeerMemory {
     }
 
     /** Records that the frame has arrived. From now on, the peer is not to blame for any delay. */
-    public void arrived() {
+    public void markArrived() {
       synchronized (PeerMemory.this) {
         if (awaitsPeer && isHeld()) {
           part.addHeldMillis(owner, clock.millis() - sinceMillis);
@@ -402,10 +409,10 @@ public final class PeerMemory {
     }
 
     public void release() {
-      update(
+      updateAndRunCallbacks(
           () -> {
-            end();
-            part.serve();
+            removeFromBudget();
+            part.grantWaitingLeases();
           });
     }
 
@@ -417,8 +424,8 @@ public final class PeerMemory {
       return clock.millis() - sinceMillis > use.graceMillis();
     }
 
-    private void end() {
-      arrived();
+    private void removeFromBudget() {
+      markArrived();
       part.held.remove(this);
       part.waiting.remove(this);
     }
@@ -436,20 +443,20 @@ public final class PeerMemory {
       this.owner = owner;
     }
 
-    void add(long more) {
+    void addAndEnforceLimit(long more) {
       bytes += more;
       part.sharedBytes += more;
       if (more > 0) {
         while (bytes > part.sharesLimit() / 2 && !holders.isEmpty()) {
-          shrink();
+          evictLargestHolder();
         }
-        part.fitShares();
+        part.evictUntilSharesFit();
       } else if (bytes == 0 && holders.isEmpty()) {
         part.shares.remove(owner, this);
       }
     }
 
-    void shrink() {
+    void evictLargestHolder() {
       Collections.max(
               holders,
               Comparator.comparing((Holder one) -> one.kind == Kind.TUNNEL && one.buffered > 0)
@@ -484,7 +491,7 @@ public final class PeerMemory {
       return Math.max(size.shares(), shares.size() * reservedBytes);
     }
 
-    void fitShares() {
+    void evictUntilSharesFit() {
       while (sharedBytes > sharesLimit()) {
         Optional<Share> largest =
             shares.values().stream()
@@ -493,15 +500,15 @@ public final class PeerMemory {
         if (largest.isEmpty()) {
           return;
         }
-        largest.get().shrink();
+        largest.get().evictLargestHolder();
       }
     }
 
-    long leased(Predicate<Lease> counted) {
-      return sum(counted, lease -> lease.bytes);
+    long leasedBytes(Predicate<Lease> counted) {
+      return sumHeldBytes(counted, lease -> lease.bytes);
     }
 
-    long sum(Predicate<Lease> counted, ToLongFunction<Lease> bytes) {
+    long sumHeldBytes(Predicate<Lease> counted, ToLongFunction<Lease> bytes) {
       Set<Object> seen = Sets.newIdentityHashSet();
       long sum = 0;
       for (Lease lease : held) {
@@ -512,17 +519,17 @@ public final class PeerMemory {
 
     /** An untrusted owner is an address, which many peers may share, so it has no quota. */
     boolean isWithinQuota(CostOwner owner, Use use, long bytes) {
-      long has = leased(lease -> lease.use == use && lease.owner.equals(owner));
+      long has = leasedBytes(lease -> lease.use == use && lease.owner.equals(owner));
       return this == untrusted || has == 0 || has + bytes <= PROPOSAL_BYTES;
     }
 
     /** Returns the leases that wait for their peer to send or to read, oldest first. */
-    Stream<Lease> slow() {
+    Stream<Lease> leasesWaitingOnPeer() {
       return held.stream().filter(lease -> lease.awaitsPeer);
     }
 
     /** Evicts an owner's slowest connections, so that it leaves at most four full blocks unread. */
-    void limitUnread(Lease next) {
+    void enforceUnreadLimit(Lease next) {
       Predicate<Lease> unread =
           lease ->
               lease.awaitsPeer
@@ -531,8 +538,8 @@ public final class PeerMemory {
                   && (this == untrusted
                       ? lease.holder == next.holder
                       : lease.owner.equals(next.owner));
-      for (Lease lease : slow().filter(unread).toList()) {
-        if (!lease.holder.closed && leased(unread) + next.bytes > CONSENSUS_BYTES) {
+      for (Lease lease : leasesWaitingOnPeer().filter(unread).toList()) {
+        if (!lease.holder.closed && leasedBytes(unread) + next.bytes > CONSENSUS_BYTES) {
           lease.holder.evictAndReport();
         }
       }
@@ -541,18 +548,18 @@ public final class PeerMemory {
     /**
      * Returns the oldest slow lease of the owner that holds the most. Peers split a shared block.
      */
-    Optional<Lease> heaviest(Predicate<Lease> among) {
+    Optional<Lease> findEvictionCandidate(Predicate<Lease> among) {
       Map<Object, Integer> sharers = new IdentityHashMap<>();
       held.forEach(lease -> sharers.merge(lease.content, 1, Integer::sum));
       Map<CostOwner, Long> bytes = new HashMap<>();
-      slow()
+      leasesWaitingOnPeer()
           .forEach(
               lease ->
                   bytes.merge(
                       lease.owner,
                       lease.bytes / sharers.getOrDefault(lease.content, 1),
                       Long::sum));
-      return slow()
+      return leasesWaitingOnPeer()
           .filter(lease -> !lease.holder.closed)
           .filter(among)
           .max(Comparator.comparing(lease -> bytes.getOrDefault(lease.owner, 0L)));
@@ -560,22 +567,22 @@ public final class PeerMemory {
 
     /** An owner within its quota is merely slow, and is not reported. */
     void evict(Lease slow) {
-      if (sum(lease -> lease.owner.equals(slow.owner), lease -> lease.blamedBytes)
+      if (sumHeldBytes(lease -> lease.owner.equals(slow.owner), lease -> lease.blamedBytes)
           > PROPOSAL_BYTES) {
-        exhaustedBy(slow.owner);
+        recordExhaustedShare(slow.owner);
       }
       slow.holder.evict();
     }
 
-    void hold(Lease lease) {
+    void grantLease(Lease lease) {
       waiting.remove(lease);
       held.add(lease);
       lease.sinceMillis = clock.millis();
       addHeldMillis(lease.owner, 1);
       callbacks.add(lease.granted);
-      while (lease.use.isForConsensus() && leased(any -> true) > size.leases()) {
+      while (lease.use.isForConsensus() && leasedBytes(any -> true) > size.leases()) {
         Optional<Lease> victim =
-            heaviest(other -> other.content != lease.content && !other.isAwaited());
+            findEvictionCandidate(other -> other.content != lease.content && !other.isAwaited());
         if (victim.isEmpty()) {
           return;
         }
@@ -589,7 +596,7 @@ public final class PeerMemory {
     }
 
     /** Grants the leases that may start now. Returns whether another one lacks nothing but room. */
-    boolean serve() {
+    boolean grantWaitingLeases() {
       if (waiting.isEmpty()) {
         return false;
       }
@@ -599,19 +606,19 @@ public final class PeerMemory {
             && !lease.holder.closed
             && isWithinQuota(lease.owner, Use.AWAITED_BLOCK, lease.bytes)) {
           lease.use = Use.AWAITED_BLOCK;
-          hold(lease);
+          grantLease(lease);
         }
       }
-      Optional<Lease> next = next();
+      Optional<Lease> next = findNextWaitingLease();
       while (next.filter(this::fits).isPresent()) {
-        hold(next.get());
-        next = next();
+        grantLease(next.get());
+        next = findNextWaitingLease();
       }
       return next.isPresent();
     }
 
     /** The owner that has held leases for the shortest time goes first. */
-    Optional<Lease> next() {
+    Optional<Lease> findNextWaitingLease() {
       return waiting.stream()
           .sorted(
               Comparator.comparing(
@@ -622,8 +629,8 @@ public final class PeerMemory {
     }
 
     boolean fits(Lease lease) {
-      long ordinary = leased(other -> !other.use.isForConsensus());
-      return leased(any -> true) + lease.bytes <= size.leases()
+      long ordinary = leasedBytes(other -> !other.use.isForConsensus());
+      return leasedBytes(any -> true) + lease.bytes <= size.leases()
           && (ordinary == 0 || ordinary + lease.bytes <= size.leases() - consensusBytes);
     }
 
@@ -632,8 +639,8 @@ public final class PeerMemory {
         heldMillis.replaceAll((account, millis) -> millis / 2);
         heldMillis.values().removeIf(millis -> millis == 0);
       }
-      if (serve()) {
-        heaviest(lease -> !lease.use.isForConsensus() || lease.isOverdue())
+      if (grantWaitingLeases()) {
+        findEvictionCandidate(lease -> !lease.use.isForConsensus() || lease.isOverdue())
             .filter(Lease::isOverdue)
             .ifPresent(this::evict);
       }

@@ -39,7 +39,7 @@ public final class WorkBudget {
    * needs the processor. All untrusted peers share one budget, all configured peers share another,
    * and each committee member has its own.
    */
-  public static int share(PeerClass peerClass) {
+  public static int cpuSharePermille(PeerClass peerClass) {
     return switch (peerClass) {
       case UNTRUSTED -> 125;
       case PINNED -> 250;
@@ -51,14 +51,14 @@ public final class WorkBudget {
    * Charges CPU time to a peer's budget. Returns how long the node must pause before it does more
    * work for that peer, which is zero while the peer is within its budget.
    */
-  public synchronized Duration spend(
+  public synchronized Duration chargeCpu(
       PeerClass peerClass, CostAccount holder, long workNanos, long nowNanos) {
     Spending spending = classes.computeIfAbsent(peerClass, first -> new Spending(nowNanos));
-    long slice = demand.priceNanos(workNanos, (double) share(peerClass) / WHOLE);
+    long slice = demand.priceNanos(workNanos, (double) cpuSharePermille(peerClass) / WHOLE);
     long owed =
         switch (peerClass) {
-          case UNTRUSTED, PINNED -> spending.shared(holder, slice, nowNanos);
-          case MEMBER -> spending.of(holder, nowNanos).charge(slice, nowNanos);
+          case UNTRUSTED, PINNED -> spending.chargeSharedBudget(holder, slice, nowNanos);
+          case MEMBER -> spending.bucketFor(holder, nowNanos).charge(slice, nowNanos);
         };
     return Duration.ofNanos(Math.max(0, owed));
   }
@@ -79,13 +79,13 @@ public final class WorkBudget {
      * Charges CPU time both to a peer's own account and to the budget that its whole class of peers
      * shares. Returns the nanoseconds that the peer must wait until neither is overdrawn.
      */
-    long shared(CostAccount holder, long slice, long now) {
-      TokenBucket own = of(holder, now);
-      long owed = own.charge(slice * sharers(holder, now), now);
+    long chargeSharedBudget(CostAccount holder, long slice, long now) {
+      TokenBucket own = bucketFor(holder, now);
+      long owed = own.charge(slice * shareDivisor(holder, now), now);
       return own.charge(Math.max(0, all.charge(slice, now) - owed), now);
     }
 
-    TokenBucket of(CostAccount holder, long now) {
+    TokenBucket bucketFor(CostAccount holder, long now) {
       TokenBucket known = accounts.get(holder);
       if (known != null) {
         return known;
@@ -101,7 +101,7 @@ public final class WorkBudget {
      * then among the active accounts (such as IP ranges) of each group. So with 3 active groups and
      * 2 active accounts in this account's group, the result is 6.
      */
-    private long sharers(CostAccount holder, long now) {
+    private long shareDivisor(CostAccount holder, long now) {
       Set<Object> groups = new HashSet<>(Set.of(holder.group()));
       long ofItsGroup = 1;
       for (Map.Entry<CostAccount, TokenBucket> entry : accounts.entrySet()) {

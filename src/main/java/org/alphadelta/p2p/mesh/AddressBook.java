@@ -109,7 +109,8 @@ final class AddressBook {
    * Returns the gossiped endpoints that are worth verifying, because they would be stored if their
    * signatures are valid.
    */
-  List<SignedEndpoint> newEndpoints(List<SignedEndpoint> gossiped, Object sender, long nowMillis) {
+  List<SignedEndpoint> selectNewEndpoints(
+      List<SignedEndpoint> gossiped, Object sender, long nowMillis) {
     return gossiped.stream().filter(endpoint -> isNew(endpoint, sender, nowMillis)).toList();
   }
 
@@ -120,27 +121,30 @@ final class AddressBook {
         !served.networks().contains(gossiped.endpoint().network()) || isUnwanted(validator);
     return !foreign
         && known
-            .filter(k -> !k.isReplacedBy(gossiped, nowMillis, settings.clock().millis()))
+            .filter(k -> !k.canBeReplacedBy(gossiped, nowMillis, settings.clock().millis()))
             .isEmpty()
-        && (known.isPresent() || isPreferred(validator) || hasRoom(sender, nowMillis));
+        && (known.isPresent()
+            || isMemberOrPinnedGovernor(validator)
+            || tryMakeRoom(sender, nowMillis));
   }
 
   /**
    * Stores the gossiped endpoints that are new to the address book, and returns them. The caller
    * must already have verified their signatures.
    */
-  List<SignedEndpoint> learn(List<SignedEndpoint> valid, Object sender, long nowMillis) {
+  List<SignedEndpoint> storeNewEndpoints(
+      List<SignedEndpoint> valid, Object sender, long nowMillis) {
     List<SignedEndpoint> learned = new ArrayList<>();
     for (SignedEndpoint gossiped : valid) {
       if (isNew(gossiped, sender, nowMillis)) {
         EndpointKey entry = EndpointKey.of(gossiped);
-        if (!book.containsKey(entry) && !isPreferred(entry.validator())) {
+        if (!book.containsKey(entry) && !isMemberOrPinnedGovernor(entry.validator())) {
           evictionCandidate(sender).ifPresent(book::remove);
         }
         book.merge(
             entry,
             KnownEndpoint.first(gossiped, sender, nowMillis),
-            (known, first) -> known.replacedBy(gossiped, sender, nowMillis));
+            (known, first) -> known.withReplacement(gossiped, sender, nowMillis));
         learned.add(gossiped);
         forgetEarlierNode(gossiped.endpoint());
       }
@@ -154,10 +158,10 @@ final class AddressBook {
    */
   private void forgetEarlierNode(Endpoint endpoint) {
     endpoint
-        .nodes()
+        .nodeKeysByAddress()
         .forEach(
             (address, node) -> {
-              if (isPreferred(endpoint.validator())
+              if (isMemberOrPinnedGovernor(endpoint.validator())
                   && !settings.peers().containsKey(address)
                   && !nodeAt.get(address).equals(Optional.of(node))) {
                 nodeAt.remove(address);
@@ -165,18 +169,23 @@ final class AddressBook {
             });
   }
 
-  boolean isPreferred(PublicKey validator) {
+  boolean isMemberOrPinnedGovernor(PublicKey validator) {
     return environment.pins().governors().contains(validator) || served.isMember(validator);
   }
 
-  private boolean hasRoom(Object sender, long nowMillis) {
+  private boolean tryMakeRoom(Object sender, long nowMillis) {
     book.entrySet()
-        .removeIf(e -> !isPreferred(e.getKey().validator()) && !e.getValue().isCurrent(nowMillis));
-    return others().size() < MAX_OTHERS || evictionCandidate(sender).isPresent();
+        .removeIf(
+            e ->
+                !isMemberOrPinnedGovernor(e.getKey().validator())
+                    && !e.getValue().isCurrent(nowMillis));
+    return untrustedEntries().size() < MAX_OTHERS || evictionCandidate(sender).isPresent();
   }
 
-  private List<Map.Entry<EndpointKey, KnownEndpoint>> others() {
-    return book.entrySet().stream().filter(e -> !isPreferred(e.getKey().validator())).toList();
+  private List<Map.Entry<EndpointKey, KnownEndpoint>> untrustedEntries() {
+    return book.entrySet().stream()
+        .filter(e -> !isMemberOrPinnedGovernor(e.getKey().validator()))
+        .toList();
   }
 
   /**
@@ -186,7 +195,7 @@ final class AddressBook {
    * sender}.
    */
   private Optional<EndpointKey> evictionCandidate(Object sender) {
-    List<Map.Entry<EndpointKey, KnownEndpoint>> others = others();
+    List<Map.Entry<EndpointKey, KnownEndpoint>> others = untrustedEntries();
     if (others.size() < MAX_OTHERS) {
       return Optional.empty();
     }
@@ -210,7 +219,7 @@ final class AddressBook {
    * Its host may still serve the old chains on {@link #ARCHIVE_PORT}, so that port is dialed too.
    * Archives of addresses that are no longer advertised are forgotten.
    */
-  void handedOver(ListenAddress node) {
+  void addArchiveAddress(ListenAddress node) {
     archives.values().retainAll(addresses());
     ListenAddress archive = new ListenAddress(node.host(), ARCHIVE_PORT);
     if (settings.peers().containsKey(node)) {
@@ -221,12 +230,13 @@ final class AddressBook {
   }
 
   /** Returns the configured or learned address because of which an address is dialed. */
-  ListenAddress source(ListenAddress dialed) {
+  ListenAddress sourceAddressOf(ListenAddress dialed) {
     return settings.peers().containsKey(dialed) ? dialed : archives.getOrDefault(dialed, dialed);
   }
 
   private Set<ListenAddress> addresses() {
-    return Set.copyOf(dialable(book.values().stream().map(KnownEndpoint::signed).toList()));
+    return Set.copyOf(
+        dialableAddresses(book.values().stream().map(KnownEndpoint::signed).toList()));
   }
 
   /** Returns the node that has answered last at each address that is still known. */
@@ -240,7 +250,10 @@ final class AddressBook {
   List<Address> advertisers(ListenAddress address) {
     return book.values().stream()
         .map(known -> known.signed().endpoint())
-        .filter(one -> isPreferred(one.validator()) && one.nodes().containsKey(address))
+        .filter(
+            one ->
+                isMemberOrPinnedGovernor(one.validator())
+                    && one.nodeKeysByAddress().containsKey(address))
         .map(one -> new Address(one.network(), one.validator()))
         .toList();
   }
@@ -250,9 +263,10 @@ final class AddressBook {
    * configured peers, the members, and the {@link #ARCHIVE_PORT} of hosts that have been upgraded
    * to another network but may still serve their old chains.
    */
-  List<ListenAddress> ofMembers(Set<PublicKey> members, long nowMillis) {
+  List<ListenAddress> dialAddressesFor(Set<PublicKey> members, long nowMillis) {
     return Stream.concat(
-            dialable(lastKnown(members, nowMillis)).stream(), archives.keySet().stream())
+            dialableAddresses(lastKnownEndpoints(members, nowMillis)).stream(),
+            archives.keySet().stream())
         .distinct()
         .toList();
   }
@@ -261,17 +275,17 @@ final class AddressBook {
    * Returns the addresses of configured peers and of the validators that the operator trusts. A
    * node dials these addresses while it is searching for the genesis and knows no committee.
    */
-  List<ListenAddress> trusted(long nowMillis) {
-    return dialable(environment.pins().governors()::contains, nowMillis);
+  List<ListenAddress> trustedAddresses(long nowMillis) {
+    return dialableAddresses(environment.pins().governors()::contains, nowMillis);
   }
 
   /**
-   * Returns the addresses learned through gossip, except those that {@link #trusted} returns.
-   * Addresses that this node has reached before come first.
+   * Returns the addresses learned through gossip, except those that {@link #trustedAddresses}
+   * returns. Addresses that this node has reached before come first.
    */
-  List<ListenAddress> gossiped(long nowMillis) {
-    Set<ListenAddress> trusted = Set.copyOf(trusted(nowMillis));
-    return dialable(validator -> true, nowMillis).stream()
+  List<ListenAddress> gossipedAddresses(long nowMillis) {
+    Set<ListenAddress> trusted = Set.copyOf(trustedAddresses(nowMillis));
+    return dialableAddresses(validator -> true, nowMillis).stream()
         .filter(address -> !trusted.contains(address))
         .sorted(Comparator.comparing(address -> nodeAt(address).isEmpty()))
         .toList();
@@ -289,7 +303,7 @@ final class AddressBook {
    * Returns the current endpoints of these members, and the expired ones of members that have no
    * other. After a long outage, the last known address is the only way to find a member again.
    */
-  private List<SignedEndpoint> lastKnown(Set<PublicKey> members, long nowMillis) {
+  private List<SignedEndpoint> lastKnownEndpoints(Set<PublicKey> members, long nowMillis) {
     List<SignedEndpoint> known = new ArrayList<>(endpoints(members::contains, nowMillis));
     Set<PublicKey> silent = new HashSet<>(members);
     known.forEach(signed -> silent.remove(signed.endpoint().validator()));
@@ -300,14 +314,14 @@ final class AddressBook {
     return known;
   }
 
-  private List<ListenAddress> dialable(Predicate<PublicKey> wanted, long nowMillis) {
-    return dialable(endpoints(wanted, nowMillis));
+  private List<ListenAddress> dialableAddresses(Predicate<PublicKey> wanted, long nowMillis) {
+    return dialableAddresses(endpoints(wanted, nowMillis));
   }
 
-  private List<ListenAddress> dialable(List<SignedEndpoint> endpoints) {
+  private List<ListenAddress> dialableAddresses(List<SignedEndpoint> endpoints) {
     Set<ListenAddress> targets = new LinkedHashSet<>(settings.peers().keySet());
     endpoints.stream()
-        .flatMap(signed -> signed.endpoint().nodes().entrySet().stream())
+        .flatMap(signed -> signed.endpoint().nodeKeysByAddress().entrySet().stream())
         .filter(node -> !node.getValue().equals(settings.nodeKey()))
         .forEach(node -> targets.add(node.getKey()));
     return List.copyOf(targets);
@@ -317,10 +331,12 @@ final class AddressBook {
    * Returns the validator endpoints to send to a peer of this network. Those of committee members
    * and trusted validators come first.
    */
-  List<SignedEndpoint> shared(NetworkId network, long nowMillis) {
+  List<SignedEndpoint> endpointsToShare(NetworkId network, long nowMillis) {
     return endpoints(validator -> true, nowMillis).stream()
         .filter(signed -> signed.endpoint().network() == network)
-        .sorted(Comparator.comparing(signed -> !isPreferred(signed.endpoint().validator())))
+        .sorted(
+            Comparator.comparing(
+                signed -> !isMemberOrPinnedGovernor(signed.endpoint().validator())))
         .toList();
   }
 
@@ -334,10 +350,10 @@ final class AddressBook {
     for (ListenAddress peer : settings.peers().keySet()) {
       AddressRange.ofLiteral(peer.host()).ifPresent(range -> known.put(range, range));
     }
-    for (SignedEndpoint signed : endpoints(this::isPreferred, nowMillis)) {
+    for (SignedEndpoint signed : endpoints(this::isMemberOrPinnedGovernor, nowMillis)) {
       signed
           .endpoint()
-          .nodes()
+          .nodeKeysByAddress()
           .forEach(
               (address, node) ->
                   AddressRange.ofLiteral(address.host())
@@ -351,7 +367,7 @@ final class AddressBook {
    * Records which node key answered at an address. Call this only for outbound connections, because
    * an inbound peer can claim any listen address.
    */
-  void found(ListenAddress address, PublicKey node) {
+  void recordNodeAt(ListenAddress address, PublicKey node) {
     nodeAt.put(address, node);
   }
 
@@ -366,16 +382,17 @@ final class AddressBook {
    * Determines whether a peer is now a committee member, a configured peer or an untrusted peer,
    * and stores the result in its connection. {@code proven} are its validator keys, newest first.
    */
-  void classify(PeerConnection peer, Stream<PublicKey> proven) {
-    List<PublicKey> keys = served.ranked(proven);
+  void updateClassification(PeerConnection peer, Stream<PublicKey> proven) {
+    List<PublicKey> keys = served.selectTopRankedKeys(proven);
     List<PublicKey> memberKeys = keys.stream().filter(key -> served.isMember(key, peer)).toList();
     PeerClass other = isConfigured(peer.nodeKey()) ? PeerClass.PINNED : PeerClass.UNTRUSTED;
-    peer.standing().configured(other == PeerClass.PINNED);
-    peer.standing().aliases(served.aliases());
-    peer.standing().departedKey(keys.stream().filter(key -> served.hasLeft(key, peer)).findFirst());
-    classifySentry(peer);
+    peer.standing().setConfigured(other == PeerClass.PINNED);
+    peer.standing().setAliases(served.aliases());
     peer.standing()
-        .become(
+        .setDepartedKey(keys.stream().filter(key -> served.hasLeft(key, peer)).findFirst());
+    updateSentryRole(peer);
+    peer.standing()
+        .set(
             new PeerClassification.Rank(
                 memberKeys.isEmpty() ? other : PeerClass.MEMBER, keys, memberKeys));
   }
@@ -393,7 +410,7 @@ final class AddressBook {
   /**
    * Stores in a connection what the configuration and the members' endpoints say about sentries.
    */
-  void classifySentry(PeerConnection peer) {
+  void updateSentryRole(PeerConnection peer) {
     List<PublicKey> namedBy =
         book.values().stream()
             .map(known -> known.signed().endpoint())
@@ -406,7 +423,7 @@ final class AddressBook {
             .distinct()
             .toList();
     peer.standing()
-        .become(
+        .set(
             new PeerClassification.SentryRole(
                 settings.sentries().sentries().contains(peer.nodeKey()),
                 settings.sentries().privatePeers().contains(peer.nodeKey()),

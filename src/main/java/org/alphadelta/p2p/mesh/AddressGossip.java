@@ -50,7 +50,7 @@ final class AddressGossip {
     this.checks = checks;
   }
 
-  OwnEndpoints own() {
+  OwnEndpoints ownEndpoints() {
     return own;
   }
 
@@ -63,48 +63,49 @@ final class AddressGossip {
    * thread. Endpoints are dropped without a signature check if they are known, belong to another
    * network or exceed the address book's capacity.
    */
-  void received(PeerConnection.Received message, long nowMillis, Consumer<Checked> then) {
+  void verifyInBackground(PeerConnection.Received message, long nowMillis, Consumer<Checked> then) {
     PeerConnection from = message.connection();
     List<SignedEndpoint> newEndpoints =
         message.message() instanceof GenesisMessage.Endpoints gossiped
-            ? book.newEndpoints(gossiped.endpoints(), sender(from), nowMillis)
+            ? book.selectNewEndpoints(gossiped.endpoints(), quotaKeyOf(from), nowMillis)
             : List.of();
     if (newEndpoints.isEmpty()) {
-      message.done();
+      message.acknowledge();
       return;
     }
-    checks.check(
+    checks.verifyAsync(
         from.peerClass(),
-        from.owner(),
+        from.quotaOwnerName(),
         newEndpoints,
         SignedEndpoint::verify,
         result -> then.accept(new Checked(message, result)));
   }
 
   /**
-   * Takes the verified endpoints; those of known validators wait for {@link #release}. The sender
-   * of a forged endpoint is disconnected, because honest nodes verify before they forward.
+   * Takes the verified endpoints; those of known validators wait for {@link #storeAndForwardDue}.
+   * The sender of a forged endpoint is disconnected, because honest nodes verify before they
+   * forward.
    */
-  void checked(Checked checked, long nowMillis) {
+  void onEndpointsChecked(Checked checked, long nowMillis) {
     PeerConnection from = checked.message().connection();
     for (SignedEndpoint signed : checked.endpoints().valid()) {
-      if (book.isPreferred(signed.endpoint().validator())) {
+      if (book.isMemberOrPinnedGovernor(signed.endpoint().validator())) {
         waiting.merge(
             EndpointKey.of(signed),
             new Waiting(signed, from),
             (first, next) -> book.outranks(next.signed(), first.signed()) ? next : first);
       } else {
-        book.learn(List.of(signed), sender(from), nowMillis);
+        book.storeNewEndpoints(List.of(signed), quotaKeyOf(from), nowMillis);
       }
     }
     if (checked.endpoints().forged().isPresent()) {
       from.close(GoodbyeReason.MISBEHAVED, "an address has an invalid signature");
     }
-    checked.message().done();
+    checked.message().acknowledge();
   }
 
   /** Stores and forwards the waiting endpoints that are due. Returns whether there were any. */
-  boolean release(Supplier<List<PeerConnection>> connections, long nowMillis) {
+  boolean storeAndForwardDue(Supplier<List<PeerConnection>> connections, long nowMillis) {
     limiter.forgetIdle(nowMillis);
     Map<PeerConnection, List<SignedEndpoint>> bySender = new LinkedHashMap<>();
     for (Waiting next : List.copyOf(waiting.values())) {
@@ -112,16 +113,17 @@ final class AddressGossip {
       if (limiter.allows(author, nowMillis)) {
         waiting.remove(author);
         List<SignedEndpoint> learned =
-            book.learn(List.of(next.signed()), sender(next.from()), nowMillis);
+            book.storeNewEndpoints(List.of(next.signed()), quotaKeyOf(next.from()), nowMillis);
         if (!learned.isEmpty()) {
-          limiter.count(author, nowMillis);
+          limiter.recordEvent(author, nowMillis);
           bySender.computeIfAbsent(next.from(), first -> new ArrayList<>()).addAll(learned);
         }
       }
     }
     bySender.forEach(
         (from, learned) ->
-            tell(connections.get().stream().filter(c -> !c.equals(from)).toList(), learned));
+            broadcastEndpoints(
+                connections.get().stream().filter(c -> !c.equals(from)).toList(), learned));
     return !bySender.isEmpty();
   }
 
@@ -130,18 +132,18 @@ final class AddressGossip {
    * address book. This is its validator, or else its node key. For an untrusted inbound peer it is
    * the IP range, because such a peer can change its key at will.
    */
-  private static Object sender(PeerConnection from) {
+  private static Object quotaKeyOf(PeerConnection from) {
     Optional<AddressRange> range = from.standing().range();
-    return from.peerClass() == PeerClass.UNTRUSTED && range.isPresent() && from.account().isEmpty()
+    return from.peerClass() == PeerClass.UNTRUSTED && range.isPresent() && from.quotaKey().isEmpty()
         ? range.get()
-        : from.account().orElse(from.nodeKey());
+        : from.quotaKey().orElse(from.nodeKey());
   }
 
   /**
    * Sends validator endpoints to the given peers. Each peer receives only the endpoints of the
    * network that it is connected for.
    */
-  static void tell(List<PeerConnection> connections, List<SignedEndpoint> endpoints) {
+  static void broadcastEndpoints(List<PeerConnection> connections, List<SignedEndpoint> endpoints) {
     Map<NetworkId, List<SignedEndpoint>> networks =
         endpoints.stream()
             .collect(
@@ -160,12 +162,15 @@ final class AddressGossip {
   }
 
   /** Sends the known endpoints to a newly connected peer, with this validator's own first. */
-  void greet(PeerConnection newcomer, long nowMillis) {
+  void sendKnownEndpoints(PeerConnection newcomer, long nowMillis) {
     NetworkId network = newcomer.wanted().network();
     List<SignedEndpoint> shared =
-        Stream.concat(own.of(network).stream(), book.shared(network, nowMillis).stream()).toList();
+        Stream.concat(
+                own.endpointsFor(network).stream(),
+                book.endpointsToShare(network, nowMillis).stream())
+            .toList();
     if (!shared.isEmpty()) {
-      newcomer.send(GenesisMessage.Endpoints.fitting(shared));
+      newcomer.send(GenesisMessage.Endpoints.truncatedToFrame(shared));
     }
   }
 }

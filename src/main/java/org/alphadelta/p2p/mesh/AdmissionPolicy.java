@@ -43,7 +43,7 @@ record AdmissionPolicy(
   }
 
   @Override
-  public Optional<Long> activation(Wanted chain) {
+  public Optional<Long> activationHeight(Wanted chain) {
     return chain.pairId().map(activations::get);
   }
 
@@ -78,7 +78,7 @@ record AdmissionPolicy(
     boolean isBrief =
         current.filter(wanted::isLaterThan).isPresent()
             && nonce.at(0) % DIALS_PER_FULL_REFUSAL != 0;
-    return Succession.from(wanted, certificates).stream()
+    return Succession.orderForPeer(wanted, certificates).stream()
         .filter(one -> !isBrief || !UpgradeCertificates.successor(one.terms()).equals(wanted))
         .toList();
   }

@@ -83,8 +83,8 @@ record ConnectionSlots(PublicKey self, int limit) {
    */
   record Slot(PeerConnection connection, Optional<AddressRange> range, long sinceMillis) {
 
-    private Optional<Object> network() {
-      return range.map(AddressRange::network);
+    private Optional<Object> subnet() {
+      return range.map(AddressRange::subnet);
     }
 
     private Kind kind() {
@@ -94,7 +94,7 @@ record ConnectionSlots(PublicKey self, int limit) {
       return connection.scope() == Scope.BOOTSTRAP ? Kind.JOINER : Kind.OBSERVER;
     }
 
-    private boolean hasHadItsTime(long nowMillis) {
+    private boolean isPastMinimumStay(long nowMillis) {
       return nowMillis - sinceMillis > (kind() == Kind.JOINER ? JOINER_STAY_MILLIS : STAY_MILLIS);
     }
   }
@@ -145,7 +145,7 @@ record ConnectionSlots(PublicKey self, int limit) {
       PeerClass peerClass = peer.peerClass();
       List<PublicKey> owners =
           switch (peerClass) {
-            case MEMBER -> peer.account().stream().toList();
+            case MEMBER -> peer.quotaKey().stream().toList();
             case PINNED -> List.of(peer.nodeKey());
             case UNTRUSTED -> peer.guardedAccounts();
           };
@@ -163,29 +163,34 @@ record ConnectionSlots(PublicKey self, int limit) {
   Allocation allocate(List<Slot> open, Predicate<AddressRange> isKnownHost, long nowMillis) {
     List<Claim> claims = open.stream().map(Claim::of).toList();
     List<Eviction> evictions = new ArrayList<>();
-    int reserved = fillShares(claims, evictions);
+    int reserved = allocateReservedSlots(claims, evictions);
     int room = Math.max(limit - reserved, limit / UNTRUSTED_PART);
     int maxPerOrigin = Math.max(1, room / CROWD_PART);
-    List<Slot> untrusted = untrusted(claims, nowMillis);
+    List<Slot> untrusted = untrustedSlots(claims, nowMillis);
 
     List<Slot> limited = new ArrayList<>(untrusted);
     limited.removeIf(slot -> slot.range().filter(isKnownHost.negate()).isEmpty());
-    for (List<Slot> group : groups(limited, Slot::range)) {
-      List<Slot> leaving = excess(group, part(RANGE_PART), maxPerOrigin, nowMillis);
+    for (List<Slot> group : groupBy(limited, Slot::range)) {
+      List<Slot> leaving =
+          selectExcess(group, fractionOfLimit(RANGE_PART), maxPerOrigin, nowMillis);
       limited.removeAll(leaving);
-      evict(leaving, Cause.RANGE_FULL, untrusted, evictions);
+      addEvictions(leaving, Cause.RANGE_FULL, untrusted, evictions);
     }
-    for (List<Slot> group : groups(limited, Slot::network)) {
-      evict(
-          excess(group, part(NETWORK_PART), maxPerOrigin, nowMillis),
+    for (List<Slot> group : groupBy(limited, Slot::subnet)) {
+      addEvictions(
+          selectExcess(group, fractionOfLimit(NETWORK_PART), maxPerOrigin, nowMillis),
           Cause.NETWORK_FULL,
           untrusted,
           evictions);
     }
-    evict(excess(untrusted, room, maxPerOrigin, nowMillis), Cause.NODE_FULL, untrusted, evictions);
+    addEvictions(
+        selectExcess(untrusted, room, maxPerOrigin, nowMillis),
+        Cause.NODE_FULL,
+        untrusted,
+        evictions);
     return new Allocation(
         evictions,
-        new SlotUsage(reserved, untrusted.size(), largest(untrusted, Slot::network).size()));
+        new SlotUsage(reserved, untrusted.size(), largestGroup(untrusted, Slot::subnet).size()));
   }
 
   /**
@@ -193,7 +198,7 @@ record ConnectionSlots(PublicKey self, int limit) {
    * before dead ones, and a validator's own before those of its sentries. A sentry of several
    * validators takes any of their shares, so that one of them cannot take it from the others.
    */
-  private static int fillShares(List<Claim> claims, List<Eviction> evictions) {
+  private static int allocateReservedSlots(List<Claim> claims, List<Eviction> evictions) {
     Multiset<Purpose> used = HashMultiset.create();
     List<Claim> owned =
         claims.stream()
@@ -212,13 +217,13 @@ record ConnectionSlots(PublicKey self, int limit) {
   }
 
   /** Returns the connections without an owner, except one for each node that may yet agree. */
-  private static List<Slot> untrusted(List<Claim> claims, long nowMillis) {
+  private static List<Slot> untrustedSlots(List<Claim> claims, long nowMillis) {
     Set<Purpose> awaited = new HashSet<>();
     List<Slot> untrusted = new ArrayList<>();
     for (Claim claim : claims) {
       PeerConnection peer = claim.slot().connection();
       boolean mayAgree =
-          !peer.standing().role().namedBy().isEmpty()
+          !peer.standing().sentryRole().namedBy().isEmpty()
               && nowMillis - claim.slot().sinceMillis() < AGREEMENT_MILLIS;
       if (claim.owners().isEmpty()
           && !(mayAgree && awaited.add(new Purpose(peer.nodeKey(), peer.pair())))) {
@@ -228,7 +233,7 @@ record ConnectionSlots(PublicKey self, int limit) {
     return untrusted;
   }
 
-  private static void evict(
+  private static void addEvictions(
       List<Slot> leaving, Cause cause, List<Slot> untrusted, List<Eviction> evictions) {
     untrusted.removeAll(leaving);
     leaving.forEach(slot -> evictions.add(new Eviction(slot.connection(), cause)));
@@ -238,11 +243,12 @@ record ConnectionSlots(PublicKey self, int limit) {
    * Returns the untrusted connections that must leave so that at most {@code room} stay. A subnet
    * or IP range with more than {@code maxPerOrigin} gives way first.
    */
-  private static List<Slot> excess(List<Slot> rivals, int room, int maxPerOrigin, long nowMillis) {
+  private static List<Slot> selectExcess(
+      List<Slot> rivals, int room, int maxPerOrigin, long nowMillis) {
     List<Slot> staying = new ArrayList<>(rivals);
     List<Slot> leaving = new ArrayList<>();
     while (staying.size() > room) {
-      leaving.add(nextToLeave(staying, maxPerOrigin, nowMillis));
+      leaving.add(selectNextToEvict(staying, maxPerOrigin, nowMillis));
       staying.remove(leaving.getLast());
     }
     return leaving;
@@ -253,33 +259,34 @@ record ConnectionSlots(PublicKey self, int limit) {
    * wash out the peers that were there before. The younger half takes turns, so that idle
    * connections lock nobody out. If none has had its time, the youngest of the largest subnet goes.
    */
-  private static Slot nextToLeave(List<Slot> rivals, int maxPerOrigin, long nowMillis) {
+  private static Slot selectNextToEvict(List<Slot> rivals, int maxPerOrigin, long nowMillis) {
     List<Slot> crowd =
-        crowdOrAll(crowdOrAll(rivals, Slot::network, maxPerOrigin), Slot::range, maxPerOrigin);
-    List<Slot> group = largest(crowd, slot -> Optional.of(slot.kind()));
+        oversizedGroupOrAll(
+            oversizedGroupOrAll(rivals, Slot::subnet, maxPerOrigin), Slot::range, maxPerOrigin);
+    List<Slot> group = largestGroup(crowd, slot -> Optional.of(slot.kind()));
     List<Slot> younger = group.subList((group.size() - 1) / 2, group.size());
-    List<Slot> subnet = largest(younger, Slot::network);
+    List<Slot> subnet = largestGroup(younger, Slot::subnet);
     return younger.stream()
-        .filter(slot -> slot.hasHadItsTime(nowMillis))
+        .filter(slot -> slot.isPastMinimumStay(nowMillis))
         .findFirst()
         .orElse((subnet.isEmpty() ? younger : subnet).getLast());
   }
 
-  private static List<Slot> crowdOrAll(
+  private static List<Slot> oversizedGroupOrAll(
       List<Slot> rivals, Function<Slot, Optional<?>> origin, int maxPerOrigin) {
-    List<Slot> crowd = largest(rivals, origin);
+    List<Slot> crowd = largestGroup(rivals, origin);
     return crowd.size() > maxPerOrigin ? crowd : rivals;
   }
 
   /** Returns the largest group. Of equal groups, it is the one with the youngest connection. */
-  private static List<Slot> largest(List<Slot> slots, Function<Slot, Optional<?>> key) {
-    return groups(slots.reversed(), key).stream()
+  private static List<Slot> largestGroup(List<Slot> slots, Function<Slot, Optional<?>> key) {
+    return groupBy(slots.reversed(), key).stream()
         .reduce(List.of(), (most, next) -> next.size() > most.size() ? next : most)
         .reversed();
   }
 
   /** Groups the slots that have a key, and keeps their order. */
-  private static Collection<List<Slot>> groups(List<Slot> slots, Function<Slot, Optional<?>> key) {
+  private static Collection<List<Slot>> groupBy(List<Slot> slots, Function<Slot, Optional<?>> key) {
     Map<Object, List<Slot>> groups = new LinkedHashMap<>();
     for (Slot slot : slots) {
       key.apply(slot)
@@ -288,7 +295,7 @@ record ConnectionSlots(PublicKey self, int limit) {
     return groups.values();
   }
 
-  private int part(int divisor) {
+  private int fractionOfLimit(int divisor) {
     return Math.max(1, limit / divisor);
   }
 
@@ -296,11 +303,11 @@ record ConnectionSlots(PublicKey self, int limit) {
    * Returns the connection to close if a new one does the same as an open one. Both nodes choose
    * the same.
    */
-  Optional<Eviction> duplicate(PeerConnection newer, List<PeerConnection> open) {
+  Optional<Eviction> findDuplicateToEvict(PeerConnection newer, List<PeerConnection> open) {
     return open.stream()
-        .filter(older -> older.standsIn(newer.nodeKey(), newer.wanted(), newer.inbound()))
+        .filter(older -> older.servesSamePurpose(newer.nodeKey(), newer.wanted(), newer.inbound()))
         .findFirst()
-        .map(older -> new Eviction(replaces(newer, older) ? older : newer, Cause.DUPLICATE));
+        .map(older -> new Eviction(shouldReplace(newer, older) ? older : newer, Cause.DUPLICATE));
   }
 
   /**
@@ -316,7 +323,7 @@ record ConnectionSlots(PublicKey self, int limit) {
    *
    * <p>Both ends follow a dialer's {@code LinkChoice}, unless both have just chosen a replacement.
    */
-  private boolean replaces(PeerConnection newer, PeerConnection older) {
+  private boolean shouldReplace(PeerConnection newer, PeerConnection older) {
     boolean reopened = newer.isTunnel() && older.isTunnel() && newer.inbound() == older.inbound();
     boolean crossed =
         newer.inbound() != older.inbound()
@@ -326,11 +333,11 @@ record ConnectionSlots(PublicKey self, int limit) {
         || (newer.standing().isReplacement() && !crossed)
         || reopened
         || (newer.isTunnel() == older.isTunnel()
-            ? isPreferred(newer) && !isPreferred(older)
+            ? isDialedBySmallerKey(newer) && !isDialedBySmallerKey(older)
             : older.isTunnel());
   }
 
-  private boolean isPreferred(PeerConnection connection) {
+  private boolean isDialedBySmallerKey(PeerConnection connection) {
     boolean smaller = self.compareTo(connection.nodeKey()) < 0;
     return smaller != connection.inbound();
   }

@@ -70,9 +70,10 @@ final class DialPlan {
   /**
    * Returns the dial attempts to start now. Addresses that have been dialed least often come first.
    */
-  List<Dialing.Attempt> due(Collection<ConnectionSlots.Slot> connected, long nowMillis) {
-    return all(connected, nowMillis).stream()
-        .sorted(Comparator.comparingInt(dialing::tries))
+  List<Dialing.Attempt> selectNextAttempts(
+      Collection<ConnectionSlots.Slot> connected, long nowMillis) {
+    return allDueAttempts(connected, nowMillis).stream()
+        .sorted(Comparator.comparingInt(dialing::countTries))
         .limit(MAX_AT_ONCE)
         .toList();
   }
@@ -84,28 +85,28 @@ final class DialPlan {
    *
    * @param held the chains that the sentry runs, if any
    */
-  List<Dialing.Attempt> toSentry(
+  List<Dialing.Attempt> sentryFallbackAttempts(
       ListenAddress sentry,
       Optional<GenesisPairId> held,
       Collection<ConnectionSlots.Slot> connected,
       long nowMillis) {
     if (held.filter(served::serves).isPresent()) {
-      return due(List.of(sentry), new Wanted.Pair(held.get()), connected, nowMillis);
+      return dueAttemptsFor(List.of(sentry), new Wanted.Pair(held.get()), connected, nowMillis);
     }
     // The sentry may know only the network of its pin file, so the networks take turns.
     List<Dialing.Attempt> attempts =
         Stream.concat(
-                Stream.of(unknown()),
+                Stream.of(genesisSearchTarget()),
                 served.networks().stream()
-                    .filter(network -> network != unknown().network())
+                    .filter(network -> network != genesisSearchTarget().network())
                     .map(network -> new Wanted.Unknown(network, 0)))
             .map(wanted -> new Dialing.Attempt(sentry, wanted))
             .toList();
     if (attempts.stream().anyMatch(one -> dialing.isUnderWay(one) || isConnected(one, connected))) {
       return List.of();
     }
-    Wanted next = Collections.min(attempts, Comparator.comparingInt(dialing::tries)).wanted();
-    return due(List.of(sentry), next, connected, nowMillis);
+    Wanted next = Collections.min(attempts, Comparator.comparingInt(dialing::countTries)).wanted();
+    return dueAttemptsFor(List.of(sentry), next, connected, nowMillis);
   }
 
   /**
@@ -123,19 +124,24 @@ final class DialPlan {
     return targets;
   }
 
-  private List<Dialing.Attempt> all(Collection<ConnectionSlots.Slot> connected, long nowMillis) {
+  private List<Dialing.Attempt> allDueAttempts(
+      Collection<ConnectionSlots.Slot> connected, long nowMillis) {
     List<Dialing.Attempt> due = new ArrayList<>();
     served.forEachDialed(
         (pair, members) -> {
           Wanted wanted = new Wanted.Pair(pair);
-          due.addAll(due(book.ofMembers(members, nowMillis), wanted, connected, nowMillis));
+          due.addAll(
+              dueAttemptsFor(
+                  book.dialAddressesFor(members, nowMillis), wanted, connected, nowMillis));
           if (isCutOff(wanted, members, connected, nowMillis)) {
-            due.addAll(gossiped(wanted, connected, nowMillis));
+            due.addAll(dueGossipedAttempts(wanted, connected, nowMillis));
           }
         });
     if (served.isSearching()) {
-      due.addAll(due(book.trusted(nowMillis), unknown(), connected, nowMillis));
-      due.addAll(gossiped(unknown(), connected, nowMillis));
+      due.addAll(
+          dueAttemptsFor(
+              book.trustedAddresses(nowMillis), genesisSearchTarget(), connected, nowMillis));
+      due.addAll(dueGossipedAttempts(genesisSearchTarget(), connected, nowMillis));
     }
     return due;
   }
@@ -144,20 +150,20 @@ final class DialPlan {
    * Returns what a search asks for. A node that has outlived the network of its pin file names its
    * current one, because a peer that joined later refuses the earlier network.
    */
-  private Wanted unknown() {
+  private Wanted genesisSearchTarget() {
     return served
-        .current()
+        .currentPair()
         .map(GenesisPairId::network)
         .filter(network -> network.number() < pinned.network().number())
         .map(network -> new Wanted.Unknown(network, 0))
         .orElse(pinned);
   }
 
-  private List<Dialing.Attempt> gossiped(
+  private List<Dialing.Attempt> dueGossipedAttempts(
       Wanted wanted, Collection<ConnectionSlots.Slot> connected, long nowMillis) {
-    return due(book.gossiped(nowMillis), wanted, connected, nowMillis).stream()
-        .sorted(Comparator.comparingInt(dialing::tries))
-        .limit(Math.max(0, MAX_GOSSIPED - busy(wanted, connected, nowMillis)))
+    return dueAttemptsFor(book.gossipedAddresses(nowMillis), wanted, connected, nowMillis).stream()
+        .sorted(Comparator.comparingInt(dialing::countTries))
+        .limit(Math.max(0, MAX_GOSSIPED - countGossipedInUse(wanted, connected, nowMillis)))
         .toList();
   }
 
@@ -182,23 +188,30 @@ final class DialPlan {
    * These are connections to gossiped addresses that have been open for longer than {@link
    * #GOSSIPED_STAY_MILLIS}.
    */
-  List<PeerConnection> exhausted(Collection<ConnectionSlots.Slot> connected, long nowMillis) {
+  List<PeerConnection> connectionsToRotate(
+      Collection<ConnectionSlots.Slot> connected, long nowMillis) {
     boolean others =
         served.isSearching()
-            && busy(unknown(), connected, nowMillis) >= MAX_GOSSIPED
-            && due(book.gossiped(nowMillis), unknown(), connected, nowMillis).stream()
-                .anyMatch(attempt -> dialing.tries(attempt) == 0);
+            && countGossipedInUse(genesisSearchTarget(), connected, nowMillis) >= MAX_GOSSIPED
+            && dueAttemptsFor(
+                    book.gossipedAddresses(nowMillis), genesisSearchTarget(), connected, nowMillis)
+                .stream()
+                .anyMatch(attempt -> dialing.countTries(attempt) == 0);
     if (!others) {
       return List.of();
     }
     Set<PublicKey> gossiped =
-        book.gossiped(nowMillis).stream()
+        book.gossipedAddresses(nowMillis).stream()
             .flatMap(address -> book.nodeAt(address).stream())
             .collect(Collectors.toSet());
     return connected.stream()
         .filter(slot -> nowMillis - slot.sinceMillis() > GOSSIPED_STAY_MILLIS)
         .map(ConnectionSlots.Slot::connection)
-        .filter(c -> !c.inbound() && c.wanted().equals(unknown()) && gossiped.contains(c.nodeKey()))
+        .filter(
+            c ->
+                !c.inbound()
+                    && c.wanted().equals(genesisSearchTarget())
+                    && gossiped.contains(c.nodeKey()))
         .toList();
   }
 
@@ -206,10 +219,10 @@ final class DialPlan {
    * Returns the dialed connections to close because no known address leads to their nodes any more.
    * A few may stay. A member could otherwise fill all slots, by answering with ever new node keys.
    */
-  List<PeerConnection> abandoned(List<PeerConnection> connected) {
+  List<PeerConnection> findOrphanedConnections(List<PeerConnection> connected) {
     List<PeerConnection> dialed =
         connected.stream()
-            .filter(c -> !c.inbound() && !c.isTunnel() && c.account().isEmpty())
+            .filter(c -> !c.inbound() && !c.isTunnel() && c.quotaKey().isEmpty())
             .toList();
     if (dialed.size() <= MAX_GOSSIPED) {
       return List.of();
@@ -218,14 +231,15 @@ final class DialPlan {
     return dialed.stream().filter(c -> !reached.contains(c.nodeKey())).skip(MAX_GOSSIPED).toList();
   }
 
-  private long busy(Wanted wanted, Collection<ConnectionSlots.Slot> connected, long nowMillis) {
-    return book.gossiped(nowMillis).stream()
+  private long countGossipedInUse(
+      Wanted wanted, Collection<ConnectionSlots.Slot> connected, long nowMillis) {
+    return book.gossipedAddresses(nowMillis).stream()
         .map(address -> new Dialing.Attempt(address, wanted))
         .filter(a -> dialing.isUnderWay(a) || isConnected(a, connected))
         .count();
   }
 
-  private List<Dialing.Attempt> due(
+  private List<Dialing.Attempt> dueAttemptsFor(
       List<ListenAddress> addresses,
       Wanted wanted,
       Collection<ConnectionSlots.Slot> connected,
@@ -251,15 +265,17 @@ final class DialPlan {
                 node.equals(settings.nodeKey())
                     || connected.stream()
                         .map(ConnectionSlots.Slot::connection)
-                        .filter(c -> c.standsIn(node, attempt.wanted(), false))
-                        .anyMatch(c -> !c.isLost() && !mayImprove(attempt.address(), c)))
+                        .filter(c -> c.servesSamePurpose(node, attempt.wanted(), false))
+                        .anyMatch(c -> !c.isLost() && !mayBeBetterPath(attempt.address(), c)))
         .isPresent();
   }
 
-  private boolean mayImprove(ListenAddress address, PeerConnection link) {
+  private boolean mayBeBetterPath(ListenAddress address, PeerConnection link) {
     boolean isVouched =
-        link.standing().advertised().equals(Optional.of(address))
+        link.standing().advertisedAddress().equals(Optional.of(address))
             || settings.peers().getOrDefault(address, Optional.empty()).isPresent();
-    return link.isTunnel() || link.seeksOtherPath() || (link.yieldsToVouched() && isVouched);
+    return link.isTunnel()
+        || link.needsFasterPath()
+        || (link.isReplaceableByVouchedPath() && isVouched);
   }
 }

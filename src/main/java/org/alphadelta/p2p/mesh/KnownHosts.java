@@ -37,17 +37,17 @@ final class KnownHosts {
 
   KnownHosts(AddressBook book, long nowMillis) {
     this.book = book;
-    renew(nowMillis);
+    refresh(nowMillis);
   }
 
-  final void renew(long nowMillis) {
+  final void refresh(long nowMillis) {
     named = book.knownHosts(nowMillis);
     learned.values().forEach(hosts -> hosts.values().removeIf(at -> nowMillis - at > STAY_MILLIS));
     learned.values().removeIf(Map::isEmpty);
     learned.keySet().removeIf(book::isRetired);
   }
 
-  boolean isNamed(AddressRange range) {
+  boolean isConfiguredOrAdvertised(AddressRange range) {
     return named.containsKey(range);
   }
 
@@ -56,7 +56,7 @@ final class KnownHosts {
    * more handshakes. A host that several name pays for itself, or one could use up the others'
    * quota.
    */
-  Object payer(AddressRange range) {
+  Object handshakeQuotaOwner(AddressRange range) {
     Set<Object> owners = new HashSet<>(named.get(range));
     learned.forEach(
         (validator, hosts) -> {
@@ -68,16 +68,17 @@ final class KnownHosts {
   }
 
   boolean isKnown(AddressRange range) {
-    return isNamed(range) || learned.values().stream().anyMatch(hosts -> hosts.containsKey(range));
+    return isConfiguredOrAdvertised(range)
+        || learned.values().stream().anyMatch(hosts -> hosts.containsKey(range));
   }
 
   /**
    * If the peer is a committee member or a sentry that connected from an unknown host, adds that
    * host to the known hosts. Returns whether the host was added.
    */
-  boolean learn(PeerConnection peer, long nowMillis) {
+  boolean tryAddHost(PeerConnection peer, long nowMillis) {
     Optional<AddressRange> range = peer.standing().range().filter(from -> !isKnown(from));
-    Optional<PublicKey> account = peer.account();
+    Optional<PublicKey> account = peer.quotaKey();
     if (account.isEmpty() || range.isEmpty()) {
       return false;
     }

@@ -17,9 +17,9 @@ import org.alphadelta.ledger.ChainHead;
  * The validator keys that count as committee members on the connections of one chain pair.
  *
  * @param committee Alpha's committee. After an upgrade it is the committee that approved it.
- * @param keys that committee (only those who stayed, once both chains {@link #haveGoneOn}), then
- *     Delta's, then the incoming key of a scheduled change, then the keys that have left Alpha and
- *     that Delta has yet to reach
+ * @param keys that committee (only those who stayed, once both chains {@link #areBothPastSplit}),
+ *     then Delta's, then the incoming key of a scheduled change, then the keys that have left Alpha
+ *     and that Delta has yet to reach
  * @param retired the keys that validator changes have taken off both chains
  * @param aliases for each earlier or scheduled key of a validator, its key in {@code committee}
  */
@@ -42,24 +42,25 @@ public record Members(
   /** Returns the members after these blocks. {@code delta} is empty until that chain is open. */
   public static Members of(ChainHead alpha, Optional<ChainHead> delta) {
     Function<ChainHead, Committee> committee =
-        haveGoneOn(alpha, delta) ? ChainHead::committee : ChainHead::lastBeforeSplit;
+        areBothPastSplit(alpha, delta) ? ChainHead::committee : ChainHead::committeeBeforeSplit;
     Set<PublicKey> keys = new LinkedHashSet<>(committee.apply(alpha).keys());
     delta.ifPresent(head -> keys.addAll(committee.apply(head).keys()));
-    incoming(alpha).ifPresent(keys::add);
+    findIncomingKey(alpha).ifPresent(keys::add);
     Set<PublicKey> retired = new HashSet<>();
-    for (PublicKey key : alpha.departed()) {
+    for (PublicKey key : alpha.departedKeys()) {
       if (!keys.contains(key) && delta.isPresent()) {
-        (delta.get().departed(key) ? retired : keys).add(key);
+        (delta.get().hasDeparted(key) ? retired : keys).add(key);
       }
     }
-    return new Members(alpha.lastBeforeSplit(), List.copyOf(keys), retired, aliases(alpha, keys));
+    return new Members(
+        alpha.committeeBeforeSplit(), List.copyOf(keys), retired, aliases(alpha, keys));
   }
 
   /**
    * Returns whether the validators that stayed in an upgrade have continued both chains. The keys
    * that left are then no members any more.
    */
-  public static boolean haveGoneOn(ChainHead alpha, Optional<ChainHead> delta) {
+  public static boolean areBothPastSplit(ChainHead alpha, Optional<ChainHead> delta) {
     return isPastSplit(alpha) && delta.filter(Members::isPastSplit).isPresent();
   }
 
@@ -70,28 +71,28 @@ public record Members(
   private static Map<PublicKey, PublicKey> aliases(ChainHead alpha, Set<PublicKey> keys) {
     Map<PublicKey, PublicKey> aliases = new HashMap<>();
     for (PublicKey key : keys) {
-      alpha.committees().leftAfter(key).stream()
+      alpha.committees().lastHeightOf(key).stream()
           .mapToObj(height -> alpha.committees().at(height).id(key))
-          .flatMap(id -> alpha.lastBeforeSplit().key(id).stream())
+          .flatMap(id -> alpha.committeeBeforeSplit().key(id).stream())
           .filter(current -> !current.equals(key))
           .forEach(current -> aliases.put(key, current));
     }
-    application(alpha)
+    findScheduledApplication(alpha)
         .ifPresent(next -> next.rotates().ifPresent(current -> aliases.put(next.key(), current)));
     return aliases;
   }
 
   /** Returns the key with which Alpha's scheduled change extends the committee, if any. */
-  public static Optional<PublicKey> incoming(ChainHead alpha) {
-    return application(alpha).map(Application::key);
+  public static Optional<PublicKey> findIncomingKey(ChainHead alpha) {
+    return findScheduledApplication(alpha).map(Application::key);
   }
 
-  private static Optional<Application> application(ChainHead alpha) {
+  private static Optional<Application> findScheduledApplication(ChainHead alpha) {
     return alpha
         .state()
         .governance()
         .changes()
         .scheduled()
-        .flatMap(scheduled -> scheduled.change().incoming());
+        .flatMap(scheduled -> scheduled.change().incomingApplication());
   }
 }

@@ -86,33 +86,33 @@ final class OpenConnections {
   }
 
   /** Returns whether a direct connection leads to the node at this address. */
-  boolean isReached(ListenAddress address) {
+  boolean hasDirectConnection(ListenAddress address) {
     Optional<PublicKey> node = book.nodeAt(address);
     return all().stream()
         .anyMatch(c -> !c.isLost() && !c.isTunnel() && node.equals(Optional.of(c.nodeKey())));
   }
 
   /** Gives a new connection a slot, or closes it. Returns whether it stays open. */
-  boolean admit(PeerConnection connection) {
-    book.classify(connection, connection.keys().stream());
-    if (movesToMembersThread(connection)) {
+  boolean admitOrClose(PeerConnection connection) {
+    book.updateClassification(connection, connection.keys().stream());
+    if (forceReconnectIfNewHost(connection)) {
       return false;
     }
     ConnectionSlots.Slot slot =
         new ConnectionSlots.Slot(
             connection,
             connection.isTunnel() ? TUNNEL_RANGE : connection.standing().range(),
-            now());
+            nowMillis());
     List<ConnectionSlots.Slot> candidates = new ArrayList<>(slots());
     candidates.add(slot);
     List<ConnectionSlots.Eviction> evictions = new ArrayList<>();
-    slots.duplicate(connection, all()).ifPresent(evictions::add);
+    slots.findDuplicateToEvict(connection, all()).ifPresent(evictions::add);
     candidates.removeIf(candidate -> isAmong(candidate.connection(), evictions));
-    evictions.addAll(allocate(candidates));
+    evictions.addAll(planEvictions(candidates));
     boolean stays = !isAmong(connection, evictions);
     if (stays) {
       // Before the evictions, so that a peer whose connection is replaced does not leave.
-      roster.opened(connection);
+      roster.onConnectionOpened(connection);
     }
     evict(evictions);
     if (!stays) {
@@ -121,7 +121,7 @@ final class OpenConnections {
     connections.put(connection.peer(), slot);
     if (connection.pair().isPresent() && connection.peerClass() != PeerClass.UNTRUSTED) {
       RoundTrip trip = connection.standing().roundTrip();
-      timings.get(connection.nodeKey()).ifPresent(trip::succeed);
+      timings.get(connection.nodeKey()).ifPresent(trip::inheritScore);
       timings.put(connection.nodeKey(), trip);
     }
     return true;
@@ -133,47 +133,47 @@ final class OpenConnections {
   }
 
   /** Returns who had the slots, if a peer has found none within the last minute. */
-  Optional<SlotUsage> full() {
-    return lastFull.filter(full -> now() - full.atMillis() < FULL_MILLIS).map(Full::usage);
+  Optional<SlotUsage> usageIfRecentlyFull() {
+    return lastFull.filter(full -> nowMillis() - full.atMillis() < FULL_MILLIS).map(Full::usage);
   }
 
   /** A peer can prove keys without end, so only a change of its owner costs an allocation. */
-  void keyProven(PeerConnection connection, PublicKey key) {
-    Optional<PublicKey> earlier = connection.member();
+  void onKeyProven(PeerConnection connection, PublicKey key) {
+    Optional<PublicKey> earlier = connection.firstMemberKey();
     reclassify(connection, Stream.concat(Stream.of(key), connection.keys().stream()));
-    if (!earlier.equals(connection.member())) {
-      reallocate();
+    if (!earlier.equals(connection.firstMemberKey())) {
+      reallocateSlots();
     }
     if (isOpen(connection)) {
-      recognize(connection);
+      sendMembershipVerdict(connection);
     }
   }
 
   /** Classifies a node again because it may have become, or ceased to be, a configured peer. */
-  void identified(PublicKey node) {
+  void reclassifyNode(PublicKey node) {
     all().stream()
         .filter(c -> c.nodeKey().equals(node))
         .forEach(c -> reclassify(c, c.keys().stream()));
-    reallocate();
+    reallocateSlots();
   }
 
-  void membersChanged() {
+  void onMembersChanged() {
     List<PeerConnection> changed = new ArrayList<>();
     for (PeerConnection connection : all()) {
-      boolean wasMember = connection.member().isPresent();
+      boolean wasMember = connection.firstMemberKey().isPresent();
       reclassify(connection, connection.keys().stream());
-      if (wasMember != connection.member().isPresent()) {
+      if (wasMember != connection.firstMemberKey().isPresent()) {
         changed.add(connection);
       }
     }
-    hosts.renew(now());
-    reallocate();
-    changed.stream().filter(this::isOpen).forEach(OpenConnections::recognize);
+    hosts.refresh(nowMillis());
+    reallocateSlots();
+    changed.stream().filter(this::isOpen).forEach(OpenConnections::sendMembershipVerdict);
   }
 
-  void endpointsChanged() {
-    all().forEach(book::classifySentry);
-    reallocate();
+  void onEndpointsChanged() {
+    all().forEach(book::updateSentryRole);
+    reallocateSlots();
   }
 
   /**
@@ -181,15 +181,18 @@ final class OpenConnections {
    * reconnect to the members' thread. A peer can change its mind with every frame, so this is
    * polled.
    */
-  void followSentries() {
-    reallocate();
-    all().stream().filter(peer -> peer.member().isEmpty()).forEach(this::movesToMembersThread);
+  void refreshSentrySlots() {
+    reallocateSlots();
+    all().stream()
+        .filter(peer -> peer.firstMemberKey().isEmpty())
+        .forEach(this::forceReconnectIfNewHost);
   }
 
   /** Tells a peer that has a validator key whether it counts as a member here. */
-  static void recognize(PeerConnection connection) {
+  static void sendMembershipVerdict(PeerConnection connection) {
     if (!connection.keys().isEmpty()) {
-      Verdict verdict = connection.member().isPresent() ? Verdict.MEMBER : Verdict.NO_MEMBER;
+      Verdict verdict =
+          connection.firstMemberKey().isPresent() ? Verdict.MEMBER : Verdict.NO_MEMBER;
       PeerInterceptor.transmit(connection, new PeerMessage.Recognition(verdict), () -> {});
     }
   }
@@ -202,25 +205,28 @@ final class OpenConnections {
     if (!isOpen(connection)) {
       return;
     }
-    boolean wasMember = connection.member().isPresent();
-    book.classify(connection, proven);
-    if (!wasMember && connection.member().isPresent() && movesToMembersThread(connection)) {
+    boolean wasMember = connection.firstMemberKey().isPresent();
+    book.updateClassification(connection, proven);
+    if (!wasMember
+        && connection.firstMemberKey().isPresent()
+        && forceReconnectIfNewHost(connection)) {
       listener.evicted().accept(connection.peer()); // or its next connection is a duplicate
     }
   }
 
-  private void reallocate() {
-    evict(allocate(List.copyOf(slots())));
+  private void reallocateSlots() {
+    evict(planEvictions(List.copyOf(slots())));
   }
 
   /** Returns the connections that get no slot, and notes the reasons for the operator. */
-  private List<ConnectionSlots.Eviction> allocate(List<ConnectionSlots.Slot> candidates) {
-    ConnectionSlots.Allocation allocation = slots.allocate(candidates, hosts::isNamed, now());
+  private List<ConnectionSlots.Eviction> planEvictions(List<ConnectionSlots.Slot> candidates) {
+    ConnectionSlots.Allocation allocation =
+        slots.allocate(candidates, hosts::isConfiguredOrAdvertised, nowMillis());
     for (ConnectionSlots.Eviction eviction : allocation.evictions()) {
       if (eviction.cause() == ConnectionSlots.Cause.SHARE_USED) {
-        eviction.connection().account().map(CostOwner::validator).ifPresent(listener.overQuota());
+        eviction.connection().quotaKey().map(CostOwner::validator).ifPresent(listener.overQuota());
       } else if (eviction.cause() == ConnectionSlots.Cause.NODE_FULL) {
-        lastFull = Optional.of(new Full(allocation.usage(), now()));
+        lastFull = Optional.of(new Full(allocation.usage(), nowMillis()));
       }
     }
     return allocation.evictions();
@@ -232,8 +238,8 @@ final class OpenConnections {
   }
 
   /** Asks a member or a sentry to reconnect if it shares the thread of untrusted peers. */
-  private boolean movesToMembersThread(PeerConnection connection) {
-    boolean moves = hosts.learn(connection, now());
+  private boolean forceReconnectIfNewHost(PeerConnection connection) {
+    boolean moves = hosts.tryAddHost(connection, nowMillis());
     if (moves) {
       connection.close(GoodbyeReason.SLOT_NEEDED, "reconnect to be served as a committee member");
     }
@@ -247,7 +253,7 @@ final class OpenConnections {
     }
   }
 
-  private long now() {
+  private long nowMillis() {
     return settings.ticks().millis();
   }
 }

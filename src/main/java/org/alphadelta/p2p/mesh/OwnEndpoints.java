@@ -51,10 +51,10 @@ final class OwnEndpoints {
    * Notes the address that an own sentry advertises. The configured one may be in a private
    * network.
    */
-  void met(PeerConnection peer) {
+  void recordSentryAddress(PeerConnection peer) {
     if (peer.isOwnSentry()) {
       peer.standing()
-          .advertised()
+          .advertisedAddress()
           .ifPresent(
               address ->
                   sentries.put(peer.nodeKey(), new Endpoint.Sentry(peer.nodeKey(), address)));
@@ -65,7 +65,7 @@ final class OwnEndpoints {
    * Returns the endpoints to sign now, because they are due for renewal or the keys or networks
    * have changed. Unless there are none, the caller must pass the outcome to {@link #signed}.
    */
-  List<Supplier<SignedEndpoint>> due(List<Signer> keys, long nowMillis) {
+  List<Supplier<SignedEndpoint>> takeDueSigningTasks(List<Signer> keys, long nowMillis) {
     Occasion now =
         new Occasion(
             served.networks(),
@@ -78,7 +78,7 @@ final class OwnEndpoints {
       return List.of();
     }
     occasion = now;
-    signed = signed.stream().filter(this::isWanted).toList();
+    signed = signed.stream().filter(this::isOfCurrentKey).toList();
     List<Supplier<SignedEndpoint>> tasks = new ArrayList<>();
     for (NetworkId network : now.networks()) {
       for (Signer key : keys) {
@@ -98,7 +98,7 @@ final class OwnEndpoints {
   }
 
   /** Stores the signed endpoints. An older endpoint stays until its successor is signed. */
-  void signed(KeySigning.Signed<SignedEndpoint> outcome, long nowMillis) {
+  void onSigned(KeySigning.Signed<SignedEndpoint> outcome, long nowMillis) {
     asking = false;
     dueMillis = nowMillis + outcome.retry().orElse(KnownEndpoint.RENEWAL).toMillis();
     Map<EndpointKey, SignedEndpoint> newest = new TreeMap<>();
@@ -114,11 +114,11 @@ final class OwnEndpoints {
     dueMillis = Long.MIN_VALUE;
   }
 
-  List<SignedEndpoint> of(NetworkId network) {
+  List<SignedEndpoint> endpointsFor(NetworkId network) {
     return signed.stream().filter(one -> one.endpoint().network() == network).toList();
   }
 
-  private boolean isWanted(SignedEndpoint one) {
+  private boolean isOfCurrentKey(SignedEndpoint one) {
     return occasion.keys().stream()
         .anyMatch(key -> key.publicKey().equals(one.endpoint().validator()));
   }

@@ -91,7 +91,7 @@ final class PeerConnector {
     ActorRef<Peers.Command> peers = context.getSelf();
     this.budgets =
         new PeerBudgets(
-            settings.memory().budget(settings.ticks()), new WorkBudget(environment.demand()));
+            settings.memory().createBudget(settings.ticks()), new WorkBudget(environment.demand()));
     this.tunnels =
         new Tunnels(
             settings.ticks(),
@@ -106,22 +106,22 @@ final class PeerConnector {
 
     for (String loop : List.of(MEMBERS_DISPATCHER, UNTRUSTED_DISPATCHER)) {
       // Start the socket loops now, because they need file descriptors that may run out later.
-      thread(loop).execute(() -> {});
+      executorOf(loop).execute(() -> {});
     }
   }
 
   /** Records that a peer's handshake has completed or its connection has closed. */
-  void handshakeEnded(ActorRef<Peer.Command> peer) {
-    handshakes.ended(peer);
+  void onHandshakeEnded(ActorRef<Peer.Command> peer) {
+    handshakes.onHandshakeEnded(peer);
     tunnelHandshakes.values().remove(peer);
   }
 
-  void update(List<PeerConnection> connections) {
+  void setEstablished(List<PeerConnection> connections) {
     established = connections;
     closeUnused();
   }
 
-  Set<ActorRef<Peer.Command>> alive() {
+  Set<ActorRef<Peer.Command>> livePeerActors() {
     return Collections.unmodifiableSet(alive);
   }
 
@@ -150,21 +150,24 @@ final class PeerConnector {
   }
 
   /** Records that a peer's actor has stopped. */
-  void peerStopped(ActorRef<Peer.Command> peer) {
+  void onPeerStopped(ActorRef<Peer.Command> peer) {
     alive.remove(peer);
     closing.remove(peer);
   }
 
   void accept(PeerPort.Accepted connection) {
     AddressRange range = AddressRange.of(connection.from().getAddress());
-    if (!settings.sentries().accepts(connection.from().getAddress())) {
-      PeerPort.close(connection.channel());
-    } else if (hosts.isKnown(range) && handshakes.admitsKnown(hosts.payer(range), now())) {
-      begin(connection, true);
+    if (!settings.sentries().allowsInboundFrom(connection.from().getAddress())) {
+      PeerPort.closeQuietly(connection.channel());
+    } else if (hosts.isKnown(range)
+        && handshakes.tryAdmitKnownHost(hosts.handshakeQuotaOwner(range), nowMillis())) {
+      startInboundHandshake(connection, true);
     } else if (isConnectedValidator(range)) {
-      PeerPort.close(connection.channel()); // the queue would add to its quota
+      PeerPort.closeQuietly(connection.channel()); // the queue would add to its quota
     } else {
-      handshakes.offer(range, connection).ifPresent(late -> PeerPort.close(late.channel()));
+      handshakes
+          .enqueueOrEvict(range, connection)
+          .ifPresent(late -> PeerPort.closeQuietly(late.channel()));
     }
   }
 
@@ -172,12 +175,12 @@ final class PeerConnector {
    * Anybody can advertise a host. Only a connection from there shows that it is the validator's.
    */
   private boolean isConnectedValidator(AddressRange host) {
-    return hosts.payer(host) instanceof PublicKey validator
+    return hosts.handshakeQuotaOwner(host) instanceof PublicKey validator
         && established.stream()
             .anyMatch(
                 peer ->
                     peer.standing().range().equals(Optional.of(host))
-                        && peer.account().equals(Optional.of(validator)));
+                        && peer.quotaKey().equals(Optional.of(validator)));
   }
 
   /**
@@ -190,34 +193,36 @@ final class PeerConnector {
    */
   boolean beginHandshakes(int slots) {
     handshakes
-        .late(now())
+        .findOverdue(nowMillis())
         .forEach(
             peer ->
                 peer.tell(new Peer.Close(GoodbyeReason.SLOT_NEEDED, "the handshake is too slow")));
     budgets.memory().tick();
     // Tunnels have their own limit. A validator could otherwise stall some, and keep everybody out.
     if (alive.size() - tunnelHandshakes.size() < slots + 2 * Handshakes.MAX) {
-      handshakes.next(now()).ifPresent(connection -> begin(connection, false));
+      handshakes
+          .dequeueIfAllowed(nowMillis())
+          .ifPresent(connection -> startInboundHandshake(connection, false));
     }
     return handshakes.hasWaiting() || budgets.memory().hasWaiting();
   }
 
-  private void begin(PeerPort.Accepted connection, boolean known) {
+  private void startInboundHandshake(PeerPort.Accepted connection, boolean known) {
     InetSocketAddress from = connection.from();
     AddressRange range = AddressRange.of(from.getAddress());
     ConnectionOrigin origin =
         new ConnectionOrigin.Listened(ListenAddress.of(from).toString(), range);
-    if (bans.has(origin.account(), now())) {
-      PeerPort.close(connection.channel());
+    if (bans.isBanned(origin.costAccount(), nowMillis())) {
+      PeerPort.closeQuietly(connection.channel());
       return;
     }
     ActorRef<Peer.Command> peer =
-        spawn(
+        spawnPeer(
             origin,
             CompletableFuture.completedFuture(connection.channel()),
             hosts.isKnown(range) ? MEMBERS_DISPATCHER : UNTRUSTED_DISPATCHER,
             Optional.empty());
-    handshakes.begun(peer, known, now());
+    handshakes.onHandshakeStarted(peer, known, nowMillis());
   }
 
   PeerMemory memory() {
@@ -230,7 +235,7 @@ final class PeerConnector {
 
   /** Starts the connection on a tunnel that this node has opened. */
   void dialTunnel(TunnelPlan.Opened tunnel) {
-    spawn(
+    spawnPeer(
         new ConnectionOrigin.Tunneled(tunnel.relay(), Optional.of(tunnel)),
         CompletableFuture.completedFuture(tunnel.channel()),
         MEMBERS_DISPATCHER,
@@ -243,8 +248,8 @@ final class PeerConnector {
   void acceptTunnel(Neighbor relay, TunnelChannel channel) {
     ConnectionOrigin origin = new ConnectionOrigin.Tunneled(relay, Optional.empty());
     tunnelHandshakes.put(
-        origin.account(),
-        spawn(
+        origin.costAccount(),
+        spawnPeer(
             origin,
             CompletableFuture.completedFuture(channel),
             MEMBERS_DISPATCHER,
@@ -262,7 +267,7 @@ final class PeerConnector {
     if (origin instanceof ConnectionOrigin.Tunneled) {
       return; // a relay cannot see what it carries
     }
-    bans.add(origin.account(), now());
+    bans.add(origin.costAccount(), nowMillis());
 
     LogCode.PEER_BANNED.log(
         "{} is banned for a minute: it sent too many TLS records without data", origin.address());
@@ -274,17 +279,19 @@ final class PeerConnector {
             attempt,
             Optional.ofNullable(settings.peers().get(attempt.address())).flatMap(key -> key),
             source);
-    if (bans.has(origin.account(), now())) {
-      dialing.failed(attempt, now());
+    if (bans.isBanned(origin.costAccount(), nowMillis())) {
+      dialing.recordFailure(attempt, nowMillis());
       return;
     }
     CompletableFuture<SocketChannel> channel =
-        Dial.start(attempt.address(), dialing.tries(attempt), dialing.own(now()));
-    ActorRef<Peer.Command> peer = spawn(origin, channel, MEMBERS_DISPATCHER, Optional.of(attempt));
-    dialing.started(attempt, peer);
+        Dial.start(
+            attempt.address(), dialing.countTries(attempt), dialing.ownAddresses(nowMillis()));
+    ActorRef<Peer.Command> peer =
+        spawnPeer(origin, channel, MEMBERS_DISPATCHER, Optional.of(attempt));
+    dialing.onDialStarted(attempt, peer);
   }
 
-  private ActorRef<Peer.Command> spawn(
+  private ActorRef<Peer.Command> spawnPeer(
       ConnectionOrigin origin,
       CompletableFuture<? extends ByteChannel> channel,
       String dispatcher,
@@ -293,23 +300,24 @@ final class PeerConnector {
         context.spawnAnonymous(
             Peer.create(
                 new Peer.Shared(
-                    new HandshakeFactory(settings, environment, served.admission(), served.shown()),
+                    new HandshakeFactory(
+                        settings, environment, served.admissionPolicy(), served.keysToProve()),
                     budgets,
                     tunnels,
                     () -> established,
                     report -> context.getSelf().tell(new Peers.Reported(report))),
-                new PeerSocket.Connection(origin, channel, thread(UNTRUSTED_DISPATCHER))),
+                new PeerSocket.Connection(origin, channel, executorOf(UNTRUSTED_DISPATCHER))),
             DispatcherSelector.fromConfig(dispatcher));
     alive.add(peer);
     context.watchWith(peer, new Peers.Ended(peer, attempt));
     return peer;
   }
 
-  private Executor thread(String dispatcher) {
+  private Executor executorOf(String dispatcher) {
     return context.getSystem().dispatchers().lookup(DispatcherSelector.fromConfig(dispatcher));
   }
 
-  private long now() {
+  private long nowMillis() {
     return settings.ticks().millis();
   }
 }

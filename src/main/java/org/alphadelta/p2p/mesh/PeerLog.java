@@ -23,7 +23,7 @@ public record PeerLog(NetworkId network, ValidatorNames names) {
     LogLine line =
         codeOf(peer.peerClass(), change.departure().isPresent())
             // A validator is limited by its own key, because it can make any number of node keys.
-            .with("peer", peer.member().orElse(peer.nodeKey()).hex())
+            .with("peer", peer.firstMemberKey().orElse(peer.nodeKey()).hex())
             .with("node_key", peer.nodeKey().hex())
             .with("address", peer.address())
             .with("inbound", peer.inbound());
@@ -41,8 +41,8 @@ public record PeerLog(NetworkId network, ValidatorNames names) {
   }
 
   private String describe(PeerConnection peer) {
-    return peer.member()
-            .map(key -> "validator " + names.of(new Address(network, key)))
+    return peer.firstMemberKey()
+            .map(key -> "validator " + names.format(new Address(network, key)))
             .orElse("node " + peer.nodeKey().brief())
         + " at "
         + peer.address();

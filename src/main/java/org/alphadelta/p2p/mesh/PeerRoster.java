@@ -24,7 +24,7 @@ final class PeerRoster {
     this.changes = changes;
   }
 
-  void opened(PeerConnection connection) {
+  void onConnectionOpened(PeerConnection connection) {
     if (connections.merge(connection.nodeKey(), 1, Integer::sum) == 1) {
       long now = clock.millis();
       sinceMillis.put(connection.nodeKey(), now);
@@ -32,7 +32,7 @@ final class PeerRoster {
     }
   }
 
-  void closed(PeerConnection connection) {
+  void onConnectionClosed(PeerConnection connection) {
     if (connections.merge(connection.nodeKey(), -1, Integer::sum) == 0) {
       connections.remove(connection.nodeKey());
       sinceMillis.remove(connection.nodeKey());
@@ -42,7 +42,7 @@ final class PeerRoster {
   }
 
   /** Returns the time at which each connected peer came, in milliseconds since 1970. */
-  Map<PublicKey, Long> sinceMillis() {
+  Map<PublicKey, Long> connectedSinceMillis() {
     return Map.copyOf(sinceMillis);
   }
 }

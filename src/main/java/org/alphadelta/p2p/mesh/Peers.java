@@ -239,24 +239,26 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     this.signing = KeySigning.of(context.getSystem());
     this.served = new ServedPairs(environment.pins().network());
     this.book = new AddressBook(settings, environment, served);
-    this.saved = new SavedEndpoints(book, environment, SavedEndpoints.writer(context), now());
-    this.hosts = new KnownHosts(book, now());
+    this.saved =
+        new SavedEndpoints(book, environment, SavedEndpoints.spawnWriter(context), nowMillis());
+    this.hosts = new KnownHosts(book, nowMillis());
     this.gossip = new AddressGossip(book, new OwnEndpoints(settings, served), environment.checks());
     this.plan = new DialPlan(settings, environment, served, book, dialing);
     this.connector = new PeerConnector(context, settings, environment, served, hosts);
     this.tunnels = connector.tunnels();
     this.tunnelPlan = new TunnelPlan(tunnels);
-    this.roster = new PeerRoster(settings.clock(), this::changed);
+    this.roster = new PeerRoster(settings.clock(), this::publishPeerChange);
     this.open =
         new OpenConnections(
             settings,
             book,
             hosts,
             roster,
-            new OpenConnections.Listener(this::hungUp, connector.memory()::exhaustedBy));
+            new OpenConnections.Listener(
+                this::removeConnection, connector.memory()::recordExhaustedShare));
     this.stale = new StaleNodes(settings.nodeKey());
     this.unreachable =
-        new UnreachablePeers(settings.peers().keySet(), open::isReached, LogCode::log);
+        new UnreachablePeers(settings.peers().keySet(), open::hasDirectConnection, LogCode::log);
     this.addresses = Recipient.of(Destination.ADDRESSES, context.getSelf(), AddressesReceived::new);
     timers.startTimerAtFixedRate(new DialDue(), dialEvery);
   }
@@ -264,60 +266,63 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
   @Override
   public Behavior<Command> onMessage(Command command) {
     switch (command) {
-      case Serve serve -> serve(serve);
-      case Follow(GenesisPairId pair, Members members) -> follow(pair, members);
-      case Rest rest -> rest(rest);
-      case Bootstrap search -> search(search.to());
+      case Serve serve -> servePair(serve);
+      case Follow(GenesisPairId pair, Members members) -> updateMembers(pair, members);
+      case Rest rest -> serveBlocksOnly(rest);
+      case Bootstrap search -> setGenesisSearch(search.to());
       case ServeGenesis serve -> {
         refusals = serve.refusals();
-        served.genesisStore(serve.store());
-        open.all().forEach(connection -> introduce(connection, List.of(serve.store())));
+        served.setGenesisStore(serve.store());
+        open.all().forEach(connection -> addRecipients(connection, List.of(serve.store())));
       }
-      case Run run -> served.run(run.current());
-      case Explain explain -> served.explain(explain.certificates());
+      case Run run -> served.setCurrentPair(run.current());
+      case Explain explain -> served.setCertificates(explain.certificates());
       case Schedule(GenesisPairId pair, long activation) -> {
-        if (served.schedule(pair, activation)) {
+        if (served.recordActivationHeight(pair, activation)) {
           open.all().forEach(served::announceUpgrade);
         }
       }
-      case SignFor sign -> signFor(sign.term().filter(next -> next.keys().isPresent()));
+      case SignFor sign -> setSigningTerm(sign.term().filter(next -> next.keys().isPresent()));
       case Report report -> changes = Optional.of(report.to());
       case Connected ask ->
           ask.replyTo()
               .tell(
                   new Connections(
                       open.all(),
-                      roster.sinceMillis(),
-                      served.announcements(open.all()),
-                      unreachable.foreign(),
-                      connector.memory().exhausted().stream().filter(served::isMember).toList(),
-                      dialing.countFull(now()),
-                      open.full()));
+                      roster.connectedSinceMillis(),
+                      served.upgradeAnnouncements(open.all()),
+                      unreachable.describeForeignChains(),
+                      connector.memory().exhaustedValidators().stream()
+                          .filter(served::isMember)
+                          .toList(),
+                      dialing.countFullPeers(nowMillis()),
+                      open.usageIfRecentlyFull()));
       case EndpointsSigned(Term of, var signed) -> {
         if (term.equals(Optional.of(of))) {
-          gossip.own().signed(signed, now());
-          AddressGossip.tell(open.all(), signed.results());
+          gossip.ownEndpoints().onSigned(signed, nowMillis());
+          AddressGossip.broadcastEndpoints(open.all(), signed.results());
         }
       }
-      case Ended ended -> ended(ended);
+      case Ended ended -> onPeerStopped(ended);
       case AddressesReceived(PeerConnection.Event event) -> {
         if (event instanceof PeerConnection.Received received) {
           ActorRef<Command> self = getContext().getSelf();
-          gossip.received(received, now(), checked -> self.tell(new AddressesChecked(checked)));
+          gossip.verifyInBackground(
+              received, nowMillis(), checked -> self.tell(new AddressesChecked(checked)));
         }
       }
       case AddressesChecked(AddressGossip.Checked checked) -> {
-        gossip.checked(checked, now());
-        releaseEndpoints();
+        gossip.onEndpointsChecked(checked, nowMillis());
+        applyDueEndpoints();
       }
-      case Reported(PeerReport report) -> reported(report);
+      case Reported(PeerReport report) -> onPeerReport(report);
       case Incoming incoming -> {
         connector.accept(incoming.connection());
-        serveWaiting();
-        maintainEvery(DIAL_EVERY);
+        startQueuedHandshakes();
+        setMaintenanceInterval(DIAL_EVERY);
       }
       case TunnelAccepted tunnel -> connector.acceptTunnel(tunnel.relay(), tunnel.channel());
-      case HandshakeDue due -> serveWaiting();
+      case HandshakeDue due -> startQueuedHandshakes();
       case DialDue due -> maintainConnections();
     }
     return this;
@@ -328,36 +333,36 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
     return ChildFailures.escalate(signal);
   }
 
-  private void reported(PeerReport report) {
+  private void onPeerReport(PeerReport report) {
     switch (report) {
-      case PeerReport.Established established -> established(established.connection());
+      case PeerReport.Established established -> onEstablished(established.connection());
       case PeerReport.KeyProven(PeerConnection connection, PublicKey key) -> {
-        open.keyProven(connection, key);
+        open.onKeyProven(connection, key);
         if (connection.isPrivatePeer()) {
-          advanceTunnels();
+          maintainTunnels();
         }
       }
-      case PeerReport.Recognized(PeerConnection connection) -> recognized(connection);
-      case PeerReport.HungUp left -> hungUp(left.peer());
+      case PeerReport.Recognized(PeerConnection connection) -> onRecognizedAsMember(connection);
+      case PeerReport.HungUp left -> removeConnection(left.peer());
       case PeerReport.RefusedWith refused -> refusals.accept(refused.certificates());
       case PeerReport.SentryElsewhere(ListenAddress address, Optional<GenesisPairId> held) ->
-          dial(plan.toSentry(address, held, open.slots(), now()));
-      case PeerReport.MovedToLaterNetwork(ListenAddress address) -> book.handedOver(address);
+          dial(plan.sentryFallbackAttempts(address, held, open.slots(), nowMillis()));
+      case PeerReport.MovedToLaterNetwork(ListenAddress address) -> book.addArchiveAddress(address);
       case PeerReport.DialFailed(
               ListenAddress address,
               String reason,
               Optional<String> foreign) -> {
-        unreachable.failed(address, reason, now());
-        unreachable.runs(address, foreign);
+        unreachable.onDialFailed(address, reason, nowMillis());
+        unreachable.recordForeignChain(address, foreign);
       }
       case PeerReport.ReachedItself(ListenAddress address, SocketAddress remote) -> {
-        dialing.reachedItself(remote, now());
-        if (unreachable.isNewlyOwn(address)) {
+        dialing.recordOwnAddress(remote, nowMillis());
+        if (unreachable.tryRecordOwnAddress(address)) {
           LogCode.PEER_SELF.log("the configured peer {} is this node itself", address);
         }
       }
       case PeerReport.AlreadyConnected(ListenAddress address, PublicKey node) ->
-          found(address, node);
+          recordNodeAt(address, node);
       case PeerReport.Misled(ListenAddress address, PublicKey node) ->
           book.advertisers(address)
               .forEach(
@@ -372,51 +377,53 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
   }
 
   /** An address makes one node a configured peer, so the node that answered earlier loses that. */
-  private void found(ListenAddress address, PublicKey node) {
+  private void recordNodeAt(ListenAddress address, PublicKey node) {
     Optional<PublicKey> earlier = book.nodeAt(address);
-    book.found(address, node);
-    earlier.ifPresent(open::identified);
-    open.identified(node);
+    book.recordNodeAt(address, node);
+    earlier.ifPresent(open::reclassifyNode);
+    open.reclassifyNode(node);
   }
 
-  private void releaseEndpoints() {
-    if (gossip.release(open::all, now())) {
-      open.endpointsChanged();
-      dial(); // a member may have moved to a machine that cannot dial this one
+  private void applyDueEndpoints() {
+    if (gossip.storeAndForwardDue(open::all, nowMillis())) {
+      open.onEndpointsChanged();
+      dialDueAddresses(); // a member may have moved to a machine that cannot dial this one
     }
   }
 
   private void maintainConnections() {
-    releaseEndpoints();
-    unreachable.update();
-    saved.update(now());
-    open.all().stream().filter(PeerConnection::isLost).forEach(c -> dialing.ended(c.peer()));
-    hosts.renew(now());
-    showKeys();
+    applyDueEndpoints();
+    unreachable.reportReconnected();
+    saved.saveIfDue(nowMillis());
+    open.all().stream()
+        .filter(PeerConnection::isLost)
+        .forEach(c -> dialing.onConnectionEnded(c.peer()));
+    hosts.refresh(nowMillis());
+    proveAndAdvertiseKeys();
     served
-        .announcements(open.all())
-        .ifPresent(u -> stale.newWarnings(u, now()).forEach(LogCode.PEER_OUTDATED::log));
-    plan.exhausted(open.slots(), now())
+        .upgradeAnnouncements(open.all())
+        .ifPresent(u -> stale.takeNewWarnings(u, nowMillis()).forEach(LogCode.PEER_OUTDATED::log));
+    plan.connectionsToRotate(open.slots(), nowMillis())
         .forEach(
             peer -> peer.close(GoodbyeReason.SLOT_NEEDED, "trying other peers for the genesis"));
-    plan.abandoned(open.all())
+    plan.findOrphanedConnections(open.all())
         .forEach(
             peer -> peer.close(GoodbyeReason.SLOT_NEEDED, "no known address leads to this node"));
-    dial();
-    open.followSentries();
-    advanceTunnels();
-    serveWaiting();
-    maintainEvery(isAlone() ? ALONE_EVERY : DIAL_EVERY);
+    dialDueAddresses();
+    open.refreshSentrySlots();
+    maintainTunnels();
+    startQueuedHandshakes();
+    setMaintenanceInterval(isAlone() ? ALONE_EVERY : DIAL_EVERY);
   }
 
   private boolean isAlone() {
-    return connector.alive().isEmpty()
+    return connector.livePeerActors().isEmpty()
         && settings.peers().isEmpty()
         && !served.isSearching()
-        && book.endpoints(key -> !book.isOwn(key), now()).isEmpty();
+        && book.endpoints(key -> !book.isOwn(key), nowMillis()).isEmpty();
   }
 
-  private void maintainEvery(Duration interval) {
+  private void setMaintenanceInterval(Duration interval) {
     if (!interval.equals(dialEvery)) {
       dialEvery = interval;
       timers.startTimerAtFixedRate(new DialDue(), interval);
@@ -424,26 +431,27 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
   }
 
   /** Repeats itself for as long as connections wait for a handshake or for memory. */
-  private void serveWaiting() {
+  private void startQueuedHandshakes() {
     if (!timers.isTimerActive(new HandshakeDue())
         && connector.beginHandshakes(Math.max(settings.maxPeers(), open.slots().size()))) {
       timers.startSingleTimer(new HandshakeDue(), Duration.ofMillis(Handshakes.PACE_MILLIS));
     }
   }
 
-  private void advanceTunnels() {
-    tunnels.update(neighbors());
+  private void maintainTunnels() {
+    tunnels.updateNeighbors(neighbors());
     tunnelPlan
-        .advance(neighbors(), plan.tunnelTargets(!shown.isEmpty()), now())
+        .openDueTunnels(neighbors(), plan.tunnelTargets(!shown.isEmpty()), nowMillis())
         .forEach(connector::dialTunnel);
   }
 
-  private void dial() {
-    dial(plan.due(open.slots(), now()));
+  private void dialDueAddresses() {
+    dial(plan.selectNextAttempts(open.slots(), nowMillis()));
   }
 
   private void dial(List<Dialing.Attempt> attempts) {
-    attempts.forEach(attempt -> connector.dial(attempt, book.source(attempt.address()), dialing));
+    attempts.forEach(
+        attempt -> connector.dial(attempt, book.sourceAddressOf(attempt.address()), dialing));
   }
 
   private Neighbors neighbors() {
@@ -451,69 +459,69 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
         open.all(), shown.stream().map(Signer::publicKey).collect(Collectors.toSet()));
   }
 
-  private void changed(PeerChange change) {
+  private void publishPeerChange(PeerChange change) {
     changes.ifPresent(to -> to.tell(change));
   }
 
-  private long now() {
+  private long nowMillis() {
     return settings.ticks().millis();
   }
 
   /** A search does not dial the peers to which it has a connection already. */
-  private void search(Optional<Recipient<?>> to) {
+  private void setGenesisSearch(Optional<Recipient<?>> to) {
     boolean begins = to.isPresent() && !served.isSearching();
-    served.search(to);
+    served.setGenesisSearch(to);
     if (begins) {
       open.all().stream()
-          .filter(served::isForSearch)
-          .forEach(peer -> introduce(peer, List.of(to.orElseThrow())));
+          .filter(served::isForGenesisSearch)
+          .forEach(peer -> addRecipients(peer, List.of(to.orElseThrow())));
     }
   }
 
-  private void serve(Serve serve) {
-    Set<PublicKey> joining = joining(serve.members().keys());
-    List<Recipient<?>> fresh = served.serve(serve);
-    membersChanged(joining);
+  private void servePair(Serve serve) {
+    Set<PublicKey> joining = selectNewMembers(serve.members().keys());
+    List<Recipient<?>> fresh = served.registerPair(serve);
+    onMembersChanged(joining);
     if (fresh.isEmpty()) {
       return; // a second Opened event would reset a recipient's state for the connection
     }
     open.all().stream()
         .filter(connection -> connection.pair().equals(Optional.of(serve.pair())))
-        .forEach(connection -> introduce(connection, fresh));
+        .forEach(connection -> addRecipients(connection, fresh));
     // Dial immediately: the validator misses votes until it is connected.
-    dial();
+    dialDueAddresses();
   }
 
-  private void rest(Rest rest) {
-    serve(new Serve(rest.pair(), Scope.READ_ONLY, false, Committee.EMPTY, rest.servers()));
+  private void serveBlocksOnly(Rest rest) {
+    servePair(new Serve(rest.pair(), Scope.READ_ONLY, false, Committee.EMPTY, rest.servers()));
     open.all().stream()
         .filter(connection -> connection.pair().equals(Optional.of(rest.pair())))
         .forEach(
             connection ->
                 connection.close(GoodbyeReason.CHAIN_CHANGED, "this node has left these chains"));
-    follow(rest.pair(), Members.of(Committee.EMPTY));
+    updateMembers(rest.pair(), Members.of(Committee.EMPTY));
   }
 
-  private void follow(GenesisPairId pair, Members members) {
-    Set<PublicKey> joining = joining(members.keys());
-    served.follow(pair, members);
-    membersChanged(joining);
-    dial();
+  private void updateMembers(GenesisPairId pair, Members members) {
+    Set<PublicKey> joining = selectNewMembers(members.keys());
+    served.setMembers(pair, members);
+    onMembersChanged(joining);
+    dialDueAddresses();
   }
 
-  private Set<PublicKey> joining(List<PublicKey> members) {
+  private Set<PublicKey> selectNewMembers(List<PublicKey> members) {
     return members.stream().filter(key -> !served.isMember(key)).collect(Collectors.toSet());
   }
 
-  private void membersChanged(Set<PublicKey> joining) {
+  private void onMembersChanged(Set<PublicKey> joining) {
     book.forgetUnwanted();
-    showKeys();
-    open.membersChanged();
+    proveAndAdvertiseKeys();
+    open.onMembersChanged();
     // These endpoints were not forwarded while their keys were unknown.
-    AddressGossip.tell(open.all(), book.endpoints(joining::contains, now()));
+    AddressGossip.broadcastEndpoints(open.all(), book.endpoints(joining::contains, nowMillis()));
   }
 
-  private void signFor(Optional<Term> next) {
+  private void setSigningTerm(Optional<Term> next) {
     if (next.equals(term)) {
       return;
     }
@@ -521,48 +529,49 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
       connector.closeAll();
     }
     term = next;
-    served.signWith(next.flatMap(Term::keys));
+    served.setSigningKeys(next.flatMap(Term::keys));
     book.forgetUnwanted();
-    gossip.own().clear();
-    showKeys();
-    redialed.addAll(connector.alive());
+    gossip.ownEndpoints().clear();
+    proveAndAdvertiseKeys();
+    redialed.addAll(connector.livePeerActors());
     dialing.forgetFailures();
-    dial();
+    dialDueAddresses();
     if (next.isPresent()) {
-      tunnelPlan.takeOver(neighbors(), plan.tunnelTargets(!shown.isEmpty()), now());
+      tunnelPlan.onSigningStarted(neighbors(), plan.tunnelTargets(!shown.isEmpty()), nowMillis());
     }
-    advanceTunnels();
+    maintainTunnels();
   }
 
   /**
    * Until now, the peer may have dropped this node's consensus messages and refused its tunnels.
    */
-  private void recognized(PeerConnection connection) {
+  private void onRecognizedAsMember(PeerConnection connection) {
     if (term.isEmpty() || !open.all().contains(connection)) {
       return;
     }
     served.recipients(connection).stream()
         .filter(to -> to.destination() == Destination.CONSENSUS)
-        .forEach(to -> to.tell(new PeerConnection.Opened(connection)));
-    if (tunnelPlan.recognizedBy(connection)) {
-      advanceTunnels();
+        .forEach(to -> to.send(new PeerConnection.Opened(connection)));
+    if (tunnelPlan.recordRecognition(connection)) {
+      maintainTunnels();
     }
   }
 
   /** Proves and advertises this validator's keys, if they have changed or a renewal is due. */
-  private void showKeys() {
-    List<Signer> now = served.shown();
+  private void proveAndAdvertiseKeys() {
+    List<Signer> now = served.keysToProve();
     if (!now.equals(shown)) {
       shown = now;
       open.all().forEach(connection -> connection.peer().tell(new Peer.Show(now)));
     }
-    List<Supplier<SignedEndpoint>> tasks = gossip.own().due(now, now());
+    List<Supplier<SignedEndpoint>> tasks =
+        gossip.ownEndpoints().takeDueSigningTasks(now, nowMillis());
     if (!tasks.isEmpty()) {
       ActorRef<Command> self = getContext().getSelf();
       Term of = term.orElseThrow();
       // A holder that wakes from a freeze must not supersede the address of its successor.
       BooleanSupplier isHeld = of.tenure().map(Term.Tenure::isHeld).orElse(() -> true);
-      signing.sign(tasks, isHeld, signed -> self.tell(new EndpointsSigned(of, signed)));
+      signing.signInBackground(tasks, isHeld, signed -> self.tell(new EndpointsSigned(of, signed)));
     }
   }
 
@@ -570,69 +579,69 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
    * Adds actors as recipients of a connection's messages. Each new recipient is told that the
    * connection is open before it receives any message from it.
    */
-  private void introduce(PeerConnection connection, List<Recipient<?>> fresh) {
+  private void addRecipients(PeerConnection connection, List<Recipient<?>> fresh) {
     fresh.stream()
-        .filter(to -> to.hears(connection.scope()))
-        .forEach(to -> to.tell(new PeerConnection.Opened(connection)));
+        .filter(to -> to.canReceiveIn(connection.scope()))
+        .forEach(to -> to.send(new PeerConnection.Opened(connection)));
     List<Recipient<?>> all = new ArrayList<>(served.recipients(connection));
     all.add(addresses);
     connection.peer().tell(new Peer.Route(all));
   }
 
-  private void established(PeerConnection connection) {
-    connector.handshakeEnded(connection.peer());
+  private void onEstablished(PeerConnection connection) {
+    connector.onHandshakeEnded(connection.peer());
     dialing
-        .established(connection.peer())
-        .ifPresent(attempt -> found(attempt.address(), connection.nodeKey()));
-    if (connector.isClosing(connection.peer()) || !open.admit(connection)) {
+        .onEstablished(connection.peer())
+        .ifPresent(attempt -> recordNodeAt(attempt.address(), connection.nodeKey()));
+    if (connector.isClosing(connection.peer()) || !open.admitOrClose(connection)) {
       return;
     }
-    tunnels.update(neighbors());
-    connector.update(open.all());
-    gossip.own().met(connection);
-    settings.interceptor().opened(connection);
-    introduce(connection, served.recipients(connection));
-    OpenConnections.recognize(connection);
+    tunnels.updateNeighbors(neighbors());
+    connector.setEstablished(open.all());
+    gossip.ownEndpoints().recordSentryAddress(connection);
+    settings.interceptor().onPeerConnected(connection);
+    addRecipients(connection, served.recipients(connection));
+    OpenConnections.sendMembershipVerdict(connection);
     if (term.isPresent()) {
       connection.peer().tell(new Peer.Show(shown)); // they may have changed since the dial
     }
-    gossip.greet(connection, now());
+    gossip.sendKnownEndpoints(connection, nowMillis());
     served.announceUpgrade(connection); // it may have been scheduled after the hello
   }
 
-  private void hungUp(ActorRef<Peer.Command> peer) {
-    connector.handshakeEnded(peer);
-    open.remove(peer).ifPresent(this::closed);
+  private void removeConnection(ActorRef<Peer.Command> peer) {
+    connector.onHandshakeEnded(peer);
+    open.remove(peer).ifPresent(this::onConnectionClosed);
   }
 
-  private void closed(PeerConnection connection) {
-    tunnels.update(neighbors());
-    connector.update(open.all());
-    roster.closed(connection);
+  private void onConnectionClosed(PeerConnection connection) {
+    tunnels.updateNeighbors(neighbors());
+    connector.setEstablished(open.all());
+    roster.onConnectionClosed(connection);
     if (connection.standing().departure().isForLackOfSlot()) {
       dialing
-          .refused(connection.peer(), now())
+          .recordSlotRefusal(connection.peer(), nowMillis())
           .ifPresent(
               address ->
                   LogCode.PEER_FULL.log(
                       "the peer at {} is full: it has no connection slot for this node. The node keeps trying, with longer pauses.",
                       address));
     }
-    settings.interceptor().closed(connection, connection.standing().departure());
-    served.recipients(connection).forEach(to -> to.tell(new PeerConnection.Closed(connection)));
+    settings.interceptor().onPeerDisconnected(connection, connection.standing().departure());
+    served.recipients(connection).forEach(to -> to.send(new PeerConnection.Closed(connection)));
   }
 
-  private void ended(Ended ended) {
-    hungUp(ended.peer());
-    connector.peerStopped(ended.peer());
-    dialing.ended(ended.peer());
+  private void onPeerStopped(Ended ended) {
+    removeConnection(ended.peer());
+    connector.onPeerStopped(ended.peer());
+    dialing.onConnectionEnded(ended.peer());
     if (redialed.remove(ended.peer())) {
-      dial();
+      dialDueAddresses();
       return;
     }
     ended
         .dialed()
         .filter(attempt -> !plan.isConnected(attempt, open.slots()))
-        .ifPresent(attempt -> dialing.failed(attempt, now()));
+        .ifPresent(attempt -> dialing.recordFailure(attempt, nowMillis()));
   }
 }

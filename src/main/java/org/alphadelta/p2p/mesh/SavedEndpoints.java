@@ -59,7 +59,7 @@ final class SavedEndpoints {
   }
 
   /** Starts a child actor for the writes, so that none delays its parent or outlives it. */
-  static Executor writer(ActorContext<?> parent) {
+  static Executor spawnWriter(ActorContext<?> parent) {
     ActorRef<Write> child =
         parent.spawn(
             Behaviors.<Write>receiveMessage(
@@ -74,10 +74,10 @@ final class SavedEndpoints {
   }
 
   /** Saves the news of the address book, if a write is due. */
-  void update(long nowMillis) {
+  void saveIfDue(long nowMillis) {
     changed |= saved.keySet().removeIf(book::isRetired);
     int before = saved.size();
-    for (SignedEndpoint signed : book.endpoints(book::isPreferred, nowMillis)) {
+    for (SignedEndpoint signed : book.endpoints(book::isMemberOrPinnedGovernor, nowMillis)) {
       if (isNewer(signed)) {
         saved.put(signed.endpoint().validator(), signed);
         changed = true;
@@ -86,7 +86,7 @@ final class SavedEndpoints {
     if (changed && (nowMillis >= dueMillis || saved.size() > before)) {
       changed = false;
       dueMillis = nowMillis + PAUSE_MILLIS;
-      List<Bytes> values = mostUseful();
+      List<Bytes> values = encodeMostUseful();
       writer.execute(() -> write(values));
     }
   }
@@ -97,10 +97,11 @@ final class SavedEndpoints {
   }
 
   /** Keeps the endpoints of non-members too, because a node that starts knows no committee yet. */
-  private List<Bytes> mostUseful() {
+  private List<Bytes> encodeMostUseful() {
     return saved.values().stream()
         .sorted(
-            Comparator.comparing((SignedEndpoint s) -> !book.isPreferred(s.endpoint().validator()))
+            Comparator.comparing(
+                    (SignedEndpoint s) -> !book.isMemberOrPinnedGovernor(s.endpoint().validator()))
                 .thenComparingLong(s -> -s.endpoint().serial()))
         .limit(MAX_SAVED)
         .map(SignedEndpoint::canonical)
@@ -129,7 +130,7 @@ final class SavedEndpoints {
     try {
       file.replace(values);
     } catch (DiskFailure failure) {
-      if (failure.isOfSync()) {
+      if (failure.isSyncFailure()) {
         throw failure;
       }
       LogCode.PEER_ADDRESS_FILE.log(

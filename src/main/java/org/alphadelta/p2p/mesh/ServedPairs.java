@@ -65,21 +65,21 @@ final class ServedPairs {
    * Adds a chain pair to those that this node serves, or updates its entry. Returns the receiving
    * actors that were not yet registered for this pair.
    */
-  List<Recipient<?>> serve(Peers.Serve serve) {
+  List<Recipient<?>> registerPair(Peers.Serve serve) {
     Optional<Peers.Serve> before = Optional.ofNullable(served.put(serve.pair(), serve));
     if (!members.containsKey(serve.pair())) {
       members.put(serve.pair(), Members.of(serve.members()));
     }
-    rank();
+    rebuildMemberRanks();
     return serve.recipients().stream()
         .filter(to -> before.filter(b -> isAmong(to, b.recipients())).isEmpty())
         .toList();
   }
 
   /** Replaces the members of a chain pair. */
-  void follow(GenesisPairId pair, Members now) {
+  void setMembers(GenesisPairId pair, Members now) {
     members.put(pair, now);
-    rank();
+    rebuildMemberRanks();
   }
 
   /**
@@ -87,7 +87,7 @@ final class ServedPairs {
    * its class that a validator change has removed since. Chains that an upgrade has replaced add no
    * keys at all.
    */
-  private void rank() {
+  private void rebuildMemberRanks() {
     Map<PublicKey, PublicKey> all = new HashMap<>();
     members.values().forEach(one -> all.putAll(one.aliases()));
     aliases = Map.copyOf(all);
@@ -131,20 +131,20 @@ final class ServedPairs {
    * Starts or stops the search for a genesis. The recipient stays, because a dial may complete
    * after the search, and the next search must know that connection.
    */
-  void search(Optional<Recipient<?>> to) {
+  void setGenesisSearch(Optional<Recipient<?>> to) {
     searching = to.isPresent();
     search = to.or(() -> search);
   }
 
-  void genesisStore(Recipient<?> to) {
+  void setGenesisStore(Recipient<?> to) {
     genesisStore = Optional.of(to);
   }
 
-  void run(GenesisPairId pair) {
+  void setCurrentPair(GenesisPairId pair) {
     current = Optional.of(pair);
   }
 
-  void explain(List<UpgradeCertificate> found) {
+  void setCertificates(List<UpgradeCertificate> found) {
     certificates = found;
   }
 
@@ -152,7 +152,7 @@ final class ServedPairs {
    * Records the height at which an upgrade of these Alpha and Delta chains takes effect. Returns
    * false if the same height was already recorded for them.
    */
-  boolean schedule(GenesisPairId pair, long activation) {
+  boolean recordActivationHeight(GenesisPairId pair, long activation) {
     return !Long.valueOf(activation).equals(activations.put(pair, activation));
   }
 
@@ -170,7 +170,7 @@ final class ServedPairs {
    * Returns what the connected peers have announced about an upgrade of the chains that this node
    * runs. Returns empty if the node runs no chains yet.
    */
-  Optional<UpgradeAnnouncements> announcements(Collection<PeerConnection> connections) {
+  Optional<UpgradeAnnouncements> upgradeAnnouncements(Collection<PeerConnection> connections) {
     return current
         .flatMap(pair -> Optional.ofNullable(served.get(pair)))
         .map(
@@ -187,7 +187,7 @@ final class ServedPairs {
     return served.containsKey(pair);
   }
 
-  Optional<GenesisPairId> current() {
+  Optional<GenesisPairId> currentPair() {
     return current;
   }
 
@@ -254,14 +254,14 @@ final class ServedPairs {
    * Returns the {@link Limits#MAX_PROVEN_KEYS} keys that matter most: the members' keys in the
    * order of {@link Members#keys}, and then the others in the given order.
    */
-  List<PublicKey> ranked(Stream<PublicKey> keys) {
+  List<PublicKey> selectTopRankedKeys(Stream<PublicKey> keys) {
     return keys.distinct()
         .sorted(Comparator.comparingInt(key -> ranks.getOrDefault(key, Integer.MAX_VALUE)))
         .limit(Limits.MAX_PROVEN_KEYS)
         .toList();
   }
 
-  void signWith(Optional<ValidatorKeys> keys) {
+  void setSigningKeys(Optional<ValidatorKeys> keys) {
     signing = keys;
   }
 
@@ -270,21 +270,21 @@ final class ServedPairs {
     return signing.filter(own -> own.holds(validator)).isPresent();
   }
 
-  List<Signer> shown() {
-    return signing.map(this::shown).orElse(List.of());
+  List<Signer> keysToProve() {
+    return signing.map(this::keysToProve).orElse(List.of());
   }
 
   /**
    * Returns the keys with which this validator shows itself to peers: those that are members, and
    * the newest one, which the chains may name next.
    */
-  List<Signer> shown(ValidatorKeys own) {
+  List<Signer> keysToProve(ValidatorKeys own) {
     List<Signer> all = own.all().stream().filter(key -> !(key instanceof MissingKey)).toList();
     Stream<PublicKey> wanted =
         Stream.concat(
             Stream.of(all.getLast().publicKey()).filter(key -> !isRetired(key)),
             all.stream().map(Signer::publicKey).filter(this::isMember));
-    return ranked(wanted).stream()
+    return selectTopRankedKeys(wanted).stream()
         .flatMap(key -> all.stream().filter(held -> held.publicKey().equals(key)))
         .toList();
   }
@@ -293,7 +293,7 @@ final class ServedPairs {
    * Returns whether the search for a genesis uses a connection. A sentry cannot dial its validator,
    * which may be its only source for the genesis of an upgrade.
    */
-  boolean isForSearch(PeerConnection connection) {
+  boolean isForGenesisSearch(PeerConnection connection) {
     return (!connection.inbound() && connection.pair().filter(this::serves).isEmpty())
         || connection.isPrivatePeer();
   }
@@ -302,15 +302,15 @@ final class ServedPairs {
     List<Recipient<?>> recipients = new ArrayList<>();
     Optional<Peers.Serve> serve = connection.pair().map(served::get);
     serve.ifPresent(s -> recipients.addAll(s.recipients()));
-    if (isForSearch(connection)) {
+    if (isForGenesisSearch(connection)) {
       search.ifPresent(recipients::add);
     }
     genesisStore.ifPresent(recipients::add);
-    recipients.removeIf(to -> !to.hears(connection.scope()));
+    recipients.removeIf(to -> !to.canReceiveIn(connection.scope()));
     return recipients;
   }
 
-  AdmissionPolicy admission() {
+  AdmissionPolicy admissionPolicy() {
     Map<GenesisPairId, Scope> scopes = new LinkedHashMap<>();
     served.forEach((pair, to) -> scopes.put(pair, to.scope()));
     return new AdmissionPolicy(networks(), scopes, current, certificates, activations);

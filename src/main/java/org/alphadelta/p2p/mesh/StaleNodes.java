@@ -27,10 +27,10 @@ final class StaleNodes {
     this.self = self;
   }
 
-  List<String> newWarnings(UpgradeAnnouncements now, long nowMillis) {
+  List<String> takeNewWarnings(UpgradeAnnouncements now, long nowMillis) {
     Map<PublicKey, String> sentences = new LinkedHashMap<>();
-    String upgrade = "the upgrade at height " + now.activation().orElse(0L);
-    if (now.isStale()) {
+    String upgrade = "the upgrade at height " + now.activationHeight().orElse(0L);
+    if (now.isThisNodeStale()) {
       sentences.put(self, "this node is stale: its Alpha chain does not yet show " + upgrade);
     }
     for (PeerConnection peer : now.peers()) {

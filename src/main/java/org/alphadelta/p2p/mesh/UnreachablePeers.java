@@ -39,7 +39,7 @@ final class UnreachablePeers {
     this.log = log;
   }
 
-  void failed(ListenAddress address, String reason, long nowMillis) {
+  void onDialFailed(ListenAddress address, String reason, long nowMillis) {
     if (!configured.contains(address) || own.contains(address) || connected.test(address)) {
       return;
     }
@@ -54,7 +54,7 @@ final class UnreachablePeers {
   }
 
   /** Records which other network or genesis a peer has named in the dial that has just failed. */
-  void runs(ListenAddress address, Optional<String> other) {
+  void recordForeignChain(ListenAddress address, Optional<String> other) {
     foreign.remove(address);
     if (failingSinceMillis.containsKey(address)) {
       other.ifPresent(what -> foreign.put(address, what));
@@ -62,7 +62,7 @@ final class UnreachablePeers {
   }
 
   /** Returns what each configured peer of another network or genesis runs. */
-  List<String> foreign() {
+  List<String> describeForeignChains() {
     return foreign.values().stream().sorted().toList();
   }
 
@@ -70,12 +70,12 @@ final class UnreachablePeers {
    * Records that an address leads to this node, which is no fault: operators give all their nodes
    * the same peer list. Returns whether this is news about a configured peer.
    */
-  boolean isNewlyOwn(ListenAddress address) {
+  boolean tryRecordOwnAddress(ListenAddress address) {
     return configured.contains(address) && own.add(address);
   }
 
   /** Reports the peers that are connected again. */
-  void update() {
+  void reportReconnected() {
     for (ListenAddress address : failingSinceMillis.keySet().stream().filter(connected).toList()) {
       failingSinceMillis.remove(address);
       foreign.remove(address);

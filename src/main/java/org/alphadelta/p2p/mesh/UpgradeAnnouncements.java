@@ -33,11 +33,11 @@ public record UpgradeAnnouncements(
    * If the chain state shows no upgrade, returns a height that more than a third of the committee
    * announces, since at least one of those validators is honest.
    */
-  public Optional<Long> activation() {
+  public Optional<Long> activationHeight() {
     Map<Long, SortedSet<PublicKey>> said = new TreeMap<>();
     for (PeerConnection peer : peers) {
       peer.standing()
-          .activation()
+          .announcedActivationHeight()
           .ifPresent(
               height ->
                   peer.keyIn(members)
@@ -48,7 +48,7 @@ public record UpgradeAnnouncements(
     return own.or(
         () ->
             said.entrySet().stream()
-                .filter(entry -> Quorum.oneHonest(entry.getValue().size(), members.size()))
+                .filter(entry -> Quorum.exceedsOneThird(entry.getValue().size(), members.size()))
                 .max(Comparator.comparingInt(entry -> entry.getValue().size()))
                 .map(Map.Entry::getKey));
   }
@@ -57,8 +57,8 @@ public record UpgradeAnnouncements(
    * Returns whether more than a third of the committee announces an upgrade that this node's chain
    * state does not show yet.
    */
-  public boolean isStale() {
-    return own.isEmpty() && activation().isPresent();
+  public boolean isThisNodeStale() {
+    return own.isEmpty() && activationHeight().isPresent();
   }
 
   /**
@@ -66,8 +66,8 @@ public record UpgradeAnnouncements(
    * height.
    */
   public boolean isStale(PeerConnection peer) {
-    return activation().isPresent()
+    return activationHeight().isPresent()
         && peers.contains(peer)
-        && !activation().equals(peer.standing().activation());
+        && !activationHeight().equals(peer.standing().announcedActivationHeight());
   }
 }

@@ -31,7 +31,7 @@ public final class AcceptPause {
       }
     }
 
-    private boolean areShort() {
+    private boolean isNearLimit() {
       return open > most - Math.max(MIN_RESERVED, most / RESERVED_DIVISOR);
     }
   }
@@ -54,8 +54,8 @@ public final class AcceptPause {
   /**
    * Returns whether the next connection may be accepted. Sleeps briefly before it returns false.
    */
-  public boolean allowsNext() throws InterruptedException {
-    Optional<Descriptors> scarce = descriptors.get().filter(Descriptors::areShort);
+  public boolean permitOrBackOff() throws InterruptedException {
+    Optional<Descriptors> scarce = descriptors.get().filter(Descriptors::isNearLimit);
     if (scarce.isPresent()) {
       backOff(scarce.get().open() + " of " + scarce.get().most() + " file descriptors are in use");
     }
@@ -63,7 +63,7 @@ public final class AcceptPause {
   }
 
   /** Sleeps briefly after a failed accept, because an immediate retry would fail in a busy loop. */
-  public void refused(IOException failure) throws InterruptedException {
+  public void backOffAfterFailure(IOException failure) throws InterruptedException {
     backOff(String.valueOf(failure.getMessage()));
   }
 

@@ -1,6 +1,8 @@
 package org.alphadelta.p2p.socket;
 
-/** Detects an idle connection. The caller ends each measuring interval with {@link #ended}. */
+/**
+ * Detects an idle connection. The caller ends each measuring interval with {@link #endInterval}.
+ */
 public final class IdleDetector {
   /** Whether the connection was active during a measuring interval. */
   public enum Interval {
@@ -14,7 +16,7 @@ public final class IdleDetector {
   private boolean heard;
   private boolean quietBefore;
 
-  public void heard() {
+  public void recordActivity() {
     heard = true;
   }
 
@@ -22,7 +24,7 @@ public final class IdleDetector {
    * Ends the current measuring interval and starts the next. Returns whether the connection was
    * active in the interval that just ended.
    */
-  public Interval ended() {
+  public Interval endInterval() {
     Interval interval = heard ? Interval.HEARD : quietBefore ? Interval.SILENT : Interval.QUIET;
     quietBefore = !heard;
     heard = false;

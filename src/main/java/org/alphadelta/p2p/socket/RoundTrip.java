@@ -59,7 +59,8 @@ public final class RoundTrip {
     long now = ticks + 1;
     ticks = now;
     if (!silence.isLost()) {
-      boolean late = waitedTicks() >= LATE_TICKS + (silence.isSuspect() ? 0 : busyTicks());
+      boolean late =
+          oldestPingAgeTicks() >= LATE_TICKS + (silence.isSuspect() ? 0 : trafficAllowanceTicks());
       int before = Math.max(score, inheritedScore.getAndSet(0));
       score = Math.clamp(before + (late ? LATE_WEIGHT : -1), 0, SLOW_SCORE);
       slowTicks = score == SLOW_SCORE || (isSlow() && score > RECOVERED_SCORE) ? slowTicks + 1 : 0;
@@ -67,7 +68,7 @@ public final class RoundTrip {
     if (now % TICKS_BETWEEN_PINGS != 0) {
       return Optional.empty();
     }
-    bytesAtPing[index(now)] = bytes;
+    bytesAtPing[pingSlotIndex(now)] = bytes;
     return Optional.of(new PeerMessage.Ping(now));
   }
 
@@ -75,33 +76,33 @@ public final class RoundTrip {
    * Starts with the score of the previous link to the same node, so that a path cannot hide its
    * delays by reconnecting. Any thread may call this.
    */
-  public void succeed(RoundTrip previous) {
+  public void inheritScore(RoundTrip previous) {
     inheritedScore.set(Math.min(previous.score, RECOVERED_SCORE));
   }
 
   /** Counts bytes that were sent or received. */
-  public void carried(int count) {
+  public void recordTraffic(int count) {
     bytes += count;
   }
 
   /** A pong also answers the earlier pings, which have then waited until now. */
-  public void received(PeerMessage.Pong pong) {
+  public void onPong(PeerMessage.Pong pong) {
     if (pong.nonce() > answered && pong.nonce() <= ticks) {
       answered = pong.nonce();
-      bytesAtAnswered = bytesAtPing[index(answered)];
+      bytesAtAnswered = bytesAtPing[pingSlotIndex(answered)];
     }
   }
 
-  private int index(long nonce) {
+  private int pingSlotIndex(long nonce) {
     return (int) (nonce / TICKS_BETWEEN_PINGS % bytesAtPing.length);
   }
 
   /** Returns the age of the oldest unanswered ping, which is negative if it is still to be sent. */
-  private long waitedTicks() {
+  private long oldestPingAgeTicks() {
     return ticks - answered - TICKS_BETWEEN_PINGS;
   }
 
-  private long busyTicks() {
+  private long trafficAllowanceTicks() {
     return Math.min(MINUTE_TICKS, (bytes - bytesAtAnswered) / BYTES_PER_TICK);
   }
 
@@ -110,14 +111,14 @@ public final class RoundTrip {
    * because a relay would exploit more. Only for the connection's actor.
    */
   public boolean isOverdue(long patienceTicks) {
-    return waitedTicks() >= patienceTicks + Math.min(patienceTicks, busyTicks());
+    return oldestPingAgeTicks() >= patienceTicks + Math.min(patienceTicks, trafficAllowanceTicks());
   }
 
   public boolean isSlow() {
     return slowTicks > 0;
   }
 
-  public boolean isSearchDue() {
+  public boolean isPathSearchDue() {
     return isSlow() && slowTicks % MINUTE_TICKS < SEARCH_TICKS;
   }
 

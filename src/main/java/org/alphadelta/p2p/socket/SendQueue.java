@@ -64,10 +64,10 @@ public final class SendQueue {
    * Removes the bytes for the next socket write, taking the highest-priority frames first. The
    * result has no bytes if nothing is queued.
    */
-  public Piece take() {
+  public Piece takeNextPiece() {
     ByteString bytes = ByteString.emptyByteString();
     List<Runnable> then = new ArrayList<>();
-    Optional<Entry> next = next();
+    Optional<Entry> next = pollNextFrame();
     while (next.isPresent()) {
       Entry entry = next.get();
       int room = PIECE_BYTES - bytes.length();
@@ -77,12 +77,12 @@ public final class SendQueue {
         return new Piece(bytes, then);
       }
       then.add(entry.then());
-      next = bytes.length() < PIECE_BYTES ? next() : Optional.empty();
+      next = bytes.length() < PIECE_BYTES ? pollNextFrame() : Optional.empty();
     }
     return new Piece(bytes, then);
   }
 
-  private Optional<Entry> next() {
+  private Optional<Entry> pollNextFrame() {
     if (started.isPresent()) {
       Optional<Entry> rest = started;
       started = Optional.empty();

@@ -24,11 +24,11 @@ public final class Silence {
   private volatile int ticks;
 
   /** Returns the length of a tick, given the silence after which a connection is closed. */
-  public static Duration tickOf(Duration timeout) {
+  public static Duration tickDuration(Duration timeout) {
     return timeout.dividedBy(TICKS_PER_TIMEOUT);
   }
 
-  public void heard() {
+  public void reset() {
     ticks = 0;
   }
 

@@ -52,7 +52,7 @@ public final class SocketLoop extends AbstractExecutorService {
 
   private static final ThreadLocal<SocketLoop> OF_THREAD = new ThreadLocal<>();
 
-  /** The loops that a thread will wake at the end of {@link #wakeAfter}. */
+  /** The loops that a thread will wake at the end of {@link #runWithDeferredWakeups}. */
   private static final ThreadLocal<List<SocketLoop>> TO_WAKE = new ThreadLocal<>();
 
   private final Selector selector;
@@ -87,7 +87,7 @@ public final class SocketLoop extends AbstractExecutorService {
    * ready} is called repeatedly while the channel is ready for an operation in the returned key's
    * interest set. The callback must do nothing but send an actor message.
    */
-  public static SelectionKey watch(SelectableChannel channel, Runnable ready)
+  public static SelectionKey registerChannel(SelectableChannel channel, Runnable ready)
       throws ClosedChannelException {
     SocketLoop loop =
         Objects.requireNonNull(OF_THREAD.get(), "The caller is not running on a socket loop");
@@ -113,7 +113,7 @@ public final class SocketLoop extends AbstractExecutorService {
    * a busy machine, a woken loop takes the sender's core, and would go back to sleep after each
    * message.
    */
-  public static void wakeAfter(Runnable sending) {
+  public static void runWithDeferredWakeups(Runnable sending) {
     List<SocketLoop> loops = new ArrayList<>();
     TO_WAKE.set(loops);
     try {
@@ -134,7 +134,7 @@ public final class SocketLoop extends AbstractExecutorService {
     OF_THREAD.set(this);
     try (selector) {
       while (!ending || !tasks.isEmpty()) {
-        select();
+        pollSockets();
         // Run only the tasks that are queued now. A task that requeues itself for each piece of a
         // long response must not delay votes on other sockets.
         for (int due = Math.min(tasks.size(), MAX_TASKS); due > 0; due--) {
@@ -146,7 +146,7 @@ public final class SocketLoop extends AbstractExecutorService {
     }
   }
 
-  private void select() throws IOException {
+  private void pollSockets() throws IOException {
     // Set the flag first, so that a task added after the check below wakes the selector.
     sleeping.set(true);
     if (tasks.isEmpty()) {

@@ -97,12 +97,12 @@ public final class TlsChannel {
   }
 
   /** Accepts bytes for {@link #flush}. May be called only while {@link #isFlushed} is true. */
-  public void write(ByteString bytes) {
+  public void queueOutput(ByteString bytes) {
     unsent = bytes.asByteBuffer();
   }
 
   /** Returns whether the handshake waits for its tasks. */
-  public boolean isBusy() {
+  public boolean isRunningHandshakeTasks() {
     return running.isPresent();
   }
 
@@ -112,7 +112,7 @@ public final class TlsChannel {
   }
 
   /** Returns whether encrypted output is waiting for the socket to become writable. */
-  public boolean awaitsSocket() {
+  public boolean hasUnwrittenCiphertext() {
     return out.hasRemaining();
   }
 
@@ -120,7 +120,7 @@ public final class TlsChannel {
   public void flush() throws IOException {
     running = running.filter(task -> !task.isDone());
     while (!out.hasRemaining() || (channel.write(out) > 0 && !out.hasRemaining())) {
-      if (isBusy()) {
+      if (isRunningHandshakeTasks()) {
         return;
       }
       boolean due =
@@ -144,7 +144,7 @@ public final class TlsChannel {
     if (!unsent.hasRemaining()) {
       unsent = ByteBuffer.allocate(0); // it may be a view of a whole block
     }
-    follow(result);
+    onEngineResult(result);
     return result.bytesProduced() > 0;
   }
 
@@ -154,7 +154,7 @@ public final class TlsChannel {
   }
 
   /** Reads available bytes from the socket into the input buffer. */
-  public void fill() throws IOException {
+  public void fillInputBuffer() throws IOException {
     try {
       hungUp |= channel.read(in.compact()) < 0;
     } finally {
@@ -163,7 +163,7 @@ public final class TlsChannel {
   }
 
   /** Returns whether the peer has closed its side of the connection. */
-  public boolean hasHungUp() {
+  public boolean isClosedByPeer() {
     return hungUp;
   }
 
@@ -171,12 +171,13 @@ public final class TlsChannel {
    * Decrypts the next TLS record. Returns empty if the record has not fully arrived, or if the TLS
    * engine must first send a message of its own.
    */
-  public Optional<Decrypted> next() throws SSLException {
-    if (isBusy()) {
+  public Optional<Decrypted> decryptNextRecord() throws SSLException {
+    if (isRunningHandshakeTasks()) {
       return Optional.empty();
     }
     // Otherwise the engine would queue a reply to every key update from a peer that never reads.
-    boolean owes = awaitsSocket() && engine.getHandshakeStatus() == HandshakeStatus.NEED_WRAP;
+    boolean owes =
+        hasUnwrittenCiphertext() && engine.getHandshakeStatus() == HandshakeStatus.NEED_WRAP;
     if (!in.hasRemaining() || engine.isInboundDone() || owes) {
       return Optional.empty();
     }
@@ -187,10 +188,10 @@ public final class TlsChannel {
         throw new Flooded(controlBytes);
       }
     }
-    follow(result);
+    onEngineResult(result);
     hungUp |= result.getStatus() == Status.CLOSED;
     if (result.getStatus() == Status.BUFFER_UNDERFLOW && in.remaining() == in.capacity()) {
-      throw tooLong();
+      throw recordTooLongError();
     }
     return result.bytesConsumed() == 0
         ? Optional.empty()
@@ -210,9 +211,9 @@ public final class TlsChannel {
     }
   }
 
-  private void follow(SSLEngineResult result) throws SSLException {
+  private void onEngineResult(SSLEngineResult result) throws SSLException {
     if (result.getStatus() == Status.BUFFER_OVERFLOW) {
-      throw tooLong(); // the record violates RFC 8446, 5.2; do not grow the buffers
+      throw recordTooLongError(); // the record violates RFC 8446, 5.2; do not grow the buffers
     }
     if (result.getHandshakeStatus() == HandshakeStatus.NEED_TASK) {
       running = Optional.of(CompletableFuture.runAsync(this::runTasks, tasks));
@@ -229,7 +230,7 @@ public final class TlsChannel {
     }
   }
 
-  private SSLException tooLong() {
+  private SSLException recordTooLongError() {
     return new SSLException("a TLS record is longer than " + in.capacity() + " bytes");
   }
 

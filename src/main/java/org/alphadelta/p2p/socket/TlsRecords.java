@@ -40,15 +40,15 @@ public final class TlsRecords {
    *
    * @param bytes the size of the record, including its header
    */
-  public Duration add(int bytes) {
-    unpaidNanos += Cost.recordNanos(bytes - HEADER_BYTES);
+  public Duration chargeRecord(int bytes) {
+    unpaidNanos += Cost.tlsRecordNanos(bytes - HEADER_BYTES);
     if (++unpaid < PAID_TOGETHER) {
       return Duration.ZERO;
     }
     Duration pause = charge.apply(0);
     paused = !pause.isZero();
     if (!paused) {
-      pay();
+      chargeUnpaidRecords();
     }
     return pause;
   }
@@ -57,12 +57,12 @@ public final class TlsRecords {
     return paused;
   }
 
-  public void pauseOver() {
+  public void onPauseOver() {
     paused = false;
-    pay();
+    chargeUnpaidRecords();
   }
 
-  private void pay() {
+  private void chargeUnpaidRecords() {
     Duration unused = charge.apply(unpaidNanos);
     unpaid = 0;
     unpaidNanos = 0;

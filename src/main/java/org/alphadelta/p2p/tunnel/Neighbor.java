@@ -27,22 +27,22 @@ public interface Neighbor {
   boolean isLost();
 
   /** Returns whether this is a slow connection, beside which other paths should be tried now. */
-  boolean seeksOtherPath();
+  boolean needsFasterPath();
 
   /**
    * Returns whether one end has dialed an address that the other does not claim, and for which it
    * has no configured key. Anybody may carry such a link, so it is the last resort.
    */
-  boolean isUnclaimed();
+  boolean usesUnclaimedAddress();
 
   /** Returns whether this is an unclaimed link that a tunnel or a claimed link replaces now. */
-  boolean yieldsToVouched();
+  boolean isReplaceableByVouchedPath();
 
   /** Returns the peer's proven keys that count as members. */
   List<PublicKey> memberKeys();
 
   /** Returns the members whose signed endpoints name the peer as a sentry, if the peer agrees. */
-  List<PublicKey> sentryOf();
+  List<PublicKey> guardedMembers();
 
   /** Returns whether the operator has listed the peer in {@code adn.p2p.sentries}. */
   boolean isOwnSentry();
@@ -57,20 +57,20 @@ public interface Neighbor {
   void send(PeerMessage message, Runnable written);
 
   /** Charges CPU time to the peer's budget, even if the connection has closed. */
-  void charge(long workNanos);
+  void chargeCpu(long workNanos);
 
   /**
    * Returns the key under which the peer's work is counted: a member's key for the member and its
    * sentries, and a node key for the operator's own machines. Empty if the peer may not use
    * tunnels.
    */
-  default Optional<PublicKey> account() {
+  default Optional<PublicKey> quotaKey() {
     List<PublicKey> own = memberKeys();
     if (!own.isEmpty()) {
       return Optional.of(own.getFirst());
     }
     return isOwnSentry() || isPrivatePeer()
         ? Optional.of(nodeKey())
-        : sentryOf().stream().findFirst();
+        : guardedMembers().stream().findFirst();
   }
 }

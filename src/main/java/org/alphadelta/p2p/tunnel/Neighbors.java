@@ -35,13 +35,13 @@ public record Neighbors(List<? extends Neighbor> all, Set<PublicKey> own) {
 
   record Route(Neighbor relay, Distance distance) {}
 
-  private Stream<Neighbor> usable() {
+  private Stream<Neighbor> usableRelays() {
     return all.stream()
-        .filter(peer -> !peer.isLost() && peer.account().isPresent())
+        .filter(peer -> !peer.isLost() && peer.quotaKey().isPresent())
         .map(Neighbor.class::cast);
   }
 
-  List<Neighbor> connections(PublicKey member) {
+  List<Neighbor> connectionsTo(PublicKey member) {
     return all.stream()
         .filter(peer -> peer.memberKeys().contains(member) && !peer.isLost())
         .map(Neighbor.class::cast)
@@ -49,23 +49,23 @@ public record Neighbors(List<? extends Neighbor> all, Set<PublicKey> own) {
   }
 
   /** Returns the neighbors that offer to relay to a member. */
-  List<Route> routes(PublicKey member) {
-    return usable()
+  List<Route> routesTo(PublicKey member) {
+    return usableRelays()
         .flatMap(peer -> distance(peer, member).map(how -> new Route(peer, how)).stream())
         .toList();
   }
 
   /** Two unclaimed links would otherwise each yield to a tunnel that runs through the other. */
-  private static boolean isSound(Neighbor link) {
-    return !link.isTunnel() && !link.isUnclaimed();
+  private static boolean isDirectAndClaimed(Neighbor link) {
+    return !link.isTunnel() && !link.usesUnclaimedAddress();
   }
 
   private static Optional<Distance> distance(Neighbor peer, PublicKey member) {
     boolean near = peer.routes().near().contains(member);
-    if (peer.sentryOf().contains(member) || (near && peer.isOwnSentry())) {
+    if (peer.guardedMembers().contains(member) || (near && peer.isOwnSentry())) {
       return Optional.of(Distance.SENTRY);
     }
-    if (near && isSound(peer)) {
+    if (near && isDirectAndClaimed(peer)) {
       return Optional.of(Distance.NEAR);
     }
     return near || peer.routes().far().contains(member)
@@ -76,13 +76,13 @@ public record Neighbors(List<? extends Neighbor> all, Set<PublicKey> own) {
   /**
    * Returns the connections over which this node would pass on a tunnel that {@code from} opens.
    */
-  List<Neighbor> onward(Neighbor from, PublicKey target, boolean anyRoute) {
-    List<Neighbor> connected = connections(target);
+  List<Neighbor> nextHops(Neighbor from, PublicKey target, boolean anyRoute) {
+    List<Neighbor> connected = connectionsTo(target);
     if (!connected.isEmpty() || !from.isPrivatePeer()) {
       return connected;
     }
     List<Route> routes =
-        routes(target).stream()
+        routesTo(target).stream()
             .filter(
                 route ->
                     !route.relay().isOwnSentry() && !route.relay().nodeKey().equals(from.nodeKey()))
@@ -96,13 +96,14 @@ public record Neighbors(List<? extends Neighbor> all, Set<PublicKey> own) {
   }
 
   Stream<Neighbor> privatePeers() {
-    return usable().filter(Neighbor::isPrivatePeer);
+    return usableRelays().filter(Neighbor::isPrivatePeer);
   }
 
   /** Returns the members that a sentry reaches without a third party. */
-  Set<PublicKey> withinReach() {
-    return keys(
-        usable(), peer -> Stream.concat(peer.memberKeys().stream(), peer.sentryOf().stream()));
+  Set<PublicKey> reachableMembers() {
+    return collectKeys(
+        usableRelays(),
+        peer -> Stream.concat(peer.memberKeys().stream(), peer.guardedMembers().stream()));
   }
 
   /**
@@ -110,40 +111,46 @@ public record Neighbors(List<? extends Neighbor> all, Set<PublicKey> own) {
    * peers those that they want, and an untrusted peer none. With claimed links everywhere, all
    * lists are empty.
    */
-  Function<Neighbor, Routes> announcements(Set<PublicKey> wanted, Set<PublicKey> behind) {
-    List<PublicKey> guarded = listed(behind.stream());
-    List<PublicKey> sought = listed(wanted.stream());
+  Function<Neighbor, Routes> routeAnnouncements(Set<PublicKey> wanted, Set<PublicKey> behind) {
+    List<PublicKey> guarded = toBoundedSortedList(behind.stream());
+    List<PublicKey> sought = toBoundedSortedList(wanted.stream());
     Set<PublicKey> linked =
-        keys(usable().filter(Neighbors::isSound), peer -> peer.memberKeys().stream());
+        collectKeys(
+            usableRelays().filter(Neighbors::isDirectAndClaimed),
+            peer -> peer.memberKeys().stream());
     Set<PublicKey> tunneled =
-        keys(usable().filter(peer -> !isSound(peer)), peer -> peer.memberKeys().stream());
+        collectKeys(
+            usableRelays().filter(peer -> !isDirectAndClaimed(peer)),
+            peer -> peer.memberKeys().stream());
     return peer -> {
       if (peer.isPrivatePeer()) {
         return new Routes(
             guarded,
             sought,
-            listed(withinReach().stream()),
-            listed(sought.stream().filter(key -> !onward(peer, key, true).isEmpty())));
+            toBoundedSortedList(reachableMembers().stream()),
+            toBoundedSortedList(
+                sought.stream().filter(key -> !nextHops(peer, key, true).isEmpty())));
       }
-      if (peer.account().isEmpty()) {
+      if (peer.quotaKey().isEmpty()) {
         return new Routes(guarded, List.of(), List.of(), List.of());
       }
       List<PublicKey> asked = peer.routes().wanted();
-      Stream<PublicKey> itself = peer.isUnclaimed() ? Stream.of(peer.nodeKey()) : Stream.empty();
+      Stream<PublicKey> itself =
+          peer.usesUnclaimedAddress() ? Stream.of(peer.nodeKey()) : Stream.empty();
       return new Routes(
           guarded,
           sought,
-          listed(asked.stream().filter(linked::contains)),
-          listed(Stream.concat(itself, asked.stream().filter(tunneled::contains))));
+          toBoundedSortedList(asked.stream().filter(linked::contains)),
+          toBoundedSortedList(Stream.concat(itself, asked.stream().filter(tunneled::contains))));
     };
   }
 
-  private static Set<PublicKey> keys(
+  private static Set<PublicKey> collectKeys(
       Stream<Neighbor> peers, Function<Neighbor, Stream<PublicKey>> ofPeer) {
     return peers.flatMap(ofPeer).collect(Collectors.toSet());
   }
 
-  private static List<PublicKey> listed(Stream<PublicKey> keys) {
+  private static List<PublicKey> toBoundedSortedList(Stream<PublicKey> keys) {
     return keys.distinct().sorted().limit(Routes.MAX_KEYS).toList();
   }
 }

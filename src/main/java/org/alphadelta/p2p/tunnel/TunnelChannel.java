@@ -28,7 +28,7 @@ public final class TunnelChannel extends TunnelHalf implements ByteChannel {
    * Runs {@code ready} once, as soon as one of the chosen operations can make progress. It may run
    * on any thread, and must only send an actor message. This replaces the previous call.
    */
-  public void await(boolean reading, boolean writing, Runnable ready) {
+  public void notifyWhenReady(boolean reading, boolean writing, Runnable ready) {
     synchronized (lock) {
       wantsToRead = reading;
       wantsToWrite = writing;
@@ -38,26 +38,26 @@ public final class TunnelChannel extends TunnelHalf implements ByteChannel {
   }
 
   /** Charges the buffers of the connection to the relay, until the handshake names their owner. */
-  void chargeHandshake() {
+  void chargeHandshakeMemory() {
     handshakeBytes = PeerMemory.CONNECTION_BYTES;
     memory().addBuffered(handshakeBytes);
   }
 
   /** Charges the received data to the peer at the other end, which has completed its handshake. */
-  public void belongTo(CostOwner peer) {
+  public void setCostOwner(CostOwner peer) {
     synchronized (lock) {
       memory().addBuffered(-handshakeBytes);
       handshakeBytes = 0;
-      memory().belongTo(peer);
+      memory().setOwner(peer);
     }
   }
 
   private PeerMemory.Holder memory() {
-    return ((TunnelMultiplexer.Leg) other()).memory;
+    return ((TunnelMultiplexer.Leg) otherHalf()).memory;
   }
 
   private void wakeIfReady() {
-    boolean readable = hasEnded() || unread.hasRemaining() || peek().isPresent();
+    boolean readable = hasEnded() || unread.hasRemaining() || peekFromOtherHalf().isPresent();
     if ((wantsToRead && readable) || (wantsToWrite && (hasEnded() || hasRoom()))) {
       wantsToRead = false;
       wantsToWrite = false;
@@ -73,9 +73,9 @@ public final class TunnelChannel extends TunnelHalf implements ByteChannel {
   public int read(ByteBuffer target) throws IOException {
     synchronized (lock) {
       int start = target.position();
-      while (target.hasRemaining() && (unread.hasRemaining() || peek().isPresent())) {
+      while (target.hasRemaining() && (unread.hasRemaining() || peekFromOtherHalf().isPresent())) {
         if (!unread.hasRemaining()) {
-          unread = ByteBuffer.wrap(take().toArray());
+          unread = ByteBuffer.wrap(takeFromOtherHalf().toArray());
         }
         int count = Math.min(target.remaining(), unread.remaining());
         target.put(unread.slice(unread.position(), count));
@@ -85,7 +85,7 @@ public final class TunnelChannel extends TunnelHalf implements ByteChannel {
         return target.position() - start;
       }
       if (cause != Cause.ENDED) {
-        throw broken();
+        throw closedError();
       }
       return -1;
     }
@@ -95,7 +95,7 @@ public final class TunnelChannel extends TunnelHalf implements ByteChannel {
   public int write(ByteBuffer source) throws IOException {
     synchronized (lock) {
       if (hasEnded()) {
-        throw broken();
+        throw closedError();
       }
       if (!hasRoom()) {
         return 0;
@@ -107,7 +107,7 @@ public final class TunnelChannel extends TunnelHalf implements ByteChannel {
     }
   }
 
-  private IOException broken() {
+  private IOException closedError() {
     return new IOException("the tunnel is closed: " + cause.label());
   }
 
@@ -121,22 +121,22 @@ public final class TunnelChannel extends TunnelHalf implements ByteChannel {
   @Override
   public void close() {
     synchronized (lock) {
-      end(Cause.ENDED);
+      endTunnel(Cause.ENDED);
     }
   }
 
   @Override
-  void dataWaits() {
+  void onDataAvailable() {
     wakeIfReady();
   }
 
   @Override
-  void dataTaken(int weight) {
+  void onDataTaken(int weight) {
     wakeIfReady();
   }
 
   @Override
-  void ended(Cause why) {
+  void onEnded(Cause why) {
     cause = why;
     wakeIfReady();
   }

@@ -28,17 +28,17 @@ abstract sealed class TunnelHalf permits TunnelMultiplexer.Leg, TunnelChannel {
   }
 
   /** The other half has data for this one. */
-  abstract void dataWaits();
+  abstract void onDataAvailable();
 
   /** The other half has taken data of this weight. */
-  abstract void dataTaken(int weight);
+  abstract void onDataTaken(int weight);
 
-  abstract void ended(Cause cause);
+  abstract void onEnded(Cause cause);
 
   final void enqueue(Bytes content) {
     queue.add(content);
     queuedWeight += TunnelData.weight(content);
-    other.dataWaits();
+    other.onDataAvailable();
   }
 
   final int queuedWeight() {
@@ -46,21 +46,21 @@ abstract sealed class TunnelHalf permits TunnelMultiplexer.Leg, TunnelChannel {
   }
 
   /** Returns the next data of the other half, without taking it. */
-  final Optional<Bytes> peek() {
+  final Optional<Bytes> peekFromOtherHalf() {
     return Optional.ofNullable(other.queue.peek());
   }
 
   /** Takes the next data of the other half. */
-  final Bytes take() {
+  final Bytes takeFromOtherHalf() {
     Bytes content = other.queue.remove();
     other.queuedWeight -= TunnelData.weight(content);
     if (!ended) {
-      other.dataTaken(TunnelData.weight(content));
+      other.onDataTaken(TunnelData.weight(content));
     }
     return content;
   }
 
-  final TunnelHalf other() {
+  final TunnelHalf otherHalf() {
     return other;
   }
 
@@ -69,15 +69,15 @@ abstract sealed class TunnelHalf permits TunnelMultiplexer.Leg, TunnelChannel {
   }
 
   /** Ends both halves. Data that waits for a neighbor is lost. */
-  final void end(Cause cause) {
+  final void endTunnel(Cause cause) {
     if (!ended) {
       ended = true;
       onEnd.run();
       if (cause != Cause.ENDED) {
         queue.clear();
       }
-      ended(cause);
-      other.end(cause);
+      onEnded(cause);
+      other.endTunnel(cause);
     }
   }
 }

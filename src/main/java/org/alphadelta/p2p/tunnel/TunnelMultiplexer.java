@@ -40,24 +40,24 @@ final class TunnelMultiplexer {
   }
 
   /** Asks the neighbor for a tunnel, on behalf of the account {@code opener}. */
-  Leg open(PublicKey opener, PublicKey target, boolean anyRoute) {
+  Leg openTunnel(PublicKey opener, PublicKey target, boolean anyRoute) {
     lastId += 2;
-    tell(new TunnelOpen(lastId, target, anyRoute));
-    return add(lastId, opener);
+    sendToNeighbor(new TunnelOpen(lastId, target, anyRoute));
+    return addLeg(lastId, opener);
   }
 
   /** Returns whether the neighbor may open a tunnel with this id. */
-  boolean isFree(long id) {
+  boolean isAvailableRemoteId(long id) {
     return (id - lastId) % 2 != 0 && !legs.containsKey(id);
   }
 
-  Leg add(long id, PublicKey opener) {
+  Leg addLeg(long id, PublicKey opener) {
     Leg leg = new Leg(id, opener);
     legs.put(id, leg);
     return leg;
   }
 
-  Optional<Leg> leg(long id) {
+  Optional<Leg> findLeg(long id) {
     return Optional.ofNullable(legs.get(id));
   }
 
@@ -73,24 +73,24 @@ final class TunnelMultiplexer {
     return neighbor;
   }
 
-  private void tell(TunnelMessage message) {
+  private void sendToNeighbor(TunnelMessage message) {
     neighbor.send(message, () -> {});
   }
 
-  private void sendReady() {
+  private void sendPendingData() {
     while (unwritten < MAX_UNWRITTEN_BYTES && !ready.isEmpty()) {
       Leg next = ready.iterator().next();
       ready.remove(next);
-      if (next.sendOne()) {
+      if (next.trySendFrame()) {
         ready.add(next);
       }
     }
   }
 
-  private void written(int weight) {
+  private void onDataWritten(int weight) {
     synchronized (tunnels) {
       unwritten -= weight;
-      sendReady();
+      sendPendingData();
     }
   }
 
@@ -107,13 +107,13 @@ final class TunnelMultiplexer {
 
     private Leg(long id, PublicKey opener) {
       this.id = id;
-      this.memory = tunnels.memoryOf(this, opener);
+      this.memory = tunnels.registerLegMemory(this, opener);
     }
 
-    void received(Bytes content) {
+    void onData(Bytes content) {
       int weight = TunnelData.weight(content);
       if (queuedWeight() + uncredited + weight > TunnelMessage.WINDOW_BYTES) {
-        end(Cause.VIOLATION);
+        endTunnel(Cause.VIOLATION);
       } else {
         memory.addBuffered(weight);
         if (!memory.isClosed()) {
@@ -122,61 +122,61 @@ final class TunnelMultiplexer {
       }
     }
 
-    void credited(int bytes) {
+    void onCredit(int bytes) {
       if (bytes > inFlight) {
-        end(Cause.VIOLATION);
+        endTunnel(Cause.VIOLATION);
       } else {
         inFlight -= bytes;
-        dataWaits();
+        onDataAvailable();
       }
     }
 
     /** Ends the tunnel without a message to the neighbor, which knows. */
-    void closed(Cause cause) {
+    void closeSilently(Cause cause) {
       legs.remove(id);
-      end(cause);
+      endTunnel(cause);
     }
 
-    private boolean sendOne() {
+    private boolean trySendFrame() {
       Optional<Integer> weight =
-          peek()
+          peekFromOtherHalf()
               .map(TunnelData::weight)
               .filter(next -> inFlight + next <= TunnelMessage.WINDOW_BYTES);
       weight.ifPresent(
           bytes -> {
             inFlight += bytes;
             unwritten += bytes;
-            neighbor.send(new TunnelData(id, take()), () -> written(bytes));
+            neighbor.send(new TunnelData(id, takeFromOtherHalf()), () -> onDataWritten(bytes));
           });
       return weight.isPresent();
     }
 
     @Override
-    void dataWaits() {
+    void onDataAvailable() {
       ready.add(this);
-      sendReady();
+      sendPendingData();
     }
 
     @Override
-    void dataTaken(int weight) {
+    void onDataTaken(int weight) {
       memory.addBuffered(-weight);
       uncredited += weight;
-      giveCredit();
+      sendCreditIfDue();
     }
 
-    void giveCredit() {
+    void sendCreditIfDue() {
       if (uncredited >= TunnelMessage.WINDOW_BYTES / 4 && !tunnels.isThrottled(neighbor, this)) {
-        tell(new TunnelCredit(id, uncredited));
+        sendToNeighbor(new TunnelCredit(id, uncredited));
         uncredited = 0;
       }
     }
 
     @Override
-    void ended(Cause cause) {
+    void onEnded(Cause cause) {
       memory.close();
       ready.remove(this);
       if (legs.remove(id, this)) {
-        tell(new TunnelClose(id, cause));
+        sendToNeighbor(new TunnelClose(id, cause));
       }
     }
   }

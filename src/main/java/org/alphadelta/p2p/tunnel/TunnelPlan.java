@@ -105,14 +105,14 @@ public final class TunnelPlan {
    * Seeks the targets without delay, because this node has begun to sign. Its dials have had their
    * time, and the other ends may not miss the former holder yet.
    */
-  public void takeOver(Neighbors neighbors, Set<Target> targets, long nowMillis) {
+  public void onSigningStarted(Neighbors neighbors, Set<Target> targets, long nowMillis) {
     neighbors.all().stream().filter(peer -> !peer.isOwnSentry()).forEach(unaware::add);
     long sinceMillis = nowMillis - DETOUR_AFTER_MILLIS - YIELD_MILLIS;
     targets.forEach(target -> searches.putIfAbsent(target, new Search(target, sinceMillis)));
   }
 
   /** Notes that a neighbor counts this node as a member. Returns whether that opens new routes. */
-  public boolean recognizedBy(Neighbor neighbor) {
+  public boolean recordRecognition(Neighbor neighbor) {
     return unaware.remove(neighbor);
   }
 
@@ -121,7 +121,7 @@ public final class TunnelPlan {
    *
    * @param targets the members that this node must reach itself
    */
-  public List<Opened> advance(Neighbors neighbors, Set<Target> targets, long nowMillis) {
+  public List<Opened> openDueTunnels(Neighbors neighbors, Set<Target> targets, long nowMillis) {
     Map<Target, Neighbor> connected = new HashMap<>();
     for (Neighbor peer : neighbors.all()) {
       peer.pair()
@@ -134,32 +134,32 @@ public final class TunnelPlan {
                               connected.merge(
                                   new Target(pair, key),
                                   peer,
-                                  (one, other) -> isPoor(one) ? other : one)));
+                                  (one, other) -> needsBetterPath(one) ? other : one)));
     }
     searches.keySet().retainAll(targets);
     unaware.removeIf(peer -> !neighbors.all().contains(peer));
     List<Opened> opened = new ArrayList<>();
     for (Target target : targets) {
       Search search = searches.computeIfAbsent(target, first -> new Search(first, nowMillis));
-      search.observe(Optional.ofNullable(connected.get(target)), nowMillis);
-      search.open(neighbors, nowMillis).ifPresent(opened::add);
+      search.updateState(Optional.ofNullable(connected.get(target)), nowMillis);
+      search.openTunnelIfDue(neighbors, nowMillis).ifPresent(opened::add);
     }
-    announce(neighbors, wanted(neighbors, nowMillis), nowMillis);
+    announceRoutes(neighbors, wantedMembers(neighbors, nowMillis), nowMillis);
     return opened;
   }
 
-  private static boolean isPoor(Neighbor link) {
-    return link.seeksOtherPath() || link.yieldsToVouched();
+  private static boolean needsBetterPath(Neighbor link) {
+    return link.needsFasterPath() || link.isReplaceableByVouchedPath();
   }
 
   /** A sentry also asks around for the members that its validators lack. */
-  private Set<PublicKey> wanted(Neighbors neighbors, long nowMillis) {
+  private Set<PublicKey> wantedMembers(Neighbors neighbors, long nowMillis) {
     Set<PublicKey> wanted = new HashSet<>();
     neighbors.all().stream()
         .filter(Neighbor::isPrivatePeer)
         .forEach(peer -> wanted.addAll(peer.routes().wanted()));
     searches.values().stream()
-        .filter(search -> search.isSoughtFor(DETOUR_AFTER_MILLIS, nowMillis))
+        .filter(search -> search.hasSearchedFor(DETOUR_AFTER_MILLIS, nowMillis))
         .forEach(search -> wanted.add(search.target.member()));
     return wanted;
   }
@@ -168,7 +168,7 @@ public final class TunnelPlan {
    * Returns the members for which this node is a sentry. It stays one through a takeover, or its
    * peers would cease to trust it, and cut the tunnels in which the standby will prove the key.
    */
-  private Set<PublicKey> guarded(Neighbors neighbors, long nowMillis) {
+  private Set<PublicKey> updateGuardedMembers(Neighbors neighbors, long nowMillis) {
     Set<PublicKey> connected = new HashSet<>();
     neighbors.privatePeers().forEach(peer -> connected.addAll(peer.memberKeys()));
     connected.forEach(member -> lastGuardedMillis.put(member, nowMillis));
@@ -177,7 +177,7 @@ public final class TunnelPlan {
     return hasStandby ? lastGuardedMillis.keySet() : connected;
   }
 
-  private void announce(Neighbors neighbors, Set<PublicKey> wanted, long nowMillis) {
+  private void announceRoutes(Neighbors neighbors, Set<PublicKey> wanted, long nowMillis) {
     limiter.forgetIdle(nowMillis);
     announced.keySet().removeIf(peer -> !neighbors.all().contains(peer));
     if (wanted.isEmpty()
@@ -186,17 +186,17 @@ public final class TunnelPlan {
             .allMatch(
                 peer ->
                     !peer.isPrivatePeer()
-                        && !peer.isUnclaimed()
+                        && !peer.usesUnclaimedAddress()
                         && peer.routes().wanted().isEmpty())) {
       return;
     }
     Function<Neighbor, Routes> announcements =
-        neighbors.announcements(wanted, guarded(neighbors, nowMillis));
+        neighbors.routeAnnouncements(wanted, updateGuardedMembers(neighbors, nowMillis));
     for (Neighbor peer : neighbors.all()) {
       Routes routes = announcements.apply(peer);
       if (!routes.equals(announced.getOrDefault(peer, Routes.NONE))
           && limiter.allows(peer, nowMillis)) {
-        limiter.count(peer, nowMillis);
+        limiter.recordEvent(peer, nowMillis);
         announced.put(peer, routes);
         peer.send(routes, () -> {});
       }
@@ -213,13 +213,13 @@ public final class TunnelPlan {
     CONNECTED;
 
     static State of(Neighbor link) {
-      if (link.seeksOtherPath()) {
+      if (link.needsFasterPath()) {
         return SLOW;
       }
-      return link.yieldsToVouched() && !link.inbound() ? UNCLAIMED : CONNECTED;
+      return link.isReplaceableByVouchedPath() && !link.inbound() ? UNCLAIMED : CONNECTED;
     }
 
-    boolean works() {
+    boolean isUsable() {
       return this == UNCLAIMED || this == CONNECTED;
     }
   }
@@ -246,13 +246,13 @@ public final class TunnelPlan {
       this.notBeforeMillis = nowMillis;
     }
 
-    boolean isSoughtFor(long millis, long nowMillis) {
+    boolean hasSearchedFor(long millis, long nowMillis) {
       return state != State.CONNECTED && nowMillis - sinceMillis >= millis;
     }
 
-    void observe(Optional<Neighbor> connection, long nowMillis) {
+    void updateState(Optional<Neighbor> connection, long nowMillis) {
       State next = connection.map(State::of).orElse(State.MISSING);
-      if (next.works()) {
+      if (next.isUsable()) {
         lastRelay = connection.flatMap(Neighbor::relay).map(Neighbor::nodeKey);
       }
       if (next != state) {
@@ -264,7 +264,7 @@ public final class TunnelPlan {
         forgivenMillis = nowMillis;
         attempts = 0;
       }
-      if (state.works() && nowMillis - forgivenMillis >= FORGIVE_MILLIS) {
+      if (state.isUsable() && nowMillis - forgivenMillis >= FORGIVE_MILLIS) {
         forgivenMillis = nowMillis;
         tries.clear();
       }
@@ -280,15 +280,15 @@ public final class TunnelPlan {
             case MISSING -> true;
             // Neither hop may be a link that is about to be given up too.
             case SLOW ->
-                !route.relay().seeksOtherPath()
+                !route.relay().needsFasterPath()
                     && !route.relay().routes().wanted().contains(target.member());
             // A third party may cut a working link only once until its failures are forgiven.
-            case UNCLAIMED -> route.distance() == Distance.NEAR && failures(route) == 0;
+            case UNCLAIMED -> route.distance() == Distance.NEAR && countFailures(route) == 0;
             case CONNECTED -> false;
           };
     }
 
-    Optional<Opened> open(Neighbors neighbors, long nowMillis) {
+    Optional<Opened> openTunnelIfDue(Neighbors neighbors, long nowMillis) {
       if (state == State.CONNECTED || channel.isPresent() || nowMillis < notBeforeMillis) {
         return Optional.empty();
       }
@@ -297,11 +297,11 @@ public final class TunnelPlan {
               ? YIELD_MILLIS
               : 0;
       List<Route> routes =
-          neighbors.routes(target.member()).stream()
+          neighbors.routesTo(target.member()).stream()
               .filter(route -> !unaware.contains(route.relay()) && isWorthTrying(route))
               .filter(
                   route ->
-                      isSoughtFor(
+                      hasSearchedFor(
                           yielding
                               + (route.distance() == Distance.SENTRY ? 0 : DETOUR_AFTER_MILLIS),
                           nowMillis))
@@ -311,13 +311,14 @@ public final class TunnelPlan {
           .min(Comparator.naturalOrder())
           .map(
               least ->
-                  Tunnels.any(routes.stream().filter(route -> penalty(route) == least).toList()))
-          .map(route -> open(route, neighbors, nowMillis));
+                  Tunnels.pickRandom(
+                      routes.stream().filter(route -> penalty(route) == least).toList()))
+          .map(route -> openTunnel(route, neighbors, nowMillis));
     }
 
-    private Opened open(Route route, Neighbors neighbors, long nowMillis) {
-      int failures = failures(route);
-      tries.put(blamed(route), failures + 1);
+    private Opened openTunnel(Route route, Neighbors neighbors, long nowMillis) {
+      int failures = countFailures(route);
+      tries.put(failureKeyOf(route), failures + 1);
       Duration patience =
           (route.distance() == Distance.SENTRY ? SENTRY_PATIENCE : DETOUR_PATIENCE)
               .multipliedBy(1L << Math.min(failures / FAILURES_PER_DISTANCE, MAX_DOUBLINGS));
@@ -332,7 +333,8 @@ public final class TunnelPlan {
       Set<PublicKey> known =
           neighbors.all().stream()
               .filter(peer -> !peer.isLost() && peer.pair().equals(Optional.of(target.pair())))
-              .filter(peer -> !isPoor(peer) || !peer.memberKeys().contains(target.member()))
+              .filter(
+                  peer -> !needsBetterPath(peer) || !peer.memberKeys().contains(target.member()))
               .map(Neighbor::nodeKey)
               .collect(Collectors.toSet());
       return new Opened(target, route.relay(), next, patience, known);
@@ -346,19 +348,19 @@ public final class TunnelPlan {
             case FAR -> 2;
           };
       boolean hasLost = lastRelay.equals(Optional.of(route.relay().nodeKey()));
-      return failures(route) + FAILURES_PER_DISTANCE * (hasLost ? detours + 1 : detours);
+      return countFailures(route) + FAILURES_PER_DISTANCE * (hasLost ? detours + 1 : detours);
     }
 
     /** A member that is not connected now was lost by every relay that has been tried. */
-    private int failures(Route route) {
-      return tries.get(blamed(route)).orElse(0);
+    private int countFailures(Route route) {
+      return tries.get(failureKeyOf(route)).orElse(0);
     }
 
     /** A third party is known by its validator key, because it can make any number of node keys. */
-    private static PublicKey blamed(Route route) {
+    private static PublicKey failureKeyOf(Route route) {
       return route
           .relay()
-          .account()
+          .quotaKey()
           .filter(any -> route.distance() != Distance.SENTRY)
           .orElse(route.relay().nodeKey());
     }

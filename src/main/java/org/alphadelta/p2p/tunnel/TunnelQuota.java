@@ -33,14 +33,14 @@ final class TunnelQuota {
   private final Map<Limit, RateLimiter<Key>> limiters = new HashMap<>();
 
   /** Counts a new tunnel, or returns false if it exceeds the limit. */
-  boolean take(Key key, Limit limit, long nowMillis) {
+  boolean tryAcquire(Key key, Limit limit, long nowMillis) {
     RateLimiter<Key> limiter =
         limiters.computeIfAbsent(
             limit, first -> new RateLimiter<>(first.interval(), Math.min(first.open(), MAX_BURST)));
     if (open.count(key) >= limit.open() || !limiter.allows(key, nowMillis)) {
       return false;
     }
-    limiter.count(key, nowMillis);
+    limiter.recordEvent(key, nowMillis);
     open.add(key);
     return true;
   }
@@ -49,7 +49,7 @@ final class TunnelQuota {
     open.remove(key);
   }
 
-  void forgetPaid(long nowMillis) {
+  void forgetIdle(long nowMillis) {
     limiters.values().forEach(limiter -> limiter.forgetIdle(nowMillis));
   }
 }

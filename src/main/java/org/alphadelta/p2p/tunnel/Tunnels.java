@@ -64,18 +64,18 @@ public final class Tunnels {
    * Sets the current connections, and ends the tunnels of those that have closed or lost their
    * trust. Call this several times a second, because it also resumes throttled tunnels.
    */
-  public synchronized void update(Neighbors now) {
+  public synchronized void updateNeighbors(Neighbors now) {
     neighbors = now;
-    quota.forgetPaid(clock.millis());
+    quota.forgetIdle(clock.millis());
     buckets.values().removeIf(bucket -> bucket.owedNanos(clock.nanos()) == -WorkBudget.BURST_NANOS);
     for (Neighbor neighbor : List.copyOf(multiplexers.keySet())) {
       if (!now.all().contains(neighbor)) {
-        multiplexer(neighbor).legs().forEach(leg -> leg.closed(Cause.ENDED));
+        multiplexerFor(neighbor).legs().forEach(leg -> leg.closeSilently(Cause.ENDED));
         multiplexers.remove(neighbor);
-      } else if (neighbor.account().isEmpty()) {
-        multiplexer(neighbor).legs().forEach(leg -> leg.end(Cause.UNTRUSTED));
+      } else if (neighbor.quotaKey().isEmpty()) {
+        multiplexerFor(neighbor).legs().forEach(leg -> leg.endTunnel(Cause.UNTRUSTED));
       } else {
-        multiplexer(neighbor).legs().forEach(TunnelMultiplexer.Leg::giveCredit);
+        multiplexerFor(neighbor).legs().forEach(TunnelMultiplexer.Leg::sendCreditIfDue);
       }
     }
   }
@@ -83,7 +83,7 @@ public final class Tunnels {
   /** Opens a tunnel through a neighbor. Nothing but the handshake shows who is at its other end. */
   synchronized TunnelChannel open(Neighbor relay, PublicKey target, boolean anyRoute) {
     TunnelChannel channel = new TunnelChannel(this);
-    TunnelHalf.join(multiplexer(relay).open(target, target, anyRoute), channel, () -> {});
+    TunnelHalf.join(multiplexerFor(relay).openTunnel(target, target, anyRoute), channel, () -> {});
     return channel;
   }
 
@@ -91,25 +91,26 @@ public final class Tunnels {
    * Handles a neighbor's message. One for an unknown id is dropped, because it may have crossed a
    * close.
    */
-  public synchronized void receive(Neighbor from, TunnelMessage message) {
+  public synchronized void onMessage(Neighbor from, TunnelMessage message) {
     switch (message) {
       case TunnelOpen open ->
-          admit(from, open)
+          acceptOrRelay(from, open)
               .ifPresent(cause -> from.send(new TunnelClose(open.id(), cause), () -> {}));
-      case TunnelData data -> received(from, data);
+      case TunnelData data -> onData(from, data);
       case TunnelCredit credit ->
-          leg(from, credit.id()).ifPresent(leg -> leg.credited(credit.bytes()));
-      case TunnelClose close -> leg(from, close.id()).ifPresent(leg -> leg.closed(close.cause()));
+          findLeg(from, credit.id()).ifPresent(leg -> leg.onCredit(credit.bytes()));
+      case TunnelClose close ->
+          findLeg(from, close.id()).ifPresent(leg -> leg.closeSilently(close.cause()));
       case Routes routes -> {} // the connection keeps them
     }
   }
 
   /** The operator's own machines pay nothing, because the origin of their data has paid there. */
-  private void received(Neighbor from, TunnelData data) {
-    Optional<TunnelMultiplexer.Leg> leg = leg(from, data.id());
+  private void onData(Neighbor from, TunnelData data) {
+    Optional<TunnelMultiplexer.Leg> leg = findLeg(from, data.id());
     if (!from.isOwnSentry() && !from.isPrivatePeer()) {
       long nanos = Cost.FRAME.toNanos() + Cost.decodingNanos(data.content().length());
-      Optional<PublicKey> account = from.account();
+      Optional<PublicKey> account = from.quotaKey();
       if (leg.isPresent() && account.isPresent()) {
         long price = Math.max(MIN_DATA_NANOS, nanos);
         if (buckets
@@ -119,15 +120,15 @@ public final class Tunnels {
           leg.get().excess.charge(price * legCount(account), clock.nanos());
         }
       } else {
-        from.charge(nanos);
+        from.chargeCpu(nanos);
       }
     }
-    leg.ifPresent(open -> open.received(data.content()));
+    leg.ifPresent(open -> open.onData(data.content()));
   }
 
   private long legCount(Optional<PublicKey> account) {
     return multiplexers.values().stream()
-        .filter(multiplexer -> multiplexer.neighbor().account().equals(account))
+        .filter(multiplexer -> multiplexer.neighbor().quotaKey().equals(account))
         .mapToLong(TunnelMultiplexer::legCount)
         .sum();
   }
@@ -142,64 +143,66 @@ public final class Tunnels {
 
   boolean isInDebt(Neighbor neighbor) {
     return neighbor
-        .account()
+        .quotaKey()
         .map(buckets::get)
         .filter(bucket -> bucket.owedNanos(clock.nanos()) > 0)
         .isPresent();
   }
 
   /** Accepts or relays a tunnel, or returns why not. */
-  private Optional<Cause> admit(Neighbor from, TunnelOpen open) {
-    Optional<PublicKey> account = from.account();
+  private Optional<Cause> acceptOrRelay(Neighbor from, TunnelOpen open) {
+    Optional<PublicKey> account = from.quotaKey();
     if (account.isEmpty()) {
       return Optional.of(Cause.UNTRUSTED);
     }
-    if (!multiplexer(from).isFree(open.id())) {
-      leg(from, open.id()).ifPresent(leg -> leg.closed(Cause.VIOLATION));
+    if (!multiplexerFor(from).isAvailableRemoteId(open.id())) {
+      findLeg(from, open.id()).ifPresent(leg -> leg.closeSilently(Cause.VIOLATION));
       return Optional.of(Cause.VIOLATION);
     }
     boolean endsHere = neighbors.own().contains(open.target());
-    List<Neighbor> onward = neighbors.onward(from, open.target(), open.anyRoute());
+    List<Neighbor> onward = neighbors.nextHops(from, open.target(), open.anyRoute());
     if (!endsHere && onward.isEmpty()) {
       return Optional.of(Cause.NO_ROUTE);
     }
     TunnelQuota.Key key = new TunnelQuota.Key(account.get(), open.target());
-    if (!quota.take(key, endsHere ? TunnelQuota.ACCEPTED : TunnelQuota.RELAYED, clock.millis())) {
+    if (!quota.tryAcquire(
+        key, endsHere ? TunnelQuota.ACCEPTED : TunnelQuota.RELAYED, clock.millis())) {
       return Optional.of(Cause.OVER_QUOTA);
     }
     TunnelHalf next =
         endsHere
             ? new TunnelChannel(this)
-            : multiplexer(any(onward)).open(key.account(), key.target(), false);
+            : multiplexerFor(pickRandom(onward)).openTunnel(key.account(), key.target(), false);
     TunnelHalf.join(
-        multiplexer(from).add(open.id(), key.account()), next, () -> quota.release(key));
+        multiplexerFor(from).addLeg(open.id(), key.account()), next, () -> quota.release(key));
     if (next instanceof TunnelChannel channel) {
-      channel.chargeHandshake();
+      channel.chargeHandshakeMemory();
       accepted.accept(from, channel);
     }
     return Optional.empty();
   }
 
   /** Chooses at random, so that no relay can arrange to be chosen every time. */
-  static <T> T any(List<T> choices) {
+  static <T> T pickRandom(List<T> choices) {
     return choices.get(ThreadLocalRandom.current().nextInt(choices.size()));
   }
 
   /** Returns the memory for the data that a leg receives. The budget may end the tunnel. */
-  PeerMemory.Holder memoryOf(TunnelMultiplexer.Leg leg, PublicKey opener) {
-    return memory.open(CostOwner.validator(opener), PeerMemory.Kind.TUNNEL, () -> evict(leg));
+  PeerMemory.Holder registerLegMemory(TunnelMultiplexer.Leg leg, PublicKey opener) {
+    return memory.registerHolder(
+        CostOwner.validator(opener), PeerMemory.Kind.TUNNEL, () -> evict(leg));
   }
 
   private synchronized void evict(TunnelMultiplexer.Leg leg) {
-    leg.end(Cause.BACKLOG);
+    leg.endTunnel(Cause.BACKLOG);
   }
 
-  private Optional<TunnelMultiplexer.Leg> leg(Neighbor neighbor, long id) {
+  private Optional<TunnelMultiplexer.Leg> findLeg(Neighbor neighbor, long id) {
     return Optional.ofNullable(multiplexers.get(neighbor))
-        .flatMap(multiplexer -> multiplexer.leg(id));
+        .flatMap(multiplexer -> multiplexer.findLeg(id));
   }
 
-  private TunnelMultiplexer multiplexer(Neighbor neighbor) {
+  private TunnelMultiplexer multiplexerFor(Neighbor neighbor) {
     return multiplexers.computeIfAbsent(neighbor, first -> new TunnelMultiplexer(this, first));
   }
 }

@@ -69,7 +69,7 @@ final class FileSender {
   }
 
   /** Offers a genesis that the home may not have yet, and waits a little for its delivery. */
-  void show(GenesisPair genesis) {
+  void offerGenesis(GenesisPair genesis) {
     Shown next = new Shown(genesis, new CompletableFuture<>());
     if (shown.offer(next)) {
       var unused =
@@ -84,7 +84,7 @@ final class FileSender {
       while (isCurrent.getAsBoolean()) {
         Optional<Shown> next = Optional.ofNullable(shown.poll(pauseNanos, TimeUnit.NANOSECONDS));
         long began = MonotonicClock.system().nanos();
-        boolean isComplete = tryToSend(session, next.map(Shown::genesis));
+        boolean isComplete = trySendMissingFiles(session, next.map(Shown::genesis));
         next.ifPresent(one -> one.sent().complete(isComplete));
         pauseNanos =
             Math.max(
@@ -97,15 +97,16 @@ final class FileSender {
   }
 
   /** Returns false if a file was refused or could not be sent. */
-  private boolean tryToSend(SignerSession session, Optional<GenesisPair> extra) {
+  private boolean trySendMissingFiles(SignerSession session, Optional<GenesisPair> extra) {
     try {
-      FileMessage.Inventory inventory = inventory(session);
-      List<UpgradeCertificate> due = certificates(new ChainList(inventory.served()), extra);
+      FileMessage.Inventory inventory = fetchInventory(session);
+      List<UpgradeCertificate> due = certificatesToSend(new ChainList(inventory.served()), extra);
       boolean isComplete = true;
       for (UpgradeCertificate certificate : due) {
         isComplete &= send(session, FileMessage.Piece.of(certificate));
       }
-      for (Genesis genesis : wanted(due.isEmpty() ? inventory : inventory(session), extra)) {
+      for (Genesis genesis :
+          readWantedGeneses(due.isEmpty() ? inventory : fetchInventory(session), extra)) {
         isComplete &= send(session, FileMessage.Piece.of(genesis));
       }
       return isComplete;
@@ -118,12 +119,12 @@ final class FileSender {
     }
   }
 
-  private static FileMessage.Inventory inventory(SignerSession session) {
+  private static FileMessage.Inventory fetchInventory(SignerSession session) {
     if (session.ask(new FileMessage.Poll(), SignerSession.MAX_OPEN).join()
         instanceof FileMessage.Inventory inventory) {
       return inventory;
     }
-    throw SignerSession.away();
+    throw SignerSession.notConnectedError();
   }
 
   private static boolean send(SignerSession session, List<FileMessage.Piece> pieces) {
@@ -140,7 +141,8 @@ final class FileSender {
     return true;
   }
 
-  private List<UpgradeCertificate> certificates(ChainList served, Optional<GenesisPair> extra) {
+  private List<UpgradeCertificate> certificatesToSend(
+      ChainList served, Optional<GenesisPair> extra) {
     Optional<GenesisPairId> goal =
         Stream.concat(storedPairs(), extra.map(GenesisPair::id).stream())
             .max(GenesisPairId.BY_SUCCESSION)
@@ -148,7 +150,7 @@ final class FileSender {
     if (goal.isEmpty()) {
       return List.of();
     }
-    return Succession.oldestFirst(new CertificateStore(disk, home).all()).stream()
+    return Succession.oldestFirst(new CertificateStore(disk, home).readAll()).stream()
         .filter(
             certificate -> {
               GenesisPairId target = UpgradeCertificates.successor(certificate.terms());
@@ -160,16 +162,19 @@ final class FileSender {
         .toList();
   }
 
-  private List<Genesis> wanted(FileMessage.Inventory inventory, Optional<GenesisPair> extra) {
+  private List<Genesis> readWantedGeneses(
+      FileMessage.Inventory inventory, Optional<GenesisPair> extra) {
     return Stream.concat(
-            inventory.lacking().stream().map(chain -> genesis(chain, extra)),
+            inventory.lacking().stream().map(chain -> findGenesis(chain, extra)),
             inventory.proposed().stream()
-                .map(header -> genesis(header.chain(), extra).or(() -> proposed(header))))
+                .map(
+                    header ->
+                        findGenesis(header.chain(), extra).or(() -> readProposedGenesis(header))))
         .flatMap(Optional::stream)
         .toList();
   }
 
-  private Optional<Genesis> genesis(ChainId chain, Optional<GenesisPair> extra) {
+  private Optional<Genesis> findGenesis(ChainId chain, Optional<GenesisPair> extra) {
     Predicate<GenesisPairId> fits = pair -> pair.chain(chain.kind()).equals(chain);
     return extra
         .filter(pair -> fits.test(pair.id()))
@@ -178,11 +183,11 @@ final class FileSender {
                 storedPairs()
                     .filter(fits)
                     .findFirst()
-                    .flatMap(pair -> new ChainDirectory(disk, home, pair).genesis()))
+                    .flatMap(pair -> new ChainDirectory(disk, home, pair).readGenesis()))
         .map(pair -> pair.of(chain.kind()));
   }
 
-  private Optional<Genesis> proposed(GenesisHeader header) {
+  private Optional<Genesis> readProposedGenesis(GenesisHeader header) {
     return disk.read(
             home.parameters(new Cid(header.parameters())), GenesisParameters.MAX_FILE_BYTES)
         .flatMap(bytes -> GenesisParameters.CODEC.decode(bytes).toOptional())
@@ -195,7 +200,8 @@ final class FileSender {
             .filter(name -> disk.exists(home.chains().resolve(name).resolve(home.genesisName())))
             .toList();
     if (!stored.keySet().containsAll(names)) {
-      ChainDirectory.all(disk, home).forEach(pair -> stored.put(pair.id().directory(), pair.id()));
+      ChainDirectory.readAllPairs(disk, home)
+          .forEach(pair -> stored.put(pair.id().directory(), pair.id()));
     }
     stored.keySet().retainAll(names);
     return stored.values().stream();

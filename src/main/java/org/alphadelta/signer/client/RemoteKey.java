@@ -39,9 +39,9 @@ record RemoteKey(PublicKey publicKey, SignerLink link)
   }
 
   @Override
-  public void show(GenesisPair genesis) {
+  public void sendGenesis(GenesisPair genesis) {
     if (isConnected()) {
-      link.files().show(genesis);
+      link.files().offerGenesis(genesis);
     }
   }
 
@@ -62,13 +62,13 @@ record RemoteKey(PublicKey publicKey, SignerLink link)
 
   @Override
   public Optional<Rejection> obstacle() {
-    return link.obstacle(publicKey);
+    return link.whyCannotSign(publicKey);
   }
 
   @Override
   public Signature sign(Bytes message) {
     try {
-      return send(message, Optional.empty(), MAX_BLOCKING, SIGN_WAIT)
+      return sendSignRequest(message, Optional.empty(), MAX_BLOCKING, SIGN_WAIT)
           .poll()
           .orElseThrow(
               () -> new SignerUnavailable("The remote signer is too slow. Try again later."));
@@ -79,15 +79,17 @@ record RemoteKey(PublicKey publicKey, SignerLink link)
 
   @Override
   public Request request(Bytes message, Optional<Bytes> context) {
-    return send(message, context, SignerSession.MAX_OPEN, POLL_WAIT);
+    return sendSignRequest(message, context, SignerSession.MAX_OPEN, POLL_WAIT);
   }
 
-  private Request send(Bytes message, Optional<Bytes> context, int limit, Duration wait) {
-    SignerSession session = link.session().orElseThrow(SignerSession::away);
+  private Request sendSignRequest(
+      Bytes message, Optional<Bytes> context, int limit, Duration wait) {
+    SignerSession session = link.session().orElseThrow(SignerSession::notConnectedError);
     long deadline = MonotonicClock.system().nanos() + wait.toNanos();
     CompletableFuture<SignerMessage> answer =
         session.ask(new SignerMessage.Sign(publicKey, message, context), limit);
-    return () -> await(answer, deadline).map(found -> signature(session, message, found));
+    return () ->
+        await(answer, deadline).map(found -> requireValidSignature(session, message, found));
   }
 
   private static Optional<SignerMessage> await(
@@ -98,14 +100,15 @@ record RemoteKey(PublicKey publicKey, SignerLink link)
     } catch (TimeoutException notYet) {
       return Optional.empty();
     } catch (ExecutionException ended) {
-      throw SignerSession.away();
+      throw SignerSession.notConnectedError();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw SignerSession.away();
+      throw SignerSession.notConnectedError();
     }
   }
 
-  private Signature signature(SignerSession session, Bytes message, SignerMessage answer) {
+  private Signature requireValidSignature(
+      SignerSession session, Bytes message, SignerMessage answer) {
     if (answer instanceof SignerMessage.Refused refused) {
       throw refused.code().equals(SignerMessage.Refused.BUSY)
           ? new SignerUnavailable(refused.text())
@@ -115,7 +118,7 @@ record RemoteKey(PublicKey publicKey, SignerLink link)
         && Ed25519.verifier().verify(publicKey, message, signature)) {
       return signature;
     }
-    session.end("the signer's answer is not a valid signature of " + publicKey.hex());
-    throw SignerSession.away();
+    session.disconnect("the signer's answer is not a valid signature of " + publicKey.hex());
+    throw SignerSession.notConnectedError();
   }
 }

@@ -75,8 +75,8 @@ public final class SignerLink implements AutoCloseable {
     this.home = home;
     this.files = new FileSender(home);
     this.keys = new ValidatorKeys(known.stream().map(key -> new RemoteKey(key, this)).toList());
-    this.port = new SignerPort(tls, linkKey, this::connected);
-    keys.rotateWith(this::nextKey);
+    this.port = new SignerPort(tls, linkKey, this::onConnected);
+    keys.setRotation(this::requireUnusedKey);
   }
 
   /** Starts to listen for the signer, and returns the port. */
@@ -110,7 +110,7 @@ public final class SignerLink implements AutoCloseable {
   }
 
   /** Returns why the signer cannot sign with a key, as of its last answer to a ping. */
-  Optional<Rejection> obstacle(PublicKey key) {
+  Optional<Rejection> whyCannotSign(PublicKey key) {
     if (session().isEmpty()) {
       return Optional.of(
           Rejection.of("signer-away", "This machine is not connected to the remote signer."));
@@ -121,7 +121,7 @@ public final class SignerLink implements AutoCloseable {
         .map(one -> Rejection.of(one.code(), Printable.line(one.text())));
   }
 
-  private void connected(SSLSocket secure, Socket plain) throws IOException {
+  private void onConnected(SSLSocket secure, Socket plain) throws IOException {
     SignerSession session = new SignerSession(new SignerConnection(secure, plain));
     String from = plain.getInetAddress().getHostAddress();
     Thread.ofPlatform().daemon().name("signer-read").start(() -> serve(session, from));
@@ -130,16 +130,19 @@ public final class SignerLink implements AutoCloseable {
   private void serve(SignerSession session, String from) {
     AtomicReference<@Nullable Thread> pinger = new AtomicReference<>();
     String reason =
-        session.read(
+        session.readUntilClosed(
             hello -> {
-              learn(hello);
+              adoptKeys(hello);
               if (pinger.get() == null) {
 
                 Optional.ofNullable(current.getAndSet(session))
-                    .ifPresent(earlier -> earlier.end("the signer has connected again"));
+                    .ifPresent(earlier -> earlier.disconnect("the signer has connected again"));
                 LogCode.SIGNER_CONNECTED.log("the remote signer has connected from {}", from);
                 pinger.set(
-                    Thread.ofPlatform().daemon().name("signer-ping").start(() -> ping(session)));
+                    Thread.ofPlatform()
+                        .daemon()
+                        .name("signer-ping")
+                        .start(() -> runPingLoop(session)));
               }
             });
     if (pinger.get() == null) {
@@ -150,7 +153,7 @@ public final class SignerLink implements AutoCloseable {
   }
 
   /** Adds the keys that this node lacks. A rebuilt node may have been given any one of them. */
-  private synchronized void learn(SignerMessage.Hello hello) throws ProtocolException {
+  private synchronized void adoptKeys(SignerMessage.Hello hello) throws ProtocolException {
     if (hello.version() != SignerMessage.VERSION) {
       throw new ProtocolException(
           "found protocol version " + hello.version() + ", expected " + SignerMessage.VERSION);
@@ -166,8 +169,8 @@ public final class SignerLink implements AutoCloseable {
           "a validator can have at most " + PublicKeyFile.MAX_KEYS + " keys");
     }
     if (!newer.isEmpty()) {
-      remember(
-          PublicKeyFile.of(home.validatorKey()),
+      writeKeyList(
+          PublicKeyFile.pathFor(home.validatorKey()),
           Stream.concat(
                   keys.all().stream()
                       .map(Signer::publicKey)
@@ -183,28 +186,28 @@ public final class SignerLink implements AutoCloseable {
         .toList()
         .reversed()
         .forEach(key -> keys.addEarlier(new RemoteKey(key, this)));
-    keys.confirm();
+    keys.markComplete();
     ValidatorKeyFiles stored = home.validatorKeyFiles();
     List<PublicKey> all = keys.all().stream().map(Signer::publicKey).toList();
-    if (all.size() > 1 && !stored.publicKeys().containsAll(all)) {
-      remember(stored.signerList(), all);
+    if (all.size() > 1 && !stored.readPublicKeys().containsAll(all)) {
+      writeKeyList(stored.signerKeyListFile(), all);
     }
   }
 
   /** The keys may be mounted read-only. The signer then names them again after each start. */
-  private static void remember(Path file, List<PublicKey> all) {
+  private static void writeKeyList(Path file, List<PublicKey> all) {
     try {
-      new AtomicFile(new FileDisk(), file).replace(Bytes.utf8(PublicKeyFile.text(all)));
+      new AtomicFile(new FileDisk(), file).replace(Bytes.utf8(PublicKeyFile.format(all)));
     } catch (DiskFailure failure) {
       LogCode.SIGNER_KEY_NOT_SAVED.log(
           "add the key {} to {}: {}", all.getLast().hex(), file, failure.getMessage());
     }
   }
 
-  private Signer nextKey() {
+  private Signer requireUnusedKey() {
     Signer newest = keys.all().getLast();
     if (session().isEmpty()) {
-      throw SignerSession.away();
+      throw SignerSession.notConnectedError();
     }
     if (newest.publicKey().equals(keys.current().publicKey())) {
       throw new SignerRefused(
@@ -215,13 +218,13 @@ public final class SignerLink implements AutoCloseable {
     return newest;
   }
 
-  private void ping(SignerSession session) {
+  private void runPingLoop(SignerSession session) {
     Thread.ofPlatform()
         .daemon()
         .name("signer-files")
         .start(() -> files.serve(session, () -> session.equals(current.get())));
     while (session.equals(current.get())) {
-      session.requireAnswers();
+      session.disconnectIfTimedOut();
       try {
         var unused =
             session
@@ -232,7 +235,7 @@ public final class SignerLink implements AutoCloseable {
                         lastPong = pong;
                       }
                     });
-        unused = channels.showDepartures();
+        unused = channels.sendDepartureProofs();
       } catch (SignerUnavailable notNow) {
         // The next turn repeats both.
       }
@@ -249,11 +252,11 @@ public final class SignerLink implements AutoCloseable {
     port.close();
     var unused =
         channels
-            .showDepartures()
+            .sendDepartureProofs()
             .handle((done, lost) -> true)
             .completeOnTimeout(false, LAST_MARKS.toMillis(), TimeUnit.MILLISECONDS)
             .join();
     Optional.ofNullable(current.getAndSet(null))
-        .ifPresent(last -> last.end("the node is stopping"));
+        .ifPresent(last -> last.disconnect("the node is stopping"));
   }
 }

@@ -38,7 +38,7 @@ final class SignerPort implements AutoCloseable {
   /** Receives the signer's connections. It must close them, and must not block for long. */
   interface Listener {
     /** Closing {@code plain} ends the connection at once, whereas TLS may wait to say goodbye. */
-    void connected(SSLSocket secure, Socket plain) throws IOException;
+    void onConnected(SSLSocket secure, Socket plain) throws IOException;
   }
 
   private final ServerSocket server = new ServerSocket();
@@ -60,26 +60,26 @@ final class SignerPort implements AutoCloseable {
   void open(InetSocketAddress address) throws IOException {
     server.setReuseAddress(true);
     server.bind(address, MAX_HANDSHAKES);
-    Thread.ofPlatform().daemon().name("signer-port").start(this::acceptAll);
+    Thread.ofPlatform().daemon().name("signer-port").start(this::runAcceptLoop);
   }
 
   int port() {
     return server.getLocalPort();
   }
 
-  private void acceptAll() {
+  private void runAcceptLoop() {
     while (!server.isClosed()) {
       try {
         Socket socket = server.accept();
-        admit(socket);
-        Thread.ofVirtual().name("signer-handshake").start(() -> shakeHands(socket));
+        admitHandshake(socket);
+        Thread.ofVirtual().name("signer-handshake").start(() -> authenticate(socket));
       } catch (IOException closedOrOutOfDescriptors) {
         LockSupport.parkNanos(ACCEPT_PAUSE.toNanos());
       }
     }
   }
 
-  private synchronized void admit(Socket socket) {
+  private synchronized void admitHandshake(Socket socket) {
     if (handshakes.size() == MAX_HANDSHAKES) {
       Map<InetAddress, Long> counts =
           handshakes.stream()
@@ -95,11 +95,11 @@ final class SignerPort implements AutoCloseable {
     handshakes.add(socket);
   }
 
-  private synchronized void leave(Socket socket) {
+  private synchronized void removeHandshake(Socket socket) {
     handshakes.remove(socket);
   }
 
-  private void shakeHands(Socket socket) {
+  private void authenticate(Socket socket) {
     try {
       socket.setSoTimeout((int) HANDSHAKE_TIMEOUT.toMillis());
       socket.setTcpNoDelay(true);
@@ -107,9 +107,9 @@ final class SignerPort implements AutoCloseable {
       secure.startHandshake();
       PublicKey found = NodeTls.peerKey(secure.getSession());
       if (found.equals(linkKey) && !server.isClosed()) {
-        leave(socket);
+        removeHandshake(socket);
         lastSigner = socket.getInetAddress();
-        listener.connected(secure, socket);
+        listener.onConnected(secure, socket);
         return;
       }
       LogCode.SIGNER_REJECTED.log(
@@ -120,7 +120,7 @@ final class SignerPort implements AutoCloseable {
     } catch (IOException failed) {
       // Scanners and floods end here. A real signer logs its own reason.
     } finally {
-      leave(socket);
+      removeHandshake(socket);
     }
     closeQuietly(socket);
   }

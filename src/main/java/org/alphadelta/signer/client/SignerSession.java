@@ -57,7 +57,7 @@ final class SignerSession implements SignerChannels.Session {
     try {
       connection.write(new SignerFrame(id, request));
     } catch (IOException e) {
-      end(String.valueOf(e.getMessage()));
+      disconnect(String.valueOf(e.getMessage()));
     }
     return sent.answer();
   }
@@ -68,7 +68,7 @@ final class SignerSession implements SignerChannels.Session {
   }
 
   /** Reads until the connection ends, and returns the reason. */
-  String read(Hellos hellos) {
+  String readUntilClosed(Hellos hellos) {
     try {
       while (true) {
         SignerFrame frame = connection.read();
@@ -80,29 +80,29 @@ final class SignerSession implements SignerChannels.Session {
         }
       }
     } catch (EOFException e) {
-      end("the signer has closed it");
+      disconnect("the signer has closed it");
     } catch (IOException e) {
-      end(String.valueOf(e.getMessage()));
+      disconnect(String.valueOf(e.getMessage()));
     }
     return String.valueOf(ended.get());
   }
 
   /** Ends the connection if the signer has left a request unanswered for too long. */
-  void requireAnswers() {
+  void disconnectIfTimedOut() {
     long now = MonotonicClock.system().nanos();
     if (open.values().stream().anyMatch(one -> now - one.sentNanos() > ANSWER_TIMEOUT.toNanos())) {
-      end("a request has had no answer for " + ANSWER_TIMEOUT.toSeconds() + " s");
+      disconnect("a request has had no answer for " + ANSWER_TIMEOUT.toSeconds() + " s");
     }
   }
 
   /** Closes the connection and fails the open requests. The first reason is kept. */
-  void end(String reason) {
+  void disconnect(String reason) {
     ended.compareAndSet(null, reason);
     connection.close();
-    open.values().forEach(request -> request.answer().completeExceptionally(away()));
+    open.values().forEach(request -> request.answer().completeExceptionally(notConnectedError()));
   }
 
-  static SignerUnavailable away() {
+  static SignerUnavailable notConnectedError() {
     return new SignerUnavailable(
         "The remote signer is not connected. Check that 'adn signer serve' runs, and try again.");
   }

@@ -56,17 +56,17 @@ public final class Approvals {
     return requests;
   }
 
-  public List<Permission> awaiting() {
-    return requests.ids().stream().flatMap(id -> awaiting(id).stream()).toList();
+  public List<Permission> listPending() {
+    return requests.ids().stream().flatMap(id -> findPending(id).stream()).toList();
   }
 
   /** Returns the permission with this id, if a node has asked for it. */
-  public Optional<Permission> awaiting(Hash id) {
+  public Optional<Permission> findPending(Hash id) {
     return requests.read(id);
   }
 
   /** Returns the Yes with this id, if the operator has dismissed it and not approved it since. */
-  public Optional<Permission> dismissed(Hash id) {
+  public Optional<Permission> findDismissed(Hash id) {
     return dismissed.read(id);
   }
 
@@ -84,7 +84,7 @@ public final class Approvals {
       }
       dismissed.write(id, request);
     }
-    log.decided(SignerLog.Event.DISMISSED, request);
+    log.appendDecision(SignerLog.Event.DISMISSED, request);
     requests.delete(id);
   }
 
@@ -106,12 +106,12 @@ public final class Approvals {
   }
 
   /** Returns the approvals in force. */
-  public List<Approved> approved() {
-    return ids().flatMap(id -> approved(id).stream()).toList();
+  public List<Approved> listApproved() {
+    return ids().flatMap(id -> findApproved(id).stream()).toList();
   }
 
   /** Returns the approval with this id, unless it has expired or ended. */
-  public synchronized Optional<Approved> approved(Hash id) {
+  public synchronized Optional<Approved> findApproved(Hash id) {
     return read(used, id)
         .filter(this::isInForce)
         .or(() -> read(unused, id).filter(this::isInForce));
@@ -120,7 +120,7 @@ public final class Approvals {
   /** Approves a permission, and returns when the approval expires. */
   public Instant approve(Permission permission, Duration lifetime) {
     Instant expires = clock.instant().plus(lifetime);
-    log.decided(SignerLog.Event.APPROVED, permission);
+    log.appendDecision(SignerLog.Event.APPROVED, permission);
     dismissed.delete(permission.id());
     unused.write(permission.id(), new ApprovalFile(permission, expires.toEpochMilli()));
     requests.delete(permission.id());
@@ -128,11 +128,11 @@ public final class Approvals {
   }
 
   /** Leaves an approved certificate for the signer, in case its node does not have it. */
-  public void attach(UpgradeCertificate certificate) {
-    certificates.write(Permission.certificate(certificate).id(), certificate);
+  public void storeCertificate(UpgradeCertificate certificate) {
+    certificates.write(Permission.forCertificate(certificate).id(), certificate);
   }
 
-  Optional<UpgradeCertificate> attached(Hash id) {
+  Optional<UpgradeCertificate> findCertificate(Hash id) {
     return certificates.read(id);
   }
 
@@ -141,32 +141,32 @@ public final class Approvals {
    */
   public Permission withdraw(Hash id) {
     Permission permission =
-        approved(id)
+        findApproved(id)
             .orElseThrow(
                 () ->
                     OperatorError.no(
                         "No request or approval has this id. 'adn signer log' shows whether it has expired or taken effect."))
             .permission();
     unused.delete(id);
-    if (approved(id).isPresent()) {
+    if (findApproved(id).isPresent()) {
       throw OperatorError.no(
-          permission.isYes()
+          permission.isUpgradeYes()
               ? "This Yes is signed and cannot be taken back. Its approval ends when the chain has passed the activation height."
               : "The signer has already used this approval, and cannot take back a signature.");
     }
     certificates.delete(id);
-    log.decided(SignerLog.Event.WITHDRAWN, permission);
+    log.appendDecision(SignerLog.Event.WITHDRAWN, permission);
     return permission;
   }
 
   /** Returns whether an approval is in force. If so, it can no longer be withdrawn. */
-  synchronized boolean use(Hash id) {
-    Optional<Approved> approval = approved(id);
+  synchronized boolean tryUse(Hash id) {
+    Optional<Approved> approval = findApproved(id);
     if (approval.isPresent() && !approval.get().isUsed()) {
       if (!unused.move(id, used)) {
         return false;
       }
-      log.decided(SignerLog.Event.USED, approval.get().permission());
+      log.appendDecision(SignerLog.Event.USED, approval.get().permission());
     }
     approval
         .map(Approved::permission)
@@ -176,18 +176,18 @@ public final class Approvals {
   }
 
   /** Removes an approval that can allow nothing more. */
-  synchronized void end(Permission permission, SignerLog.Event why) {
-    log.decided(why, permission);
+  synchronized void removeApproval(Permission permission, SignerLog.Event why) {
+    log.appendDecision(why, permission);
     Stream.of(certificates, unused, used).forEach(files -> files.delete(permission.id()));
   }
 
   /** Removes the files of expired approvals. They have allowed nothing since they expired. */
   synchronized void removeExpired() {
     ids()
-        .filter(id -> approved(id).isEmpty())
+        .filter(id -> findApproved(id).isEmpty())
         .flatMap(id -> read(unused, id).or(() -> read(used, id)).stream())
         .filter(approval -> !isInForce(approval))
-        .forEach(approval -> end(approval.permission(), SignerLog.Event.EXPIRED));
+        .forEach(approval -> removeApproval(approval.permission(), SignerLog.Event.EXPIRED));
   }
 
   private Stream<Hash> ids() {
@@ -203,7 +203,7 @@ public final class Approvals {
                 new Approved(
                     file.permission(),
                     isUsed,
-                    isUsed && file.permission().isYes()
+                    isUsed && file.permission().isUpgradeYes()
                         ? Optional.empty()
                         : Optional.of(Instant.ofEpochMilli(file.expiresMillis()))));
   }

@@ -48,7 +48,7 @@ final class Attester {
       }
     }
     Signature signature = key.sign(wanted.signingBytes());
-    slot.record(new SignedAttestation(wanted, signature));
+    slot.saveIfAbsent(new SignedAttestation(wanted, signature));
     return new SignerMessage.Signed(signature);
   }
 
@@ -57,7 +57,7 @@ final class Attester {
    * other. Such a mix would use up the only attestation.
    */
   private Optional<Rejection> checkBelongTogether(GenesisPairId pair) {
-    if (copies.pair(pair).isPresent()) {
+    if (copies.findPair(pair).isPresent()) {
       return Optional.empty();
     }
     copies.dropDamaged(pair);

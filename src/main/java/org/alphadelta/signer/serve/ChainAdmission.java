@@ -115,28 +115,28 @@ public final class ChainAdmission {
     Optional<Rejection> refusal = check(pair, chains.network(), chains.list());
     return refusal.isPresent() || chains.list().has(pair)
         ? refusal
-        : start(pair, List.of(), Permission.genesis(pair));
+        : startIfApproved(pair, List.of(), Permission.forGenesis(pair));
   }
 
   /** Returns empty if the certificate has taken effect, now or earlier. */
   synchronized Optional<Rejection> admit(UpgradeCertificate certificate) throws IOException {
     Optional<Rejection> refusal =
         check(certificate, chains.network(), chains.list()).or(() -> verifyOnce(certificate));
-    Optional<ChainGuard> source = chains.guard(certificate.source().chain());
+    Optional<ChainGuard> source = chains.findGuard(certificate.source().chain());
     if (refusal.isEmpty() && source.isPresent()) {
-      refusal = follow(source.get(), certificate);
+      refusal = applyToGuard(source.get(), certificate);
     }
     GenesisPairId target = UpgradeCertificates.successor(certificate.terms());
     if (refusal.isPresent() || chains.list().hasReached(target)) {
       return refusal;
     }
-    return start(
+    return startIfApproved(
         target,
         // Only the source's guard can tell that the certificate belongs to this validator's chains.
         source.isPresent() ? List.of(certificate) : List.of(),
-        approvedYes(certificate)
+        findApprovedYes(certificate)
             .filter(yes -> source.isPresent())
-            .orElseGet(() -> Permission.certificate(certificate)));
+            .orElseGet(() -> Permission.forCertificate(certificate)));
   }
 
   private Optional<Rejection> verifyOnce(UpgradeCertificate certificate) {
@@ -153,33 +153,34 @@ public final class ChainAdmission {
    * followed their successors. A node may be showing the guard the same changes, so only the
    * outcome counts.
    */
-  private static Optional<Rejection> follow(ChainGuard guard, UpgradeCertificate certificate)
+  private static Optional<Rejection> applyToGuard(ChainGuard guard, UpgradeCertificate certificate)
       throws IOException {
-    var unused = guard.found(certificate.source(), certificate.founders());
-    for (CommitteeChange change : certificate.changes().stream().skip(guard.epoch()).toList()) {
-      unused = guard.follow(change);
+    var unused = guard.acceptFounders(certificate.source(), certificate.founders());
+    for (CommitteeChange change :
+        certificate.changes().stream().skip(guard.committeeEpoch()).toList()) {
+      unused = guard.applyCommitteeChange(change);
     }
     unused =
-        guard.follow(
+        guard.applyCommitteeChange(
             new CommitteeChange(
                 certificate.activation(), certificate.commit(), certificate.stayers()));
-    return guard.split().equals(Optional.of(certificate.activation()))
+    return guard.splitHeader().equals(Optional.of(certificate.activation()))
         ? Optional.empty()
         : Optional.of(SignerRejections.otherHistory(certificate.source().chain()));
   }
 
   /** A node may have withheld the signed Yes. The validator then stays on the source chains. */
-  private Optional<Permission> approvedYes(UpgradeCertificate certificate) {
+  private Optional<Permission> findApprovedYes(UpgradeCertificate certificate) {
     boolean hasVoted =
         certificate.yesVotes().stream()
             .anyMatch(vote -> keys.get().contains(vote.transaction().sender()));
     return approvals
-        .approved(Permission.yesId(certificate.source().chain(), certificate.proposal()))
+        .findApproved(Permission.yesId(certificate.source().chain(), certificate.proposal()))
         .filter(yes -> hasVoted)
         .map(Approvals.Approved::permission);
   }
 
-  private Optional<Rejection> start(
+  private Optional<Rejection> startIfApproved(
       GenesisPairId pair, List<UpgradeCertificate> proof, Permission permission)
       throws IOException {
     if (!chains.canStart(pair, proof)) {
@@ -189,33 +190,34 @@ public final class ChainAdmission {
               ? SignerRejections.chainsLeft(pair.chain(ChainKind.ALPHA))
               : SignerRejections.mayHaveSigned(pair));
     }
-    if (!approvals.use(permission.id())) {
-      return Optional.of(requests.ask(permission));
+    if (!approvals.tryUse(permission.id())) {
+      return Optional.of(requests.requestApproval(permission));
     }
     for (UpgradeCertificate upgrade : proof) {
       for (ChainKind kind : ChainKind.values()) {
-        Optional<ChainGuard> source = chains.guard(UpgradeCertificates.source(upgrade).chain(kind));
+        Optional<ChainGuard> source =
+            chains.findGuard(UpgradeCertificates.source(upgrade).chain(kind));
         if (source.isPresent()) {
-          source.get().leave();
+          source.get().stopSigningAtSplit();
         }
       }
     }
-    chains.start(pair, proof);
-    approvals.end(permission, SignerLog.Event.FULFILLED);
+    chains.startServing(pair, proof);
+    approvals.removeApproval(permission, SignerLog.Event.FULFILLED);
     return Optional.empty();
   }
 
   /** Acts on new approvals, and removes the approvals and requests that are over. */
-  synchronized void update() throws IOException {
+  synchronized void processApprovals() throws IOException {
     approvals.removeExpired();
-    for (Approvals.Approved approval : approvals.approved()) {
+    for (Approvals.Approved approval : approvals.listApproved()) {
       Permission permission = approval.permission();
       if (isFulfilled(permission)) {
-        approvals.end(permission, SignerLog.Event.FULFILLED);
+        approvals.removeApproval(permission, SignerLog.Event.FULFILLED);
       } else if (isClosed(permission)) {
-        approvals.end(permission, SignerLog.Event.CLOSED);
+        approvals.removeApproval(permission, SignerLog.Event.CLOSED);
       } else {
-        actOn(permission).ifPresent(refusals::add);
+        admitApproved(permission).ifPresent(refusals::add);
       }
     }
     for (Permission request : requests.all()) {
@@ -224,17 +226,17 @@ public final class ChainAdmission {
               .upgrade()
               .filter(upgrade -> chains.list().hasReached(upgrade.target()))
               .isPresent();
-      if (isFulfilled(request) || isClosed(request) || (isPassed && !request.isYes())) {
+      if (isFulfilled(request) || isClosed(request) || (isPassed && !request.isUpgradeYes())) {
         requests.drop(request);
       }
     }
   }
 
-  private Optional<Rejection> actOn(Permission permission) throws IOException {
+  private Optional<Rejection> admitApproved(Permission permission) throws IOException {
     if (permission.chains().isPresent() && permission.upgrade().isEmpty()) {
       return admit(permission.chains().get());
     }
-    Optional<UpgradeCertificate> attached = approvals.attached(permission.id());
+    Optional<UpgradeCertificate> attached = approvals.findCertificate(permission.id());
     return attached.isPresent() ? admit(attached.get()) : Optional.empty();
   }
 
@@ -252,17 +254,17 @@ public final class ChainAdmission {
    * activation height, which it never does for a validator that has left.
    */
   private boolean isClosed(Permission permission) {
-    if (!permission.isYes()) {
+    if (!permission.isUpgradeYes()) {
       return false;
     }
     ShownUpgrade upgrade = permission.upgrade().orElseThrow();
-    Optional<ChainGuard> guard = chains.guard(upgrade.source());
+    Optional<ChainGuard> guard = chains.findGuard(upgrade.source());
     return guard
-            .flatMap(ChainGuard::split)
+            .flatMap(ChainGuard::splitHeader)
             .flatMap(Header::upgrade)
             .filter(approved -> !approved.equals(upgrade.proposal()))
             .isPresent()
-        || guard.map(source -> source.record().memory().finalHeight()).orElse(0L)
+        || guard.map(source -> source.signingState().memory().finalHeight()).orElse(0L)
             > upgrade.terms().activationHeight();
   }
 }

@@ -78,36 +78,37 @@ public final class ChainGuard {
     this.lastChange = followed.read();
     this.verifier =
         (key, message, signature) ->
-            isRemembered(key, message, signature) || verifier.verify(key, message, signature);
+            isOwnLastSignature(key, message, signature) || verifier.verify(key, message, signature);
   }
 
   /** Returns the refusal or the signature. A new signature has been synced to disk, once. */
   public synchronized SignerMessage sign(SignerMessage.SignConsensus asked, Signer key)
       throws IOException {
-    Optional<Rejection> behind = compare(evidenceIn(asked));
+    Optional<Rejection> behind = reconcileOwnSignatures(votesIn(asked));
     if (behind.isPresent()) {
       return SignerMessage.Refused.of(behind.get());
     }
     OwnMessage wanted = asked.request().message();
-    SignRecord before = record();
+    SignRecord before = signingState();
     Optional<OwnMessage> earlier =
-        before.memory().messages().stream().filter(wanted::saysTheSameAs).findFirst();
+        before.memory().messages().stream().filter(wanted::hasSameContent).findFirst();
     return switch (earlier.isPresent()
         ? new SigningVerdict.Repeat(earlier.get().signature())
-        : before.judge(wanted)) {
+        : before.checkSigning(wanted)) {
       case SigningVerdict.Refused refused -> SignerMessage.Refused.of(refused.reason());
       case SigningVerdict.Repeat repeat -> new SignerMessage.Signed(repeat.signature());
-      case SigningVerdict.Fresh fresh -> signAnew(before, asked, key);
+      case SigningVerdict.Fresh fresh -> signAndPersist(before, asked, key);
     };
   }
 
-  private SignerMessage signAnew(SignRecord before, SignerMessage.SignConsensus asked, Signer key)
-      throws IOException {
+  private SignerMessage signAndPersist(
+      SignRecord before, SignerMessage.SignConsensus asked, Signer key) throws IOException {
     try {
       SignRequest request = asked.request();
-      HeightMemory memory = current().admit(before, request, asked.parent());
-      OwnMessage signed = request.signed(key.sign(request.message().signingBytes(before.chain())));
-      store(before.signed(signed).with(memory.with(signed)));
+      HeightMemory memory = currentCommitteeEpoch().verifyEvidence(before, request, asked.parent());
+      OwnMessage signed =
+          request.toSignedMessage(key.sign(request.message().signingBytes(before.chain())));
+      store(before.withSigned(signed).with(memory.with(signed)));
       return new SignerMessage.Signed(signed.signature());
     } catch (SignerRefused refused) {
       return SignerMessage.Refused.of(refused.rejection());
@@ -115,23 +116,23 @@ public final class ChainGuard {
   }
 
   /** Verifies what a node shows, and returns the refusal or the signing state. */
-  public synchronized SignerMessage recall(SignerMessage.Recall asked) throws IOException {
-    Optional<Rejection> wrong = found(asked.genesis(), asked.founders());
+  public synchronized SignerMessage onRecall(SignerMessage.Recall asked) throws IOException {
+    Optional<Rejection> wrong = acceptFounders(asked.genesis(), asked.founders());
     for (CommitteeChange change : asked.changes()) {
-      wrong = wrong.isPresent() ? wrong : follow(change);
+      wrong = wrong.isPresent() ? wrong : applyCommitteeChange(change);
     }
     if (wrong.isEmpty() && asked.seen().isPresent()) {
-      wrong = compare(asked.seen().stream());
+      wrong = reconcileOwnSignatures(asked.seen().stream());
     }
     return wrong.isPresent()
         ? SignerMessage.Refused.of(wrong.get())
-        : new SignerMessage.State(record(), epoch());
+        : new SignerMessage.State(signingState(), committeeEpoch());
   }
 
   /**
    * Learns the first committee. The chain's id is the hash of the header, so nobody can forge it.
    */
-  synchronized Optional<Rejection> found(GenesisHeader genesis, Committee first) {
+  synchronized Optional<Rejection> acceptFounders(GenesisHeader genesis, Committee first) {
     if (!genesis.chain().equals(record.chain()) || !genesis.committee().equals(first.hash())) {
       return Optional.of(SignerRejections.malformed());
     }
@@ -143,23 +144,26 @@ public final class ChainGuard {
    * Verifies and stores the next validator change, or the split of an upgrade. A split that takes
    * this validator away sets its terminal mark. Repeating a change does nothing.
    */
-  synchronized Optional<Rejection> follow(CommitteeChange change) throws IOException {
+  synchronized Optional<Rejection> applyCommitteeChange(CommitteeChange change) throws IOException {
     Header header = change.header();
     if (lastChange.map(CommitteeChange::header).equals(Optional.of(header))
-        || (header.epoch() < epoch() - 1 && header.upgrade().isEmpty())) {
+        || (header.epoch() < committeeEpoch() - 1 && header.upgrade().isEmpty())) {
       return Optional.empty();
     }
-    Optional<Rejection> behind = compare(change.certificate().votes().map(OwnMessage.OfVote::new));
+    Optional<Rejection> behind =
+        reconcileOwnSignatures(change.certificate().votes().map(OwnMessage.OfVote::new));
     if (behind.isPresent()) {
       return behind;
     }
     try {
-      requireNext(change);
+      requireNextChange(change);
     } catch (SignerRefused refused) {
       return Optional.of(refused.rejection());
     }
-    if (header.upgrade().isPresent() && isIn(current().committee()) && !isIn(change.next())) {
-      store(record.stoppedAfter(header.height()));
+    if (header.upgrade().isPresent()
+        && hasOwnKeyIn(currentCommitteeEpoch().committee())
+        && !hasOwnKeyIn(change.next())) {
+      store(record.withTerminalMark(header.height()));
       LogCode.SIGNER_MARKED.log(
           "this validator has left {} in an upgrade, and signs nothing there above height {}",
           record.chain(),
@@ -173,28 +177,28 @@ public final class ChainGuard {
   /**
    * Nothing follows a split, and a block that the signer has passed has not changed the committee.
    */
-  private void requireNext(CommitteeChange change) {
+  private void requireNextChange(CommitteeChange change) {
     Header header = change.header();
     boolean hasSplit = lastChange.flatMap(last -> last.header().upgrade()).isPresent();
     CommitteeEpoch.require(
         !hasSplit
-            && header.height() > record().memory().finalHeight()
+            && header.height() > signingState().memory().finalHeight()
             && header.endsEpoch()
             && header.nextCommittee().equals(change.next().hash()),
         "signer-change-unproven",
         "Block %s does not pass %s from the committee that the signer follows to the claimed one.",
         header.height(),
         record.chain());
-    current().requireCertified(header, change.certificate());
+    currentCommitteeEpoch().requireCertified(header, change.certificate());
   }
 
   /**
    * Looks for a signature that the validator has made and the state does not know. Where recovery
    * has put the watermark inside that height, the signer continues after it (consensus rule 25).
    */
-  private Optional<Rejection> compare(Stream<OwnMessage> shown) throws IOException {
+  private Optional<Rejection> reconcileOwnSignatures(Stream<OwnMessage> shown) throws IOException {
     for (OwnMessage seen : shown.filter(one -> isOwn.test(one.author())).toList()) {
-      if (!record.contradicts(seen) || !isByMember(seen)) {
+      if (!record.contradicts(seen) || !isSignedByMember(seen)) {
         continue;
       }
       if (!record.isRaisedWithin(seen.position().height())) {
@@ -202,19 +206,19 @@ public final class ChainGuard {
         onRollback.accept(proof);
         return Optional.of(proof);
       }
-      store(record.raisedTo(seen.position()));
+      store(record.withRaisedWatermark(seen.position()));
     }
     return Optional.empty();
   }
 
   /** A key that has left may be in anybody's hands, so its signatures prove nothing. */
-  private boolean isByMember(OwnMessage seen) {
-    return current().committee().contains(seen.author())
+  private boolean isSignedByMember(OwnMessage seen) {
+    return currentCommitteeEpoch().committee().contains(seen.author())
         && !hasLeftLater.test(seen.author())
         && verifier.verify(seen.author(), seen.signingBytes(record.chain()), seen.signature());
   }
 
-  private static Stream<OwnMessage> evidenceIn(SignerMessage.SignConsensus asked) {
+  private static Stream<OwnMessage> votesIn(SignerMessage.SignConsensus asked) {
     Stream<SignedVote> parent =
         asked.parent().stream().flatMap(block -> block.certificate().votes());
     Stream<SignedVote> polka = asked.request().polka().stream().flatMap(PolkaCertificate::votes);
@@ -223,9 +227,9 @@ public final class ChainGuard {
   }
 
   /** Sets the terminal mark at the chain's split, if the signer has followed that. */
-  synchronized void leave() throws IOException {
-    if (split().isPresent() && record.lastHeight().isEmpty()) {
-      store(record.stoppedAfter(split().get().height()));
+  synchronized void stopSigningAtSplit() throws IOException {
+    if (splitHeader().isPresent() && record.lastHeight().isEmpty()) {
+      store(record.withTerminalMark(splitHeader().get().height()));
       LogCode.SIGNER_MARKED.log(
           "this validator has followed the upgrade of {}, and signs nothing more there",
           record.chain());
@@ -233,22 +237,22 @@ public final class ChainGuard {
   }
 
   /** Returns the block at which an upgrade has split the chain, if the signer has followed it. */
-  synchronized Optional<Header> split() {
+  synchronized Optional<Header> splitHeader() {
     return lastChange.map(CommitteeChange::header).filter(header -> header.upgrade().isPresent());
   }
 
   /** Returns whether the signer has followed a validator change after which a key is no member. */
-  synchronized boolean hasOutlived(PublicKey key) {
+  synchronized boolean hasKeyLeft(PublicKey key) {
     return lastChange.filter(last -> !last.next().contains(key)).isPresent();
   }
 
   /** Returns the number of committee changes that the signer has followed. */
-  synchronized int epoch() {
+  synchronized int committeeEpoch() {
     return lastChange.map(last -> last.header().nextEpoch()).orElse(0);
   }
 
   /** Returns the signing state, with the newest commit certificate that the signer has. */
-  public synchronized SignRecord record() {
+  public synchronized SignRecord signingState() {
     // A state that came from a node's home remembers only its last message.
     HeightMemory memory =
         record
@@ -260,7 +264,7 @@ public final class ChainGuard {
         lastChange
             .map(CommitteeChange::certificate)
             .filter(commit -> commit.height() > memory.finalHeight())
-            .map(memory::after)
+            .map(memory::withParentCommit)
             .orElse(memory));
   }
 
@@ -268,17 +272,20 @@ public final class ChainGuard {
     state.close();
   }
 
-  private CommitteeEpoch current() {
+  private CommitteeEpoch currentCommitteeEpoch() {
     return new CommitteeEpoch(
-        record.chain(), epoch(), lastChange.map(CommitteeChange::next).orElse(founders), verifier);
+        record.chain(),
+        committeeEpoch(),
+        lastChange.map(CommitteeChange::next).orElse(founders),
+        verifier);
   }
 
-  private boolean isIn(Committee committee) {
+  private boolean hasOwnKeyIn(Committee committee) {
     return committee.keys().stream().anyMatch(isOwn);
   }
 
   /** Most certificates contain the signer's own last signature, which it need not verify. */
-  private boolean isRemembered(PublicKey key, Bytes message, Signature signature) {
+  private boolean isOwnLastSignature(PublicKey key, Bytes message, Signature signature) {
     return record
         .last()
         .filter(last -> last.signature().equals(signature) && last.author().equals(key))

@@ -50,7 +50,8 @@ record CommitteeEpoch(ChainId chain, int number, Committee committee, SignatureV
   }
 
   /** Checks the evidence for a message above the watermark, and returns the memory with it. */
-  HeightMemory admit(SignRecord state, SignRequest request, Optional<CertifiedHeader> parent) {
+  HeightMemory verifyEvidence(
+      SignRecord state, SignRequest request, Optional<CertifiedHeader> parent) {
     Position at = request.position();
     require(
         committee.contains(request.message().author()),
@@ -60,20 +61,20 @@ record CommitteeEpoch(ChainId chain, int number, Committee committee, SignatureV
         chain);
     HeightMemory memory = state.memory();
     if (at.height() != memory.finalHeight() + 1) {
-      memory = memory.after(requireParent(at.height(), memory, parent));
+      memory = memory.withParentCommit(requireParent(at.height(), memory, parent));
     }
     if (at.round() > (at.height() == state.watermark().height() ? state.watermark().round() : 0)) {
       require(
-          hasBegun(at, request.roundVotes()),
+          hasRoundBegun(at, request.roundVotes()),
           "signer-round-unproven",
           "No votes show that round %s of height %s has begun on %s.",
           at.round(),
           at.height(),
           chain);
-      memory = memory.inRound(request.roundVotes());
+      memory = memory.withRoundVotes(request.roundVotes());
     }
     if (request.message() instanceof OwnMessage.OfProposal own) {
-      requireProper(own, request.polka(), memory);
+      requireValidProposal(own, request.polka(), memory);
     }
     if (at.step() == SigningStep.PRECOMMIT) {
       // Others may wait for the prevote, and it could not be signed afterwards.
@@ -84,18 +85,18 @@ record CommitteeEpoch(ChainId chain, int number, Committee committee, SignatureV
           at,
           chain);
       return request.vote().flatMap(Vote::value).isPresent()
-          ? memory.lockedBy(requirePolka(request, at.round()))
+          ? memory.withLock(requirePolka(request, at.round()))
           : memory;
     }
     request
         .vote()
-        .flatMap(memory::lockAgainst)
+        .flatMap(memory::findConflictingLock)
         .ifPresent(lock -> requirePolka(request, lock.round()));
     return memory;
   }
 
   /** Peers disconnect the sender of a proposal that is out of turn or has a false valid round. */
-  private void requireProper(
+  private void requireValidProposal(
       OwnMessage.OfProposal own, Optional<PolkaCertificate> polka, HeightMemory memory) {
     BlockProposal proposal = own.proposal();
     require(
@@ -115,7 +116,7 @@ record CommitteeEpoch(ChainId chain, int number, Committee committee, SignatureV
         own.position(),
         chain);
     require(
-        !memory.outdates(own),
+        !memory.isOutdatedProposal(own),
         "signer-locked",
         "The proposal at %s on %s ignores the validator's lock.",
         own.position(),
@@ -150,16 +151,17 @@ record CommitteeEpoch(ChainId chain, int number, Committee committee, SignatureV
    * A quorum has precommitted in the round before, or a third is in this round (paper lines 47,
    * 55).
    */
-  private boolean hasBegun(Position at, List<SignedVote> votes) {
+  private boolean hasRoundBegun(Position at, List<SignedVote> votes) {
     long ended =
-        voters(votes, vote -> vote.round() == at.round() - 1 && vote.type() == VoteType.PRECOMMIT);
-    long present = voters(votes, vote -> vote.round() == at.round());
-    return (Quorum.agreement(ended, committee.size())
-            || Quorum.oneHonest(present, committee.size()))
+        countVoters(
+            votes, vote -> vote.round() == at.round() - 1 && vote.type() == VoteType.PRECOMMIT);
+    long present = countVoters(votes, vote -> vote.round() == at.round());
+    return (Quorum.isConsensusQuorum(ended, committee.size())
+            || Quorum.exceedsOneThird(present, committee.size()))
         && votes.stream().allMatch(signed -> isGenuine(signed, at.height()));
   }
 
-  private static long voters(List<SignedVote> votes, Predicate<Vote> counts) {
+  private static long countVoters(List<SignedVote> votes, Predicate<Vote> counts) {
     return votes.stream()
         .map(SignedVote::vote)
         .filter(counts)
@@ -172,7 +174,7 @@ record CommitteeEpoch(ChainId chain, int number, Committee committee, SignatureV
     Vote vote = signed.vote();
     return vote.height() == height
         && committee.contains(vote.validator())
-        && signed.isGenuine(chain, verifier);
+        && signed.hasValidSignature(chain, verifier);
   }
 
   private boolean isGenuine(PolkaCertificate polka) {

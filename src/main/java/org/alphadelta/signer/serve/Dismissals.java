@@ -40,19 +40,21 @@ final class Dismissals {
     this.approvals = approvals;
     this.chains = chains;
     this.files = new HashedFiles<>(home, "remembered", RememberedSince.CODEC);
-    update();
+    recordNewChains();
   }
 
   /** Notes the chains that the signer has begun to serve. */
-  synchronized void update() {
+  synchronized void recordNewChains() {
     for (ChainId chain : chains.list().chains()) {
       if (chain.kind() == ChainKind.ALPHA && !heights.containsKey(chain)) {
-        chains.guard(chain).ifPresent(guard -> heights.put(chain, rememberedSince(guard.record())));
+        chains
+            .findGuard(chain)
+            .ifPresent(guard -> heights.put(chain, loadOrRecordStartHeight(guard.signingState())));
       }
     }
   }
 
-  private long rememberedSince(SignRecord state) {
+  private long loadOrRecordStartHeight(SignRecord state) {
     ChainId chain = state.chain();
     return files
         .read(chain.genesis())

@@ -22,7 +22,7 @@ final class FileReceiver {
 
   SignerMessage answer(FileMessage request) throws IOException {
     return switch (request) {
-      case FileMessage.Poll poll -> service.inventory();
+      case FileMessage.Poll poll -> service.onPoll();
       case FileMessage.Piece piece ->
           add(piece)
               .<SignerMessage>map(SignerMessage.Refused::of)
@@ -46,6 +46,6 @@ final class FileReceiver {
     }
     Bytes whole = Bytes.of(file.toByteArray());
     file = new ByteArrayOutputStream();
-    return service.receive(piece.isCertificate(), whole);
+    return service.receiveFile(piece.isCertificate(), whole);
   }
 }

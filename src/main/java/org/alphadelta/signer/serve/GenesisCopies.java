@@ -24,7 +24,7 @@ public final class GenesisCopies {
   }
 
   /** Returns a stored Alpha genesis, with the first of {@code deltas} that is anchored to it. */
-  public Optional<GenesisPair> pair(Hash alpha, Collection<Hash> deltas) {
+  public Optional<GenesisPair> findPair(Hash alpha, Collection<Hash> deltas) {
     return files
         .read(alpha)
         .flatMap(
@@ -38,8 +38,8 @@ public final class GenesisCopies {
   }
 
   /** Returns a pair, if both halves are stored and belong together. */
-  public Optional<GenesisPair> pair(GenesisPairId id) {
-    return pair(id.alpha(), List.of(id.delta()));
+  public Optional<GenesisPair> findPair(GenesisPairId id) {
+    return findPair(id.alpha(), List.of(id.delta()));
   }
 
   boolean has(Hash genesis) {
@@ -54,8 +54,8 @@ public final class GenesisCopies {
   }
 
   /** Stores a wanted genesis, and deletes those that are no longer wanted. */
-  Optional<Rejection> keep(Genesis genesis, Collection<Hash> wanted) {
-    if (!wanted.contains(genesis.hash()) || !genesis.hasItsParameters()) {
+  Optional<Rejection> storeIfWanted(Genesis genesis, Collection<Hash> wanted) {
+    if (!wanted.contains(genesis.hash()) || !genesis.parametersMatchHeader()) {
       return Optional.of(SignerRejections.wrongGenesis(genesis.header().chain()));
     }
     files.ids().stream().filter(hash -> !wanted.contains(hash)).forEach(files::delete);

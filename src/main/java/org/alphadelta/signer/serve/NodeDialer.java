@@ -58,18 +58,18 @@ public final class NodeDialer implements AutoCloseable {
     this.tls = NodeTls.of(linkKey);
     this.service = service;
     this.onFailure = onFailure;
-    this.thread = Thread.ofPlatform().daemon().name("signer-dial").unstarted(this::dialAll);
+    this.thread = Thread.ofPlatform().daemon().name("signer-dial").unstarted(this::runDialLoop);
   }
 
   public void start() {
     thread.start();
   }
 
-  private void dialAll() {
+  private void runDialLoop() {
     try {
       while (!isClosed) {
         wasAccepted = false;
-        String reason = dial();
+        String reason = connectAndServe();
         if (!isClosed && (wasAccepted || !reason.equals(problem))) {
           LogCode.SIGNER_NODE_AWAY.log(
               "no connection to the node at {}: {}", node.address(), reason);
@@ -84,7 +84,7 @@ public final class NodeDialer implements AutoCloseable {
   }
 
   /** Connects and serves, and returns why that has ended. */
-  private String dial() throws InterruptedException {
+  private String connectAndServe() throws InterruptedException {
     try (Socket plain = new Socket()) {
       socket = plain;
       if (isClosed) {
@@ -101,7 +101,7 @@ public final class NodeDialer implements AutoCloseable {
         return lenientFormat(
             "found the node key %s, expected %s as in --node", found.hex(), node.key().hex());
       }
-      IOException reason = new NodeSession(connection, service, onFailure, this::accepted).run();
+      IOException reason = new NodeSession(connection, service, onFailure, this::onAccepted).run();
       return wasAccepted
           ? describe(reason)
           : "it does not accept this signer. See its log, and check that its adn.signer.link-key is "
@@ -111,7 +111,7 @@ public final class NodeDialer implements AutoCloseable {
     }
   }
 
-  private void accepted() {
+  private void onAccepted() {
     wasAccepted = true;
     LogCode.SIGNER_NODE_CONNECTED.log("serving the node at {}", node.address());
   }

@@ -78,11 +78,12 @@ final class NodeSession {
     SignerMessage.Hello said = service.hello();
     send(0, said);
     List<Thread> threads = new ArrayList<>();
-    threads.add(start("signer-read", this::read));
-    threads.add(start("signer-alpha", () -> drain(alpha, Duration.ZERO)));
-    threads.add(start("signer-delta", () -> drain(delta, Duration.ZERO)));
-    threads.add(start("signer-introductions", () -> drain(introductions, INTRODUCTION_PAUSE)));
-    threads.add(start("signer-operations", () -> drain(operations, OPERATION_PAUSE)));
+    threads.add(startThread("signer-read", this::dispatchRequests));
+    threads.add(startThread("signer-alpha", () -> processQueue(alpha, Duration.ZERO)));
+    threads.add(startThread("signer-delta", () -> processQueue(delta, Duration.ZERO)));
+    threads.add(
+        startThread("signer-introductions", () -> processQueue(introductions, INTRODUCTION_PAUSE)));
+    threads.add(startThread("signer-operations", () -> processQueue(operations, OPERATION_PAUSE)));
     while (!threads.getFirst().join(POLL)) {
       SignerMessage.Hello now = service.hello();
       if (!now.equals(said)) {
@@ -90,7 +91,7 @@ final class NodeSession {
         send(0, now);
       }
     }
-    wake();
+    wakeWorkers();
     for (Thread thread : threads) {
       thread.join();
     }
@@ -98,7 +99,7 @@ final class NodeSession {
   }
 
   /** Ends a queue's wait. An interrupt would close the file that its thread may be writing. */
-  private void wake() {
+  private void wakeWorkers() {
     Job nothing = new Job(0, service::hello);
     for (BlockingQueue<Job> queue : List.of(alpha, delta, introductions, operations)) {
       var unused = queue.offer(nothing);
@@ -109,7 +110,7 @@ final class NodeSession {
     void run() throws IOException, InterruptedException;
   }
 
-  private Thread start(String name, Loop loop) {
+  private Thread startThread(String name, Loop loop) {
     return Thread.ofPlatform()
         .daemon()
         .name(name)
@@ -120,56 +121,56 @@ final class NodeSession {
               } catch (IOException | InterruptedException | RuntimeException failure) {
                 onFailure.accept(failure);
               } finally {
-                end(new IOException("the signer has failed"));
+                disconnect(new IOException("the signer has failed"));
               }
             });
   }
 
-  private void read() throws IOException {
-    for (Optional<SignerFrame> frame = next(); frame.isPresent(); frame = next()) {
+  private void dispatchRequests() throws IOException {
+    for (Optional<SignerFrame> frame = readFrame(); frame.isPresent(); frame = readFrame()) {
       if (!hasRequest.getAndSet(true)) {
         onFirstRequest.run();
       }
       long id = frame.get().id();
       switch (frame.get().message()) {
-        case SignerMessage.Sign sign -> sign(id, sign);
+        case SignerMessage.Sign sign -> enqueueSignRequest(id, sign);
         case SignerMessage.Ping ping -> send(id, service.pong());
         case SignerMessage.SignConsensus sign ->
-            enqueue(queue(sign.chain().kind()), id, () -> service.sign(sign));
+            enqueue(queueOf(sign.chain().kind()), id, () -> service.sign(sign));
         case SignerMessage.Recall recall ->
-            enqueue(queue(recall.genesis().kind()), id, () -> service.recall(recall));
+            enqueue(queueOf(recall.genesis().kind()), id, () -> service.onRecall(recall));
         case SignerMessage.AskDismissal ask ->
-            enqueue(operations, id, () -> service.dismissal(ask));
+            enqueue(operations, id, () -> service.onAskDismissal(ask));
         case FileMessage request -> enqueue(operations, id, () -> files.answer(request));
-        case SignerMessage.Hello answer -> unexpected();
-        case SignerMessage.Signed answer -> unexpected();
-        case SignerMessage.State answer -> unexpected();
-        case SignerMessage.Pong answer -> unexpected();
-        case SignerMessage.Refused answer -> unexpected();
+        case SignerMessage.Hello answer -> disconnectOnNonRequest();
+        case SignerMessage.Signed answer -> disconnectOnNonRequest();
+        case SignerMessage.State answer -> disconnectOnNonRequest();
+        case SignerMessage.Pong answer -> disconnectOnNonRequest();
+        case SignerMessage.Refused answer -> disconnectOnNonRequest();
       }
     }
   }
 
-  private Optional<SignerFrame> next() {
+  private Optional<SignerFrame> readFrame() {
     try {
       return ended.isDone() ? Optional.empty() : Optional.of(connection.read());
     } catch (IOException lost) {
-      end(lost);
+      disconnect(lost);
       return Optional.empty();
     }
   }
 
-  private void sign(long id, SignerMessage.Sign request) throws IOException {
+  private void enqueueSignRequest(long id, SignerMessage.Sign request) throws IOException {
     Ruling ruling = service.judge(request);
-    Work work = () -> signed(request, ruling);
+    Work work = () -> signOrRefuse(request, ruling);
     enqueue(ruling instanceof Ruling.Introduction ? introductions : operations, id, work);
   }
 
-  private BlockingQueue<Job> queue(ChainKind kind) {
+  private BlockingQueue<Job> queueOf(ChainKind kind) {
     return kind == ChainKind.ALPHA ? alpha : delta;
   }
 
-  private SignerMessage signed(SignerMessage.Sign request, Ruling ruling) throws IOException {
+  private SignerMessage signOrRefuse(SignerMessage.Sign request, Ruling ruling) throws IOException {
     try {
       return service.sign(request, ruling);
     } catch (SignerRefused byToken) {
@@ -183,7 +184,7 @@ final class NodeSession {
     }
   }
 
-  private void drain(BlockingQueue<Job> queue, Duration pause)
+  private void processQueue(BlockingQueue<Job> queue, Duration pause)
       throws IOException, InterruptedException {
     for (Job job = queue.take(); !ended.isDone(); job = queue.take()) {
       send(job.id(), job.work().answer());
@@ -193,20 +194,20 @@ final class NodeSession {
 
   private void send(long id, SignerMessage message) {
     if (message instanceof SignerMessage.Refused refusal) {
-      service.refused(refusal);
+      service.logRefusal(refusal);
     }
     try {
       connection.write(new SignerFrame(id, message));
     } catch (IOException lost) {
-      end(lost);
+      disconnect(lost);
     }
   }
 
-  private void unexpected() {
-    end(new ProtocolException("the node has sent a message that is not a request"));
+  private void disconnectOnNonRequest() {
+    disconnect(new ProtocolException("the node has sent a message that is not a request"));
   }
 
-  private void end(IOException reason) {
+  private void disconnect(IOException reason) {
     ended.complete(reason);
     connection.close();
   }

@@ -22,7 +22,7 @@ final class OpenRequests {
   OpenRequests(Approvals approvals, RefusalLog refusals) {
     this.files = approvals.requests();
     this.refusals = refusals;
-    approvals.awaiting().forEach(asked -> open.put(asked.id(), asked));
+    approvals.listPending().forEach(asked -> open.put(asked.id(), asked));
   }
 
   /** Returns the requests that the operator has neither approved nor dismissed. */
@@ -32,7 +32,7 @@ final class OpenRequests {
   }
 
   /** Keeps a request, and returns the refusal that names it. */
-  synchronized Rejection ask(Permission permission) {
+  synchronized Rejection requestApproval(Permission permission) {
     Hash id = permission.id();
     List<Permission> kept = all();
     if (!open.containsKey(id)) {

@@ -47,7 +47,7 @@ public record Permission(
   }
 
   /** Allows the attestation of a genesis, and votes and block proposals on its two chains. */
-  public static Permission genesis(GenesisPairId pair) {
+  public static Permission forGenesis(GenesisPairId pair) {
     return new Permission(
         Sha256.tagged("adn/permission/genesis", pair.canonical()),
         "Attest the genesis of " + describe(pair) + ", and sign blocks on its chains.",
@@ -55,8 +55,10 @@ public record Permission(
         Optional.empty());
   }
 
-  /** Allows the same as {@link #genesis}, for the chains that a verified certificate leads to. */
-  public static Permission certificate(UpgradeCertificate certificate) {
+  /**
+   * Allows the same as {@link #forGenesis}, for the chains that a verified certificate leads to.
+   */
+  public static Permission forCertificate(UpgradeCertificate certificate) {
     ChainId source = certificate.source().chain();
     ShownUpgrade upgrade =
         new ShownUpgrade(
@@ -74,7 +76,7 @@ public record Permission(
   }
 
   /** Allows exactly these signing bytes. A chain executes a transaction's bytes at most once. */
-  static Permission exactly(Bytes message, String sentence) {
+  static Permission forExactBytes(Bytes message, String sentence) {
     return new Permission(
         Sha256.tagged("adn/permission/exactly", message),
         sentence,
@@ -86,7 +88,7 @@ public record Permission(
    * Allows both signatures of one rotation: the new key's application, and the old key's
    * transaction with any sequence number. A chain retires a key only once.
    */
-  static Permission rotation(ChainId chain, PublicKey from, PublicKey to) {
+  static Permission forRotation(ChainId chain, PublicKey from, PublicKey to) {
     return new Permission(
         Sha256.tagged("adn/permission/rotation", chain.canonical(), from.bytes(), to.bytes()),
         lenientFormat(
@@ -97,7 +99,7 @@ public record Permission(
   }
 
   /** Allows a Yes and its readiness with any sequence number, and a certificate with that Yes. */
-  static Permission yes(ShownUpgrade upgrade) {
+  static Permission forUpgradeYes(ShownUpgrade upgrade) {
     return new Permission(
         yesId(upgrade.source(), upgrade.proposal()),
         lenientFormat(
@@ -108,11 +110,11 @@ public record Permission(
   }
 
   /** Allows a Yes on a validator change with any sequence number. A chain counts it only once. */
-  static Permission yesOnChange(ChainId chain, Hash change, String sentence) {
+  static Permission forChangeYes(ChainId chain, Hash change, String sentence) {
     return new Permission(yesId(chain, change), sentence, Optional.empty(), Optional.empty(), true);
   }
 
-  static Permission readiness(ChainId source, Payload.AttestReadiness ready) {
+  static Permission forReadiness(ChainId source, Payload.AttestReadiness ready) {
     return new Permission(
         Sha256.tagged("adn/permission/readiness", source.canonical(), ready.canonical()),
         lenientFormat(
@@ -128,10 +130,10 @@ public record Permission(
 
   /** Returns whether this allows a Yes on an upgrade or on a validator change. */
   public boolean isAnyYes() {
-    return isYes() || forChange;
+    return isUpgradeYes() || forChange;
   }
 
-  boolean isYes() {
+  boolean isUpgradeYes() {
     return upgrade.isPresent() && chains.isEmpty();
   }
 

@@ -41,7 +41,7 @@ final class RefusalLog {
     flushIfDue();
     Map<String, Long> texts =
         repeats.computeIfAbsent(refusal.code(), code -> new LinkedHashMap<>());
-    String said = SignerLog.printable(refusal.message());
+    String said = SignerLog.sanitize(refusal.message());
     String text = texts.size() < MAX_TEXTS || texts.containsKey(said) ? said : OTHERS;
     if (texts.merge(text, 0L, (earlier, none) -> earlier + 1) == 0) {
       if (!refusal.code().equals(SignerMessage.Refused.NEEDS_APPROVAL)) {
@@ -67,7 +67,7 @@ final class RefusalLog {
 
   private void write(String code, String text, long count) {
     try {
-      log.refused(code, text, count);
+      log.appendRefusal(code, text, count);
     } catch (DiskFailure failure) {
       // A refusal that cannot be recorded is no reason to stop signing blocks.
       LogCode.SIGNER_REQUEST_REFUSED.log(

@@ -39,12 +39,12 @@ public final class ServedChains implements AutoCloseable {
   /** Opens every signing state. The caller must hold the directory's lock. */
   ServedChains(SignerHome home, Predicate<PublicKey> isOwn) throws IOException {
     this.home = home;
-    this.network = home.settings().network();
+    this.network = home.readSettings().network();
     this.origin = home.origin();
     this.isOwn = isOwn;
     this.suspension =
         origin.isKnown() ? Optional.empty() : Optional.of(SignerRejections.notRecovered());
-    for (ChainId chain : home.chains().chains()) {
+    for (ChainId chain : home.readChains().chains()) {
       open(chain, List.of());
     }
   }
@@ -62,7 +62,7 @@ public final class ServedChains implements AutoCloseable {
 
   private static boolean canStart(
       SigningOrigin origin, GenesisPairId pair, List<UpgradeCertificate> verified) {
-    return origin.isKnown() && origin.allows(pair, verified);
+    return origin.isKnown() && origin.canSignOn(pair, verified);
   }
 
   boolean canStart(GenesisPairId pair, List<UpgradeCertificate> verified) {
@@ -74,11 +74,11 @@ public final class ServedChains implements AutoCloseable {
    * knows them.
    */
   void keepForRecovery(UpgradeCertificate certificate) {
-    new CertificateStore(home.disk(), home.layout()).keep(certificate);
+    new CertificateStore(home.disk(), home.layout()).save(certificate);
   }
 
   /** Creates the missing signing states of a pair for which {@link #canStart} holds. */
-  void start(GenesisPairId pair, List<UpgradeCertificate> verified) throws IOException {
+  void startServing(GenesisPairId pair, List<UpgradeCertificate> verified) throws IOException {
     for (ChainKind kind : ChainKind.values()) {
       open(pair.chain(kind), verified);
     }
@@ -91,7 +91,7 @@ public final class ServedChains implements AutoCloseable {
       throws IOException {
     boolean isOpen =
         guards.keySet().stream().map(ChainId::genesis).anyMatch(chain.genesis()::equals);
-    if (!isOpen && origin.isKnown() && origin.start(chain, () -> verified)) {
+    if (!isOpen && origin.isKnown() && origin.tryInitializeState(chain, () -> verified)) {
       FileSignState state =
           new FileSignState(home.disk(), home.layout(), chain, origin.validator());
       FollowedCommittee followed = new FollowedCommittee(home.disk(), home.layout(), chain);
@@ -112,7 +112,7 @@ public final class ServedChains implements AutoCloseable {
    */
   private boolean hasLeftAfter(ChainId chain, PublicKey key) {
     return guards.entrySet().stream()
-        .anyMatch(one -> one.getKey().isLaterThan(chain) && one.getValue().hasOutlived(key));
+        .anyMatch(one -> one.getKey().isLaterThan(chain) && one.getValue().hasKeyLeft(key));
   }
 
   /** One chain's proof counts for all, because their states and the approvals share a disk. */
@@ -127,7 +127,7 @@ public final class ServedChains implements AutoCloseable {
     return suspension;
   }
 
-  /** Returns the refusal for a chain that has no {@link #guard}. */
+  /** Returns the refusal for a chain that has no {@link #findGuard}. */
   Rejection whyNotServed(ChainId chain) {
     return suspension.orElseGet(
         () ->
@@ -136,7 +136,7 @@ public final class ServedChains implements AutoCloseable {
                 : SignerRejections.noState(chain));
   }
 
-  Optional<ChainGuard> guard(ChainId chain) {
+  Optional<ChainGuard> findGuard(ChainId chain) {
     return Optional.ofNullable(guards.get(chain)).filter(guard -> suspension.isEmpty());
   }
 

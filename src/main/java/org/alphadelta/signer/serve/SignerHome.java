@@ -50,7 +50,7 @@ public record SignerHome(Disk disk, Path root, InstantSource clock) {
    * Reads the settings. Fails with exit code 2 if they are missing or malformed, and with 11 if the
    * directory has another version's format.
    */
-  public SignerSettings settings() {
+  public SignerSettings readSettings() {
     Bytes text =
         new ReadOnlyDisk()
             .read(settingsFile(), MAX_SETTINGS_BYTES)
@@ -65,25 +65,25 @@ public record SignerHome(Disk disk, Path root, InstantSource clock) {
 
   /** Returns the only creator of this signer's empty signing states. */
   public SigningOrigin origin() {
-    return new SigningOrigin(disk, layout(), settings().identity());
+    return new SigningOrigin(disk, layout(), readSettings().identity());
   }
 
   public void write(SignerSettings settings) {
-    new FormatFile(layout()).write(disk);
-    new AtomicFile(disk, settingsFile()).replace(Bytes.utf8(settings.text()));
+    new FormatFile(layout()).writeIfAbsent(disk);
+    new AtomicFile(disk, settingsFile()).replace(Bytes.utf8(settings.format()));
   }
 
   /**
    * Returns the chains that have a signing state. Throws {@code StoreDamage} if a signing file is
    * damaged.
    */
-  public ChainList chains() {
+  public ChainList readChains() {
     return new ChainList(
         new SigningFolder(layout())
-            .states().stream().map(state -> state.record().chain()).toList());
+            .readStates().stream().map(state -> state.record().chain()).toList());
   }
 
-  public KeyPair linkKey() throws KeyFileException {
+  public KeyPair readLinkKey() throws KeyFileException {
     return KeyFile.read(root.resolve(LINK_KEY), Passphrase.read(root.resolve(PASSPHRASE)));
   }
 

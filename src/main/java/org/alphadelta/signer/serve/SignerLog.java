@@ -61,7 +61,7 @@ public record SignerLog(SignerHome home) {
   public record Entry(Instant time, Event event, long count, String subject, String text) {}
 
   /** Returns all entries, oldest first. */
-  public List<Entry> entries() throws IOException {
+  public List<Entry> readEntries() throws IOException {
     List<Entry> entries = new ArrayList<>();
     for (String name : List.of("refusals.old", "refusals", "approvals")) {
       if (Files.exists(file(name))) {
@@ -90,30 +90,30 @@ public record SignerLog(SignerHome home) {
         : Optional.empty();
   }
 
-  void decided(Event event, Permission permission) {
+  void appendDecision(Event event, Permission permission) {
     append(
         "approvals",
-        line(event, 1, permission.id().hex(), permission.sentence()),
+        formatLine(event, 1, permission.id().hex(), permission.sentence()),
         StandardOpenOption.DSYNC);
     home.disk().syncDirectory(folder());
   }
 
   /** Appends without a sync. Only one thread may call this at a time. */
-  void refused(String code, String text, long count) {
+  void appendRefusal(String code, String text, long count) {
     if (file("refusals").toFile().length() >= MAX_REFUSAL_BYTES) {
       home.disk().rename(file("refusals"), file("refusals.old"));
     }
-    append("refusals", line(Event.REFUSED, count, code, text), StandardOpenOption.WRITE);
+    append("refusals", formatLine(Event.REFUSED, count, code, text), StandardOpenOption.WRITE);
   }
 
-  private String line(Event event, long count, String subject, String text) {
+  private String formatLine(Event event, long count, String subject, String text) {
     return lenientFormat(
         "@%s\t%s\t%s\t%s\t%s\n",
-        home.clock().millis(), event.name(), count, subject, printable(text));
+        home.clock().millis(), event.name(), count, subject, sanitize(text));
   }
 
   /** A refusal may quote what a node has sent. That must not begin a line or control a terminal. */
-  static String printable(String text) {
+  static String sanitize(String text) {
     return text.substring(0, Math.min(text.length(), MAX_TEXT_LENGTH)).replaceAll("[^ -~]", "?");
   }
 

@@ -47,7 +47,7 @@ final class SignerRejections {
             + " minutes ahead of the signer's clock. Synchronize both clocks. If they are right, the node may be in other hands.");
   }
 
-  static Rejection unexplained(Hash proposal) {
+  static Rejection termsNotShown(Hash proposal) {
     return Rejection.of(
         "signer-unexplained",
         "The node has not shown the signer the terms that belong to proposal "

@@ -38,7 +38,7 @@ public record SignerSettings(NetworkId network, List<HeldKey> keys) {
     return keys.stream().map(HeldKey::publicKey).toList();
   }
 
-  public SignerSettings with(HeldKey next) {
+  public SignerSettings withKey(HeldKey next) {
     return new SignerSettings(network, Stream.concat(keys.stream(), Stream.of(next)).toList());
   }
 
@@ -51,43 +51,43 @@ public record SignerSettings(NetworkId network, List<HeldKey> keys) {
               .orElseThrow(
                   () ->
                       new IllegalArgumentException("network must be one of " + NetworkId.labels())),
-          config.getConfigList("keys").stream().map(SignerSettings::key).toList());
+          config.getConfigList("keys").stream().map(SignerSettings::parseKey).toList());
     } catch (ConfigException | IllegalArgumentException wrong) {
       throw OperatorError.usage(file + " is malformed: " + wrong.getMessage());
     }
   }
 
-  private static HeldKey key(Config key) {
+  private static HeldKey parseKey(Config key) {
     HeldKey.Source source =
         key.hasPath("file")
-            ? new HeldKey.InFile(Path.of(key.getString("file")), path(key, "passphrase-file"))
+            ? new HeldKey.InFile(Path.of(key.getString("file")), findPath(key, "passphrase-file"))
             : new HeldKey.InToken(TokenUri.parse(key.getString("uri"), Path.of("")));
     return new HeldKey(PublicKey.ofHex(key.getString("public-key")), source);
   }
 
-  private static Optional<Path> path(Config key, String name) {
+  private static Optional<Path> findPath(Config key, String name) {
     return key.hasPath(name) ? Optional.of(Path.of(key.getString(name))) : Optional.empty();
   }
 
-  String text() {
+  String format() {
     return "# The keys of a remote signer, oldest first. Correct a path here if a file has moved.\n"
         + ("network = " + network + "\nkeys = [\n")
-        + keys.stream().map(key -> "  {\n" + text(key) + "  }\n").collect(Collectors.joining())
+        + keys.stream().map(key -> "  {\n" + format(key) + "  }\n").collect(Collectors.joining())
         + "]\n";
   }
 
-  private static String text(HeldKey key) {
+  private static String format(HeldKey key) {
     String source =
         switch (key.source()) {
           case HeldKey.InFile(Path file, Optional<Path> passphraseFile) ->
-              line("file", file)
-                  + passphraseFile.map(path -> line("passphrase-file", path)).orElse("");
-          case HeldKey.InToken(TokenUri uri) -> line("uri", uri.text());
+              formatLine("file", file)
+                  + passphraseFile.map(path -> formatLine("passphrase-file", path)).orElse("");
+          case HeldKey.InToken(TokenUri uri) -> formatLine("uri", uri.formatFull());
         };
-    return line("public-key", key.publicKey().hex()) + source;
+    return formatLine("public-key", key.publicKey().hex()) + source;
   }
 
-  private static String line(String name, Object value) {
+  private static String formatLine(String name, Object value) {
     return "    " + name + " = " + ConfigUtil.quoteString(value.toString()) + "\n";
   }
 }

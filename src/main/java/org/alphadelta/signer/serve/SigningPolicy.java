@@ -88,19 +88,21 @@ record SigningPolicy(
           Transaction.CODEC
               .decode(content)
               .toOptional()
-              .filter(tx -> is(request, tx.sender(), tx.signingBytes()))
-              .map(tx -> transaction(tx, request.context()));
+              .filter(tx -> matchesRequest(request, tx.sender(), tx.signingBytes()))
+              .map(tx -> judgeTransaction(tx, request.context()));
       case ATTESTATION ->
           Attestation.CODEC
               .decode(content)
               .toOptional()
-              .filter(said -> is(request, said.governor(), said.signingBytes()))
+              .filter(said -> matchesRequest(request, said.governor(), said.signingBytes()))
               .map(Ruling.Attest::new);
       case ENDPOINT ->
           Endpoint.CODEC
               .decode(content)
               .toOptional()
-              .filter(endpoint -> is(request, endpoint.validator(), endpoint.signingBytes()))
+              .filter(
+                  endpoint ->
+                      matchesRequest(request, endpoint.validator(), endpoint.signingBytes()))
               .map(
                   endpoint ->
                       endpoint.isAheadOf(clock.millis())
@@ -111,23 +113,25 @@ record SigningPolicy(
               ? Optional.of(new Ruling.Introduction())
               : Optional.empty();
       case APPLICATION ->
-          application(chain, content, request).map(ruling -> ifServed(chain, ruling));
+          judgeApplication(chain, content, request)
+              .map(ruling -> refuseUnlessServed(chain, ruling));
       case STOP -> Optional.empty(); // Only the signer's operator can stop it.
     };
   }
 
   /** A key that joined a committee without being able to sign blocks could stall the chain. */
-  private Ruling ifServed(ChainId chain, Ruling ruling) {
+  private Ruling refuseUnlessServed(ChainId chain, Ruling ruling) {
     return served.get().chains().contains(chain)
         ? ruling
         : new Ruling.Never(SignerRejections.noState(chain));
   }
 
-  private static boolean is(SignerMessage.Sign request, PublicKey author, Bytes message) {
+  private static boolean matchesRequest(
+      SignerMessage.Sign request, PublicKey author, Bytes message) {
     return request.key().equals(author) && request.message().equals(message);
   }
 
-  private static Optional<Ruling> application(
+  private static Optional<Ruling> judgeApplication(
       ChainId chain, Bytes content, SignerMessage.Sign request) {
     Optional<PublicKey> rotates =
         content.length() == 2 * PublicKey.LENGTH
@@ -149,23 +153,23 @@ record SigningPolicy(
             chain,
             new Address(chain.network(), request.key()),
             name.map(one -> " named " + one).orElse(""));
-    return Optional.of(new Ruling.Attended(Permission.exactly(request.message(), sentence)));
+    return Optional.of(new Ruling.Attended(Permission.forExactBytes(request.message(), sentence)));
   }
 
-  private Ruling transaction(Transaction tx, Optional<Bytes> context) {
+  private Ruling judgeTransaction(Transaction tx, Optional<Bytes> context) {
     Optional<Transaction> shown =
         context.flatMap(bytes -> Transaction.CODEC.decode(bytes).toOptional());
 
     return switch (tx.payload()) {
-      case Payload.TransferPublic transfer -> transfer(tx, transfer);
+      case Payload.TransferPublic transfer -> judgeTransfer(tx, transfer);
       case Payload.SubmitProposal submit ->
-          once(tx, "Propose to " + Permission.describe(submit.terms()));
+          oneTimeApproval(tx, "Propose to " + Permission.describe(submit.terms()));
       case Payload.WithdrawProposal withdraw ->
-          once(tx, "Withdraw proposal " + withdraw.proposal().hex());
+          oneTimeApproval(tx, "Withdraw proposal " + withdraw.proposal().hex());
       case Payload.CastVote vote ->
           vote.ballot() == Ballot.YES
-              ? yes(tx.chain(), vote.proposal(), shown)
-              : unlessYes(
+              ? judgeUpgradeYes(tx.chain(), vote.proposal(), shown)
+              : approvalUnlessYesSigned(
                   tx,
                   vote.proposal(),
                   "Vote " + vote.ballot() + " on proposal " + vote.proposal().hex());
@@ -173,11 +177,11 @@ record SigningPolicy(
           rotate.validator().equals(tx.sender())
               ? new Ruling.Rotation(tx.chain(), tx.sender(), rotate.application().key())
               : MALFORMED;
-      case Payload.AttestReadiness ready -> readiness(tx.chain(), ready);
+      case Payload.AttestReadiness ready -> judgeReadiness(tx.chain(), ready);
       case Payload.ProposeChange propose ->
-          once(tx, "Propose to " + describe(tx.chain(), propose.change()));
-      case Payload.VoteOnChange vote -> voteOnChange(tx, vote, shown);
-      case Payload.ConfirmSync confirm -> ifServed(tx.chain(), new Ruling.Unattended());
+          oneTimeApproval(tx, "Propose to " + describe(tx.chain(), propose.change()));
+      case Payload.VoteOnChange vote -> judgeVoteOnChange(tx, vote, shown);
+      case Payload.ConfirmSync confirm -> refuseUnlessServed(tx.chain(), new Ruling.Unattended());
     };
   }
 
@@ -186,7 +190,7 @@ record SigningPolicy(
    * command, which draws a new one. All those transfers have one sequence number, so at most one is
    * executed. The nonce of an idempotent transfer has an effect, and is part of the approval.
    */
-  private static Ruling transfer(Transaction tx, Payload.TransferPublic transfer) {
+  private static Ruling judgeTransfer(Transaction tx, Payload.TransferPublic transfer) {
     Bytes nonce = transfer.idempotent() ? transfer.nonce() : Bytes.EMPTY;
     var approved =
         new Payload.TransferPublic(
@@ -197,13 +201,13 @@ record SigningPolicy(
             transfer.lastValidHeight(),
             transfer.idempotent(),
             transfer.maxFee());
-    return once(
+    return oneTimeApproval(
         new Transaction(tx.chain(), tx.sender(), tx.sequence(), approved),
         lenientFormat(
             "Transfer %s credits to %s%s%s, for a fee of at most %s credits, %s",
             transfer.amount(),
             new Address(tx.chain().network(), transfer.recipient()),
-            transfer.memo().isEmpty() ? "" : " with " + memo(transfer.memo()),
+            transfer.memo().isEmpty() ? "" : " with " + describeMemo(transfer.memo()),
             transfer.idempotent() ? ", with a receipt for the nonce " + nonce.hex() : "",
             transfer.maxFee(),
             transfer.lastValidHeight() == 0
@@ -214,31 +218,31 @@ record SigningPolicy(
   /**
    * A memo may decide whom an exchange credits. Only short ASCII without quotes is safe to show.
    */
-  private static String memo(Bytes memo) {
+  private static String describeMemo(Bytes memo) {
     return memo.utf8().matches("[ -~&&[^\"']]{1,100}")
         ? "the memo \"" + memo.utf8() + "\""
         : "a memo of " + memo.length() + " bytes whose SHA-256 is " + Sha256.plain(memo).hex();
   }
 
-  private static Ruling once(Transaction tx, String action) {
+  private static Ruling oneTimeApproval(Transaction tx, String action) {
     String sentence =
         lenientFormat(
             "%s, on %s, as transaction %s of %s.",
             action, tx.chain(), tx.sequence(), new Address(tx.chain().network(), tx.sender()));
-    return new Ruling.Attended(Permission.exactly(tx.signingBytes(), sentence));
+    return new Ruling.Attended(Permission.forExactBytes(tx.signingBytes(), sentence));
   }
 
-  private Ruling unlessYes(Transaction tx, Hash proposal, String action) {
+  private Ruling approvalUnlessYesSigned(Transaction tx, Hash proposal, String action) {
     return isSigned.test(Permission.yesId(tx.chain(), proposal))
         ? new Ruling.Never(SignerRejections.yesSigned())
-        : once(tx, action);
+        : oneTimeApproval(tx, action);
   }
 
   /** The proposer's No withdraws a change, and may follow its Yes. */
-  private Ruling voteOnChange(
+  private Ruling judgeVoteOnChange(
       Transaction tx, Payload.VoteOnChange vote, Optional<Transaction> shown) {
     Optional<ValidatorChange> change =
-        shown.flatMap(submitted -> change(tx.chain(), vote.change(), submitted));
+        shown.flatMap(submitted -> findMatchingChange(tx.chain(), vote.change(), submitted));
     String action =
         lenientFormat(
             "Vote %s on validator change %s (%s)",
@@ -249,14 +253,16 @@ record SigningPolicy(
                 .orElse("the node has not shown it; look it up on another node"));
     if (vote.ballot() == Ballot.YES) {
       return new Ruling.Attended(
-          Permission.yesOnChange(tx.chain(), vote.change(), action + ", on " + tx.chain() + "."));
+          Permission.forChangeYes(tx.chain(), vote.change(), action + ", on " + tx.chain() + "."));
     }
     boolean withdraws = change.isPresent() && shown.orElseThrow().sender().equals(tx.sender());
-    return withdraws ? once(tx, action) : unlessYes(tx, vote.change(), action);
+    return withdraws
+        ? oneTimeApproval(tx, action)
+        : approvalUnlessYesSigned(tx, vote.change(), action);
   }
 
   /** The proposal's id is a hash of its terms, so the node cannot show others than it votes for. */
-  private Ruling yes(ChainId chain, Hash proposal, Optional<Transaction> shown) {
+  private Ruling judgeUpgradeYes(ChainId chain, Hash proposal, Optional<Transaction> shown) {
     Optional<Permission> known = approved.apply(Permission.yesId(chain, proposal));
     if (known.isPresent()) {
       return new Ruling.Attended(known.get());
@@ -266,23 +272,24 @@ record SigningPolicy(
         && ProposalRules.checkForm(terms, chain).isEmpty()
         && terms.id(chain, shown.get().sender(), shown.get().sequence()).equals(proposal)) {
       return new Ruling.Attended(
-          Permission.yes(new ShownUpgrade(chain, proposal, terms, Optional.empty())));
+          Permission.forUpgradeYes(new ShownUpgrade(chain, proposal, terms, Optional.empty())));
     }
-    return new Ruling.Never(SignerRejections.unexplained(proposal));
+    return new Ruling.Never(SignerRejections.termsNotShown(proposal));
   }
 
   /** A readiness commits to nothing without the Yes, so it leaves that approval unused. */
-  private Ruling readiness(ChainId chain, Payload.AttestReadiness ready) {
+  private Ruling judgeReadiness(ChainId chain, Payload.AttestReadiness ready) {
     return approved
             .apply(Permission.yesId(chain, ready.proposal()))
             .flatMap(Permission::upgrade)
             .filter(upgrade -> upgrade.readiness().equals(ready))
             .isPresent()
         ? new Ruling.Unattended()
-        : new Ruling.Attended(Permission.readiness(chain, ready));
+        : new Ruling.Attended(Permission.forReadiness(chain, ready));
   }
 
-  private static Optional<ValidatorChange> change(ChainId chain, Hash id, Transaction shown) {
+  private static Optional<ValidatorChange> findMatchingChange(
+      ChainId chain, Hash id, Transaction shown) {
     return shown.payload() instanceof Payload.ProposeChange(ValidatorChange change)
             && change.id(chain, shown.sender(), shown.sequence()).equals(id)
         ? Optional.of(change)
@@ -292,7 +299,7 @@ record SigningPolicy(
   private static String describe(ChainId chain, ValidatorChange change) {
     return change.summary(key -> new Address(chain.network(), key).toString())
         + (change instanceof ValidatorChange.SetParameters set
-            ? ", for Alpha and Delta, after a notice of " + Parameter.NOTICE.text(set.before())
+            ? ", for Alpha and Delta, after a notice of " + Parameter.NOTICE.format(set.before())
             : "")
         + Permission.describe(change.rationale());
   }

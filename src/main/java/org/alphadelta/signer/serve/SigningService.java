@@ -50,9 +50,9 @@ public final class SigningService implements AutoCloseable {
 
   /** Fails with exit code 10 if another process has the directory, or a signing file is damaged. */
   public SigningService(SignerHome home) throws IOException {
-    this.keys = home.settings().publicKeys();
+    this.keys = home.readSettings().publicKeys();
 
-    this.lock = HomeLock.require(home.layout());
+    this.lock = HomeLock.acquire(home.layout());
     try {
       this.recoveredMillis = home.origin().recoveredMillis();
       this.chains = new ServedChains(home, key -> keys.contains(key));
@@ -71,7 +71,7 @@ public final class SigningService implements AutoCloseable {
         new SigningPolicy(
             chains.network(),
             chains::list,
-            id -> approvals.approved(id).map(Approvals.Approved::permission),
+            id -> approvals.findApproved(id).map(Approvals.Approved::permission),
             approvals::isSigned,
             home.clock());
   }
@@ -79,7 +79,7 @@ public final class SigningService implements AutoCloseable {
   /**
    * Starts to sign with a key. A key that the settings did not list at first becomes the newest.
    */
-  public synchronized void hold(Signer key) {
+  public synchronized void addKey(Signer key) {
     signers.put(key.publicKey(), key);
     keys = Stream.concat(keys.stream(), Stream.of(key.publicKey())).distinct().toList();
   }
@@ -105,7 +105,7 @@ public final class SigningService implements AutoCloseable {
       case Ruling.Unattended unattended -> new SignerMessage.Signed(key.sign(request.message()));
 
       case Ruling.Attended(Permission permission) -> signIfApproved(permission, request, key);
-      case Ruling.Rotation rotation -> rotate(rotation, request, key);
+      case Ruling.Rotation rotation -> signRotation(rotation, request, key);
       case Ruling.Attest(Attestation attestation) -> attester.attest(attestation, key, keys);
     };
   }
@@ -114,15 +114,17 @@ public final class SigningService implements AutoCloseable {
    * The application alone changes nothing, so the approval can be withdrawn until the transaction
    * is signed.
    */
-  private SignerMessage rotate(Ruling.Rotation rotation, SignerMessage.Sign request, Signer key) {
+  private SignerMessage signRotation(
+      Ruling.Rotation rotation, SignerMessage.Sign request, Signer key) {
     if (!signers.containsKey(rotation.to())) {
       return SignerMessage.Refused.of(SignerRejections.unknownKey(rotation.to()));
     }
-    Permission permission = Permission.rotation(rotation.chain(), rotation.from(), rotation.to());
+    Permission permission =
+        Permission.forRotation(rotation.chain(), rotation.from(), rotation.to());
     boolean isApplication = !request.key().equals(rotation.from());
     return isApplication
             && chains.suspension().isEmpty()
-            && approvals.approved(permission.id()).isPresent()
+            && approvals.findApproved(permission.id()).isPresent()
         ? new SignerMessage.Signed(key.sign(request.message()))
         : signIfApproved(permission, request, key);
   }
@@ -133,19 +135,19 @@ public final class SigningService implements AutoCloseable {
     if (chains.suspension().isPresent()) {
       return SignerMessage.Refused.of(chains.suspension().orElseThrow());
     }
-    if (approvals.approved(permission.id()).isPresent()) {
+    if (approvals.findApproved(permission.id()).isPresent()) {
       Signature signature = key.sign(request.message());
-      if (approvals.use(permission.id())) {
+      if (approvals.tryUse(permission.id())) {
         return new SignerMessage.Signed(signature);
       }
     }
     return SignerMessage.Refused.of(
         approvals.isDismissed(permission.id())
             ? SignerRejections.dismissed(permission.id())
-            : requests.ask(permission));
+            : requests.requestApproval(permission));
   }
 
-  SignerMessage dismissal(SignerMessage.AskDismissal asked) {
+  SignerMessage onAskDismissal(SignerMessage.AskDismissal asked) {
     return SignerMessage.Refused.of(chains.suspension().orElseGet(() -> dismissals.answer(asked)));
   }
 
@@ -155,17 +157,17 @@ public final class SigningService implements AutoCloseable {
     if (key == null) {
       return SignerMessage.Refused.of(SignerRejections.unknownKey(author));
     }
-    Optional<ChainGuard> guard = chains.guard(asked.chain());
-    return guard.isPresent() ? guard.get().sign(asked, key) : notServed(asked.chain());
+    Optional<ChainGuard> guard = chains.findGuard(asked.chain());
+    return guard.isPresent() ? guard.get().sign(asked, key) : notServedRefusal(asked.chain());
   }
 
-  SignerMessage recall(SignerMessage.Recall asked) throws IOException {
+  SignerMessage onRecall(SignerMessage.Recall asked) throws IOException {
     ChainId chain = asked.genesis().chain();
-    Optional<ChainGuard> guard = chains.guard(chain);
-    return guard.isPresent() ? guard.get().recall(asked) : notServed(chain);
+    Optional<ChainGuard> guard = chains.findGuard(chain);
+    return guard.isPresent() ? guard.get().onRecall(asked) : notServedRefusal(chain);
   }
 
-  private SignerMessage notServed(ChainId chain) {
+  private SignerMessage notServedRefusal(ChainId chain) {
     return SignerMessage.Refused.of(chains.whyNotServed(chain));
   }
 
@@ -178,14 +180,14 @@ public final class SigningService implements AutoCloseable {
         keys.stream()
             .flatMap(
                 key ->
-                    obstacle(key)
+                    whyCannotSign(key)
                         .map(why -> new SignerMessage.UnusableKey(key, why.code(), why.message()))
                         .stream())
             .toList(),
         recoveredMillis);
   }
 
-  private Optional<Rejection> obstacle(PublicKey key) {
+  private Optional<Rejection> whyCannotSign(PublicKey key) {
     Signer held = signers.get(key);
     if (held == null) {
       return Optional.of(SignerRejections.unknownKey(key));
@@ -194,19 +196,21 @@ public final class SigningService implements AutoCloseable {
   }
 
   /** Acts on the operator's new approvals, and returns the files that a node should send. */
-  FileMessage.Inventory inventory() throws IOException {
-    admission.update();
-    dismissals.update();
+  FileMessage.Inventory onPoll() throws IOException {
+    admission.processApprovals();
+    dismissals.recordNewChains();
     refusals.flushIfDue();
     List<ChainId> served = chains.list().chains();
     return new FileMessage.Inventory(
         served,
         served.stream().filter(chain -> !copies.has(chain.genesis())).toList(),
-        headers(requests.all().stream()).filter(header -> !copies.has(header.hash())).toList());
+        recentGenesisHeaders(requests.all().stream())
+            .filter(header -> !copies.has(header.hash()))
+            .toList());
   }
 
   /** Verifies a file from a node. Only one is decoded at a time, which limits the memory. */
-  Optional<Rejection> receive(boolean isCertificate, Bytes file) throws IOException {
+  Optional<Rejection> receiveFile(boolean isCertificate, Bytes file) throws IOException {
     synchronized (admission) {
       Optional<Rejection> malformed = Optional.of(SignerRejections.malformed());
       if (isCertificate) {
@@ -215,15 +219,18 @@ public final class SigningService implements AutoCloseable {
         return certificate.isPresent() ? admission.admit(certificate.get()) : malformed;
       }
       Optional<Genesis> genesis = Genesis.CODEC.decode(file).toOptional();
-      return genesis.isPresent() ? copies.keep(genesis.get(), wanted()) : malformed;
+      return genesis.isPresent()
+          ? copies.storeIfWanted(genesis.get(), wantedGenesisHashes())
+          : malformed;
     }
   }
 
-  private List<Hash> wanted() {
+  private List<Hash> wantedGenesisHashes() {
     Stream<GenesisHeader> proposed =
         Stream.concat(
-            headers(requests.all().stream()),
-            headers(approvals.approved().stream().map(Approvals.Approved::permission)));
+            recentGenesisHeaders(requests.all().stream()),
+            recentGenesisHeaders(
+                approvals.listApproved().stream().map(Approvals.Approved::permission)));
     return Stream.concat(
             chains.list().chains().stream().map(ChainId::genesis),
             proposed.map(GenesisHeader::hash))
@@ -231,7 +238,7 @@ public final class SigningService implements AutoCloseable {
   }
 
   /** Returns the genesis headers of the last few upgrades among these permissions. */
-  private static Stream<GenesisHeader> headers(Stream<Permission> permissions) {
+  private static Stream<GenesisHeader> recentGenesisHeaders(Stream<Permission> permissions) {
     return permissions
         .flatMap(permission -> permission.upgrade().stream())
         .toList()
@@ -243,7 +250,7 @@ public final class SigningService implements AutoCloseable {
   }
 
   /** Records a refusal. {@link OpenRequests} records those that name a request, with its text. */
-  void refused(SignerMessage.Refused refusal) {
+  void logRefusal(SignerMessage.Refused refusal) {
     if (!refusal.code().equals(SignerMessage.Refused.NEEDS_APPROVAL)) {
       refusals.add(refusal.rejection());
     }

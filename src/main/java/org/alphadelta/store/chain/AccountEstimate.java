@@ -32,13 +32,14 @@ public final class AccountEstimate {
   }
 
   private static long estimate(StoredPages stored) {
-    List<Stored> level = stored.root().stream().toList();
+    List<Stored> level = stored.readRoot().stream().toList();
     double weight = 1;
     double accounts = 0;
     while (!level.isEmpty()) {
       List<Stored> sample = level.subList(0, Math.min(SAMPLE, level.size()));
       weight *= (double) level.size() / sample.size();
-      List<StateNode> ends = pages(stored, sample).flatMap(AccountEstimate::ends).toList();
+      List<StateNode> ends =
+          readPages(stored, sample).flatMap(AccountEstimate::bottomNodes).toList();
       accounts += weight * ends.stream().mapToInt(AccountEstimate::accountsIn).sum();
       level = references(ends.stream());
     }
@@ -53,15 +54,15 @@ public final class AccountEstimate {
   }
 
   /** Leaves out records that a running node has deleted meanwhile. */
-  private static Stream<StateNode> pages(StoredPages stored, List<Stored> sample) {
+  private static Stream<StateNode> readPages(StoredPages stored, List<Stored> sample) {
     return sample.stream()
         .flatMap(
             node -> stored.get(node.number()).map(page -> StateNodes.decode(page, node)).stream());
   }
 
-  private static Stream<StateNode> ends(StateNode page) {
+  private static Stream<StateNode> bottomNodes(StateNode page) {
     return page instanceof Branch branch
-        ? Stream.concat(ends(branch.zero()), ends(branch.one()))
+        ? Stream.concat(bottomNodes(branch.zero()), bottomNodes(branch.one()))
         : Stream.of(page);
   }
 

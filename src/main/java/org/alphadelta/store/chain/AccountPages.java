@@ -77,7 +77,7 @@ final class AccountPages implements AutoCloseable {
     this.database = database;
     this.folder = new StoreFiles(database.directory()).pages();
     this.files = new PageFiles(disk, folder);
-    this.maxWaiting = Math.min(MAX_WAITING, PageCollector.leastGarbage(retention) / 4);
+    this.maxWaiting = Math.min(MAX_WAITING, PageCollector.minGarbagePages(retention) / 4);
   }
 
   /**
@@ -95,7 +95,8 @@ final class AccountPages implements AutoCloseable {
       BlockConversion.Progress progress) {
     AccountPages pages = new AccountPages(disk, database, retention);
     disk.mkdirs(pages.folder);
-    pages.list = PageList.read(database::get).orElseGet(() -> pages.convert(blocks, progress));
+    pages.list =
+        PageList.read(database::get).orElseGet(() -> pages.convertOldPages(blocks, progress));
     pages.lastId.set(pages.list.lastId());
     pages.list.files().forEach(pages.files::verifyLength);
     pages.files.deleteUnlisted(pages.list, name -> true);
@@ -103,18 +104,19 @@ final class AccountPages implements AutoCloseable {
   }
 
   /** Until the batch, the old pages are untouched, and the new files mean nothing. */
-  private PageList convert(OldPages.Blocks blocks, BlockConversion.Progress progress) {
+  private PageList convertOldPages(OldPages.Blocks blocks, BlockConversion.Progress progress) {
     OldPages old = new OldPages(new StoreFiles(database.directory()), database::get);
-    List<Page> unsaved = old.recover(blocks);
+    List<Page> unsaved = old.rebuildUnsavedPages(blocks);
     files.deleteUnlisted(list, name -> name.endsWith(PageFile.SUFFIX));
-    old.readSaved(this::append, progress);
-    append(unsaved);
-    database.commit(batch -> put(batch.delete(BlockKeys.UNSAVED), list.with(old.sweep())));
+    old.readSaved(this::appendToFiles, progress);
+    appendToFiles(unsaved);
+    database.commit(
+        batch -> putPageList(batch.delete(BlockKeys.UNSAVED), list.withSweep(old.readLastSweep())));
     return list;
   }
 
   /** Returns the key of a waiting page. */
-  static byte[] key(long number) {
+  static byte[] waitingPageKey(long number) {
     return BlockKeys.stateNode(LevelState.ACCOUNTS, number);
   }
 
@@ -126,22 +128,25 @@ final class AccountPages implements AutoCloseable {
       Optional<PageFile> file = list.fileOf(number);
       try {
         Optional<byte[]> page =
-            file.isPresent() ? files.find(file.get(), number) : database.get(key(number));
+            file.isPresent()
+                ? files.find(file.get(), number)
+                : database.get(waitingPageKey(number));
         if (page.isPresent() || file.equals(list.fileOf(number))) {
           return page;
         }
       } catch (StoreDamage damage) {
         if (file.equals(list.fileOf(number))) {
-          throw file.isPresent() ? database.report(damage) : damage;
+          throw file.isPresent() ? database.reportDamage(damage) : damage;
         }
       }
     }
   }
 
   /** Reports damage that the caller found in a page, and returns the exception to throw. */
-  StoreDamage damaged(long number, String what) {
+  StoreDamage reportDamage(long number, String what) {
     Path place = list.fileOf(number).map(files::path).orElse(database.directory());
-    return database.report(PageFiles.damage(place, 0, "account page " + number + " " + what));
+    return database.reportDamage(
+        PageFiles.damageError(place, 0, "account page " + number + " " + what));
   }
 
   /**
@@ -158,18 +163,18 @@ final class AccountPages implements AutoCloseable {
     }
     if (mayWait && pages.getLast().number() - list.lastPage() <= maxWaiting) {
       for (Page page : pages) {
-        batch.put(key(page.number()), page.bytes());
+        batch.put(waitingPageKey(page.number()), page.bytes());
         recent.put(page.number(), page);
       }
       return batch;
     }
     List<Page> all = read(list.lastPage() + 1, pages.getFirst().number() - 1);
-    all.forEach(waiting -> batch.delete(key(waiting.number())));
+    all.forEach(waiting -> batch.delete(waitingPageKey(waiting.number())));
     all.addAll(pages);
     recent.clear();
     int listed = list.files().size();
-    append(all);
-    return list.files().size() == listed ? list.putGrowth(batch) : list.put(batch);
+    appendToFiles(all);
+    return list.files().size() == listed ? list.writeLastFileTo(batch) : list.writeTo(batch);
   }
 
   private List<Page> read(long first, long last) {
@@ -179,14 +184,14 @@ final class AccountPages implements AutoCloseable {
   }
 
   private Page read(long number) {
-    return new Page(number, get(number).orElseThrow(() -> damaged(number, "is missing")));
+    return new Page(number, get(number).orElseThrow(() -> reportDamage(number, "is missing")));
   }
 
-  private void append(List<Page> pages) {
+  private void appendToFiles(List<Page> pages) {
     for (List<Page> part : Lists.partition(pages, APPEND_PAGES)) {
       boolean isFull = appendsLeft == 0 || list.files().getLast().length() >= FILE_BYTES;
       appendsLeft = (isFull ? FILE_APPENDS : appendsLeft) - 1;
-      list = list.with(files.append(isFull ? newFile() : list.files().getLast(), part));
+      list = list.withFile(files.append(isFull ? newFile() : list.files().getLast(), part));
     }
   }
 
@@ -195,9 +200,9 @@ final class AccountPages implements AutoCloseable {
   }
 
   /** If the batch fails, the database takes no other, so the list cannot stay ahead of it. */
-  private WriteBatch put(WriteBatch batch, PageList next) {
+  private WriteBatch putPageList(WriteBatch batch, PageList next) {
     list = next;
-    return next.put(batch);
+    return next.writeTo(batch);
   }
 
   /** Deletes the pages of a store whose initialization was interrupted. None of them waits. */
@@ -205,7 +210,9 @@ final class AccountPages implements AutoCloseable {
     List<PageFile> old = closeFilesUpTo(Long.MAX_VALUE);
     if (!old.isEmpty()) {
       database.commit(
-          batch -> put(batch, new PageList(list.lastId(), 0, PageList.EMPTY.sweep(), List.of())));
+          batch ->
+              putPageList(
+                  batch, new PageList(list.lastId(), 0, PageList.EMPTY.sweep(), List.of())));
       old.forEach(files::delete);
     }
   }
@@ -228,9 +235,9 @@ final class AccountPages implements AutoCloseable {
             });
         share.accept(source.files.path(file), files.path(file));
       }
-      files.syncNames();
+      files.syncDirectory();
       lastId.set(shared.lastId());
-      database.commit(batch -> add(put(batch, shared), waiting, false));
+      database.commit(batch -> add(putPageList(batch, shared), waiting, false));
     } finally {
       source.replacing.unlock();
     }
@@ -241,12 +248,12 @@ final class AccountPages implements AutoCloseable {
     return list.lastPage();
   }
 
-  Sweep sweep() {
+  Sweep lastSweep() {
     return list.sweep();
   }
 
-  void noteSweep(Sweep sweep) {
-    database.commit(batch -> put(batch, list.with(sweep)));
+  void saveSweep(Sweep sweep) {
+    database.commit(batch -> putPageList(batch, list.withSweep(sweep)));
   }
 
   /**
@@ -269,23 +276,24 @@ final class AccountPages implements AutoCloseable {
       return reading.apply(files);
     } catch (StoreDamage damage) {
       requireOpen();
-      throw database.report(damage);
+      throw database.reportDamage(damage);
     }
   }
 
   /** Deletes closed files. If they have pages to keep, they must be neighbours. */
-  void replace(List<PageFile> old, List<Page> kept) {
+  void replaceFiles(List<PageFile> old, List<Page> kept) {
     if (old.isEmpty()) {
       return;
     }
     replacing.lock();
     try {
       requireOpen();
-      Optional<PageFile> written = kept.isEmpty() ? Optional.empty() : Optional.of(write(kept));
+      Optional<PageFile> written =
+          kept.isEmpty() ? Optional.empty() : Optional.of(writeNewFile(kept));
       database.commit(
           batch -> {
-            PageList rest = list.without(old);
-            return put(batch, written.map(rest::with).orElse(rest));
+            PageList rest = list.withoutFiles(old);
+            return putPageList(batch, written.map(rest::withFile).orElse(rest));
           });
       old.forEach(files::delete);
     } finally {
@@ -294,10 +302,11 @@ final class AccountPages implements AutoCloseable {
   }
 
   /** It frees more than it takes, so it may use all the room above that at which the node stops. */
-  private PageFile write(List<Page> pages) {
+  private PageFile writeNewFile(List<Page> pages) {
     long mib = Math.ceilDiv(pages.stream().mapToLong(page -> page.bytes().length).sum(), 1 << 20);
     Optional<String> full =
-        new FreeSpaceCheck(folder, (int) (FreeSpaceCheck.FLOOR_MIB + mib + 1)).warning();
+        new FreeSpaceCheck(folder, (int) (FreeSpaceCheck.FLOOR_MIB + mib + 1))
+            .findLowSpaceWarning();
     if (full.isPresent()) {
       throw new DiskFailure("find room in", folder, full.get());
     }
@@ -317,8 +326,8 @@ final class AccountPages implements AutoCloseable {
   }
 
   /** Frees the open files. The next read opens them again. */
-  void release() {
-    files.release();
+  void releaseOpenFiles() {
+    files.releaseOpenFiles();
     recent.clear();
   }
 

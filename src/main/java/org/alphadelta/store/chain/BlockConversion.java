@@ -41,7 +41,7 @@ record BlockConversion(Disk disk, CheckedRecords database, BlockReader blocks) {
   /** Returns whether opening a closed store would convert it, or finish doing so. */
   static boolean isDue(Path directory) {
     Set<Bytes> present =
-        StoredBlocks.values(
+        StoredBlocks.readValues(
                 directory, List.of(BlockKeys.HEAD, BlockKeys.SEGMENTS, BlockKeys.CONVERTING))
             .keySet();
     return present.equals(Set.of(Bytes.of(BlockKeys.HEAD)))
@@ -80,11 +80,11 @@ record BlockConversion(Disk disk, CheckedRecords database, BlockReader blocks) {
 
   private void copyBlocks(Hash genesis, Progress progress) {
     Segments segments = blocks.segments();
-    long base = blocks.number(BlockKeys.PRUNED_HEADERS);
-    long head = blocks.number(BlockKeys.HEAD);
-    if (!resume(genesis, base, progress)) {
-      segments.delete(segments.list());
-      segments.load(Segments.End.after(genesis, base));
+    long base = blocks.readNumber(BlockKeys.PRUNED_HEADERS);
+    long head = blocks.readNumber(BlockKeys.HEAD);
+    if (!tryResume(genesis, base, progress)) {
+      segments.delete(segments.listFirstHeights());
+      segments.load(Segments.End.emptyAfter(genesis, base));
     }
     long resumed = segments.end().height();
     progress.report("copying blocks", resumed - base, head - base);
@@ -92,7 +92,8 @@ record BlockConversion(Disk disk, CheckedRecords database, BlockReader blocks) {
     long bytes = 0;
     for (long height = resumed + 1; height <= head; height++) {
       records.add(readOld(height));
-      bytes += records.getLast().summary().length() + records.getLast().transactions().length();
+      bytes +=
+          records.getLast().encodeSummary().length() + records.getLast().transactions().length();
       if (height == head
           || bytes >= APPEND_BYTES
           || records.size() >= Math.max(Segments.FIRST_BLOCKS, height / 2)) {
@@ -106,12 +107,12 @@ record BlockConversion(Disk disk, CheckedRecords database, BlockReader blocks) {
       throw damage;
     }
     progress.report("copying the ids of pruned transactions", 0, 1);
-    PrunedIds.convert(disk, database.directory(), database::get);
+    PrunedIds.convertFromLevelDb(disk, database.directory(), database::get);
     database.commit(
         batch ->
             batch
                 .put(BlockKeys.SEGMENTS, segments.end().encode())
-                .put(BlockKeys.WINDOW, CertificateWindow.after(head).encode())
+                .put(BlockKeys.WINDOW, CertificateWindow.emptyAfter(head).encode())
                 .put(BlockKeys.CONVERTING, new byte[0]));
   }
 
@@ -122,15 +123,15 @@ record BlockConversion(Disk disk, CheckedRecords database, BlockReader blocks) {
    *
    * @return false if there are no such segments, or if they are damaged or have other blocks
    */
-  private boolean resume(Hash genesis, long base, Progress progress) {
+  private boolean tryResume(Hash genesis, long base, Progress progress) {
     Segments segments = blocks.segments();
-    List<Long> firsts = segments.list();
+    List<Long> firsts = segments.listFirstHeights();
     if (firsts.size() < 2 || firsts.getFirst() != base + 1) {
       return false;
     }
     long last = firsts.getLast() - 1;
-    segments.load(Segments.End.after(genesis, last));
-    segments.cutUnfinished();
+    segments.load(Segments.End.emptyAfter(genesis, last));
+    segments.truncateUncommitted();
     return verifyAbove(base, progress).isEmpty() && segments.read(last, true).equals(readOld(last));
   }
 
@@ -138,7 +139,7 @@ record BlockConversion(Disk disk, CheckedRecords database, BlockReader blocks) {
     AtomicLong files = new AtomicLong();
     return blocks
         .segments()
-        .check(
+        .findDamage(
             height,
             file -> {
               progress.report("verifying segments", files.getAndIncrement(), 0);
@@ -150,16 +151,16 @@ record BlockConversion(Disk disk, CheckedRecords database, BlockReader blocks) {
   private SegmentRecord readOld(long height) {
     BlockRecords old = blocks.records();
     BlockRecords.Body body =
-        height > blocks.number(BlockKeys.PRUNED)
-            ? old.split(height, old.required(BlockKeys.block(height)).toArray())
+        height > blocks.readNumber(BlockKeys.PRUNED)
+            ? old.splitRecord(height, old.readRequired(BlockKeys.block(height)).toArray())
             : new BlockRecords.Body(Bytes.EMPTY, Bytes.EMPTY);
     Bytes newAccounts =
         body.transactions().isEmpty()
             ? Bytes.EMPTY
             : database.get(BlockKeys.newAccounts(height)).map(Bytes::of).orElse(Bytes.EMPTY);
     return new SegmentRecord(
-        old.required(BlockKeys.header(height)),
-        old.required(BlockKeys.subtrees(height)),
+        old.readRequired(BlockKeys.header(height)),
+        old.readRequired(BlockKeys.subtrees(height)),
         newAccounts,
         body.certificate(),
         Bytes.EMPTY,
@@ -167,8 +168,8 @@ record BlockConversion(Disk disk, CheckedRecords database, BlockReader blocks) {
   }
 
   private void removeOldRecords(Progress progress) {
-    long pruned = blocks.number(BlockKeys.PRUNED);
-    long base = blocks.number(BlockKeys.PRUNED_HEADERS);
+    long pruned = blocks.readNumber(BlockKeys.PRUNED);
+    long base = blocks.readNumber(BlockKeys.PRUNED_HEADERS);
     Set<Bytes> kept = keysOfKeptBlocks(pruned);
     List<byte[]> starts =
         new ArrayList<>(
@@ -194,10 +195,12 @@ record BlockConversion(Disk disk, CheckedRecords database, BlockReader blocks) {
   /** Returns the keys of the headers and index entries of the blocks that pruning has spared. */
   private Set<Bytes> keysOfKeptBlocks(long pruned) {
     Set<Bytes> kept = new HashSet<>();
-    for (long height = nextBlock(1); height <= pruned; height = nextBlock(height + 1)) {
+    for (long height = findNextBlockHeight(1);
+        height <= pruned;
+        height = findNextBlockHeight(height + 1)) {
       Block block =
           CommittedBlock.CODEC
-              .decode(blocks.encoded(height, false).orElseThrow())
+              .decode(blocks.readEncodedBlock(height, false).orElseThrow())
               .orThrow()
               .block();
       kept.add(Bytes.of(BlockKeys.header(height)));
@@ -209,10 +212,10 @@ record BlockConversion(Disk disk, CheckedRecords database, BlockReader blocks) {
     return kept;
   }
 
-  private long nextBlock(long from) {
+  private long findNextBlockHeight(long from) {
     Bytes first = Bytes.of(BlockKeys.block(from));
-    return database.keys(first.slice(0, 1), first, 1).stream()
-        .map(key -> BlockKeys.number(key.slice(1, key.length()).toArray()))
+    return database.listKeys(first.slice(0, 1), first, 1).stream()
+        .map(key -> BlockKeys.decodeNumber(key.slice(1, key.length()).toArray()))
         .findFirst()
         .orElse(Long.MAX_VALUE);
   }
@@ -221,7 +224,7 @@ record BlockConversion(Disk disk, CheckedRecords database, BlockReader blocks) {
   private Optional<Bytes> removeFrom(Bytes first, Set<Bytes> kept) {
     Bytes next = first;
     for (int i = 0; i < BATCHES_PER_COMPACTION; i++) {
-      List<Bytes> keys = database.keys(first.slice(0, 1), next, KEYS_PER_BATCH);
+      List<Bytes> keys = database.listKeys(first.slice(0, 1), next, KEYS_PER_BATCH);
       if (keys.isEmpty()) {
         database.compact(first.toArray(), new byte[] {(byte) (first.at(0) + 1)});
         return Optional.empty();

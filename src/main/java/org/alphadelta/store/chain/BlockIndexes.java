@@ -92,8 +92,8 @@ final class BlockIndexes {
         new DerivedIndex(
             new RunFolder(disk, directory.resolve(HASHES), BlockIndexes::logDamage),
             store,
-            store::pruned,
-            BlockIndexes::hashesOf,
+            store::prunedHeight,
+            BlockIndexes::hashEntriesOf,
             schedule.runWeight());
     this.accounts =
         byAccount
@@ -102,7 +102,7 @@ final class BlockIndexes {
                     new RunFolder(disk, directory.resolve(ACCOUNTS), BlockIndexes::logDamage),
                     store,
                     this::accountFloor,
-                    BlockIndexes::partiesOf,
+                    BlockIndexes::accountEntriesOf,
                     schedule.runWeight()))
             : Optional.empty();
     this.derived = Stream.concat(Stream.of(hashes), accounts.stream()).toList();
@@ -123,7 +123,7 @@ final class BlockIndexes {
             store,
             newAccounts,
             database::get,
-            (prefix, limit) -> database.keys(prefix, prefix, limit)),
+            (prefix, limit) -> database.listKeys(prefix, prefix, limit)),
         retention.accountIndex(),
         new Schedule(
             RUN_WEIGHT,
@@ -131,13 +131,13 @@ final class BlockIndexes {
             MonotonicClock.system()));
   }
 
-  private static Stream<IndexEntry> hashesOf(Block block) {
+  private static Stream<IndexEntry> hashEntriesOf(Block block) {
     return Stream.concat(
         Stream.of(IndexEntry.ofBlock(block.hash().bytes(), block.height())),
         IndexEntry.ofTransactions(block));
   }
 
-  private static Stream<IndexEntry> partiesOf(Block block) {
+  private static Stream<IndexEntry> accountEntriesOf(Block block) {
     return block.transactions().stream()
         .flatMap(signed -> AccountIndex.parties(signed).stream())
         .map(owner -> IndexEntry.ofBlock(owner.bytes(), block.height()));
@@ -157,8 +157,8 @@ final class BlockIndexes {
     // A store without a genesis has pruned nothing, so no run is compared with this hash.
     Hash genesis = genesis().orElse(Hash.of(new byte[Hash.LENGTH]));
     prunedIds
-        .open(genesis, store.pruned())
-        .forEach(gap -> logLoss(IndexFiles.lost(directory, gap)));
+        .open(genesis, store.prunedHeight())
+        .forEach(gap -> logLoss(IndexFiles.lostIdsError(directory, gap)));
     derived.forEach(DerivedIndex::open);
   }
 
@@ -168,7 +168,7 @@ final class BlockIndexes {
 
   /** Notes that a store begins with a snapshot. Call it before the commit of its first block. */
   void beginAfter(Hash genesis, long height) {
-    prunedIds.beginAfter(genesis, height);
+    prunedIds.resetAtHeight(genesis, height);
   }
 
   /**
@@ -178,31 +178,31 @@ final class BlockIndexes {
     for (Block block : blocks) {
       for (DerivedIndex index : derived) {
         if (index.add(block)) {
-          startWork();
+          startIndexing();
         }
       }
     }
   }
 
   /** Durably remembers the transactions up to a height. Call it before their blocks are pruned. */
-  void rememberUpTo(long height) {
-    prunedIds.remember(store, genesis().orElseThrow(), height);
+  void saveTransactionIdsUpTo(long height) {
+    prunedIds.saveIdsUpTo(store, genesis().orElseThrow(), height);
   }
 
   /** Writes the entries of a block that pruning keeps for ever. */
-  static void keep(WriteBatch batch, Block block) {
-    batch.put(BlockKeys.heightOf(block.hash()), BlockKeys.number(block.height()));
+  static void putPermanentEntries(WriteBatch batch, Block block) {
+    batch.put(BlockKeys.heightOf(block.hash()), BlockKeys.encodeNumber(block.height()));
     IndexEntry.ofTransactions(block)
         .forEach(
             entry ->
                 batch.put(
                     BlockKeys.transaction(new Hash(entry.key())),
-                    BlockKeys.place(entry.transaction().orElseThrow())));
+                    BlockKeys.encodeLocation(entry.transaction().orElseThrow())));
   }
 
   /** Returns the height of a block, which may be pruned. */
-  Optional<Long> heightOf(Hash block) {
-    return ask(
+  Optional<Long> findHeight(Hash block) {
+    return lookUpOrStartIndexing(
         () ->
             IndexUnavailable.firstOf(
                 Stream.of(
@@ -211,28 +211,31 @@ final class BlockIndexes {
                             .find(block.bytes())
                             .filter(entry -> entry.transaction().isEmpty())
                             .map(IndexEntry::height),
-                    () -> readKept(BlockKeys.heightOf(block)).map(BlockKeys::number))));
+                    () -> readKept(BlockKeys.heightOf(block)).map(BlockKeys::decodeNumber))));
   }
 
-  Optional<TransactionLocation> transaction(Hash id) {
-    return ask(
+  Optional<TransactionLocation> findTransaction(Hash id) {
+    return lookUpOrStartIndexing(
         () ->
             IndexUnavailable.firstOf(
                 Stream.of(
                     () -> hashes.find(id.bytes()).flatMap(IndexEntry::transaction),
                     () ->
-                        prunedIds.find(id.bytes(), store.pruned()).flatMap(IndexEntry::transaction),
-                    () -> readKept(BlockKeys.transaction(id)).map(BlockKeys::place))));
+                        prunedIds
+                            .find(id.bytes(), store.prunedHeight())
+                            .flatMap(IndexEntry::transaction),
+                    () -> readKept(BlockKeys.transaction(id)).map(BlockKeys::decodeLocation))));
   }
 
   private Optional<byte[]> readKept(byte[] key) {
-    return store.pruned() == 0 ? Optional.empty() : source.records().apply(key);
+    return store.prunedHeight() == 0 ? Optional.empty() : source.records().apply(key);
   }
 
-  List<Hash> completions(Bytes prefix, int limit) {
-    List<Bytes> keys = new ArrayList<>(ask(() -> hashes.complete(prefix, limit)));
-    keys.addAll(prunedIds.complete(prefix, limit, store.pruned()));
-    BlockKeys.abbreviated(prefix).stream()
+  List<Hash> findByPrefix(Bytes prefix, int limit) {
+    List<Bytes> keys =
+        new ArrayList<>(lookUpOrStartIndexing(() -> hashes.findByPrefix(prefix, limit)));
+    keys.addAll(prunedIds.findByPrefix(prefix, limit, store.prunedHeight()));
+    BlockKeys.prefixesForHash(prefix).stream()
         .flatMap(start -> source.keys().apply(start, limit).stream())
         .filter(key -> key.length() == 1 + Hash.LENGTH)
         .forEach(key -> keys.add(key.slice(1, key.length())));
@@ -247,24 +250,24 @@ final class BlockIndexes {
   private long accountFloor() {
     long head = store.height(); // Read first, because the next append writes the record.
     return Math.max(
-        store.pruned(),
-        source.records().apply(BlockKeys.INDEXABLE).map(BlockKeys::number).orElse(head));
+        store.prunedHeight(),
+        source.records().apply(BlockKeys.INDEXABLE).map(BlockKeys::decodeNumber).orElse(head));
   }
 
   /** Runs a lookup, and has the gap filled that stops it. */
-  private <T> T ask(Supplier<T> lookup) {
+  private <T> T lookUpOrStartIndexing(Supplier<T> lookup) {
     try {
       return lookup.get();
     } catch (IndexUnavailable unknown) {
       if (clock.millis() >= retryAtMillis && hasGaps()) {
-        startWork();
+        startIndexing();
       }
       throw unknown;
     }
   }
 
   /** Runs {@link #catchUp} in the background. After a failure, the next call tries again. */
-  void startWork() {
+  void startIndexing() {
     if (!isClosed && !isQueued.getAndSet(true)) {
       background.execute(
           () -> {
@@ -272,7 +275,7 @@ final class BlockIndexes {
               catchUp();
             } catch (RuntimeException e) {
               if (!isClosed) {
-                postponeWork(String.valueOf(e.getMessage()));
+                postponeIndexing(String.valueOf(e.getMessage()));
               }
             }
           });
@@ -285,7 +288,7 @@ final class BlockIndexes {
   void catchUp() {
     synchronized (working) {
       isQueued.set(false);
-      pause();
+      requireOpenAndSaveRuns();
       boolean hadGaps = hasGaps();
       if (hadGaps) {
         LogCode.STORAGE_INDEXING.log("{} is indexing its blocks, the newest first", directory);
@@ -293,19 +296,19 @@ final class BlockIndexes {
       for (boolean isDue = true; isDue; ) {
         isDue = false;
         for (DerivedIndex index : derived) {
-          pause();
-          isDue |= index.work(this::pause);
+          requireOpenAndSaveRuns();
+          isDue |= index.runMaintenanceStep(this::requireOpenAndSaveRuns);
         }
       }
       if (hasGaps()) {
-        postponeWork("it needs more free space");
+        postponeIndexing("it needs more free space");
       } else if (hadGaps) {
         LogCode.STORAGE_INDEXED.log("{} has indexed its blocks", directory);
       }
     }
   }
 
-  private void postponeWork(String reason) {
+  private void postponeIndexing(String reason) {
     retryAtMillis = clock.millis() + RETRY_MILLIS;
     LogCode.STORAGE_INDEXING_FAILED.log("{} stopped indexing its blocks: {}", directory, reason);
   }
@@ -315,17 +318,17 @@ final class BlockIndexes {
   }
 
   /** Long work must neither delay a stop nor let full runs pile up in memory. */
-  private void pause() {
+  private void requireOpenAndSaveRuns() {
     if (isClosed) {
       throw new StoreClosed(directory);
     }
-    derived.forEach(DerivedIndex::save);
+    derived.forEach(DerivedIndex::saveFinishedRuns);
   }
 
   /** Closes the files until the next lookup. */
-  void release() {
-    derived.forEach(index -> index.folder().release());
-    prunedIds.release();
+  void releaseOpenFiles() {
+    derived.forEach(index -> index.folder().releaseOpenFiles());
+    prunedIds.releaseOpenFiles();
   }
 
   /** Ends the background work, and saves the entries in memory for a quick start. */
@@ -335,7 +338,7 @@ final class BlockIndexes {
       for (DerivedIndex index : derived) {
         try {
           index.endRun();
-          index.save();
+          index.saveFinishedRuns();
         } catch (DiskFailure unwritable) {
           // Nothing is lost: the next opening reads these blocks again, as after a crash.
         }
@@ -361,26 +364,31 @@ final class BlockIndexes {
     }
 
     @Override
-    public LongStream upFrom(PublicKey owner, long least) {
+    public LongStream heightsUpFrom(PublicKey owner, long least) {
       return LongStream.iterate(
-          stepUp(owner, Math.max(least, floor() + 1)),
+          findHeightAtOrAbove(owner, Math.max(least, floor() + 1)),
           at -> at != END,
-          at -> at == 0 ? END : stepUp(owner, at + 1));
+          at -> at == 0 ? END : findHeightAtOrAbove(owner, at + 1));
     }
 
-    private long stepUp(PublicKey owner, long from) {
-      long next = ask(() -> index.next(owner.bytes(), from, true)).orElse(END);
+    private long findHeightAtOrAbove(PublicKey owner, long from) {
+      long next =
+          lookUpOrStartIndexing(() -> index.findNearestHeight(owner.bytes(), from, true))
+              .orElse(END);
       return from <= floor() ? 0 : next;
     }
 
     @Override
-    public LongStream downFrom(PublicKey owner, long most) {
+    public LongStream heightsDownFrom(PublicKey owner, long most) {
       return LongStream.iterate(
-          stepDown(owner, most), at -> at > floor(), at -> stepDown(owner, at - 1));
+          findHeightAtOrBelow(owner, most),
+          at -> at > floor(),
+          at -> findHeightAtOrBelow(owner, at - 1));
     }
 
-    private long stepDown(PublicKey owner, long from) {
-      return ask(() -> index.next(owner.bytes(), from, false)).orElse(END);
+    private long findHeightAtOrBelow(PublicKey owner, long from) {
+      return lookUpOrStartIndexing(() -> index.findNearestHeight(owner.bytes(), from, false))
+          .orElse(END);
     }
 
     @Override

@@ -105,7 +105,7 @@ final class BlockKeys {
   }
 
   /** Returns whether a store has only one record of this kind, such as {@link #HEAD}. */
-  static boolean isSingle(byte[] key) {
+  static boolean isSingleton(byte[] key) {
     return key[0] == 'm';
   }
 
@@ -123,68 +123,68 @@ final class BlockKeys {
   }
 
   static byte[] block(long height) {
-    return numbered('b', height);
+    return numberKey('b', height);
   }
 
   static byte[] header(long height) {
-    return numbered('h', height);
+    return numberKey('h', height);
   }
 
   /** Returns the key of the nodes of the block tree that a block has completed. */
   static byte[] subtrees(long height) {
-    return numbered('e', height);
+    return numberKey('e', height);
   }
 
   /** Returns the key of the hashes of a group of pruned headers, which ends at this height. */
-  static byte[] hashes(long height) {
-    return numbered('g', height);
+  static byte[] prunedHashes(long height) {
+    return numberKey('g', height);
   }
 
   static byte[] heightOf(Hash block) {
-    return named('i', block);
+    return hashKey('i', block);
   }
 
   static byte[] transaction(Hash id) {
-    return named('t', id);
+    return hashKey('t', id);
   }
 
   /** Returns how the keys of blocks and of transactions begin whose hash has this prefix. */
-  static List<Bytes> abbreviated(Bytes prefix) {
+  static List<Bytes> prefixesForHash(Bytes prefix) {
     return Stream.of("i", "t").map(kind -> Bytes.join(List.of(Bytes.utf8(kind), prefix))).toList();
   }
 
   /** Returns the key of one slot in an unconverted store's ring of pruned transactions. */
   static byte[] prunedTransaction(long slot) {
-    return numbered('p', slot);
+    return numberKey('p', slot);
   }
 
   /** Returns the key of one slot in the ring of {@link WaitingBlocks}. */
   static byte[] waitingBlock(long slot) {
-    return numbered('q', slot);
+    return numberKey('q', slot);
   }
 
   /** Returns the key of a certificate in the {@link CertificateWindow}. */
   static byte[] certificate(long height) {
-    return numbered('w', height);
+    return numberKey('w', height);
   }
 
   /** Returns the key of the proof of a validator change. The first change has the index 0. */
   static byte[] change(long index) {
-    return numbered('v', index);
+    return numberKey('v', index);
   }
 
   /** Returns an unconverted store's key of {@link SegmentRecord#newAccounts}. */
   static byte[] newAccounts(long height) {
-    return numbered('n', height);
+    return numberKey('n', height);
   }
 
   static byte[] committee(Hash hash) {
-    return named('c', hash);
+    return hashKey('c', hash);
   }
 
   /** Returns the key of the state tree roots after a block. */
   static byte[] stateRoots(long height) {
-    return numbered('r', height);
+    return numberKey('r', height);
   }
 
   /**
@@ -192,7 +192,7 @@ final class BlockKeys {
    * The list is used to delete those nodes later.
    */
   static byte[] replacedNodes(long height) {
-    return numbered('x', height);
+    return numberKey('x', height);
   }
 
   /**
@@ -207,31 +207,31 @@ final class BlockKeys {
         .array();
   }
 
-  static byte[] number(long height) {
+  static byte[] encodeNumber(long height) {
     return ByteBuffer.allocate(Long.BYTES).putLong(0, height).array();
   }
 
-  static long number(byte[] value) {
+  static long decodeNumber(byte[] value) {
     return ByteBuffer.wrap(value).getLong();
   }
 
-  static byte[] place(TransactionLocation place) {
+  static byte[] encodeLocation(TransactionLocation place) {
     return ByteBuffer.allocate(Long.BYTES + Integer.BYTES)
         .putLong(place.height())
         .putInt(place.index())
         .array();
   }
 
-  static TransactionLocation place(byte[] value) {
+  static TransactionLocation decodeLocation(byte[] value) {
     ByteBuffer place = ByteBuffer.wrap(value);
     return new TransactionLocation(place.getLong(), place.getInt());
   }
 
-  private static byte[] numbered(char kind, long height) {
+  private static byte[] numberKey(char kind, long height) {
     return ByteBuffer.allocate(1 + Long.BYTES).put((byte) kind).putLong(height).array();
   }
 
-  private static byte[] named(char kind, Hash hash) {
+  private static byte[] hashKey(char kind, Hash hash) {
     return ByteBuffer.allocate(1 + Hash.LENGTH)
         .put((byte) kind)
         .put(hash.bytes().toArray())

@@ -60,9 +60,9 @@ final class BlockPruning implements AutoCloseable {
   boolean isDue(long newest) {
     return !isClosed
         && newest > 0
-        && (blocksDue(newest) > pruned()
-            || headersDue(newest) > prunedHeaders()
-            || !blocks.segments().closedUpTo(prunedHeaders()).isEmpty());
+        && (blockPruneTarget(newest) > prunedHeight()
+            || headerPruneTarget(newest) > prunedHeaderHeight()
+            || !blocks.segments().closedUpTo(prunedHeaderHeight()).isEmpty());
   }
 
   /** Blocks until nothing is due, or until {@link #close}. */
@@ -71,13 +71,13 @@ final class BlockPruning implements AutoCloseable {
     try {
       for (long newest = height.getAsLong(); isDue(newest); newest = height.getAsLong()) {
         // The later steps come first, because they free the space that the earlier ones need.
-        List<Long> unused = blocks.segments().closedUpTo(prunedHeaders());
+        List<Long> unused = blocks.segments().closedUpTo(prunedHeaderHeight());
         if (!unused.isEmpty()) {
           blocks.segments().delete(unused);
-        } else if (headersDue(newest) > prunedHeaders()) {
-          pruneHeaders(headersDue(newest));
+        } else if (headerPruneTarget(newest) > prunedHeaderHeight()) {
+          pruneHeaders(headerPruneTarget(newest));
         } else {
-          pruneBlocks(blocksDue(newest));
+          pruneBlocks(blockPruneTarget(newest));
         }
       }
     } finally {
@@ -86,59 +86,60 @@ final class BlockPruning implements AutoCloseable {
   }
 
   /** A step is one segment, or a part of one that was written when more blocks were kept. */
-  private long blocksDue(long newest) {
-    long pruned = pruned();
+  private long blockPruneTarget(long newest) {
+    long pruned = prunedHeight();
     long limit = retention.blocks() == 0 ? 0 : newest - retention.keptBlocks();
     return blocks
         .segments()
-        .lastOfClosed(pruned + 1)
+        .findClosedSegmentEnd(pruned + 1)
         .filter(last -> last <= limit)
         .orElse(limit - pruned >= retention.segmentBlocks() ? limit : pruned);
   }
 
-  private long headersDue(long newest) {
-    long limit = retention.blocks() == 0 ? 0 : Math.min(pruned(), newest - retention.states() - 1);
-    return Math.min(limit, prunedHeaders() + HEADERS_AT_ONCE) / GROUP * GROUP;
+  private long headerPruneTarget(long newest) {
+    long limit =
+        retention.blocks() == 0 ? 0 : Math.min(prunedHeight(), newest - retention.states() - 1);
+    return Math.min(limit, prunedHeaderHeight() + HEADERS_AT_ONCE) / GROUP * GROUP;
   }
 
   private void pruneBlocks(long last) {
     beforePruning.accept(last);
-    for (long height = pruned() + 1; height <= last; height++) {
-      if (isProof(read(height, false).block())) {
-        keep(read(height, true));
+    for (long height = prunedHeight() + 1; height <= last; height++) {
+      if (isKeptAsProof(read(height, false).block())) {
+        copyToLevelDb(read(height, true));
       }
     }
-    database.commit(batch -> batch.put(BlockKeys.PRUNED, BlockKeys.number(last)));
+    database.commit(batch -> batch.put(BlockKeys.PRUNED, BlockKeys.encodeNumber(last)));
   }
 
   private CommittedBlock read(long height, boolean withCertificate) {
     return CommittedBlock.CODEC
-        .decode(blocks.encoded(height, withCertificate).orElseThrow())
+        .decode(blocks.readEncodedBlock(height, withCertificate).orElseThrow())
         .orThrow();
   }
 
-  private void keep(CommittedBlock proof) {
+  private void copyToLevelDb(CommittedBlock proof) {
     Block block = proof.block();
     byte[] record =
         proof
-            .certified()
-            .map(own -> BlockRecords.pack(own, blocks.records().members(block.header())))
+            .toCertified()
+            .map(own -> BlockRecords.pack(own, blocks.records().readCommitteeKeys(block.header())))
             .orElseGet(() -> BlockRecords.pack(block));
     database.commit(
         batch -> {
-          BlockIndexes.keep(batch, block);
+          BlockIndexes.putPermanentEntries(batch, block);
           batch.put(BlockKeys.header(block.height()), block.header().canonical().toArray());
           return batch.put(BlockKeys.block(block.height()), record);
         });
   }
 
   private void pruneHeaders(long last) {
-    long lastKept = blocks.number(BlockKeys.LAST_KEPT);
+    long lastKept = blocks.readNumber(BlockKeys.LAST_KEPT);
     Map<Long, Bytes> nodes = new TreeMap<>();
     List<Long> obsolete = new ArrayList<>();
     Map<Long, List<Hash>> groups = new TreeMap<>();
-    for (long height = prunedHeaders() + 1; height <= last; height++) {
-      SegmentRecord record = blocks.summary(height).orElseThrow();
+    for (long height = prunedHeaderHeight() + 1; height <= last; height++) {
+      SegmentRecord record = blocks.readSummary(height).orElseThrow();
       Header header = Header.CODEC.decode(record.header()).orThrow();
       if (header.chain().kind() == ChainKind.ALPHA) {
         groups.computeIfAbsent(groupEnd(height), end -> new ArrayList<>()).add(header.hash());
@@ -147,42 +148,43 @@ final class BlockPruning implements AutoCloseable {
         lastKept = height;
       }
       nodes.put(height, record.subtrees());
-      for (long replaced : TreeRecords.replacedBy(height, lastKept)) {
+      for (long replaced : TreeRecords.heightsObsoletedBy(height, lastKept)) {
         if (nodes.remove(replaced) == null) {
           obsolete.add(replaced);
         }
       }
     }
-    byte[] kept = BlockKeys.number(lastKept);
+    byte[] kept = BlockKeys.encodeNumber(lastKept);
     database.commit(
         batch -> {
           obsolete.forEach(height -> batch.delete(BlockKeys.subtrees(height)));
           nodes.forEach(
               (height, packed) -> batch.put(BlockKeys.subtrees(height), packed.toArray()));
-          groups.forEach((end, hashes) -> batch.put(hashesOf(end), TreeRecords.pack(hashes)));
+          groups.forEach((end, hashes) -> batch.put(hashGroupKey(end), TreeRecords.pack(hashes)));
           batch.put(BlockKeys.LAST_KEPT, kept);
-          return batch.put(BlockKeys.PRUNED_HEADERS, BlockKeys.number(last));
+          return batch.put(BlockKeys.PRUNED_HEADERS, BlockKeys.encodeNumber(last));
         });
   }
 
   /** Returns the height above which the store has every block. */
-  long pruned() {
-    return blocks.number(BlockKeys.PRUNED);
+  long prunedHeight() {
+    return blocks.readNumber(BlockKeys.PRUNED);
   }
 
-  private long prunedHeaders() {
-    return blocks.number(BlockKeys.PRUNED_HEADERS);
+  private long prunedHeaderHeight() {
+    return blocks.readNumber(BlockKeys.PRUNED_HEADERS);
   }
 
   /** Returns the key of the record that has the hash of a block whose header is pruned. */
-  static byte[] hashesOf(long height) {
-    return BlockKeys.hashes(groupEnd(height));
+  static byte[] hashGroupKey(long height) {
+    return BlockKeys.prunedHashes(groupEnd(height));
   }
 
   /**
-   * Finds a hash in its {@link #hashesOf} record. A group that a snapshot began lacks its first.
+   * Finds a hash in its {@link #hashGroupKey} record. A group that a snapshot began lacks its
+   * first.
    */
-  static Optional<Hash> hashIn(byte[] group, long height) {
+  static Optional<Hash> findHashInGroup(byte[] group, long height) {
     return TreeRecords.unpack(group).reversed().stream()
         .skip(groupEnd(height) - height)
         .findFirst();
@@ -192,7 +194,7 @@ final class BlockPruning implements AutoCloseable {
     return Math.ceilDiv(height, GROUP) * GROUP;
   }
 
-  private static boolean isProof(Block block) {
+  private static boolean isKeptAsProof(Block block) {
     return block.header().endsEpoch()
         || block.header().inherited().isPresent()
         || block.transactions().stream()

@@ -27,34 +27,34 @@ record BlockReader(
     BlockRecords records,
     Consumer<StoreDamage> found) {
 
-  Optional<Bytes> header(long height) {
-    return summary(height).map(SegmentRecord::header).or(() -> get(BlockKeys.header(height)));
+  Optional<Bytes> readHeader(long height) {
+    return readSummary(height).map(SegmentRecord::header).or(() -> get(BlockKeys.header(height)));
   }
 
-  Optional<List<Hash>> subtrees(long height) {
-    return summary(height)
+  Optional<List<Hash>> readSubtrees(long height) {
+    return readSummary(height)
         .map(SegmentRecord::subtrees)
         .or(() -> get(BlockKeys.subtrees(height)))
         .map(packed -> TreeRecords.unpack(packed.toArray()));
   }
 
-  BitSet newAccounts(long height) {
+  BitSet readNewAccounts(long height) {
     return BitSet.valueOf(
-        read(height, BlockKeys.PRUNED, false)
+        readFromSegment(height, BlockKeys.PRUNED, false)
             .map(SegmentRecord::newAccounts)
             .orElse(Bytes.EMPTY)
             .toArray());
   }
 
   /** Returns the canonical bytes of a {@link CommittedBlock}. It decodes no transaction. */
-  Optional<Bytes> encoded(long height, boolean withCertificate) {
-    return read(height, BlockKeys.PRUNED, true)
+  Optional<Bytes> readEncodedBlock(long height, boolean withCertificate) {
+    return readFromSegment(height, BlockKeys.PRUNED, true)
         .map(
             record ->
-                records.join(
+                records.assembleBlock(
                     height,
                     record.header(),
-                    withCertificate ? certificate(height, record) : Bytes.EMPTY,
+                    withCertificate ? readCertificate(height, record) : Bytes.EMPTY,
                     record.transactions()))
         .or(
             () ->
@@ -63,14 +63,16 @@ record BlockReader(
                     .map(kept -> records.unpack(height, kept, withCertificate)));
   }
 
-  private Bytes certificate(long height, SegmentRecord record) {
+  private Bytes readCertificate(long height, SegmentRecord record) {
     if (!record.certificate().isEmpty()) {
       return record.certificate();
     }
     Optional<Bytes> recent =
-        height > window().expired() ? get(BlockKeys.certificate(height)) : Optional.empty();
+        height > readCertificateWindow().expired()
+            ? get(BlockKeys.certificate(height))
+            : Optional.empty();
     return recent
-        .or(() -> summary(height + 1).map(SegmentRecord::previousCertificate))
+        .or(() -> readSummary(height + 1).map(SegmentRecord::previousCertificate))
         .orElse(Bytes.EMPTY);
   }
 
@@ -83,37 +85,38 @@ record BlockReader(
       segments.requireNoLaterCommit();
     } else {
       // Only an interrupted conversion leaves segments without an end.
-      long head = number(BlockKeys.HEAD);
+      long head = readNumber(BlockKeys.HEAD);
       segments.requireNoneAbove(get(BlockKeys.block(head)).isPresent() ? head : 0);
     }
   }
 
-  CertificateWindow window() {
+  CertificateWindow readCertificateWindow() {
     return database
         .apply(BlockKeys.WINDOW)
         .map(CertificateWindow::decode)
-        .orElse(CertificateWindow.after(0));
+        .orElse(CertificateWindow.emptyAfter(0));
   }
 
   /** Returns whether a block can be proven. The split that came with a snapshot cannot. */
-  boolean isInTree(long height) {
-    return height > number(BlockKeys.PRUNED_HEADERS)
+  boolean isProvable(long height) {
+    return height > readNumber(BlockKeys.PRUNED_HEADERS)
         || database.apply(BlockKeys.block(height)).isPresent();
   }
 
   /** Returns a block's record without its transactions, if a segment has it. */
-  Optional<SegmentRecord> summary(long height) {
-    return read(height, BlockKeys.PRUNED_HEADERS, false);
+  Optional<SegmentRecord> readSummary(long height) {
+    return readFromSegment(height, BlockKeys.PRUNED_HEADERS, false);
   }
 
-  private Optional<SegmentRecord> read(long height, byte[] pruned, boolean withTransactions) {
-    if (!segments.isLoaded() || height <= number(pruned) || height > segments.height()) {
+  private Optional<SegmentRecord> readFromSegment(
+      long height, byte[] pruned, boolean withTransactions) {
+    if (!segments.isLoaded() || height <= readNumber(pruned) || height > segments.height()) {
       return Optional.empty();
     }
     try {
       return Optional.of(segments.read(height, withTransactions));
     } catch (StoreDamage damage) {
-      if (height <= number(pruned)) {
+      if (height <= readNumber(pruned)) {
         return Optional.empty(); // Pruning has overtaken this call.
       }
       found.accept(damage);
@@ -124,8 +127,8 @@ record BlockReader(
   }
 
   /** Returns the number in a record of LevelDB, or 0 if there is none. */
-  long number(byte[] key) {
-    return database.apply(key).map(BlockKeys::number).orElse(0L);
+  long readNumber(byte[] key) {
+    return database.apply(key).map(BlockKeys::decodeNumber).orElse(0L);
   }
 
   private Optional<Bytes> get(byte[] key) {

@@ -80,13 +80,13 @@ final class BlockRecords {
             List.of(
                 Bytes.of(FORMAT),
                 packCertificate(certified, members),
-                transactions(certified.block())))
+                encodeTransactions(certified.block())))
         .toArray();
   }
 
   /** Returns the record of a block without a certificate. */
   static byte[] pack(Block linked) {
-    return Bytes.join(List.of(Bytes.of(LINKED), transactions(linked))).toArray();
+    return Bytes.join(List.of(Bytes.of(LINKED), encodeTransactions(linked))).toArray();
   }
 
   /** Like {@link #pack(CertifiedBlock, List)}, for the certificate alone. */
@@ -115,7 +115,7 @@ final class BlockRecords {
     return Bytes.of(out.array());
   }
 
-  static Bytes transactions(Block block) {
+  static Bytes encodeTransactions(Block block) {
     CanonicalWriter body = new CanonicalWriter();
     block.transactions().forEach(transaction -> body.message(2, transaction));
     return body.toBytes();
@@ -127,15 +127,15 @@ final class BlockRecords {
    * @throws StoreDamage if the header or the committee is missing, or does not fit the record
    */
   Bytes unpack(long height, byte[] record, boolean withCertificate) {
-    Body body = split(height, record);
-    return join(
+    Body body = splitRecord(height, record);
+    return assembleBlock(
         height,
-        required(BlockKeys.header(height)),
+        readRequired(BlockKeys.header(height)),
         withCertificate ? body.certificate() : Bytes.EMPTY,
         body.transactions());
   }
 
-  Body split(long height, byte[] record) {
+  Body splitRecord(long height, byte[] record) {
     try {
       ByteBuffer in = ByteBuffer.wrap(record);
       byte format = in.get();
@@ -145,15 +145,15 @@ final class BlockRecords {
         throw damaged.apply(BlockKeys.block(height), "has the unknown format " + format);
       }
       return new Body(
-          Bytes.between(record, 1, in.position()),
-          Bytes.between(record, in.position(), record.length));
+          Bytes.copyOfRange(record, 1, in.position()),
+          Bytes.copyOfRange(record, in.position(), record.length));
     } catch (BufferUnderflowException | IllegalArgumentException e) {
-      throw misfit(height);
+      throw reportMismatch(height);
     }
   }
 
   /** Like {@link #unpack}, given the parts. */
-  Bytes join(long height, Bytes header, Bytes certificate, Bytes transactions) {
+  Bytes assembleBlock(long height, Bytes header, Bytes certificate, Bytes transactions) {
     try {
       Bytes block =
           Bytes.join(List.of(new CanonicalWriter().element(1, header).toBytes(), transactions));
@@ -161,45 +161,47 @@ final class BlockRecords {
       if (!certificate.isEmpty()) {
         whole.message(
             2,
-            certificate(
+            unpackCertificate(
                 Header.CODEC.decode(header).orThrow(), ByteBuffer.wrap(certificate.toArray())));
       }
       return whole.toBytes();
     } catch (BufferUnderflowException | IllegalArgumentException e) {
-      throw misfit(height);
+      throw reportMismatch(height);
     }
   }
 
-  private StoreDamage misfit(long height) {
+  private StoreDamage reportMismatch(long height) {
     return damaged.apply(BlockKeys.block(height), "does not fit its header and committee");
   }
 
   private static void skipCertificate(ByteBuffer in) {
     in.position(in.position() + Integer.BYTES);
-    int signers = BitSet.valueOf(next(in, Byte.toUnsignedInt(in.get()))).cardinality();
+    int signers = BitSet.valueOf(readBytes(in, Byte.toUnsignedInt(in.get()))).cardinality();
     in.position(in.position() + signers * Signature.LENGTH);
   }
 
-  private CommitCertificate certificate(Header header, ByteBuffer in) {
+  private CommitCertificate unpackCertificate(Header header, ByteBuffer in) {
     int round = in.getInt();
-    BitSet signers = BitSet.valueOf(next(in, Byte.toUnsignedInt(in.get())));
-    List<PublicKey> members = members(header);
+    BitSet signers = BitSet.valueOf(readBytes(in, Byte.toUnsignedInt(in.get())));
+    List<PublicKey> members = readCommitteeKeys(header);
     if (signers.length() > members.size()) {
       throw damaged.apply(BlockKeys.block(header.height()), "names a signer beyond its committee");
     }
     List<VoteSignature> signatures = new ArrayList<>();
     for (int i = signers.nextSetBit(0); i >= 0; i = signers.nextSetBit(i + 1)) {
-      signatures.add(new VoteSignature(members.get(i), Signature.of(next(in, Signature.LENGTH))));
+      signatures.add(
+          new VoteSignature(members.get(i), Signature.of(readBytes(in, Signature.LENGTH))));
     }
     return new CommitCertificate(header.height(), round, header.hash(), signatures);
   }
 
   /** Returns the keys of the stored committee that signs the block with this header. */
-  List<PublicKey> members(Header header) {
+  List<PublicKey> readCommitteeKeys(Header header) {
     Hash hash = header.committee();
     Members members = lastUsed;
     if (members == null || !members.committee().equals(hash)) {
-      Committee committee = Committee.CODEC.decode(required(BlockKeys.committee(hash))).orThrow();
+      Committee committee =
+          Committee.CODEC.decode(readRequired(BlockKeys.committee(hash))).orThrow();
       members = new Members(hash, committee.keys());
       lastUsed = members;
     }
@@ -207,11 +209,11 @@ final class BlockRecords {
   }
 
   /** Returns a record that must exist. */
-  Bytes required(byte[] key) {
+  Bytes readRequired(byte[] key) {
     return Bytes.of(database.apply(key).orElseThrow(() -> damaged.apply(key, "is missing")));
   }
 
-  private static byte[] next(ByteBuffer in, int length) {
+  private static byte[] readBytes(ByteBuffer in, int length) {
     byte[] bytes = new byte[length];
     in.get(bytes);
     return bytes;

@@ -34,23 +34,23 @@ record BlockWriter(BlockReader stored, Retention retention) {
       boolean isSplit,
       LongFunction<List<Hash>> subtrees) {
     List<Block> blocks = added.blocks();
-    List<Bytes> nodes = TreeRecords.complete(blocks, subtrees);
+    List<Bytes> nodes = TreeRecords.computeRecords(blocks, subtrees);
     Bytes certificate =
         BlockRecords.packCertificate(
-            added.last(), stored.records().members(blocks.getLast().header()));
-    CertificateWindow window = stored.window();
+            added.last(), stored.records().readCommitteeKeys(blocks.getLast().header()));
+    CertificateWindow window = stored.readCertificateWindow();
     Bytes previous =
-        window.needsHeadBefore(added)
-            ? stored.records().required(BlockKeys.certificate(added.first().height() - 1))
+        window.mustKeepHeadCertificate(added)
+            ? stored.records().readRequired(BlockKeys.certificate(added.first().height() - 1))
             : Bytes.EMPTY;
     List<SegmentRecord> records = new ArrayList<>();
     for (int i = 0; i < blocks.size(); i++) {
       Bytes header = blocks.get(i).header().canonical();
-      Bytes transactions = BlockRecords.transactions(blocks.get(i));
+      Bytes transactions = BlockRecords.encodeTransactions(blocks.get(i));
       boolean isLast = i == blocks.size() - 1;
       if (isLast) {
         window =
-            window.plus(
+            window.withBatch(
                 added,
                 header.length() + transactions.length(),
                 isSplit || retention.allCertificates());
@@ -69,37 +69,39 @@ record BlockWriter(BlockReader stored, Retention retention) {
     }
     if (!retention.allCertificates()) {
       // Readers see the old head until the commit is over.
-      window = window.expire(batch, added.first().height() - 1, stored.number(BlockKeys.DROPPED));
+      window =
+          window.deleteExpired(
+              batch, added.first().height() - 1, stored.readNumber(BlockKeys.DROPPED));
     }
     return write(batch, records, window);
   }
 
   /** Like {@link #append}, for the block with which a store begins at a snapshot. */
-  Segments.Tail begin(WriteBatch batch, StateSnapshot snapshot, Committee signers) {
+  Segments.Tail writeSnapshotBlock(WriteBatch batch, StateSnapshot snapshot, Committee signers) {
     Header header = snapshot.header();
     SegmentRecord record =
         new SegmentRecord(
             header.canonical(),
-            TreeRecords.begin(batch, snapshot.ancestors(), header),
+            TreeRecords.putSnapshotAncestors(batch, snapshot.ancestors(), header),
             Bytes.EMPTY,
             BlockRecords.packCertificate(snapshot.block(), signers.keys()),
             Bytes.EMPTY,
-            BlockRecords.transactions(snapshot.block().block()));
-    batch.put(BlockKeys.PRUNED, BlockKeys.number(header.height() - 1));
-    batch.put(BlockKeys.PRUNED_HEADERS, BlockKeys.number(header.height() - 1));
-    return write(batch, List.of(record), CertificateWindow.after(header.height()));
+            BlockRecords.encodeTransactions(snapshot.block().block()));
+    batch.put(BlockKeys.PRUNED, BlockKeys.encodeNumber(header.height() - 1));
+    batch.put(BlockKeys.PRUNED_HEADERS, BlockKeys.encodeNumber(header.height() - 1));
+    return write(batch, List.of(record), CertificateWindow.emptyAfter(header.height()));
   }
 
   private Segments.Tail write(
       WriteBatch batch, List<SegmentRecord> records, CertificateWindow window) {
-    Segments.Tail tail = stored.segments().add(records, retention.segmentBlocks());
+    Segments.Tail tail = stored.segments().writeOrDefer(records, retention.segmentBlocks());
     batch.put(BlockKeys.WINDOW, window.encode());
     if (tail.waiting().isEmpty()) {
       batch.put(BlockKeys.SEGMENTS, tail.end().encode());
     } else {
       WaitingBlocks.put(batch, tail.height(), tail.waiting().getLast());
     }
-    batch.put(BlockKeys.HEAD, BlockKeys.number(tail.height()));
+    batch.put(BlockKeys.HEAD, BlockKeys.encodeNumber(tail.height()));
     return tail;
   }
 }

@@ -24,7 +24,7 @@ record CertificateWindow(long expired, int blocks, int bytes) {
   private static final int EXPIRED_AT_ONCE = 2 * BlockBatch.MAX_BLOCKS;
 
   /** Returns the window of a store whose certificates up to a height all last. */
-  static CertificateWindow after(long height) {
+  static CertificateWindow emptyAfter(long height) {
     return new CertificateWindow(height, 0, 0);
   }
 
@@ -45,7 +45,7 @@ record CertificateWindow(long expired, int blocks, int bytes) {
    * Returns whether the head's certificate must last after all. A fetched batch may be full, so its
    * own certificate cannot also serve the blocks before it.
    */
-  boolean needsHeadBefore(BlockBatch added) {
+  boolean mustKeepHeadCertificate(BlockBatch added) {
     return blocks > 0 && !added.linked().isEmpty();
   }
 
@@ -55,7 +55,7 @@ record CertificateWindow(long expired, int blocks, int bytes) {
    * @param lastBytes the size of the last block's header and transactions
    * @param mustLast whether the caller has a reason of its own to keep the certificate
    */
-  CertificateWindow plus(BlockBatch added, int lastBytes, boolean mustLast) {
+  CertificateWindow withBatch(BlockBatch added, int lastBytes, boolean mustLast) {
     int total = bytes + lastBytes + FRAMING;
     boolean lasts =
         mustLast
@@ -65,7 +65,7 @@ record CertificateWindow(long expired, int blocks, int bytes) {
             || added.last().block().header().endsEpoch()
             || !added.linked().isEmpty()
             || !BlockBatch.hasRoom(blocks + 1, total);
-    return lasts ? after(expired) : new CertificateWindow(expired, blocks + 1, total);
+    return lasts ? emptyAfter(expired) : new CertificateWindow(expired, blocks + 1, total);
   }
 
   boolean isNewestLasting() {
@@ -73,7 +73,7 @@ record CertificateWindow(long expired, int blocks, int bytes) {
   }
 
   /** Adds the deletion of the certificates that are due to a batch, and returns the new window. */
-  CertificateWindow expire(WriteBatch batch, long height, long oldestState) {
+  CertificateWindow deleteExpired(WriteBatch batch, long height, long oldestState) {
     long due = Math.min(height - BlockStore.RECENT_BLOCKS, oldestState - 1);
     long last = Math.clamp(due, expired, expired + EXPIRED_AT_ONCE);
     LongStream.rangeClosed(expired + 1, last)

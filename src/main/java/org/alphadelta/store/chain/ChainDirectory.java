@@ -38,16 +38,16 @@ public final class ChainDirectory {
    * block stores then, because a crash may have left them partly deleted. The genesis is kept.
    */
   public boolean isDropped() {
-    return disk.exists(home.dropped(pair));
+    return disk.exists(home.droppedMarker(pair));
   }
 
   /** Makes {@link #isDropped} true, durably and for good. It deletes nothing. */
   public void markDropped() {
-    new CheckedFile(disk, home.dropped(pair), LIMIT).replace(pair.canonical());
+    new CheckedFile(disk, home.droppedMarker(pair), LIMIT).replace(pair.canonical());
   }
 
   /** Creates both chain directories and writes the genesis, durably. Existing files are kept. */
-  public void ensure(GenesisPair genesis) {
+  public void createIfAbsent(GenesisPair genesis) {
     if (!genesis.id().equals(pair)) {
       throw new IllegalArgumentException(
           "found the genesis of " + genesis.id() + ", expected " + pair);
@@ -55,12 +55,12 @@ public final class ChainDirectory {
     for (ChainKind kind : ChainKind.values()) {
       disk.mkdirs(home.chain(pair, kind));
     }
-    Optional<GenesisPair> present = genesis();
+    Optional<GenesisPair> present = readGenesis();
     if (present.isEmpty()) {
-      file().replace(genesis.canonical());
+      genesisFile().replace(genesis.canonical());
     } else if (!present.get().equals(genesis)) {
       throw new StoreDamage(
-          path(), 0, "the file holds a different genesis with the same id " + pair);
+          genesisPath(), 0, "the file holds a different genesis with the same id " + pair);
     }
   }
 
@@ -69,11 +69,11 @@ public final class ChainDirectory {
    *
    * @throws StoreDamage if the file is damaged
    */
-  public Optional<GenesisPair> genesis() {
-    Optional<GenesisPair> stored = file().intact(GenesisPair.CODEC);
+  public Optional<GenesisPair> readGenesis() {
+    Optional<GenesisPair> stored = genesisFile().readOrThrow(GenesisPair.CODEC);
     if (stored.isPresent() && !stored.get().id().equals(pair)) {
       throw new StoreDamage(
-          path(), 0, "found the genesis of " + stored.get().id() + ", expected " + pair);
+          genesisPath(), 0, "found the genesis of " + stored.get().id() + ", expected " + pair);
     }
     return stored;
   }
@@ -83,7 +83,7 @@ public final class ChainDirectory {
    *
    * @throws StoreDamage if a genesis file is damaged
    */
-  public static List<GenesisPair> all(Disk disk, HomeLayout home) {
+  public static List<GenesisPair> readAllPairs(Disk disk, HomeLayout home) {
     List<GenesisPair> pairs = new ArrayList<>();
     if (!disk.exists(home.chains())) {
       return pairs;
@@ -98,11 +98,11 @@ public final class ChainDirectory {
   }
 
   /** Returns the pairs in this home whose blocks were dropped, except those with a damaged mark. */
-  public static List<GenesisPairId> dropped(Disk disk, HomeLayout home) {
+  public static List<GenesisPairId> readDroppedPairs(Disk disk, HomeLayout home) {
     return home.pairNames(disk).stream()
         .flatMap(
             name ->
-                new CheckedFile(disk, home.dropped(name), LIMIT).read()
+                new CheckedFile(disk, home.droppedMarker(name), LIMIT).read()
                         instanceof CheckedFile.Content(Bytes content)
                     ? GenesisPairId.CODEC.decode(content).toOptional().stream()
                     : Stream.empty())
@@ -119,11 +119,11 @@ public final class ChainDirectory {
     throw new StoreDamage(path, 0, "the file is damaged or holds the genesis of another pair");
   }
 
-  private Path path() {
+  private Path genesisPath() {
     return home.genesis(pair);
   }
 
-  private CheckedFile file() {
-    return new CheckedFile(disk, path(), LIMIT);
+  private CheckedFile genesisFile() {
+    return new CheckedFile(disk, genesisPath(), LIMIT);
   }
 }

@@ -28,7 +28,7 @@ public final class ChainPointer {
   private final AtomicFile file;
 
   public ChainPointer(Disk disk, HomeLayout home) {
-    this.file = new AtomicFile(disk, home.current());
+    this.file = new AtomicFile(disk, home.currentPairFile());
   }
 
   /**
@@ -46,7 +46,7 @@ public final class ChainPointer {
    */
   public void pointAt(GenesisPairId pair) {
     synchronized (ONE_WRITER) {
-      file.replace(Bytes.utf8(line(pair)));
+      file.replace(Bytes.utf8(formatLine(pair)));
     }
   }
 
@@ -63,7 +63,7 @@ public final class ChainPointer {
     }
   }
 
-  private static String line(GenesisPairId pair) {
+  private static String formatLine(GenesisPairId pair) {
     return pair.network().label()
         + " "
         + pair.generation()
@@ -82,7 +82,7 @@ public final class ChainPointer {
         GenesisPairId pair =
             new GenesisPairId(
                 network.get(), Digits.toInt(words[1]), Hash.ofHex(words[2]), Hash.ofHex(words[3]));
-        if (Bytes.utf8(line(pair)).equals(content)) {
+        if (Bytes.utf8(formatLine(pair)).equals(content)) {
           return pair;
         }
       }

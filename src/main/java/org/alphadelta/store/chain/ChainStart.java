@@ -19,38 +19,43 @@ import org.alphadelta.ledger.tree.StateTree;
  * {@link InheritedStores} instead, unless it begins from a snapshot.
  */
 public record ChainStart(LevelBlockStore store, SnapshotFiles files) {
-  public ChainOrigin open(GenesisPairId pair, Genesis genesis) {
-    return store.begun(genesis).orElseGet(() -> begin(pair, genesis));
+  public ChainOrigin openOrInitialize(GenesisPairId pair, Genesis genesis) {
+    return store.begun(genesis).orElseGet(() -> initializeStore(pair, genesis));
   }
 
-  private ChainOrigin begin(GenesisPairId pair, Genesis genesis) {
+  private ChainOrigin initializeStore(GenesisPairId pair, Genesis genesis) {
     Optional<StateSnapshot> snapshot =
-        files.begin(pair).map(both -> both.of(genesis.header().kind()));
+        files.readDownloaded(pair).map(both -> both.of(genesis.header().kind()));
     if (snapshot.isPresent()) {
       List<CommitteeChange> changes =
-          files.changesUpTo(snapshot.get(), genesis.parameters().committee());
-      return store.begin(genesis, load(snapshot.get().trees()), snapshot.get(), changes);
+          files.readChangesUpTo(snapshot.get(), genesis.parameters().committee());
+      return store.initializeFromSnapshot(
+          genesis, loadTrees(snapshot.get().trees()), snapshot.get(), changes);
     }
     if (genesis.parameters().stored().isPresent()) {
       List<Hash> roots =
-          GenesisGenerator.roots(genesis.parameters()).stream().map(StateNode::hash).toList();
-      return store.begin(genesis, load(roots));
+          GenesisGenerator.initialTreeRoots(genesis.parameters()).stream()
+              .map(StateNode::hash)
+              .toList();
+      return store.initializeFromGenesis(genesis, loadTrees(roots));
     }
     return store.initialize(GenesisGenerator.origin(genesis));
   }
 
-  private List<StateTree> load(List<Hash> roots) {
+  private List<StateTree> loadTrees(List<Hash> roots) {
     List<StateTree> trees = new ArrayList<>();
     for (Hash root : roots) {
       trees.add(
-          root.equals(StateTree.EMPTY.root().hash()) ? StateTree.EMPTY : load(trees.size(), root));
+          root.equals(StateTree.EMPTY.root().hash())
+              ? StateTree.EMPTY
+              : loadTree(trees.size(), root));
     }
     return trees;
   }
 
-  private StateTree load(int mapping, Hash root) {
+  private StateTree loadTree(int mapping, Hash root) {
     try (ChunkLoader chunks = new ChunkLoader(files.trees(), root)) {
-      return store.load(mapping, chunks, () -> {});
+      return store.importTree(mapping, chunks, () -> {});
     }
   }
 }

@@ -23,12 +23,12 @@ public record ChangeFiles(Disk disk, HomeLayout home) {
     int page = 0;
     while (page * ChangePage.SIZE < changes.size() + (split.isPresent() ? 1 : 0)) {
       Bytes content = ChangePage.of(changes, split, page).canonical();
-      if (!encoded(chain, page).equals(Optional.of(content))) {
+      if (!readEncodedPage(chain, page).equals(Optional.of(content))) {
         file(chain, page).replace(content);
       }
       page++;
     }
-    for (int last = pages(chain) - 1; last >= page; last--) {
+    for (int last = countPages(chain) - 1; last >= page; last--) {
       disk.delete(file(chain, last).path());
     }
   }
@@ -37,34 +37,34 @@ public record ChangeFiles(Disk disk, HomeLayout home) {
   public List<CommitteeChange> read(ChainId chain) {
     List<CommitteeChange> changes = new ArrayList<>();
     for (int page = 0; changes.size() == page * ChangePage.SIZE; page++) {
-      changes.addAll(decoded(chain, page));
+      changes.addAll(readPage(chain, page));
     }
     return changes;
   }
 
   /** Copies the intact pages of a chain to another home. */
   void copy(ChainId chain, ChangeFiles to) {
-    int pages = pages(chain);
+    int pages = countPages(chain);
     for (int page = 0; page < pages; page++) {
-      encoded(chain, page).ifPresent(to.file(chain, page)::replace);
+      readEncodedPage(chain, page).ifPresent(to.file(chain, page)::replace);
     }
   }
 
   /** Returns the canonical bytes of a page, or empty if it is missing or damaged. */
-  public Optional<Bytes> encoded(ChainId chain, int page) {
+  public Optional<Bytes> readEncodedPage(ChainId chain, int page) {
     return file(chain, page).read() instanceof CheckedFile.Content(Bytes content)
         ? Optional.of(content)
         : Optional.empty();
   }
 
-  private List<CommitteeChange> decoded(ChainId chain, int page) {
-    return encoded(chain, page)
+  private List<CommitteeChange> readPage(ChainId chain, int page) {
+    return readEncodedPage(chain, page)
         .flatMap(content -> ChangePage.CODEC.decode(content).toOptional())
         .map(ChangePage::changes)
         .orElse(List.of());
   }
 
-  private int pages(ChainId chain) {
+  private int countPages(ChainId chain) {
     int pages = 0;
     while (disk.exists(file(chain, pages).path())) {
       pages++;

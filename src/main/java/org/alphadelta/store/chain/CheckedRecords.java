@@ -87,16 +87,17 @@ final class CheckedRecords implements AutoCloseable {
     try {
       if (!BlockKeys.hasWitness(key)) {
         return database
-            .read(get -> get.apply(key), Optional::isPresent)
-            .map(stored -> content(directory(), key, stored));
+            .readConsistently(get -> get.apply(key), Optional::isPresent)
+            .map(stored -> verifyAndStripChecksum(directory(), key, stored));
       }
       Reading reading =
-          database.read(
+          database.readConsistently(
               get -> new Reading(get.apply(key), get.apply(BlockKeys.witness(key))),
               Reading::isWitnessed);
-      Optional<byte[]> content = reading.value().map(stored -> content(directory(), key, stored));
+      Optional<byte[]> content =
+          reading.value().map(stored -> verifyAndStripChecksum(directory(), key, stored));
       if (!reading.isWitnessed() && !reading.isAbsent()) {
-        throw damage(
+        throw damageError(
             directory(),
             key,
             content.isEmpty() ? "is missing" : "does not match the second copy of its checksum");
@@ -108,18 +109,18 @@ final class CheckedRecords implements AutoCloseable {
     }
   }
 
-  /** Like {@link LevelDatabase#keys}. Only {@link #get} shows that such a record is sound. */
-  List<Bytes> keys(Bytes prefix, Bytes first, int limit) {
-    return database.keys(prefix, first, limit);
+  /** Like {@link LevelDatabase#listKeys}. Only {@link #get} shows that such a record is sound. */
+  List<Bytes> listKeys(Bytes prefix, Bytes first, int limit) {
+    return database.listKeys(prefix, first, limit);
   }
 
   /** Reports damage that the caller found in a record, and returns the exception to throw. */
-  StoreDamage damaged(byte[] key, String what) {
-    return report(damage(directory(), key, what));
+  StoreDamage reportDamagedRecord(byte[] key, String what) {
+    return reportDamage(damageError(directory(), key, what));
   }
 
-  /** Like {@link #damaged}, for any file of the store. */
-  StoreDamage report(StoreDamage damage) {
+  /** Like {@link #reportDamagedRecord}, for any file of the store. */
+  StoreDamage reportDamage(StoreDamage damage) {
     found.accept(damage);
     return damage;
   }
@@ -132,10 +133,10 @@ final class CheckedRecords implements AutoCloseable {
         database.commit(
             batch -> {
               T filled = filling.apply(new Batch(batch, cached));
-              version.set(cache.beforeWrite(cached.keySet()));
+              version.set(cache.invalidateForWrite(cached.keySet()));
               return filled;
             });
-    cache.remember(version.get(), cached);
+    cache.putIfCurrent(version.get(), cached);
     return result;
   }
 
@@ -166,10 +167,10 @@ final class CheckedRecords implements AutoCloseable {
    *
    * @throws StoreDamage if the checksum is not that of this key and value
    */
-  static byte[] content(Path directory, byte[] key, byte[] stored) {
+  static byte[] verifyAndStripChecksum(Path directory, byte[] key, byte[] stored) {
     byte[] content = Arrays.copyOf(stored, Math.max(0, stored.length - CHECKSUM));
     if (!Arrays.equals(checksumIn(stored), checksum(key, content))) {
-      throw damage(directory, key, "does not match its checksum");
+      throw damageError(directory, key, "does not match its checksum");
     }
     return content;
   }
@@ -186,7 +187,7 @@ final class CheckedRecords implements AutoCloseable {
     return ByteBuffer.allocate(CHECKSUM).putInt((int) crc.getValue()).array();
   }
 
-  static StoreDamage damage(Path directory, byte[] key, String what) {
+  static StoreDamage damageError(Path directory, byte[] key, String what) {
     return new StoreDamage(
         directory, 0, BlockKeys.describe(key) + " " + what + "; see docs/monitoring/damage.md");
   }
@@ -200,7 +201,7 @@ final class CheckedRecords implements AutoCloseable {
   private record Batch(WriteBatch batch, Map<Bytes, Optional<Bytes>> cached) implements WriteBatch {
     @Override
     public WriteBatch put(byte[] key, byte[] value) {
-      if (RecordCache.holds(key, 0)) {
+      if (RecordCache.isCacheable(key, 0)) {
         cached.put(Bytes.of(key), Optional.of(Bytes.of(value)));
       }
       byte[] checksum = checksum(key, value);
@@ -215,7 +216,7 @@ final class CheckedRecords implements AutoCloseable {
 
     @Override
     public WriteBatch delete(byte[] key) {
-      if (RecordCache.holds(key, 0)) {
+      if (RecordCache.isCacheable(key, 0)) {
         cached.put(Bytes.of(key), Optional.empty());
       }
       batch.delete(key.clone());

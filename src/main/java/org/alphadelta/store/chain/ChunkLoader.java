@@ -50,10 +50,10 @@ final class ChunkLoader implements AutoCloseable {
     this.files = files;
     this.outline =
         files
-            .outline(root)
+            .readOutline(root)
             .orElseThrow(
                 () ->
-                    damage(
+                    damageError(
                         "the outline (list of chunks) is missing for the state tree with root "
                             + root));
     this.unread =
@@ -72,8 +72,9 @@ final class ChunkLoader implements AutoCloseable {
   StateOutline chunksOf(StatePart part) {
     return part.isSection()
         ? files
-            .section(part)
-            .orElseThrow(() -> damage("a section's outline is missing or damaged: " + part.file()))
+            .readSection(part)
+            .orElseThrow(
+                () -> damageError("a section's outline is missing or damaged: " + part.fileHash()))
         : new StateOutline(List.of(part));
   }
 
@@ -82,20 +83,21 @@ final class ChunkLoader implements AutoCloseable {
    *
    * @throws StoreDamage if its chunk is missing or does not have the part's hash
    */
-  StateNode next() {
+  StateNode awaitNextSubtree() {
     while (ahead.size() < CHUNKS_AHEAD && unread.hasNext()) {
-      ahead.add(verify(unread.next()));
+      ahead.add(startVerifying(unread.next()));
     }
     Pending next = ahead.remove();
     return next.subtree()
         .join()
-        .orElseThrow(() -> damage("a state chunk is missing or damaged: " + next.part().hash()));
+        .orElseThrow(
+            () -> damageError("a state chunk is missing or damaged: " + next.part().hash()));
   }
 
   /** Reads the file on the caller's thread, so that a disk failure reaches the caller unwrapped. */
-  private Pending verify(StatePart part) {
+  private Pending startVerifying(StatePart part) {
     Optional<Bytes> file =
-        part.entries() == 0 ? Optional.of(Bytes.EMPTY) : files.encodedChunk(part.hash());
+        part.entries() == 0 ? Optional.of(Bytes.EMPTY) : files.readEncodedChunk(part.hash());
     return new Pending(
         part,
         CompletableFuture.supplyAsync(
@@ -105,7 +107,7 @@ final class ChunkLoader implements AutoCloseable {
             threads));
   }
 
-  private StoreDamage damage(String what) {
+  private StoreDamage damageError(String what) {
     return new StoreDamage(files.directory(), 0, what);
   }
 

@@ -13,10 +13,10 @@ import org.alphadelta.ledger.CommittedBlock;
 import org.alphadelta.ledger.IndexUnavailable;
 
 /**
- * An index that follows from the kept blocks. New entries gather in memory, and {@link #work} saves
- * and merges them. Heights that no intact run covers are a gap, whether after a crash, a restore or
- * damage. A lookup that depends on a gap throws {@link IndexUnavailable} until {@link #work} has
- * filled it from the blocks.
+ * An index that follows from the kept blocks. New entries gather in memory, and {@link
+ * #runMaintenanceStep} saves and merges them. Heights that no intact run covers are a gap, whether
+ * after a crash, a restore or damage. A lookup that depends on a gap throws {@link
+ * IndexUnavailable} until {@link #runMaintenanceStep} has filled it from the blocks.
  *
  * <p>Any thread may read. One thread may add, and one other may work.
  */
@@ -81,7 +81,7 @@ final class DerivedIndex {
       return false;
     }
     endRun();
-    List<IndexRun.InMemory> waiting = unsaved();
+    List<IndexRun.InMemory> waiting = unsavedRuns();
     if (waiting.stream().mapToInt(one -> one.entries().size()).sum()
         > MAX_UNSAVED * BlockIndexes.RUN_WEIGHT) {
       folder.remove(waiting.getFirst()::equals);
@@ -95,7 +95,7 @@ final class DerivedIndex {
     weight = 0;
   }
 
-  private synchronized List<IndexRun.InMemory> unsaved() {
+  private synchronized List<IndexRun.InMemory> unsavedRuns() {
     long end = growing.map(run -> run.heights().first()).orElse(Long.MAX_VALUE);
     return folder.runs().stream()
         .filter(run -> run instanceof IndexRun.InMemory && run.heights().last() < end)
@@ -103,17 +103,17 @@ final class DerivedIndex {
         .toList();
   }
 
-  void save() {
-    unsaved().forEach(run -> folder.save(run.heights(), run.origin(), run.entries()));
+  void saveFinishedRuns() {
+    unsavedRuns().forEach(run -> folder.save(run.heights(), run.origin(), run.entries()));
   }
 
   /** Takes one step, and returns whether more may be due. {@code pause} runs during a merge. */
-  boolean work(Runnable pause) {
-    save();
+  boolean runMaintenanceStep(Runnable pause) {
+    saveFinishedRuns();
     long pruned = floor.getAsLong();
     folder.remove(run -> run instanceof RunFile && run.heights().last() <= pruned);
     folder.deleteUnused(run -> true);
-    return folder.merge(pruned, Long.MAX_VALUE, pause)
+    return folder.mergeIfDue(pruned, Long.MAX_VALUE, pause)
         || (folder.hasRoom((long) runWeight * IndexEntry.BYTES) && fillGap());
   }
 
@@ -173,12 +173,12 @@ final class DerivedIndex {
         });
   }
 
-  List<Bytes> complete(Bytes prefix, int limit) {
+  List<Bytes> findByPrefix(Bytes prefix, int limit) {
     long head = store.height();
     return folder.search(
         runs -> {
           requireCovered(runs, 1, head);
-          return RunFolder.complete(runs, prefix, limit);
+          return RunFolder.findByPrefix(runs, prefix, limit);
         });
   }
 
@@ -186,7 +186,7 @@ final class DerivedIndex {
    * Returns the closest height with a key, at or beyond {@code from}. Only heights that are above
    * the floor afterwards are sure to be found.
    */
-  Optional<Long> next(Bytes key, long from, boolean upwards) {
+  Optional<Long> findNearestHeight(Bytes key, long from, boolean upwards) {
     long head = store.height();
     long first = upwards ? from : 1;
     long last = upwards ? head : Math.min(from, head);

@@ -60,7 +60,7 @@ public final class HomeConversion {
    */
   public void run(boolean indexesAccounts) {
 
-    List<StoreFiles> due = findDue();
+    List<StoreFiles> due = findUnconvertedStores();
     if (!due.isEmpty()) {
       progress.accept(
           lenientFormat(
@@ -72,13 +72,13 @@ public final class HomeConversion {
     if (format.requireReadable() < FormatFile.CURRENT) {
       // Later it would only delay a conversion that verifies all that it reads.
       due.forEach(this::requireUndamaged);
-      format.raise(disk);
+      format.raiseToCurrent(disk);
     }
     Retention retention = Retention.STANDARD.withAccountIndex(indexesAccounts);
     for (StoreFiles store : due) {
       // On a failed disk, a compaction of the native engine may never return. The watchdog logs
       // that.
-      try (Underway work = Underway.longWork("the conversion of a block store")) {
+      try (Underway work = Underway.beginLongWork("the conversion of a block store")) {
         LevelBlockStore.open(disk, store.directory(), retention, damage -> {}, new Report(store))
             .close();
       }
@@ -95,8 +95,8 @@ public final class HomeConversion {
    */
   public void runForReader() {
     try {
-      if (!findDue().isEmpty() && HomeLock.heldBy(home).isEmpty()) {
-        try (HomeLock lock = HomeLock.require(home)) {
+      if (!findUnconvertedStores().isEmpty() && HomeLock.findHolder(home).isEmpty()) {
+        try (HomeLock lock = HomeLock.acquire(home)) {
           run(true);
         }
       }
@@ -119,11 +119,11 @@ public final class HomeConversion {
   }
 
   private void requireUndamaged(StoreFiles store) {
-    Runnable onRecord = new Report(store).count("verifying records");
+    Runnable onRecord = new Report(store).createCounter("verifying records");
     store.check(database -> RecordAudit.check(database, onRecord)).requireUndamaged();
   }
 
-  private List<StoreFiles> findDue() {
+  private List<StoreFiles> findUnconvertedStores() {
     return new HomeView(home).stores().stream().filter(StoreFiles::needsConversion).toList();
   }
 
@@ -133,13 +133,13 @@ public final class HomeConversion {
     due.forEach(
         store ->
             needed.merge(
-                Volumes.identity(store.directory()),
-                store.bytesToConvert(new Report(store).count("measuring records")),
+                Volumes.volumeId(store.directory()),
+                store.bytesToConvert(new Report(store).createCounter("measuring records")),
                 Long::sum));
     for (StoreFiles store : due) {
       requireFree(
           store,
-          needed.getOrDefault(Volumes.identity(store.directory()), 0L),
+          needed.getOrDefault(Volumes.volumeId(store.directory()), 0L),
           freeBytes.applyAsLong(store.directory()));
     }
   }
@@ -166,7 +166,7 @@ public final class HomeConversion {
     }
 
     /** Returns what to run for each item of a step whose length is not known. */
-    Runnable count(String step) {
+    Runnable createCounter(String step) {
       AtomicLong done = new AtomicLong();
       return () -> report(step, done.getAndIncrement(), 0);
     }

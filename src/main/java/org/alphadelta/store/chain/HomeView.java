@@ -34,21 +34,21 @@ public record HomeView(HomeLayout home) {
   private static final Disk DISK = new ReadOnlyDisk();
 
   /** Returns the id of the chains that the home runs, or empty if it has no genesis yet. */
-  public Optional<GenesisPairId> current() {
+  public Optional<GenesisPairId> readCurrentPair() {
     return new ChainPointer(DISK, home).read();
   }
 
   /** Returns the genesis of every chain pair. */
-  public List<GenesisPair> pairs() {
-    return ChainDirectory.all(DISK, home);
+  public List<GenesisPair> readPairs() {
+    return ChainDirectory.readAllPairs(DISK, home);
   }
 
-  public Optional<GenesisPair> genesis(GenesisPairId pair) {
-    return new ChainDirectory(DISK, home, pair).genesis();
+  public Optional<GenesisPair> readGenesis(GenesisPairId pair) {
+    return new ChainDirectory(DISK, home, pair).readGenesis();
   }
 
   public boolean isDropped(GenesisPairId pair) {
-    return DISK.exists(home.dropped(pair));
+    return DISK.exists(home.droppedMarker(pair));
   }
 
   /** Returns whether a chain has a block store that is neither dropped nor still being built. */
@@ -66,32 +66,33 @@ public record HomeView(HomeLayout home) {
   public Optional<Rejection> checkCertified(
       GenesisPair pair, ChainKind kind, SignatureVerifier verifier) {
     Path blocks = home.blocks(pair.id(), kind);
-    long height = hasStore(pair.id(), kind) ? StoredBlocks.height(blocks) : 0;
+    long height = hasStore(pair.id(), kind) ? StoredBlocks.readHeight(blocks) : 0;
     if (height == 0) {
       return Optional.empty();
     }
     Optional<CertifiedBlock> newest =
         Optional.ofNullable(StoredBlocks.read(blocks, Set.of(height)).blocks().get(height))
-            .flatMap(CommittedBlock::certified);
+            .flatMap(CommittedBlock::toCertified);
     if (newest.isEmpty() || !pair.committee().hash().equals(pair.of(kind).header().committee())) {
       return Optional.of(
           Rejection.of("not-certified", "Nothing leads from the genesis to block " + height + "."));
     }
     Header header = newest.get().block().header();
     return new ChainTrust(pair.id().chain(kind), pair.committee(), verifier)
-        .follow(StoredBlocks.changes(blocks))
+        .verifyChanges(StoredBlocks.readChanges(blocks))
         .check(
             trust ->
-                trust.checkHeader(header, newest.get().certificate(), StoredBlocks.split(blocks)));
+                trust.checkHeader(
+                    header, newest.get().certificate(), StoredBlocks.readSplit(blocks)));
   }
 
   /** Returns the history of each stored chain that has changed a validator, without its split. */
-  public List<History> changes() {
+  public List<History> readCommitteeHistories() {
     List<History> histories = new ArrayList<>();
-    for (GenesisPair pair : pairs()) {
+    for (GenesisPair pair : readPairs()) {
       for (ChainKind kind : ChainKind.values()) {
         if (hasStore(pair.id(), kind)) {
-          List<CommitteeChange> changes = StoredBlocks.changes(home.blocks(pair.id(), kind));
+          List<CommitteeChange> changes = StoredBlocks.readChanges(home.blocks(pair.id(), kind));
           histories.add(History.of(pair.id().chain(kind), changes, Optional.empty()));
         }
       }

@@ -30,7 +30,7 @@ record IndexFiles(Disk disk, Path store) {
     this(ReadOnlyDisk.unbuffered(), store);
   }
 
-  static StoreDamage lost(Path store, IndexRun.Heights gap) {
+  static StoreDamage lostIdsError(Path store, IndexRun.Heights gap) {
     return new StoreDamage(
         store.resolve(PrunedIds.FOLDER),
         0,
@@ -42,13 +42,13 @@ record IndexFiles(Disk disk, Path store) {
   /** Verifies every page of a store whose blocks are intact, unless it awaits its conversion. */
   List<StoreDamage> audit() {
     try {
-      Optional<Hash> genesis = StoredBlocks.newest(store, BlockKeys.ORIGIN).map(Hash::of);
+      Optional<Hash> genesis = StoredBlocks.readValue(store, BlockKeys.ORIGIN).map(Hash::of);
       return genesis.isEmpty() || BlockConversion.isDue(store)
           ? List.of()
           : audit(
               genesis.get(),
-              StoredBlocks.pruned(store),
-              heights -> StoredBlocks.hashes(store, heights));
+              StoredBlocks.readPrunedHeight(store),
+              heights -> StoredBlocks.readHashes(store, heights));
     } catch (StoreDamage damage) {
       return List.of(damage);
     }
@@ -68,7 +68,7 @@ record IndexFiles(Disk disk, Path store) {
           new PrunedIds(disk, store, PrunedIds.REMEMBERED, damages::add)
               .load(genesis, pruned, true);
       if (damages.isEmpty()) {
-        gaps.forEach(gap -> damages.add(lost(store, gap)));
+        gaps.forEach(gap -> damages.add(lostIdsError(store, gap)));
       }
       if (damages.isEmpty() || names.equals(listRuns(PrunedIds.FOLDER)) || attempt == ATTEMPTS) {
         return damages;
@@ -82,7 +82,7 @@ record IndexFiles(Disk disk, Path store) {
     List<StoreDamage> damages = new ArrayList<>();
     RunFolder folder = new RunFolder(disk, store.resolve(name), damages::add);
     Set<Long> ends =
-        folder.names().stream()
+        folder.listFileNames().stream()
             .map(run -> run.heights().last())
             .filter(last -> last > pruned)
             .collect(Collectors.toSet());
@@ -102,7 +102,7 @@ record IndexFiles(Disk disk, Path store) {
   /** Call it before LevelDB is copied, because a run that ends above the copy's head is useless. */
   void linkDerived(Path otherStore) throws IOException {
     for (String folder : DERIVED) {
-      copy(folder, otherStore, LevelCopy::link);
+      copy(folder, otherStore, LevelCopy::linkOrCopy);
     }
   }
 

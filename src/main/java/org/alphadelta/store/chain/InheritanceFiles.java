@@ -42,39 +42,40 @@ public final class InheritanceFiles {
   }
 
   /** Returns the canonical bytes of a chain's proof, or empty if it is missing or damaged. */
-  public Optional<Bytes> offered(ChainId heir) {
-    return content(name(heir));
+  public Optional<Bytes> readEncodedProof(ChainId heir) {
+    return readContent(fileName(heir));
   }
 
   /** Returns a chain's proof, or empty if it is missing or damaged. It is not verified. */
-  public Optional<Inheritance> proof(ChainId heir) {
-    return offered(heir).flatMap(content -> Inheritance.CODEC.decode(content).toOptional());
+  public Optional<Inheritance> readProof(ChainId heir) {
+    return readEncodedProof(heir)
+        .flatMap(content -> Inheritance.CODEC.decode(content).toOptional());
   }
 
   /**
    * Serves a verified proof. A proof from block 1 is never replaced by one from the source chain,
    * which fewer peers accept.
    */
-  public void offer(ChainId heir, Inheritance proof) {
+  public void saveProof(ChainId heir, Inheritance proof) {
     synchronized (ONE_WRITER) {
-      Optional<Inheritance> held = proof(heir);
+      Optional<Inheritance> held = readProof(heir);
       boolean weaker =
           proof instanceof Inheritance.FromSource
               && held.filter(Inheritance.FromFirstBlock.class::isInstance).isPresent();
       if (!weaker && !held.equals(Optional.of(proof))) {
-        file(name(heir)).replace(proof.canonical());
+        file(fileName(heir)).replace(proof.canonical());
       }
     }
   }
 
   /** Copies a chain's proof and its tree to another home, if they are stored here. */
   void copy(ChainId heir, InheritanceFiles to) {
-    proof(heir)
+    readProof(heir)
         .ifPresent(
             proof -> {
-              to.trees.keepInherited(proof.root());
+              to.trees.markInherited(proof.root());
               trees.copy(proof.root(), to.trees);
-              to.offer(heir, proof);
+              to.saveProof(heir, proof);
             });
   }
 
@@ -82,20 +83,21 @@ public final class InheritanceFiles {
    * Lets a clean-up delete the trees that no other pair than this one has inherited, and returns
    * their roots.
    */
-  Set<Hash> release(GenesisPairId pair) {
-    List<String> own = Stream.of(ChainKind.values()).map(kind -> name(pair.chain(kind))).toList();
-    Set<Hash> roots = roots(own::contains);
-    roots.removeAll(roots(name -> !own.contains(name)));
-    roots.forEach(trees::releaseInherited);
+  Set<Hash> releaseTrees(GenesisPairId pair) {
+    List<String> own =
+        Stream.of(ChainKind.values()).map(kind -> fileName(pair.chain(kind))).toList();
+    Set<Hash> roots = readRoots(own::contains);
+    roots.removeAll(readRoots(name -> !own.contains(name)));
+    roots.forEach(trees::unmarkInherited);
     return roots;
   }
 
-  private Set<Hash> roots(Predicate<String> names) {
+  private Set<Hash> readRoots(Predicate<String> names) {
     return disk.list(trees.directory()).stream()
         .filter(name -> name.endsWith(SUFFIX) && names.test(name))
         .flatMap(
             name ->
-                content(name)
+                readContent(name)
                     .flatMap(content -> Inheritance.CODEC.decode(content).toOptional())
                     .stream())
         .map(Inheritance::root)
@@ -105,15 +107,15 @@ public final class InheritanceFiles {
   /** Deletes a pair's proofs. */
   void delete(GenesisPairId pair) {
     for (ChainKind kind : ChainKind.values()) {
-      new FileTree(disk, file(name(pair.chain(kind))).path()).delete();
+      new FileTree(disk, file(fileName(pair.chain(kind))).path()).delete();
     }
   }
 
-  private static String name(ChainId heir) {
+  private static String fileName(ChainId heir) {
     return heir.genesis().hex() + SUFFIX;
   }
 
-  private Optional<Bytes> content(String name) {
+  private Optional<Bytes> readContent(String name) {
     return file(name).read() instanceof CheckedFile.Content(Bytes content)
         ? Optional.of(content)
         : Optional.empty();

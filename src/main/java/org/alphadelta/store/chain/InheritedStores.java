@@ -58,7 +58,7 @@ public final class InheritedStores {
 
   /** Returns whether the chain is ready, or will begin from a downloaded snapshot. */
   public boolean canOpen(GenesisPairId pair, ChainKind kind) {
-    return isReady(pair, kind) || new SnapshotFiles(disk, home).begin(pair).isPresent();
+    return isReady(pair, kind) || new SnapshotFiles(disk, home).readDownloaded(pair).isPresent();
   }
 
   /**
@@ -70,7 +70,7 @@ public final class InheritedStores {
     return new FileTree(disk, blocks).isUsed()
         && (!pair.delta().header().inherits()
             || disk.exists(home.consensusLog(pair.id(), ChainKind.DELTA))
-            || StoredBlocks.height(blocks) > 0);
+            || StoredBlocks.readHeight(blocks) > 0);
   }
 
   /**
@@ -85,7 +85,7 @@ public final class InheritedStores {
 
   private void requireRoom(Path folder, long bytes) {
     int mib = Ints.saturatedCast(spareMib + (bytes >> 20));
-    Optional<String> full = new FreeSpaceCheck(folder, mib).warning();
+    Optional<String> full = new FreeSpaceCheck(folder, mib).findLowSpaceWarning();
     if (full.isPresent()) {
       throw new DiskFailure(FINDING_ROOM, folder, full.get());
     }
@@ -98,41 +98,44 @@ public final class InheritedStores {
    * @param source accounts in an open {@link LevelBlockStore}, whose proof is already verified
    * @throws IllegalArgumentException if the accounts do not have the proven root
    */
-  public void fromSource(GenesisPair target, SourceAccounts source) {
+  public void createFromSource(GenesisPair target, SourceAccounts source) {
     Inheritance proof = source.proof();
     Hash root = source.tree().root().hash();
     checkArgument(
         root.equals(proof.root()), "found accounts with root %s, expected %s", root, proof.root());
     Genesis genesis = target.of(proof.kind());
-    build(
+    buildStoreIfAbsent(
         target.id(),
         proof.kind(),
         store ->
-            store.inherit(
+            store.initializeFromInheritance(
                 genesis,
-                store.adopt((LevelBlockStore) source.store(), source.tree(), this::share),
+                store.inheritAccountPages(
+                    (LevelBlockStore) source.store(), source.tree(), this::linkOrCopy),
                 proof));
   }
 
   /**
-   * Like {@link #fromSource}, for a tree that is in the home's {@link StateFiles}.
+   * Like {@link #createFromSource}, for a tree that is in the home's {@link StateFiles}.
    *
    * @throws StoreDamage if the tree's outline or a chunk is missing or damaged
    */
-  public void fromChunks(GenesisPair target, Inheritance proof) {
+  public void createFromChunks(GenesisPair target, Inheritance proof) {
     Genesis genesis = target.of(proof.kind());
-    build(
+    buildStoreIfAbsent(
         target.id(),
         proof.kind(),
-        store -> store.inherit(genesis, load(store, proof.root()), proof));
+        store ->
+            store.initializeFromInheritance(genesis, loadAccounts(store, proof.root()), proof));
   }
 
-  private StateTree load(LevelBlockStore store, Hash root) {
+  private StateTree loadAccounts(LevelBlockStore store, Hash root) {
     if (root.equals(StateTree.EMPTY.root().hash())) {
       return StateTree.EMPTY;
     }
     try (ChunkLoader chunks = new ChunkLoader(new StateFiles(disk, home.state()), root)) {
-      return store.load(LevelState.ACCOUNTS, chunks, () -> requireRoom(store.files().pages()));
+      return store.importTree(
+          LevelState.ACCOUNTS, chunks, () -> requireRoom(store.files().pages()));
     }
   }
 
@@ -142,7 +145,7 @@ public final class InheritedStores {
    *
    * @param alpha the pair's open Alpha store, if {@code kind} is Delta
    */
-  public void prepare(GenesisPair pair, ChainKind kind, Optional<LevelBlockStore> alpha) {
+  public void prepareDirectory(GenesisPair pair, ChainKind kind, Optional<LevelBlockStore> alpha) {
     Path blocks = home.blocks(pair.id(), kind);
     if (new StoreFiles(blocks).isUnfinished()) {
       new FileTree(disk, blocks).deleteAllBut(StoreFiles.UNFINISHED);
@@ -155,16 +158,20 @@ public final class InheritedStores {
             .stored()
             .flatMap(accounts -> alpha.flatMap(store -> store.genesisAccounts(accounts.root())));
     if (same.isPresent() && !canOpen(pair.id(), kind)) {
-      build(
+      buildStoreIfAbsent(
           pair.id(),
           kind,
           store ->
-              store.begin(
-                  genesis, List.of(store.adopt(alpha.orElseThrow(), same.get(), this::share))));
+              store.initializeFromGenesis(
+                  genesis,
+                  List.of(
+                      store.inheritAccountPages(
+                          alpha.orElseThrow(), same.get(), this::linkOrCopy))));
     }
   }
 
-  private void build(GenesisPairId pair, ChainKind kind, Consumer<LevelBlockStore> begin) {
+  private void buildStoreIfAbsent(
+      GenesisPairId pair, ChainKind kind, Consumer<LevelBlockStore> begin) {
 
     if (isReady(pair, kind)) {
       return;
@@ -185,7 +192,7 @@ public final class InheritedStores {
     new FileTree(disk, mark).delete();
   }
 
-  private void share(Path file, Path to) {
+  private void linkOrCopy(Path file, Path to) {
     try {
       Files.createLink(to, file);
     } catch (IOException | UnsupportedOperationException otherVolume) {

@@ -109,15 +109,15 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
     this.database = database;
     this.pages = pages;
     this.retention = retention;
-    this.swept = Optional.of(pages.sweep());
-    this.state = new LevelState(database::get, database::damaged, pages, retention);
+    this.swept = Optional.of(pages.lastSweep());
+    this.state = new LevelState(database::get, database::reportDamagedRecord, pages, retention);
 
     this.segments = blocks.segments();
     this.blocks = blocks;
     this.writer = new BlockWriter(blocks, retention);
-    this.indexes = BlockIndexes.of(disk, database, this, blocks::newAccounts, retention);
-    this.pruning = new BlockPruning(database, blocks, retention, indexes::rememberUpTo);
-    this.height = get(BlockKeys.HEAD).map(BlockKeys::number).orElse(0L);
+    this.indexes = BlockIndexes.of(disk, database, this, blocks::readNewAccounts, retention);
+    this.pruning = new BlockPruning(database, blocks, retention, indexes::saveTransactionIdsUpTo);
+    this.height = get(BlockKeys.HEAD).map(BlockKeys::decodeNumber).orElse(0L);
   }
 
   /**
@@ -146,11 +146,14 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
     try {
       BlockReader blocks =
           new BlockReader(
-              database::get, segments, new BlockRecords(database::get, database::damaged), found);
+              database::get,
+              segments,
+              new BlockRecords(database::get, database::reportDamagedRecord),
+              found);
       segments.load(directory, database::get);
       blocks.requireNoLostCommit();
       if (segments.isLoaded()) {
-        segments.cutUnfinished();
+        segments.truncateUncommitted();
       }
       // The blocks are converted last, so they show whether a store's conversion is complete.
       AccountPages pages =
@@ -160,7 +163,7 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
               retention,
               at ->
                   blocks
-                      .encoded(at, false)
+                      .readEncodedBlock(at, false)
                       .flatMap(bytes -> CommittedBlock.CODEC.decode(bytes).toOptional()),
               progress);
       closings.addFirst(pages::close);
@@ -208,9 +211,9 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
       }
     } else {
       pages.clear();
-      database.commit(batch -> found(batch, origin));
+      database.commit(batch -> putOrigin(batch, origin));
     }
-    return origin.in(origin.state().in(state.trees(0)));
+    return origin.withStoredState(origin.state().withStoredTrees(state.readTrees(0)));
   }
 
   /**
@@ -221,7 +224,7 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
     GenesisHeader header = genesis.header();
     return get(BlockKeys.ORIGIN)
         .filter(present -> Arrays.equals(present, header.hash().bytes().toArray()))
-        .map(present -> origin(genesis, state.trees(0)));
+        .map(present -> origin(genesis, state.readTrees(0)));
   }
 
   private static ChainOrigin origin(Genesis genesis, List<StateTree> trees) {
@@ -238,12 +241,12 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
    *
    * @param beforeBatch may throw to abort
    */
-  StateTree load(int mapping, ChunkLoader chunks, Runnable beforeBatch) {
+  StateTree importTree(int mapping, ChunkLoader chunks, Runnable beforeBatch) {
     if (mapping == LevelState.ACCOUNTS) {
       pages.clear();
     }
     StateTree tree =
-        state.load(
+        state.importTree(
             mapping,
             chunks,
             filling -> {
@@ -252,43 +255,46 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
             });
     if (mapping == LevelState.ACCOUNTS) {
       // All these pages are live, which a collection need not find out.
-      Sweep none = new Sweep(0, LevelState.number(tree.root()));
-      pages.noteSweep(none);
+      Sweep none = new Sweep(0, LevelState.recordNumberOf(tree.root()));
+      pages.saveSweep(none);
       swept = Optional.of(none);
     }
     return tree;
   }
 
   /** Gives a new store the accounts of another; see {@link AccountPages#inherit}. */
-  StateTree adopt(LevelBlockStore source, StateTree accounts, BiConsumer<Path, Path> share) {
-    pages.inherit(source.pages, LevelState.number(accounts.root()), share);
-    return state.adopt(accounts);
+  StateTree inheritAccountPages(
+      LevelBlockStore source, StateTree accounts, BiConsumer<Path, Path> share) {
+    pages.inherit(source.pages, LevelState.recordNumberOf(accounts.root()), share);
+    return state.openInheritedTree(accounts);
   }
 
   /** Returns the accounts at height 0, if the store keeps them and they have this root. */
   Optional<StateTree> genesisAccounts(Hash root) {
-    return Optional.of(state.trees(0).getFirst())
+    return Optional.of(state.readTrees(0).getFirst())
         .filter(tree -> state.pinsGenesis() && tree.root().hash().equals(root));
   }
 
   /**
-   * Completes the initialization of a new store whose state trees were written with {@link #load}.
-   * The trees hold the genesis state. A crash before this call leaves the store uninitialized.
+   * Completes the initialization of a new store whose state trees were written with {@link
+   * #importTree}. The trees hold the genesis state. A crash before this call leaves the store
+   * uninitialized.
    */
-  ChainOrigin begin(Genesis genesis, List<StateTree> loaded) {
+  ChainOrigin initializeFromGenesis(Genesis genesis, List<StateTree> loaded) {
     database.commit(
-        batch -> found(batch, origin(genesis, loaded)).put(BlockKeys.LOADED_GENESIS, new byte[0]));
+        batch ->
+            putOrigin(batch, origin(genesis, loaded)).put(BlockKeys.LOADED_GENESIS, new byte[0]));
     return begun(genesis).orElseThrow();
   }
 
   /**
-   * Like {@link #begin(Genesis, List)}, for trees that hold the state of the snapshot {@code
-   * after}. {@code changes} are all validator changes up to that snapshot.
+   * Like {@link #initializeFromGenesis(Genesis, List)}, for trees that hold the state of the
+   * snapshot {@code after}. {@code changes} are all validator changes up to that snapshot.
    */
-  ChainOrigin begin(
+  ChainOrigin initializeFromSnapshot(
       Genesis genesis, List<StateTree> loaded, StateSnapshot after, List<CommitteeChange> changes) {
     Header header = after.header();
-    List<StateNode> first = GenesisGenerator.roots(genesis.parameters());
+    List<StateNode> first = GenesisGenerator.initialTreeRoots(genesis.parameters());
     Committee signers =
         Stream.concat(
                 Stream.of(genesis.parameters().committee()),
@@ -299,7 +305,7 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
             .findFirst()
             .orElseThrow(() -> new UnsafeState("the snapshot's committee is unknown"));
     // After a crash, the first block is then an unfinished append like any other.
-    database.commit(batch -> beginSegments(batch, genesis.hash(), header.height() - 1));
+    database.commit(batch -> initializeSegments(batch, genesis.hash(), header.height() - 1));
     indexes.beginAfter(genesis.hash(), header.height() - 1);
     Segments.Tail tail =
         database.commit(
@@ -308,8 +314,8 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
               putCommittee(batch, genesis.parameters().committee());
               putChanges(batch, changes);
               after.split().ifPresent(split -> putSplit(batch, split));
-              state.begin(batch, first, header.height(), loaded);
-              return writer.begin(batch, after, signers);
+              state.putSnapshotRoots(batch, first, header.height(), loaded);
+              return writer.writeSnapshotBlock(batch, after, signers);
             });
     segments.publish(tail);
     indexes.add(List.of(after.block().block()));
@@ -317,23 +323,26 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
     return begun(genesis).orElseThrow();
   }
 
-  /** Like {@link #begin(Genesis, List)}, for stored accounts that have the proven root. */
-  void inherit(Genesis genesis, StateTree accounts, Inheritance proof) {
+  /**
+   * Like {@link #initializeFromGenesis(Genesis, List)}, for stored accounts that have the proven
+   * root.
+   */
+  void initializeFromInheritance(Genesis genesis, StateTree accounts, Inheritance proof) {
     ChainOrigin origin = GenesisGenerator.origin(genesis, accounts);
     database.commit(
-        batch -> found(batch, origin).put(BlockKeys.INHERITANCE, proof.canonical().toArray()));
+        batch -> putOrigin(batch, origin).put(BlockKeys.INHERITANCE, proof.canonical().toArray()));
   }
 
-  private WriteBatch found(WriteBatch batch, ChainOrigin origin) {
+  private WriteBatch putOrigin(WriteBatch batch, ChainOrigin origin) {
     batch.put(BlockKeys.ORIGIN, origin.genesis().hash().bytes().toArray());
     putCommittee(batch, origin.founders());
     state.put(batch, 0, 0, origin.state(), false);
-    beginSegments(batch, origin.genesis().hash(), 0);
-    return batch.put(BlockKeys.HEAD, BlockKeys.number(0));
+    initializeSegments(batch, origin.genesis().hash(), 0);
+    return batch.put(BlockKeys.HEAD, BlockKeys.encodeNumber(0));
   }
 
-  private WriteBatch beginSegments(WriteBatch batch, Hash genesis, long after) {
-    segments.load(Segments.End.after(genesis, after));
+  private WriteBatch initializeSegments(WriteBatch batch, Hash genesis, long after) {
+    segments.load(Segments.End.emptyAfter(genesis, after));
     return batch.put(BlockKeys.SEGMENTS, segments.end().encode());
   }
 
@@ -342,18 +351,19 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
     CertifiedBlock block = added.last();
     Header header = block.block().header();
     if (header.height() == height && isStored(header)) {
-      return after.in(state.trees(height));
+      return after.withStoredTrees(state.readTrees(height));
     }
-    requireNext(added, next);
+    requireExtendsHead(added, next);
     List<BitSet> newAccounts =
         NewAccounts.of(
-            added.blocks(), newest.orElseGet(() -> lazyState(header.chain(), state.trees(height))));
+            added.blocks(),
+            newest.orElseGet(() -> lazyState(header.chain(), state.readTrees(height))));
     Optional<SplitProof> split = SplitProof.of(block, next, after);
     Segments.Tail tail =
         database.commit(
             batch -> {
               if (get(BlockKeys.INDEXABLE).isEmpty()) {
-                batch.put(BlockKeys.INDEXABLE, BlockKeys.number(height));
+                batch.put(BlockKeys.INDEXABLE, BlockKeys.encodeNumber(height));
               }
               if (header.endsEpoch()) {
                 putCommittee(batch, next);
@@ -369,32 +379,33 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
     segments.publish(tail);
     indexes.add(added.blocks());
     if (!header.nextCommittee().equals(header.committee())) {
-      noteChange(header.height());
+      addChangeHeight(header.height());
     }
     height = header.height();
     newestHash = Optional.of(block.block().hash());
-    ChainState appended = after.in(state.trees(height));
+    ChainState appended = after.withStoredTrees(state.readTrees(height));
     newest = Optional.of(appended);
-    collectIfDue(LevelState.number(appended.trees().getFirst().root()));
-    pruneBacklog(() -> {}, this::logPruningFailure);
+    collectGarbageIfDue(LevelState.recordNumberOf(appended.trees().getFirst().root()));
+    startPruning(() -> {}, this::logPruningFailure);
     return appended;
   }
 
-  private void collectIfDue(long newestPage) {
+  private void collectGarbageIfDue(long newestPage) {
     swept
-        .filter(last -> newestPage >= PageCollector.dueAt(last, retention))
+        .filter(last -> newestPage >= PageCollector.nextDuePage(last, retention))
         .ifPresent(
             last ->
                 state
-                    .collector(PageCollector.dueAt(last, retention))
+                    .createCollectorIfDue(PageCollector.nextDuePage(last, retention))
                     .ifPresent(
-                        collector -> collect(collector, new Sweep(newestPage, last.live()))));
+                        collector ->
+                            startGarbageCollection(collector, new Sweep(newestPage, last.live()))));
   }
 
   /** After a failure, {@code postponed} says when to try again. */
-  private void collect(PageCollector collector, Sweep postponed) {
+  private void startGarbageCollection(PageCollector collector, Sweep postponed) {
     swept = Optional.empty();
-    inBackground(
+    runInBackground(
         "page-collector",
         () -> swept = Optional.of(collector.run()),
         () -> {},
@@ -418,8 +429,8 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
   }
 
   @Override
-  public long pruned() {
-    return pruning.pruned();
+  public long prunedHeight() {
+    return pruning.prunedHeight();
   }
 
   @Override
@@ -429,51 +440,54 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
 
   @Override
   public Optional<CommittedBlock> block(long at) {
-    return encoded(at)
+    return encodedBlock(at)
         .map(
             value ->
                 decodedBlocks.decodeBlock(
-                    at, value, bytes -> decoded(bytes, CommittedBlock.CODEC)));
+                    at, value, bytes -> decodeOrThrow(bytes, CommittedBlock.CODEC)));
   }
 
   @Override
-  public Optional<Bytes> encoded(long at) {
+  public Optional<Bytes> encodedBlock(long at) {
     return encoded(at, true);
   }
 
   @Override
-  public Optional<Bytes> encodedAsLinked(long at) {
+  public Optional<Bytes> encodedWithoutCertificate(long at) {
     return encoded(at, false);
   }
 
   private Optional<Bytes> encoded(long at, boolean withCertificate) {
-    return at < 1 || at > height ? Optional.empty() : blocks.encoded(at, withCertificate);
+    return at < 1 || at > height ? Optional.empty() : blocks.readEncodedBlock(at, withCertificate);
   }
 
   @Override
   public Optional<Header> header(long at) {
     return at < 1 || at > height
         ? Optional.empty()
-        : blocks.header(at).map(value -> decoded(value, Header.CODEC));
+        : blocks.readHeader(at).map(value -> decodeOrThrow(value, Header.CODEC));
   }
 
   @Override
   public Optional<Hash> hash(long at) {
     return header(at)
         .map(Header::hash)
-        .or(() -> get(BlockPruning.hashesOf(at)).flatMap(group -> BlockPruning.hashIn(group, at)));
+        .or(
+            () ->
+                get(BlockPruning.hashGroupKey(at))
+                    .flatMap(group -> BlockPruning.findHashInGroup(group, at)));
   }
 
   @Override
   public List<Hash> subtrees(long at) {
     return blocks
-        .subtrees(at)
-        .orElseThrow(() -> database.damaged(BlockKeys.subtrees(at), "is missing"));
+        .readSubtrees(at)
+        .orElseThrow(() -> database.reportDamagedRecord(BlockKeys.subtrees(at), "is missing"));
   }
 
   @Override
-  public Optional<AncestorProof> prove(long at, long under) {
-    Optional<Header> ancestor = at < under && blocks.isInTree(at) ? header(at) : Optional.empty();
+  public Optional<AncestorProof> proveAncestor(long at, long under) {
+    Optional<Header> ancestor = at < under && blocks.isProvable(at) ? header(at) : Optional.empty();
     Optional<Header> known = ancestor.flatMap(any -> header(under));
     try {
       return known.map(
@@ -481,10 +495,10 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
               AncestorProof.of(
                   BlockId.of(ancestor.orElseThrow()),
                   top,
-                  end -> blocks.subtrees(end).orElseThrow()));
+                  end -> blocks.readSubtrees(end).orElseThrow()));
     } catch (NoSuchElementException missing) {
-      if (blocks.isInTree(at) && blocks.isInTree(under)) {
-        throw database.damaged(BlockKeys.header(at), "lacks a node of its proof");
+      if (blocks.isProvable(at) && blocks.isProvable(under)) {
+        throw database.reportDamagedRecord(BlockKeys.header(at), "lacks a node of its proof");
       }
       return Optional.empty(); // Pruning has overtaken this call.
     }
@@ -492,17 +506,17 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
 
   @Override
   public Optional<CommittedBlock> block(Hash hash) {
-    return indexes.heightOf(hash).flatMap(this::block);
+    return indexes.findHeight(hash).flatMap(this::block);
   }
 
   @Override
   public Optional<TransactionLocation> transaction(Hash id) {
-    return indexes.transaction(id);
+    return indexes.findTransaction(id);
   }
 
   @Override
-  public List<Hash> completions(Bytes prefix, int limit) {
-    return indexes.completions(prefix, limit);
+  public List<Hash> findHashesByPrefix(Bytes prefix, int limit) {
+    return indexes.findByPrefix(prefix, limit);
   }
 
   @Override
@@ -521,13 +535,13 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
   }
 
   @Override
-  public Optional<Hold> hold(long at) {
-    return state.hold(at);
+  public Optional<Hold> holdState(long at) {
+    return state.tryHoldState(at);
   }
 
   private ChainState stateAfter(long at) {
     ChainId chain = header(at).orElseThrow().chain();
-    return ChainState.of(chain.network(), chain.kind(), state.trees(at));
+    return ChainState.of(chain.network(), chain.kind(), state.readTrees(at));
   }
 
   @Override
@@ -537,21 +551,22 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
 
   @Override
   public List<CommitteeChange> changes() {
-    return LongStream.range(0, changeCount()).mapToObj(this::change).toList();
+    return LongStream.range(0, changeCount()).mapToObj(this::readChange).toList();
   }
 
   @Override
   public List<CommitteeChange> changes(long from, int most) {
-    return LongStream.range(from, changeCount()).limit(most).mapToObj(this::change).toList();
+    return LongStream.range(from, changeCount()).limit(most).mapToObj(this::readChange).toList();
   }
 
   private long changeCount() {
-    return get(BlockKeys.CHANGES).map(BlockKeys::number).orElse(0L);
+    return get(BlockKeys.CHANGES).map(BlockKeys::decodeNumber).orElse(0L);
   }
 
-  private CommitteeChange change(long index) {
+  private CommitteeChange readChange(long index) {
     byte[] key = BlockKeys.change(index);
-    return read(key, CommitteeChange.CODEC).orElseThrow(() -> database.damaged(key, "is missing"));
+    return read(key, CommitteeChange.CODEC)
+        .orElseThrow(() -> database.reportDamagedRecord(key, "is missing"));
   }
 
   @Override
@@ -573,7 +588,7 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
     return changeHeights;
   }
 
-  private synchronized void noteChange(long at) {
+  private synchronized void addChangeHeight(long at) {
     changeHeights = changeHeights().plus(at);
   }
 
@@ -590,7 +605,7 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
    * exactly if {@link #inheritance} is.
    */
   public Optional<StateTree> inheritedAccounts() {
-    return get(BlockKeys.INHERITANCE).map(proof -> state.trees(0).getFirst());
+    return get(BlockKeys.INHERITANCE).map(proof -> state.readTrees(0).getFirst());
   }
 
   /**
@@ -600,7 +615,7 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
   public Optional<Inheritance.FromFirstBlock> firstBlockProof() {
     return header(1)
         .filter(header -> header.inherited().isPresent())
-        .flatMap(header -> certified(1))
+        .flatMap(header -> certifiedBlock(1))
         .map(first -> new Inheritance.FromFirstBlock(first.block().header(), first.certificate()));
   }
 
@@ -625,11 +640,11 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
    * @param done runs when the space is free
    * @param stopped receives the reason if the store fails
    */
-  public void pruneBacklog(Runnable done, Consumer<RuntimeException> stopped) {
+  public void startPruning(Runnable done, Consumer<RuntimeException> stopped) {
 
     long from = pruneFrom.get();
     if (height >= from && pruning.isDue(height) && pruneFrom.compareAndSet(from, Long.MAX_VALUE)) {
-      inBackground(
+      runInBackground(
           "block-pruning",
           this::prune,
           () -> {
@@ -656,11 +671,11 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
   }
 
   /** If an index lacks blocks, adds them on a background thread and logs the outcome. */
-  public void indexBacklog() {
-    indexes.startWork();
+  public void startIndexing() {
+    indexes.startIndexing();
   }
 
-  private static void inBackground(
+  private static void runInBackground(
       String name, Runnable work, Runnable done, Consumer<RuntimeException> stopped) {
     Thread.ofPlatform()
         .daemon()
@@ -697,7 +712,7 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
    */
   public void releaseIfUnused() {
     if (database.releaseIfUnused()) {
-      pages.release();
+      pages.releaseOpenFiles();
       clearCaches();
     }
   }
@@ -706,15 +721,15 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
   private void clearCaches() {
     newest = Optional.empty();
     state.clearCache();
-    segments.release();
-    indexes.release();
+    segments.releaseOpenFiles();
+    indexes.releaseOpenFiles();
   }
 
   private boolean isStored(Header header) {
     return header(header.height()).map(Header::hash).filter(header.hash()::equals).isPresent();
   }
 
-  private void requireNext(BlockBatch added, Committee next) {
+  private void requireExtendsHead(BlockBatch added, Committee next) {
     Header header = added.first().header();
     Hash nextCommittee = added.last().block().header().nextCommittee();
     Hash parent =
@@ -747,7 +762,7 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
       batch.put(BlockKeys.change(count++), change.canonical().toArray());
       putCommittee(batch, change.next());
     }
-    batch.put(BlockKeys.CHANGES, BlockKeys.number(count));
+    batch.put(BlockKeys.CHANGES, BlockKeys.encodeNumber(count));
   }
 
   private static void putCommittee(WriteBatch batch, Committee committee) {
@@ -755,10 +770,10 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
   }
 
   private <T> Optional<T> read(byte[] key, Codec<T> codec) {
-    return get(key).map(value -> decoded(Bytes.of(value), codec));
+    return get(key).map(value -> decodeOrThrow(Bytes.of(value), codec));
   }
 
-  private <T> T decoded(Bytes value, Codec<T> codec) {
+  private <T> T decodeOrThrow(Bytes value, Codec<T> codec) {
     try {
       return codec.decode(value).orThrow();
     } catch (IllegalArgumentException e) {

@@ -56,7 +56,7 @@ final class LevelState {
    */
   private static final long NEVER_HERE = Long.MAX_VALUE;
 
-  /** The number of subtrees that {@link #load} writes in one batch. They take about 2 MB. */
+  /** The number of subtrees that {@link #importTree} writes in one batch. They take about 2 MB. */
   private static final int PARTS_PER_BATCH = 8;
 
   /** The index of the accounts tree in the list of state trees. */
@@ -90,19 +90,19 @@ final class LevelState {
   }
 
   /** Returns the state trees after a block. Height 0 is the genesis. */
-  List<StateTree> trees(long height) {
-    return StateNodes.trees(roots(height), mapping -> reader(mapping, height));
+  List<StateTree> readTrees(long height) {
+    return StateNodes.decodeTrees(readRoots(height), mapping -> reader(mapping, height));
   }
 
-  /** Like {@link #trees}, for a state that may be dropped at any moment. */
+  /** Like {@link #readTrees}, for a state that may be dropped at any moment. */
   Optional<List<StateTree>> findTrees(long height) {
     return database
         .apply(BlockKeys.stateRoots(height))
-        .map(roots -> StateNodes.trees(roots, mapping -> reader(mapping, height)));
+        .map(roots -> StateNodes.decodeTrees(roots, mapping -> reader(mapping, height)));
   }
 
   /** Returns whether the state after this block is still stored. */
-  boolean keeps(long height) {
+  boolean hasState(long height) {
     return database.apply(BlockKeys.stateRoots(height)).isPresent();
   }
 
@@ -110,18 +110,18 @@ final class LevelState {
     return new StateReader() {
       @Override
       public StateNode read(Stored node) {
-        return page(mapping, node, height).node();
+        return readCachedPage(mapping, node, height).topNode();
       }
 
       @Override
       public Descent descend(Stored node, Hash path, int depth) {
         Descent cached = cache.descend(mapping, node.number(), path, depth);
-        return cached != null ? cached : page(mapping, node, height).descend(path, depth);
+        return cached != null ? cached : readCachedPage(mapping, node, height).descend(path, depth);
       }
     };
   }
 
-  private byte[] roots(long height) {
+  private byte[] readRoots(long height) {
     return database
         .apply(BlockKeys.stateRoots(height))
         .orElseThrow(
@@ -130,7 +130,7 @@ final class LevelState {
                     "the store does not have the state of height " + height));
   }
 
-  private PackedPage page(int mapping, Stored stored, long height) {
+  private PackedPage readCachedPage(int mapping, Stored stored, long height) {
     PackedPage cached = cache.get(mapping, stored.number());
     if (cached != null) {
       return cached;
@@ -151,10 +151,10 @@ final class LevelState {
     boolean isAccounts = mapping == ACCOUNTS;
     Optional<byte[]> bytes = isAccounts ? pages.get(stored.number()) : database.apply(key);
     Function<String, StoreDamage> damage =
-        what -> isAccounts ? pages.damaged(stored.number(), what) : damaged.apply(key, what);
+        what -> isAccounts ? pages.reportDamage(stored.number(), what) : damaged.apply(key, what);
     if (bytes.isEmpty()) {
       // Read after the node, because a new block may have pruned this state in the meantime.
-      throw height < dropped() && !pinned().contains(height)
+      throw height < oldestKeptHeight() && !pinnedHeights().contains(height)
           ? new IllegalArgumentException("this state is no longer kept: " + stored)
           : damage.apply("is missing from the state of height " + height);
     }
@@ -169,14 +169,14 @@ final class LevelState {
    * Returns a collection of the accounts' garbage, if the states up to the page {@code dueAt} are
    * no longer kept. Call it between two blocks.
    */
-  Optional<PageCollector> collector(long dueAt) {
-    long oldest = dropped();
-    if (oldest == 0 || number(trees(oldest).getFirst().root()) < dueAt) {
+  Optional<PageCollector> createCollectorIfDue(long dueAt) {
+    long oldest = oldestKeptHeight();
+    if (oldest == 0 || recordNumberOf(readTrees(oldest).getFirst().root()) < dueAt) {
       return Optional.empty();
     }
     List<Stored> roots =
-        Stream.concat(pinned().stream().filter(height -> height < oldest), Stream.of(oldest))
-            .map(height -> trees(height).getFirst().root())
+        Stream.concat(pinnedHeights().stream().filter(height -> height < oldest), Stream.of(oldest))
+            .map(height -> readTrees(height).getFirst().root())
             .filter(Stored.class::isInstance)
             .map(Stored.class::cast)
             .toList();
@@ -189,20 +189,20 @@ final class LevelState {
             Uninterruptibles::sleepUninterruptibly));
   }
 
-  Optional<BlockStore.Hold> hold(long height) {
-    return height < dropped() ? Optional.empty() : holds.add(height);
+  Optional<BlockStore.Hold> tryHoldState(long height) {
+    return height < oldestKeptHeight() ? Optional.empty() : holds.tryHold(height);
   }
 
   /** Returns the lowest height whose state is complete. */
-  private long dropped() {
-    return database.apply(BlockKeys.DROPPED).map(BlockKeys::number).orElse(0L);
+  private long oldestKeptHeight() {
+    return database.apply(BlockKeys.DROPPED).map(BlockKeys::decodeNumber).orElse(0L);
   }
 
   /** Returns the heights of the pinned states that this store holds, in ascending order. */
-  private List<Long> pinned() {
+  private List<Long> pinnedHeights() {
     return Stream.concat(
             Stream.of(0L).filter(genesis -> pinsGenesis()),
-            splitHeight().filter(this::keeps).stream())
+            splitHeight().filter(this::hasState).stream())
         .toList();
   }
 
@@ -229,23 +229,23 @@ final class LevelState {
   void put(WriteBatch batch, long previous, long height, ChainState state, boolean isSmall) {
     evictObsolete(state);
     List<StateNode> roots = new ArrayList<>();
-    List<StateTree> before = height == 0 ? List.of() : trees(previous);
+    List<StateTree> before = height == 0 ? List.of() : readTrees(previous);
     for (int mapping = 0; mapping < state.trees().size(); mapping++) {
-      long last = before.isEmpty() ? 0 : number(before.get(mapping).root());
+      long last = before.isEmpty() ? 0 : recordNumberOf(before.get(mapping).root());
       StateNode root = state.trees().get(mapping).root();
       Writing writing = new Writing(mapping, last, Optional.of(cache));
-      roots.add(writing.put(root, 0));
+      roots.add(writing.encodeSubtree(root, 0));
       putPages(batch, writing, isSmall);
     }
-    batch.put(BlockKeys.stateRoots(height), StateNodes.roots(roots));
-    byte[] replaced = replaced(state);
+    batch.put(BlockKeys.stateRoots(height), StateNodes.encodeRoots(roots));
+    byte[] replaced = encodeReplacedNodes(state);
     if (replaced.length > 0) {
       batch.put(BlockKeys.replacedNodes(height), replaced);
     } else {
       // The RecordCache then knows that it is absent.
       batch.delete(BlockKeys.replacedNodes(height));
     }
-    drop(batch, height - kept);
+    dropStatesBelow(batch, height - kept);
   }
 
   private WriteBatch putPages(WriteBatch batch, Writing writing, boolean mayWait) {
@@ -268,14 +268,14 @@ final class LevelState {
         cache.remove(mapping, number);
       }
     }
-    obsolete = next.trees().stream().map(StateTree::replaced).toList();
+    obsolete = next.trees().stream().map(StateTree::replacedNodeIds).toList();
   }
 
   /**
    * Returns the record number of a state tree's root, or 0 for an empty tree. The root is written
    * last, so this is the highest record number in the tree.
    */
-  static long number(StateNode root) {
+  static long recordNumberOf(StateNode root) {
     return root instanceof Stored stored ? stored.number() : 0;
   }
 
@@ -283,43 +283,45 @@ final class LevelState {
    * Writes a state tree that is too large for memory, and returns the stored tree. The subtrees are
    * written first, and a final batch writes the top of the tree.
    */
-  StateTree load(int mapping, ChunkLoader chunks, To to) {
+  StateTree importTree(int mapping, ChunkLoader chunks, To to) {
     // Bypass the cache. These nodes are not read soon, and caching them would burden the garbage
     // collector.
     Writing writing = new Writing(mapping, 0, Optional.empty());
     StateOutline outline = chunks.outline();
     StateNode top =
         outline.hasSections()
-            ? outline.tree(
+            ? outline.assembleTree(
                 part -> {
                   StateOutline section = chunks.chunksOf(part);
-                  StateNode below = section.subtree(part, load(section, chunks, writing, to));
-                  return writing.put(below, part.depth());
+                  StateNode below =
+                      section.assembleSubtree(part, importChunks(section, chunks, writing, to));
+                  return writing.encodeSubtree(below, part.depth());
                 })
-            : outline.tree(load(outline, chunks, writing, to));
-    StateNode root = writing.put(top, 0);
+            : outline.assembleTree(importChunks(outline, chunks, writing, to));
+    StateNode root = writing.encodeSubtree(top, 0);
     to.write(batch -> putPages(batch, writing, false));
-    return StateTree.stored(root, reader(mapping, 0));
+    return StateTree.ofStored(root, reader(mapping, 0));
   }
 
   /** Writes the chunks of an outline, and returns a function that yields their roots in turn. */
-  private Function<StatePart, StateNode> load(
+  private Function<StatePart, StateNode> importChunks(
       StateOutline outline, ChunkLoader chunks, Writing writing, To to) {
     Deque<StateNode> written = new ArrayDeque<>();
     for (List<StatePart> parts : Lists.partition(outline.parts(), PARTS_PER_BATCH)) {
-      parts.forEach(part -> written.add(writing.put(chunks.next(), part.depth())));
+      parts.forEach(
+          part -> written.add(writing.encodeSubtree(chunks.awaitNextSubtree(), part.depth())));
       to.write(batch -> putPages(batch, writing, false));
     }
     return part -> written.remove();
   }
 
   /** Returns a tree of another store, whose pages this store has received. The root is verified. */
-  StateTree adopt(StateTree accounts) {
+  StateTree openInheritedTree(StateTree accounts) {
     if (!(accounts.root() instanceof Stored root)) {
       return StateTree.EMPTY;
     }
     read(ACCOUNTS, root, 0);
-    return StateTree.stored(root, reader(ACCOUNTS, 0));
+    return StateTree.ofStored(root, reader(ACCOUNTS, 0));
   }
 
   /**
@@ -327,17 +329,18 @@ final class LevelState {
    * roots of the genesis state, {@code first}, are also written, but only as hashes, because the
    * store never holds that state.
    */
-  void begin(WriteBatch batch, List<StateNode> first, long height, List<StateTree> trees) {
+  void putSnapshotRoots(
+      WriteBatch batch, List<StateNode> first, long height, List<StateTree> trees) {
     List<StateNode> roots =
         first.stream()
             .<StateNode>map(
                 root -> root instanceof Empty ? root : new Stored(NEVER_HERE, root.hash()))
             .toList();
-    batch.put(BlockKeys.stateRoots(0), StateNodes.roots(roots));
+    batch.put(BlockKeys.stateRoots(0), StateNodes.encodeRoots(roots));
     batch.put(
         BlockKeys.stateRoots(height),
-        StateNodes.roots(trees.stream().map(StateTree::root).toList()));
-    batch.put(BlockKeys.DROPPED, BlockKeys.number(height));
+        StateNodes.encodeRoots(trees.stream().map(StateTree::root).toList()));
+    batch.put(BlockKeys.DROPPED, BlockKeys.encodeNumber(height));
   }
 
   /** Writes one LevelDB batch, which {@code filling} fills. */
@@ -366,30 +369,34 @@ final class LevelState {
      * record. An empty or already stored node is returned unchanged. So is a folded node, which
      * stays inside its parent's record.
      */
-    StateNode put(StateNode node, int depth) {
+    StateNode encodeSubtree(StateNode node, int depth) {
       if (node instanceof Branch branch) {
-        return add(page(branch, depth));
+        return addRecord(buildPage(branch, depth));
       }
-      return node instanceof Leaf ? add(node) : node;
+      return node instanceof Leaf ? addRecord(node) : node;
     }
 
     /**
      * Groups a branch and the next few tree levels below it into a page, which is stored as one
      * record. Deeper nodes are encoded first, and the returned page refers to their records.
      */
-    private Branch page(Branch branch, int depth) {
+    private Branch buildPage(Branch branch, int depth) {
       return new Branch(
-          child(branch.zero(), depth + 1), child(branch.one(), depth + 1), branch.hash());
+          inlineOrEncodeChild(branch.zero(), depth + 1),
+          inlineOrEncodeChild(branch.one(), depth + 1),
+          branch.hash());
     }
 
-    private StateNode child(StateNode node, int depth) {
+    private StateNode inlineOrEncodeChild(StateNode node, int depth) {
       if (node instanceof Branch branch && depth % StateNodes.PAGE_LEVELS != 0) {
-        return page(branch, depth);
+        return buildPage(branch, depth);
       }
-      return node instanceof Leaf leaf && StateNodes.isSmall(leaf) ? leaf : put(node, depth);
+      return node instanceof Leaf leaf && StateNodes.isSmall(leaf)
+          ? leaf
+          : encodeSubtree(node, depth);
     }
 
-    private Stored add(StateNode node) {
+    private Stored addRecord(StateNode node) {
       last++;
       byte[] record = StateNodes.encode(node);
       added.add(new Page(last, record));
@@ -405,12 +412,13 @@ final class LevelState {
     }
   }
 
-  private static byte[] replaced(ChainState state) {
+  private static byte[] encodeReplacedNodes(ChainState state) {
     List<StateTree> trees = state.trees();
-    int count = trees.stream().skip(ACCOUNTS + 1).mapToInt(tree -> tree.replaced().size()).sum();
+    int count =
+        trees.stream().skip(ACCOUNTS + 1).mapToInt(tree -> tree.replacedNodeIds().size()).sum();
     ByteBuffer bytes = ByteBuffer.allocate(count * (1 + Long.BYTES));
     for (int mapping = ACCOUNTS + 1; mapping < trees.size(); mapping++) {
-      for (long number : trees.get(mapping).replaced()) {
+      for (long number : trees.get(mapping).replacedNodeIds()) {
         bytes.put((byte) mapping).putLong(number);
       }
     }
@@ -421,17 +429,17 @@ final class LevelState {
    * Deletes the state tree nodes that belong only to states at heights below {@code least}. The
    * root hashes of the genesis state are kept, and so are the pinned states.
    */
-  private void drop(WriteBatch batch, long least) {
-    long dropped = dropped();
+  private void dropStatesBelow(WriteBatch batch, long least) {
+    long dropped = oldestKeptHeight();
     long[] due =
-        LongStream.rangeClosed(dropped + 1, holds.dropBelow(least))
-            .filter(this::keeps)
+        LongStream.rangeClosed(dropped + 1, holds.advanceDropLimit(least))
+            .filter(this::hasState)
             .limit(DROPPED_AT_ONCE)
             .toArray();
     if (due.length == 0) {
       return;
     }
-    List<Long> pinned = pinned();
+    List<Long> pinned = pinnedHeights();
     for (long height : due) {
       dropReplaced(batch, height, pinned);
       if (dropped > 0 && !pinned.contains(dropped)) {
@@ -439,7 +447,7 @@ final class LevelState {
       }
       dropped = height;
     }
-    batch.put(BlockKeys.DROPPED, BlockKeys.number(dropped));
+    batch.put(BlockKeys.DROPPED, BlockKeys.encodeNumber(dropped));
   }
 
   /**
@@ -449,13 +457,13 @@ final class LevelState {
    */
   private void dropReplaced(WriteBatch batch, long height, List<Long> pinned) {
     Optional<List<StateTree>> spared =
-        pinned.stream().filter(at -> at < height).max(Long::compare).map(this::trees);
+        pinned.stream().filter(at -> at < height).max(Long::compare).map(this::readTrees);
     byte[] key = BlockKeys.replacedNodes(height);
     ByteBuffer replaced = ByteBuffer.wrap(database.apply(key).orElse(new byte[0]));
     while (replaced.hasRemaining()) {
       int mapping = replaced.get();
       long number = replaced.getLong();
-      if (number > spared.map(trees -> number(trees.get(mapping).root())).orElse(0L)) {
+      if (number > spared.map(trees -> recordNumberOf(trees.get(mapping).root())).orElse(0L)) {
         batch.delete(BlockKeys.stateNode(mapping, number));
       }
     }

@@ -71,7 +71,7 @@ public final class MempoolFile implements AutoCloseable {
    *
    * @param warning receives one line if that happens
    */
-  public List<TransactionFate> read(Consumer<String> warning) {
+  public List<TransactionFate> readAndRepair(Consumer<String> warning) {
     if (!disk.exists(path)) {
       return List.of();
     }
@@ -79,7 +79,9 @@ public final class MempoolFile implements AutoCloseable {
     long at = 0;
     boolean isWhole;
     try (DiskFile file = disk.open(path)) {
-      for (Optional<Bytes> body = body(file, at); body.isPresent(); body = body(file, at)) {
+      for (Optional<Bytes> body = readRecordBody(file, at);
+          body.isPresent();
+          body = readRecordBody(file, at)) {
         decode(body.get()).ifPresent(fate -> addRecord(newest, fate));
         at += HEADER + body.get().length();
         records++;
@@ -112,7 +114,7 @@ public final class MempoolFile implements AutoCloseable {
     }
   }
 
-  private static Optional<Bytes> body(DiskFile file, long at) {
+  private static Optional<Bytes> readRecordBody(DiskFile file, long at) {
     ByteBuffer header = ByteBuffer.wrap(file.read(at, HEADER).toArray());
     int length = header.remaining() == HEADER ? header.getInt() : 0;
     if (length < CONTENT || length > MAX_BODY) {
@@ -181,7 +183,7 @@ public final class MempoolFile implements AutoCloseable {
   private List<Bytes> encode(TransactionFate fate) {
     return switch (fate) {
       case TransactionFate.Pending(Hash id, SignedTransaction signed, long remainingMillis) -> {
-        ByteBuffer expiry = ByteBuffer.allocate(Long.BYTES).putLong(now() + remainingMillis);
+        ByteBuffer expiry = ByteBuffer.allocate(Long.BYTES).putLong(nowMillis() + remainingMillis);
         yield List.of(Bytes.utf8("p"), id.bytes(), Bytes.of(expiry.array()), signed.canonical());
       }
       case TransactionFate.Dropped(Hash id, Rejection reason) ->
@@ -195,31 +197,31 @@ public final class MempoolFile implements AutoCloseable {
     Hash id = Hash.of(body.slice(1, CONTENT).toArray());
     Bytes content = body.slice(CONTENT, body.length());
     return switch (body.slice(0, 1).toArray()[0]) {
-      case 'p' -> pending(id, content);
-      case 'd' -> dropped(id, content.utf8());
+      case 'p' -> decodePending(id, content);
+      case 'd' -> decodeDropped(id, content.utf8());
       case 'i' -> Optional.of(new TransactionFate.Included(id));
       default -> Optional.empty();
     };
   }
 
-  private Optional<TransactionFate> pending(Hash id, Bytes content) {
+  private Optional<TransactionFate> decodePending(Hash id, Bytes content) {
     if (content.length() > Long.BYTES
         && SignedTransaction.CODEC.decode(content.slice(Long.BYTES, content.length()))
             instanceof Decoded.Ok<SignedTransaction> ok) {
-      long remaining = ByteBuffer.wrap(content.toArray()).getLong() - now();
+      long remaining = ByteBuffer.wrap(content.toArray()).getLong() - nowMillis();
       return Optional.of(new TransactionFate.Pending(id, ok.value(), Math.max(0, remaining)));
     }
     return Optional.empty();
   }
 
-  private static Optional<TransactionFate> dropped(Hash id, String text) {
+  private static Optional<TransactionFate> decodeDropped(Hash id, String text) {
     String[] parts = text.split(" ", 2);
     return parts.length == 2
         ? Optional.of(new TransactionFate.Dropped(id, Rejection.of(parts[0], parts[1])))
         : Optional.empty();
   }
 
-  private long now() {
+  private long nowMillis() {
     return clock.millis();
   }
 }

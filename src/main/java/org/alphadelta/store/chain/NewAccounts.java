@@ -29,7 +29,7 @@ final class NewAccounts {
         if (transaction.payload() instanceof Payload.TransferPublic transfer) {
           creating.set(
               i,
-              before.existing(transfer.recipient()).isEmpty()
+              before.findAccount(transfer.recipient()).isEmpty()
                   && existing.add(transfer.recipient()));
         } else {
           existing.add(transaction.sender());

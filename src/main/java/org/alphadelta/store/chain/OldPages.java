@@ -60,39 +60,39 @@ final class OldPages {
   OldPages(StoreFiles store, Function<byte[], Optional<byte[]>> records) {
     this.store = store;
     this.records = records;
-    this.pages = StoredPages.records(store.pages());
-    this.height = number(BlockKeys.HEAD);
+    this.pages = StoredPages.recordReader(store.pages());
+    this.height = readNumber(BlockKeys.HEAD);
     this.saved =
         records
             .apply(BlockKeys.UNSAVED)
-            .map(BlockKeys::number)
+            .map(BlockKeys::decodeNumber)
             .filter(
                 mark -> height - mark <= MAX_UNSAVED_BLOCKS && get(rootNumber(height)).isEmpty())
             .orElse(height);
   }
 
-  private long number(byte[] key) {
-    return records.apply(key).map(BlockKeys::number).orElse(0L);
+  private long readNumber(byte[] key) {
+    return records.apply(key).map(BlockKeys::decodeNumber).orElse(0L);
   }
 
-  private Optional<StateNode> root(long at) {
-    return records.apply(BlockKeys.stateRoots(at)).map(StateNodes::accountsRoot);
+  private Optional<StateNode> readRoot(long at) {
+    return records.apply(BlockKeys.stateRoots(at)).map(StateNodes::decodeAccountsRoot);
   }
 
   private long rootNumber(long at) {
-    return root(at).map(LevelState::number).orElse(0L);
+    return readRoot(at).map(LevelState::recordNumberOf).orElse(0L);
   }
 
   Optional<StateNode> savedRoot() {
-    return root(saved);
+    return readRoot(saved);
   }
 
   Optional<byte[]> get(long number) {
-    return pages.apply(AccountPages.key(number));
+    return pages.apply(AccountPages.waitingPageKey(number));
   }
 
   /** The last collection left its result in place of page 0. */
-  Sweep sweep() {
+  Sweep readLastSweep() {
     return get(0)
         .map(ByteBuffer::wrap)
         .map(bytes -> new Sweep(bytes.getLong(), bytes.getLong()))
@@ -103,20 +103,23 @@ final class OldPages {
    * Verifies that pages and blocks belong together. A root is written after its tree, so the newest
    * root shows that no write is lost.
    */
-  void requireMatch() {
+  void requireMatchingBlocks() {
     boolean hasBlocks = LevelCopy.isDatabase(store.directory());
     if (LevelCopy.isDatabase(store.pages()) ? !hasBlocks : hasPageFiles()) {
-      throw damage("the blocks of these accounts are missing");
+      throw damageError("the blocks of these accounts are missing");
     }
     if (rootNumber(saved) > 0 && get(rootNumber(saved)).isEmpty()) {
-      throw damage("the accounts of height " + saved + " are missing");
+      throw damageError("the accounts of height " + saved + " are missing");
     }
-    if (rootNumber(saved) > 0 && sweep().limit() > rootNumber(number(BlockKeys.DROPPED))) {
-      throw damage("the accounts are newer than the blocks, which end at height " + height);
+    if (rootNumber(saved) > 0
+        && readLastSweep().limit() > rootNumber(readNumber(BlockKeys.DROPPED))) {
+      throw damageError("the accounts are newer than the blocks, which end at height " + height);
     }
   }
 
-  /** Returns the heights of the blocks that {@link #recover} reads, in ascending order. */
+  /**
+   * Returns the heights of the blocks that {@link #rebuildUnsavedPages} reads, in ascending order.
+   */
   List<Long> unsavedHeights() {
     return LongStream.rangeClosed(saved + 1, height).boxed().toList();
   }
@@ -130,25 +133,26 @@ final class OldPages {
    *
    * @throws StoreDamage if other pages are lost, or if the blocks do not lead to the stored roots
    */
-  List<Page> recover(Blocks blocks) {
-    requireMatch();
+  List<Page> rebuildUnsavedPages(Blocks blocks) {
+    requireMatchingBlocks();
     if (saved == height) {
       return List.of();
     }
     SortedMap<Long, Page> found = new TreeMap<>();
-    StateNode root = savedRoot().orElseThrow(() -> differs(saved));
+    StateNode root = savedRoot().orElseThrow(() -> cannotRebuildError(saved));
     StateTree tree = tree(root, found);
     for (long at : unsavedHeights()) {
-      CommittedBlock block = blocks.read(at).orElseThrow(() -> differs(at));
-      tree = execute(block.block(), tree).orElseThrow(() -> differs(at));
+      CommittedBlock block = blocks.read(at).orElseThrow(() -> cannotRebuildError(at));
+      tree = execute(block.block(), tree).orElseThrow(() -> cannotRebuildError(at));
       // Only the last block of a batch has a state.
-      Optional<StateNode> expected = root(at);
+      Optional<StateNode> expected = readRoot(at);
       if (expected.isPresent()) {
         LevelState.Writing writing =
-            new LevelState.Writing(LevelState.ACCOUNTS, LevelState.number(root), Optional.empty());
-        root = writing.put(tree.root(), 0);
+            new LevelState.Writing(
+                LevelState.ACCOUNTS, LevelState.recordNumberOf(root), Optional.empty());
+        root = writing.encodeSubtree(tree.root(), 0);
         if (!root.equals(expected.get())) {
-          throw differs(at);
+          throw cannotRebuildError(at);
         }
         writing.takePages().forEach(page -> found.put(page.number(), page));
         tree = tree(root, found);
@@ -158,7 +162,7 @@ final class OldPages {
   }
 
   private StateTree tree(StateNode root, Map<Long, Page> recovered) {
-    return StateTree.stored(
+    return StateTree.ofStored(
         root,
         node ->
             StoredPages.decode(
@@ -173,13 +177,13 @@ final class OldPages {
     byte[] mark = records.apply(BlockKeys.UNSAVED).orElseThrow();
     ChainParameters parameters =
         ChainParameters.CODEC
-            .decode(Bytes.between(mark, Long.BYTES, mark.length))
+            .decode(Bytes.copyOfRange(mark, Long.BYTES, mark.length))
             .toOptional()
-            .orElseThrow(() -> differs(block.height()));
+            .orElseThrow(() -> cannotRebuildError(block.height()));
     return records
         .apply(BlockKeys.committee(block.header().committee()))
         .map(stored -> Committee.CODEC.decode(Bytes.of(stored)).orThrow())
-        .flatMap(committee -> Execution.repeat(before, block, committee, parameters));
+        .flatMap(committee -> Execution.replayTransfers(before, block, committee, parameters));
   }
 
   /**
@@ -205,12 +209,14 @@ final class OldPages {
               if (isNewestVersion && number <= last && entry.value().isPresent()) {
                 part.add(
                     new Page(
-                        number, CheckedRecords.content(entry.file(), key, entry.value().get())));
+                        number,
+                        CheckedRecords.verifyAndStripChecksum(
+                            entry.file(), key, entry.value().get())));
               }
               if (part.size() == AccountPages.APPEND_PAGES) {
                 to.accept(part);
                 part.clear();
-                Underway.progress();
+                Underway.reportProgress();
                 progress.report(STEP, number, last);
               }
             })
@@ -218,14 +224,14 @@ final class OldPages {
     to.accept(part);
   }
 
-  private StoreDamage differs(long at) {
-    return damage(
+  private StoreDamage cannotRebuildError(long at) {
+    return damageError(
         "the previous release did not save the accounts of block "
             + at
             + ", and this release cannot make them again. Start and stop the previous release once");
   }
 
-  private StoreDamage damage(String what) {
-    return PageFiles.damage(store.pages(), 0, what);
+  private StoreDamage damageError(String what) {
+    return PageFiles.damageError(store.pages(), 0, what);
   }
 }

@@ -20,7 +20,7 @@ final class OldRecordCount {
   private final Map<Bytes, byte[]> singles = new HashMap<>();
 
   void add(byte[] key, byte[] content) {
-    if (BlockKeys.isSingle(key)) {
+    if (BlockKeys.isSingleton(key)) {
       singles.put(Bytes.of(key), content);
     } else if (key.length == 1 + Long.BYTES) {
       long number = ByteBuffer.wrap(key).getLong(1);
@@ -54,6 +54,6 @@ final class OldRecordCount {
 
   private long number(byte[] key) {
     byte[] value = singles.get(Bytes.of(key));
-    return value == null ? 0 : BlockKeys.number(value);
+    return value == null ? 0 : BlockKeys.decodeNumber(value);
   }
 }

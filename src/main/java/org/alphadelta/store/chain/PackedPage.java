@@ -90,7 +90,7 @@ final class PackedPage {
   }
 
   /** Returns the top node, whose children are folded. */
-  StateNode node() {
+  StateNode topNode() {
     return unfold(TOP, topEntry);
   }
 
@@ -105,17 +105,17 @@ final class PackedPage {
     while (bytes[at] == StateNodes.BRANCH) {
       at++;
       entry += ENTRY;
-      if (StateTree.bit(path, reached++)) {
+      if (StateTree.isBitSet(path, reached++)) {
         int skipped = recordLength(at, entry);
         entry += indexLength(at, entry);
         at += skipped;
       }
     }
     if (bytes[at] == StateNodes.REFERENCES) {
-      int skipped = StateTree.bit(path, reached) ? StateNodes.REFERENCE : 0;
-      return new Descent(reference(at + 1 + skipped), reached + 1);
+      int skipped = StateTree.isBitSet(path, reached) ? StateNodes.REFERENCE : 0;
+      return new Descent(referenceAt(at + 1 + skipped), reached + 1);
     }
-    return new Descent(isLeaf(at) ? unfold(at, entry) : folded(at, entry), reached);
+    return new Descent(isLeaf(at) ? unfold(at, entry) : foldedNodeAt(at, entry), reached);
   }
 
   private static int indexLengthOf(StateNode node) {
@@ -161,7 +161,7 @@ final class PackedPage {
   private int ownLength(int at) {
     return switch (bytes[at]) {
       case StateNodes.LEAF -> topEntry - at;
-      case StateNodes.SMALL_LEAF -> after(after(at + 1)) - at;
+      case StateNodes.SMALL_LEAF -> fieldEnd(fieldEnd(at + 1)) - at;
       case StateNodes.REFERENCES -> 1 + 2 * StateNodes.REFERENCE;
       case StateNodes.STORED -> 1 + StateNodes.REFERENCE;
       default -> 1;
@@ -169,7 +169,7 @@ final class PackedPage {
   }
 
   /** Returns the end of a small leaf's key or value, given the offset of its length. */
-  private int after(int field) {
+  private int fieldEnd(int field) {
     return field + 1 + Byte.toUnsignedInt(bytes[field]);
   }
 
@@ -181,9 +181,9 @@ final class PackedPage {
     return hasEntry(at) ? shortAt(entry + INDEX_LENGTH) : 0;
   }
 
-  private StateNode folded(int at, int entry) {
+  private StateNode foldedNodeAt(int at, int entry) {
     return switch (bytes[at]) {
-      case StateNodes.STORED -> reference(at + 1);
+      case StateNodes.STORED -> referenceAt(at + 1);
       case StateNodes.EMPTY -> StateTree.EMPTY.root();
       default -> new Subtree(this, at, entry);
     };
@@ -196,23 +196,23 @@ final class PackedPage {
     return switch (bytes[at]) {
       case StateNodes.BRANCH ->
           new Branch(
-              folded(body, next),
-              folded(body + recordLength(body, next), next + indexLength(body, next)),
+              foldedNodeAt(body, next),
+              foldedNodeAt(body + recordLength(body, next), next + indexLength(body, next)),
               hash);
       case StateNodes.REFERENCES ->
-          new Branch(reference(body), reference(body + StateNodes.REFERENCE), hash);
+          new Branch(referenceAt(body), referenceAt(body + StateNodes.REFERENCE), hash);
       default -> {
         boolean isSmall = bytes[at] == StateNodes.SMALL_LEAF;
         int start = body + (isSmall ? 1 : Short.BYTES);
-        int end = isSmall ? after(body) : start + shortAt(body);
-        Bytes key = Bytes.between(bytes, start, end);
-        Bytes value = Bytes.between(bytes, isSmall ? end + 1 : end, at + ownLength(at));
+        int end = isSmall ? fieldEnd(body) : start + shortAt(body);
+        Bytes key = Bytes.copyOfRange(bytes, start, end);
+        Bytes value = Bytes.copyOfRange(bytes, isSmall ? end + 1 : end, at + ownLength(at));
         yield new Leaf(key, value, Sha256.plain(key), hash);
       }
     };
   }
 
-  private StateNode reference(int at) {
+  private StateNode referenceAt(int at) {
     long number = 0;
     for (int i = 0; i < Long.BYTES; i++) {
       number = (number << Byte.SIZE) | Byte.toUnsignedLong(bytes[at + i]);
@@ -221,7 +221,7 @@ final class PackedPage {
   }
 
   private Hash hashAt(int at) {
-    return new Hash(Bytes.between(bytes, at, at + Hash.LENGTH));
+    return new Hash(Bytes.copyOfRange(bytes, at, at + Hash.LENGTH));
   }
 
   private int shortAt(int at) {

@@ -39,10 +39,10 @@ final class PageCache {
   private static final int GRAIN_BYTES = 120;
 
   // An empty part takes 150 KB, which the released store of each old chain must not keep.
-  private Supplier<Part> upper = onDemand(MAX_UPPER_BYTES);
-  private Supplier<Part> lower = onDemand(MAX_LOWER_BYTES);
+  private Supplier<Part> upper = lazyPart(MAX_UPPER_BYTES);
+  private Supplier<Part> lower = lazyPart(MAX_LOWER_BYTES);
 
-  private static Supplier<Part> onDemand(int maxBytes) {
+  private static Supplier<Part> lazyPart(int maxBytes) {
     return Suppliers.memoize(() -> new Part(maxBytes));
   }
 
@@ -73,8 +73,8 @@ final class PageCache {
   }
 
   synchronized void clear() {
-    upper = onDemand(MAX_UPPER_BYTES);
-    lower = onDemand(MAX_LOWER_BYTES);
+    upper = lazyPart(MAX_UPPER_BYTES);
+    lower = lazyPart(MAX_LOWER_BYTES);
   }
 
   /** Joins the index of a tree and the number of a record. No tree has 2^56 records. */
@@ -112,7 +112,7 @@ final class PageCache {
     }
 
     byte @Nullable [] get(long key) {
-      int slot = find(key);
+      int slot = findSlot(key);
       if (slot == ABSENT) {
         return null;
       }
@@ -121,7 +121,7 @@ final class PageCache {
     }
 
     void remove(long key) {
-      free(find(key));
+      free(findSlot(key));
     }
 
     void put(long key, PackedPage page) {
@@ -130,22 +130,22 @@ final class PageCache {
       // Two turns of the hand evict every page.
       for (int step = 0; freeBytes < bytes && step < 2 * SLOTS; step++) {
         hand = (hand + 1) % SLOTS;
-        age(hand);
+        ageOrEvict(hand);
       }
-      int slot = search(key, FREE);
+      int slot = probeFor(key, FREE);
       for (int step = 0; slot == ABSENT; step++) {
-        age(slot(key, step % SLOTS_PER_KEY));
-        slot = search(key, FREE);
+        ageOrEvict(slot(key, step % SLOTS_PER_KEY));
+        slot = probeFor(key, FREE);
       }
       keys[slot] = key;
       lengths[slot] = bytes;
-      pages[slot] = array(bytes);
+      pages[slot] = reuseOrAllocate(bytes);
       page.copyTo(pages[slot]);
       used[slot] = true;
       freeBytes -= bytes;
     }
 
-    private void age(int slot) {
+    private void ageOrEvict(int slot) {
       if (!used[slot]) {
         free(slot);
       }
@@ -164,7 +164,7 @@ final class PageCache {
       spareBytes += lengths[slot];
     }
 
-    private byte[] array(int length) {
+    private byte[] reuseOrAllocate(int length) {
       byte[] spare = spares(length).poll();
       if (spare != null) {
         spareBytes -= length;
@@ -185,12 +185,12 @@ final class PageCache {
       spareBytes = 0;
     }
 
-    private int find(long key) {
-      return search(key, key);
+    private int findSlot(long key) {
+      return probeFor(key, key);
     }
 
     /** Returns the first of a key's slots that holds {@code wanted}. */
-    private int search(long key, long wanted) {
+    private int probeFor(long key, long wanted) {
       for (int step = 0; step < SLOTS_PER_KEY; step++) {
         int slot = slot(key, step);
         if (keys[slot] == wanted) {

@@ -91,12 +91,12 @@ final class PageCollector {
   }
 
   /** Returns the page number that the oldest kept state must reach for the next collection. */
-  static long dueAt(Sweep last, Retention retention) {
-    return last.limit() + Math.max(leastGarbage(retention), GROWTH * last.live());
+  static long nextDuePage(Sweep last, Retention retention) {
+    return last.limit() + Math.max(minGarbagePages(retention), GROWTH * last.live());
   }
 
   /** Returns the least number of new pages between two collections. */
-  static long leastGarbage(Retention retention) {
+  static long minGarbagePages(Retention retention) {
     return PAGES_PER_STATE * Math.min(retention.states(), MAX_AWAITED_PAGES / PAGES_PER_STATE);
   }
 
@@ -104,26 +104,26 @@ final class PageCollector {
   Sweep run() {
     long marked = 0;
     for (Stored root : roots) {
-      mark(root, marked);
+      markLivePages(root, marked);
       marked = root.number();
     }
     Sweep sweep = new Sweep(limit, live);
-    rewrite(deleteDeadFiles());
-    pages.noteSweep(sweep);
+    compactFiles(deleteDeadFiles());
+    pages.saveSweep(sweep);
     return sweep;
   }
 
-  private void mark(StateNode node, long marked) {
+  private void markLivePages(StateNode node, long marked) {
     if (node instanceof Branch branch) {
-      mark(branch.zero(), marked);
-      mark(branch.one(), marked);
+      markLivePages(branch.zero(), marked);
+      markLivePages(branch.one(), marked);
     } else if (node instanceof Stored page && page.number() > marked) {
       markSlot(page.number());
       live++;
       if (live % STEP_PAGES == 0 && isAheadOfBlocks()) {
         sleeper.accept(PAUSE);
       }
-      mark(reader.apply(page), marked);
+      markLivePages(reader.apply(page), marked);
     }
   }
 
@@ -169,34 +169,34 @@ final class PageCollector {
         used.add(new Usage(marks, liveBytes));
       }
     }
-    pages.replace(dead, List.of());
+    pages.replaceFiles(dead, List.of());
     return used;
   }
 
   private List<Slot> liveSlots(Marks marks) {
-    return pages.readFiles(stored -> stored.slots(marks.file())).stream()
+    return pages.readFiles(stored -> stored.readSlots(marks.file())).stream()
         .filter(slot -> slot.number() > limit || marks.indexes().get(slot.index()))
         .toList();
   }
 
-  private void rewrite(List<Usage> used) {
+  private void compactFiles(List<Usage> used) {
     List<Usage> neighbours = new ArrayList<>();
     for (Usage next : used) {
       boolean stays = !next.isMostlyGarbage() && !next.isSmall();
       if (stays
           || neighbours.stream().mapToInt(Usage::liveBytes).sum() + next.liveBytes()
               > JOINED_BYTES) {
-        join(neighbours);
+        mergeFiles(neighbours);
         neighbours.clear();
       }
       if (!stays) {
         neighbours.add(next);
       }
     }
-    join(neighbours);
+    mergeFiles(neighbours);
   }
 
-  private void join(List<Usage> neighbours) {
+  private void mergeFiles(List<Usage> neighbours) {
     if (neighbours.size() == 1 && !neighbours.getFirst().isMostlyGarbage()) {
       return;
     }
@@ -206,6 +206,6 @@ final class PageCollector {
       liveSlots(usage.marks())
           .forEach(slot -> kept.add(pages.readFiles(stored -> stored.read(usage.file(), slot))));
     }
-    pages.replace(old, kept);
+    pages.replaceFiles(old, kept);
   }
 }

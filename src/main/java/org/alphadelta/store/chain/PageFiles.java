@@ -71,11 +71,11 @@ final class PageFiles implements AutoCloseable {
       return content.getInt(0);
     }
 
-    long number(int entry) {
+    long pageNumber(int entry) {
       return content.getLong(Integer.BYTES + entry * ENTRY_BYTES);
     }
 
-    int length(int entry) {
+    int pageLength(int entry) {
       return content.getInt(Integer.BYTES + entry * ENTRY_BYTES + Long.BYTES);
     }
 
@@ -84,18 +84,18 @@ final class PageFiles implements AutoCloseable {
     }
 
     Bytes bytes() {
-      return Bytes.first(content.array(), content.limit());
+      return Bytes.copyOfPrefix(content.array(), content.limit());
     }
 
     /** Returns the offset of the first page. */
-    int start() {
+    int firstPageOffset() {
       return offset + content.limit();
     }
 
-    int end() {
-      int end = start();
+    int endOffset() {
+      int end = firstPageOffset();
       for (int entry = 0; entry < count(); entry++) {
-        end += length(entry);
+        end += pageLength(entry);
       }
       return end;
     }
@@ -107,14 +107,15 @@ final class PageFiles implements AutoCloseable {
     /** Decodes only the entries of the pages from {@code first} to {@code last}. */
     List<Slot> slots(long first, long last) {
       List<Slot> slots = new ArrayList<>();
-      int at = start();
-      for (int entry = 0; entry < count() && number(entry) <= last; entry++) {
-        if (number(entry) >= first) {
+      int at = firstPageOffset();
+      for (int entry = 0; entry < count() && pageNumber(entry) <= last; entry++) {
+        if (pageNumber(entry) >= first) {
           int checksum = content.getInt((entry + 1) * ENTRY_BYTES);
           slots.add(
-              new Slot(number(entry), group * GROUP_PAGES + entry, at, length(entry), checksum));
+              new Slot(
+                  pageNumber(entry), group * GROUP_PAGES + entry, at, pageLength(entry), checksum));
         }
-        at += length(entry);
+        at += pageLength(entry);
       }
       return slots;
     }
@@ -180,17 +181,17 @@ final class PageFiles implements AutoCloseable {
         group.forEach(page -> bytes.put(page.bytes()));
         target.write(length, Bytes.of(bytes.array()));
         length += bytes.capacity();
-        checksum = combine(checksum, ofTable);
+        checksum = combineChecksums(checksum, ofTable);
       }
       target.sync();
     }
     if (isNew) {
-      syncNames();
+      syncDirectory();
     }
     return new PageFile(file.id(), pages.getLast().number(), length, checksum);
   }
 
-  void syncNames() {
+  void syncDirectory() {
     disk.syncDirectory(folder);
   }
 
@@ -219,34 +220,34 @@ final class PageFiles implements AutoCloseable {
   }
 
   /** Lists the pages of a file that no longer grows. */
-  List<Slot> slots(PageFile file) {
+  List<Slot> readSlots(PageFile file) {
     List<Slot> slots = new ArrayList<>();
-    scan(file, Groups.NONE, table -> slots.addAll(table.slots()));
+    scanTables(file, Groups.NONE, table -> slots.addAll(table.slots()));
     slots.removeIf(slot -> slot.number() > file.last());
     return slots;
   }
 
   Page read(PageFile file, Slot slot) {
-    return verified(file, slot, readBytes(file, slot.offset(), slot.length()));
+    return verifyPage(file, slot, readBytes(file, slot.offset(), slot.length()));
   }
 
   /** Verifies every byte of a file. */
   void verify(PageFile file) {
-    scan(
+    scanTables(
         file,
         Groups.NONE,
         table -> {
-          int start = table.start();
-          byte[] pages = readBytes(file, start, table.end() - start);
+          int start = table.firstPageOffset();
+          byte[] pages = readBytes(file, start, table.endOffset() - start);
           for (Slot slot : table.slots()) {
             int from = slot.offset() - start;
-            verified(file, slot, Arrays.copyOfRange(pages, from, from + slot.length()));
+            verifyPage(file, slot, Arrays.copyOfRange(pages, from, from + slot.length()));
           }
         });
   }
 
   /** Returns a hash of a file's tables, which describe all of it, or empty if they do not. */
-  static Optional<Hash> digest(Path path) {
+  static Optional<Hash> readDigest(Path path) {
     Long id = Longs.tryParse(String.valueOf(path.getFileName()).replace(PageFile.SUFFIX, ""));
     if (id == null) {
       return Optional.empty();
@@ -258,7 +259,7 @@ final class PageFiles implements AutoCloseable {
       do {
         Table table = files.readTable(file, tables.size(), at);
         tables.add(table.bytes());
-        at = table.end();
+        at = table.endOffset();
       } while (at < file.length());
       return at == file.length() ? Optional.of(Sha256.plain(Bytes.join(tables))) : Optional.empty();
     } catch (StoreDamage | DiskFailure unreadable) {
@@ -269,17 +270,17 @@ final class PageFiles implements AutoCloseable {
   /** Verifies that a file exists and is long enough, without opening it. */
   void verifyLength(PageFile file) {
     if (!disk.exists(path(file))) {
-      throw damage(path(file), 0, "the file is missing");
+      throw damageError(path(file), 0, "the file is missing");
     }
     long size = path(file).toFile().length();
     if (size < file.length()) {
-      throw cutShort(file, size);
+      throw truncatedFileError(file, size);
     }
   }
 
-  private Page verified(PageFile file, Slot slot, byte[] page) {
+  private Page verifyPage(PageFile file, Slot slot, byte[] page) {
     if (checksum(page, page.length) != slot.checksum()) {
-      throw damage(
+      throw damageError(
           path(file),
           slot.offset(),
           "account page " + slot.number() + " does not match its checksum");
@@ -290,14 +291,14 @@ final class PageFiles implements AutoCloseable {
   private Groups groupsOf(PageFile file) {
     Groups known = groups.getOrDefault(file.id(), Groups.NONE);
     if (known.length < file.length()) {
-      known = scan(file, known, table -> {});
+      known = scanTables(file, known, table -> {});
       groups.put(file.id(), known);
     }
     return known;
   }
 
   /** Reads the tables that follow the known groups. */
-  private Groups scan(PageFile file, Groups known, Consumer<Table> each) {
+  private Groups scanTables(PageFile file, Groups known, Consumer<Table> each) {
     List<Long> firsts = new ArrayList<>(Longs.asList(known.firsts));
     List<Integer> offsets = new ArrayList<>(Ints.asList(known.offsets));
     int at = known.length;
@@ -305,13 +306,13 @@ final class PageFiles implements AutoCloseable {
     while (at < file.length()) {
       Table table = readTable(file, offsets.size(), at);
       each.accept(table);
-      firsts.add(table.number(0));
+      firsts.add(table.pageNumber(0));
       offsets.add(at);
-      checksum = combine(checksum, table.checksum());
-      at = table.end();
+      checksum = combineChecksums(checksum, table.checksum());
+      at = table.endOffset();
     }
     if (checksum != file.checksum()) {
-      throw damage(path(file), 0, "the file holds other account pages than this store wrote");
+      throw damageError(path(file), 0, "the file holds other account pages than this store wrote");
     }
     return new Groups(firsts, offsets, at, checksum);
   }
@@ -326,7 +327,7 @@ final class PageFiles implements AutoCloseable {
         || count > GROUP_PAGES
         || size > bytes.limit()
         || bytes.getInt(covered) != checksum(bytes.array(), covered)) {
-      throw damage(path(file), at, "a table of account pages does not match its checksum");
+      throw damageError(path(file), at, "a table of account pages does not match its checksum");
     }
     return new Table(file.id(), group, at, bytes.limit(size));
   }
@@ -335,7 +336,7 @@ final class PageFiles implements AutoCloseable {
     try {
       Bytes bytes = open.read(path(file), at, length);
       if (bytes.length() < length) {
-        throw cutShort(file, path(file).toFile().length());
+        throw truncatedFileError(file, path(file).toFile().length());
       }
       return bytes.toArray();
     } catch (DiskFailure failure) {
@@ -344,12 +345,12 @@ final class PageFiles implements AutoCloseable {
     }
   }
 
-  private StoreDamage cutShort(PageFile file, long size) {
-    return damage(
+  private StoreDamage truncatedFileError(PageFile file, long size) {
+    return damageError(
         path(file), size, "the file ends here, but " + file.length() + " bytes were written");
   }
 
-  static StoreDamage damage(Path file, long offset, String what) {
+  static StoreDamage damageError(Path file, long offset, String what) {
     return new StoreDamage(file, offset, what + "; see docs/monitoring/damage.md");
   }
 
@@ -363,15 +364,15 @@ final class PageFiles implements AutoCloseable {
     return (int) crc.getValue();
   }
 
-  private static int combine(int earlier, int next) {
+  private static int combineChecksums(int earlier, int next) {
     return 31 * earlier + next;
   }
 
   /** A deletion needs no sync: a file that comes back is not listed, and is deleted again. */
   void delete(PageFile file) {
     disk.delete(path(file));
-    open.release();
-    forgetTables();
+    open.closeHandles();
+    clearTableCache();
     groups.remove(file.id());
     paths.remove(file.id());
   }
@@ -387,20 +388,20 @@ final class PageFiles implements AutoCloseable {
   }
 
   /** Frees the open files and the memory. The next read takes them again. */
-  void release() {
-    open.release();
-    forgetTables();
+  void releaseOpenFiles() {
+    open.closeHandles();
+    clearTableCache();
     groups.clear();
     paths.clear();
   }
 
-  private void forgetTables() {
+  private void clearTableCache() {
     recentTables = new AtomicReferenceArray<>(RECENT_TABLES);
   }
 
   @Override
   public void close() {
     open.close();
-    release();
+    releaseOpenFiles();
   }
 }

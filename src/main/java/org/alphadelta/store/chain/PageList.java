@@ -52,7 +52,7 @@ record PageList(long lastId, long lastPage, Sweep sweep, List<PageFile> files) {
       return new PageFile(bytes.getLong(), bytes.getLong(), bytes.getInt(), bytes.getInt());
     }
 
-    private byte[] encoded() {
+    private byte[] encode() {
       return ByteBuffer.allocate(FILE_BYTES)
           .putLong(id)
           .putLong(last)
@@ -77,19 +77,19 @@ record PageList(long lastId, long lastPage, Sweep sweep, List<PageFile> files) {
     return records
         .apply(BlockKeys.PAGE_FILES)
         .map(PageList::decode)
-        .map(list -> grown.map(list::with).orElse(list));
+        .map(list -> grown.map(list::withFile).orElse(list));
   }
 
-  WriteBatch put(WriteBatch batch) {
-    return batch.delete(BlockKeys.GROWN_PAGE_FILE).put(BlockKeys.PAGE_FILES, encoded());
+  WriteBatch writeTo(WriteBatch batch) {
+    return batch.delete(BlockKeys.GROWN_PAGE_FILE).put(BlockKeys.PAGE_FILES, encode());
   }
 
   /**
-   * Like {@link #put}, if only the last file has grown. The whole list takes 3 kB for each GB of
-   * pages.
+   * Like {@link #writeTo}, if only the last file has grown. The whole list takes 3 kB for each GB
+   * of pages.
    */
-  WriteBatch putGrowth(WriteBatch batch) {
-    return batch.put(BlockKeys.GROWN_PAGE_FILE, files.getLast().encoded());
+  WriteBatch writeLastFileTo(WriteBatch batch) {
+    return batch.put(BlockKeys.GROWN_PAGE_FILE, files.getLast().encode());
   }
 
   private static PageList decode(byte[] stored) {
@@ -104,10 +104,10 @@ record PageList(long lastId, long lastPage, Sweep sweep, List<PageFile> files) {
     return new PageList(lastId, lastPage, sweep, files);
   }
 
-  private byte[] encoded() {
+  private byte[] encode() {
     ByteBuffer bytes = ByteBuffer.allocate(4 * Long.BYTES + files.size() * FILE_BYTES);
     bytes.putLong(lastId).putLong(lastPage).putLong(sweep.limit()).putLong(sweep.live());
-    files.forEach(file -> bytes.put(file.encoded()));
+    files.forEach(file -> bytes.put(file.encode()));
     return bytes.array();
   }
 
@@ -142,18 +142,18 @@ record PageList(long lastId, long lastPage, Sweep sweep, List<PageFile> files) {
   }
 
   /** Adds a file, or replaces the entry of a file that has grown. */
-  PageList with(PageFile file) {
+  PageList withFile(PageFile file) {
     List<PageFile> all = new ArrayList<>(files);
     all.add(indexOf(file.last()), file);
     all.removeIf(other -> other.id() == file.id() && other.length() < file.length());
     return new PageList(Math.max(lastId, file.id()), Math.max(lastPage, file.last()), sweep, all);
   }
 
-  PageList with(Sweep next) {
+  PageList withSweep(Sweep next) {
     return new PageList(lastId, lastPage, next, files);
   }
 
-  PageList without(List<PageFile> gone) {
+  PageList withoutFiles(List<PageFile> gone) {
     Set<PageFile> unwanted = Set.copyOf(gone);
     return new PageList(
         lastId, lastPage, sweep, files.stream().filter(file -> !unwanted.contains(file)).toList());

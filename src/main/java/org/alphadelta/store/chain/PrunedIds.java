@@ -49,34 +49,38 @@ final class PrunedIds {
   /**
    * Durably copies the ring of ids that releases up to 0.3.0 kept in LevelDB. It may be repeated.
    */
-  static void convert(Disk disk, Path store, Function<byte[], Optional<byte[]>> database) {
-    long pruned = database.apply(BlockKeys.PRUNED).map(BlockKeys::number).orElse(0L);
+  static void convertFromLevelDb(
+      Disk disk, Path store, Function<byte[], Optional<byte[]>> database) {
+    long pruned = database.apply(BlockKeys.PRUNED).map(BlockKeys::decodeNumber).orElse(0L);
     if (pruned == 0) {
       return;
     }
-    long count = database.apply(BlockKeys.PRUNED_TRANSACTIONS).map(BlockKeys::number).orElse(0L);
+    long count =
+        database.apply(BlockKeys.PRUNED_TRANSACTIONS).map(BlockKeys::decodeNumber).orElse(0L);
     UnaryOperator<byte[]> read =
         key ->
-            database.apply(key).orElseThrow(() -> CheckedRecords.damage(store, key, "is missing"));
+            database
+                .apply(key)
+                .orElseThrow(() -> CheckedRecords.damageError(store, key, "is missing"));
     Hash genesis = Hash.of(read.apply(BlockKeys.ORIGIN));
     PrunedIds ids = new PrunedIds(disk, store, REMEMBERED, damage -> {});
-    ids.beginAfter(genesis, 0);
+    ids.resetAtHeight(genesis, 0);
     NavigableSet<IndexEntry> entries = new TreeSet<>();
     long first = 1;
     long last = 0;
     // From its oldest slot on, the ring is in the order of heights.
     for (long slot = Math.max(0, count - REMEMBERED); slot < count; slot++) {
       Hash id = Hash.of(read.apply(BlockKeys.prunedTransaction(slot % REMEMBERED)));
-      TransactionLocation at = BlockKeys.place(read.apply(BlockKeys.transaction(id)));
+      TransactionLocation at = BlockKeys.decodeLocation(read.apply(BlockKeys.transaction(id)));
       if (entries.size() >= BlockIndexes.RUN_WEIGHT && at.height() > last) {
-        ids.save(new IndexRun.Heights(first, last), genesis, entries);
+        ids.saveAndMerge(new IndexRun.Heights(first, last), genesis, entries);
         entries.clear();
         first = last + 1;
       }
       entries.add(IndexEntry.ofTransaction(id.bytes(), at));
       last = at.height();
     }
-    ids.save(new IndexRun.Heights(first, pruned), genesis, entries);
+    ids.saveAndMerge(new IndexRun.Heights(first, pruned), genesis, entries);
     ids.close();
   }
 
@@ -106,7 +110,7 @@ final class PrunedIds {
   }
 
   /** Durably notes that the store never had the blocks up to a height. */
-  synchronized void beginAfter(Hash genesis, long height) {
+  synchronized void resetAtHeight(Hash genesis, long height) {
     folder.remove(run -> true);
     folder.deleteUnused(run -> true);
     if (height > 0) {
@@ -115,18 +119,18 @@ final class PrunedIds {
   }
 
   /** Durably adds the ids of the blocks up to a height, which the store must still have. */
-  synchronized void remember(BlockStore store, Hash genesis, long last) {
+  synchronized void saveIdsUpTo(BlockStore store, Hash genesis, long last) {
     if (isClosed) {
       throw new StoreClosed(path);
     }
     for (IndexRun.Heights gap :
-        new IndexRun.Heights(store.pruned() + 1, last).gapsIn(folder.runs())) {
+        new IndexRun.Heights(store.prunedHeight() + 1, last).gapsIn(folder.runs())) {
       NavigableSet<IndexEntry> entries = new TreeSet<>();
       long first = gap.first();
       for (long at = first; at <= gap.last(); at++) {
         IndexEntry.ofTransactions(store.block(at).orElseThrow().block()).forEach(entries::add);
         if (entries.size() >= BlockIndexes.RUN_WEIGHT || at == gap.last()) {
-          save(new IndexRun.Heights(first, at), genesis, entries);
+          saveAndMerge(new IndexRun.Heights(first, at), genesis, entries);
           entries.clear();
           first = at + 1;
         }
@@ -134,22 +138,23 @@ final class PrunedIds {
     }
   }
 
-  private void save(IndexRun.Heights heights, Hash genesis, NavigableSet<IndexEntry> entries) {
+  private void saveAndMerge(
+      IndexRun.Heights heights, Hash genesis, NavigableSet<IndexEntry> entries) {
     folder.save(heights, genesis, entries);
-    forgetOldest(genesis);
+    dropOldestIds(genesis);
     do {
       folder.deleteUnused(this::isReplaced);
-    } while (folder.merge(0, Math.max(remembered, BlockIndexes.RUN_WEIGHT), () -> {}));
+    } while (folder.mergeIfDue(0, Math.max(remembered, BlockIndexes.RUN_WEIGHT), () -> {}));
   }
 
-  private void forgetOldest(Hash genesis) {
+  private void dropOldestIds(Hash genesis) {
     long newer = 0;
     for (RunFile run : folder.files().reversed()) {
-      if (newer >= remembered && run.count() > 0) {
+      if (newer >= remembered && run.entryCount() > 0) {
         folder.save(new IndexRun.Heights(1, run.heights().last()), genesis, List.of());
         return;
       }
-      newer += run.count();
+      newer += run.entryCount();
     }
   }
 
@@ -165,11 +170,11 @@ final class PrunedIds {
         });
   }
 
-  List<Bytes> complete(Bytes prefix, int limit, long pruned) {
+  List<Bytes> findByPrefix(Bytes prefix, int limit, long pruned) {
     return folder.search(
         runs -> {
           requireCovered(runs, pruned);
-          return RunFolder.complete(runs, prefix, limit);
+          return RunFolder.findByPrefix(runs, prefix, limit);
         });
   }
 
@@ -180,8 +185,8 @@ final class PrunedIds {
     }
   }
 
-  void release() {
-    folder.release();
+  void releaseOpenFiles() {
+    folder.releaseOpenFiles();
   }
 
   synchronized void close() {

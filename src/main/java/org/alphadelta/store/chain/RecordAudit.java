@@ -34,7 +34,7 @@ public final class RecordAudit {
         LevelFiles.checkBlocks(
             directory,
             entry -> {
-              audit.take(entry);
+              audit.onEntry(entry);
               onRecord.run();
             });
     return files.damages().isEmpty()
@@ -49,29 +49,29 @@ public final class RecordAudit {
     }
     Optional<LevelFiles.Damage> lost =
         old.findMissing()
-            .map(key -> CheckedRecords.damage(directory, key, "is missing").what())
+            .map(key -> CheckedRecords.damageError(directory, key, "is missing").what())
             .map(what -> new LevelFiles.Damage(directory, 0, what));
     return damage.or(() -> lost).stream().toList();
   }
 
-  private void take(LevelEntries.Entry entry) {
+  private void onEntry(LevelEntries.Entry entry) {
     boolean newest = !Arrays.equals(entry.key(), previous);
     previous = entry.key();
     if (newest && damage.isEmpty() && entry.value().isPresent()) {
       try {
-        count(entry.file(), entry.key(), entry.value().get());
+        verifyRecord(entry.file(), entry.key(), entry.value().get());
       } catch (StoreDamage found) {
         damage = Optional.of(new LevelFiles.Damage(entry.file(), entry.offset(), found.what()));
       }
     }
   }
 
-  private void count(Path file, byte[] key, byte[] stored) {
+  private void verifyRecord(Path file, byte[] key, byte[] stored) {
     if (BlockKeys.isWitness(key)) {
       unwitnessed -= digest(key, stored);
       return;
     }
-    old.add(key, CheckedRecords.content(file, key, stored));
+    old.add(key, CheckedRecords.verifyAndStripChecksum(file, key, stored));
     if (BlockKeys.hasWitness(key)) {
       unwitnessed += digest(BlockKeys.witness(key), CheckedRecords.checksumIn(stored));
     }

@@ -29,7 +29,7 @@ final class RecordCache {
 
   /** Returns a record from the cache, or else from the database. */
   Optional<byte[]> get(byte[] key, Function<byte[], Optional<byte[]>> database) {
-    if (!holds(key, 0)) {
+    if (!isCacheable(key, 0)) {
       return database.apply(key);
     }
     Bytes name = Bytes.of(key);
@@ -41,33 +41,33 @@ final class RecordCache {
       version = ended;
     }
     Optional<byte[]> value = database.apply(key);
-    remember(version, Map.of(name, value.map(Bytes::of)));
+    putIfCurrent(version, Map.of(name, value.map(Bytes::of)));
     return value;
   }
 
   /** Returns whether the cache takes a record with this key and a value of this size. */
-  static boolean holds(byte[] key, int bytes) {
-    return BlockKeys.isSingle(key) || (BlockKeys.isOfState(key) && bytes <= MAX_HEIGHT_BYTES);
+  static boolean isCacheable(byte[] key, int bytes) {
+    return BlockKeys.isSingleton(key) || (BlockKeys.isOfState(key) && bytes <= MAX_HEIGHT_BYTES);
   }
 
   /**
    * Forgets the records that a write is about to change, and returns the version that the database
    * will have. Writes must not overlap.
    */
-  synchronized long beforeWrite(Set<Bytes> keys) {
+  synchronized long invalidateForWrite(Set<Bytes> keys) {
     keys.forEach(records::remove);
     return ++begun;
   }
 
   /** Adds records that the database had at this version, unless another write has begun since. */
-  synchronized void remember(long version, Map<Bytes, Optional<Bytes>> values) {
+  synchronized void putIfCurrent(long version, Map<Bytes, Optional<Bytes>> values) {
     if (version != begun) {
       return;
     }
     ended = version;
     values.forEach(
         (key, value) -> {
-          if (holds(key.toArray(), value.map(Bytes::length).orElse(0))) {
+          if (isCacheable(key.toArray(), value.map(Bytes::length).orElse(0))) {
             records.put(key, value);
           }
         });

@@ -82,7 +82,7 @@ public record Retention(
    * Returns whether peers may have pruned the first blocks of an Alpha that began {@code ageMillis}
    * ago. They are assumed to keep at least half as many blocks as this node does.
    */
-  public boolean isLate(long ageMillis, Genesis alpha) {
+  public boolean mayPeersHavePruned(long ageMillis, Genesis alpha) {
     long keptMillis =
         LongMath.saturatedMultiply(
             blocks / 2 - alpha.header().quickBlocks(),

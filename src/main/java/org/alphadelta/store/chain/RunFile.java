@@ -60,7 +60,7 @@ final class RunFile implements IndexRun {
                       Digits.toLong(parts.group(3))));
     }
 
-    Path in(Path folder) {
+    Path pathIn(Path folder) {
       return folder.resolve(heights.first() + "-" + heights.last() + "-" + count + ".run");
     }
   }
@@ -73,10 +73,10 @@ final class RunFile implements IndexRun {
 
   RunFile(OpenFiles files, Path folder, Name name, Hash origin) {
     this.files = files;
-    this.path = name.in(folder);
+    this.path = name.pathIn(folder);
     this.name = name;
     this.origin = origin;
-    this.identity = identity(folder, name.heights(), origin);
+    this.identity = checksumSeed(folder, name.heights(), origin);
   }
 
   /**
@@ -96,13 +96,15 @@ final class RunFile implements IndexRun {
     disk.delete(temporary);
     Name name;
     try (DiskFile file = disk.create(temporary)) {
-      name = new Name(heights, writePages(file, identity(folder, heights, origin), entries, pause));
+      name =
+          new Name(
+              heights, writePages(file, checksumSeed(folder, heights, origin), entries, pause));
       file.sync();
     } catch (RuntimeException e) {
       disk.delete(temporary);
       throw e;
     }
-    disk.rename(temporary, name.in(folder));
+    disk.rename(temporary, name.pathIn(folder));
     disk.syncDirectory(folder);
     return name;
   }
@@ -127,11 +129,11 @@ final class RunFile implements IndexRun {
       }
       buffer.putInt(checksum(identity, page, buffer.slice(start, buffer.position() - start)));
     }
-    file.append(Bytes.first(buffer.array(), buffer.position()));
+    file.append(Bytes.copyOfPrefix(buffer.array(), buffer.position()));
     return count;
   }
 
-  private static Bytes identity(Path folder, IndexRun.Heights heights, Hash origin) {
+  private static Bytes checksumSeed(Path folder, IndexRun.Heights heights, Hash origin) {
     return Bytes.utf8(
         folder.getFileName() + " " + heights.first() + " " + heights.last() + " " + origin.hex());
   }
@@ -139,7 +141,7 @@ final class RunFile implements IndexRun {
   private static int checksum(Bytes identity, long page, ByteBuffer entries) {
     CRC32C crc = new CRC32C();
     crc.update(identity.toArray());
-    crc.update(BlockKeys.number(page));
+    crc.update(BlockKeys.encodeNumber(page));
     crc.update(entries);
     return (int) crc.getValue();
   }
@@ -154,7 +156,7 @@ final class RunFile implements IndexRun {
     return origin;
   }
 
-  long count() {
+  long entryCount() {
     return name.count();
   }
 
@@ -168,11 +170,11 @@ final class RunFile implements IndexRun {
     Optional<IndexEntry> below = Optional.empty();
     Optional<IndexEntry> above = Optional.empty();
     long low = 0;
-    long high = Math.ceilDiv(count(), PAGE_ENTRIES);
+    long high = Math.ceilDiv(entryCount(), PAGE_ENTRIES);
     for (int reads = 0; low < high; reads++) {
-      double from = below.map(RunFile::rank).orElse(0.0);
-      double width = above.map(RunFile::rank).orElse(1.0) - from;
-      double share = reads < GUESSES && width > 0 ? (rank(target) - from) / width : 0.5;
+      double from = below.map(RunFile::keySpaceFraction).orElse(0.0);
+      double width = above.map(RunFile::keySpaceFraction).orElse(1.0) - from;
+      double share = reads < GUESSES && width > 0 ? (keySpaceFraction(target) - from) / width : 0.5;
       long number = Math.clamp(low + (long) (share * (high - low)), low, high - 1);
       List<IndexEntry> page = readPage(number);
       int at = Collections.binarySearch(page, target);
@@ -193,8 +195,8 @@ final class RunFile implements IndexRun {
   }
 
   /** Returns the share of all possible keys that are below an entry's. */
-  private static double rank(IndexEntry entry) {
-    return (BlockKeys.number(entry.key().toArray()) >>> 11) * 0x1p-53;
+  private static double keySpaceFraction(IndexEntry entry) {
+    return (BlockKeys.decodeNumber(entry.key().toArray()) >>> 11) * 0x1p-53;
   }
 
   /** Reads all entries in order, one page at a time. */
@@ -211,11 +213,11 @@ final class RunFile implements IndexRun {
   }
 
   private long lastPage() {
-    return count() / PAGE_ENTRIES;
+    return entryCount() / PAGE_ENTRIES;
   }
 
   private List<IndexEntry> readPage(long number) {
-    int size = (int) Math.min(PAGE_ENTRIES, count() - number * PAGE_ENTRIES);
+    int size = (int) Math.min(PAGE_ENTRIES, entryCount() - number * PAGE_ENTRIES);
     int end = size * IndexEntry.BYTES;
     byte[] bytes = files.read(path, number * PAGE_BYTES, PAGE_BYTES).toArray();
     ByteBuffer page = ByteBuffer.wrap(bytes);
@@ -231,7 +233,7 @@ final class RunFile implements IndexRun {
       public IndexEntry get(int index) {
         int at = index * IndexEntry.BYTES;
         return new IndexEntry(
-            Bytes.between(bytes, at, at + Hash.LENGTH), page.getLong(at + Hash.LENGTH));
+            Bytes.copyOfRange(bytes, at, at + Hash.LENGTH), page.getLong(at + Hash.LENGTH));
       }
 
       @Override

@@ -55,7 +55,7 @@ final class RunFolder {
   }
 
   /** Lists the files. The result of a merge comes before the inputs that a crash has left. */
-  List<RunFile.Name> names() {
+  List<RunFile.Name> listFileNames() {
     return disk.list(folder).stream()
         .flatMap(name -> RunFile.Name.parse(name).stream())
         .sorted(
@@ -72,7 +72,7 @@ final class RunFolder {
    */
   void load(Function<IndexRun.Heights, Optional<Hash>> origins, boolean everyPage) {
     List<IndexRun> intact = new ArrayList<>();
-    for (RunFile.Name name : names()) {
+    for (RunFile.Name name : listFileNames()) {
       if (intact.isEmpty() || intact.getLast().heights().last() < name.heights().first()) {
         origins
             .apply(name.heights())
@@ -93,7 +93,7 @@ final class RunFolder {
     } catch (DiskFailure failure) {
       found.accept(StoreDamage.of(failure));
     } finally {
-      release();
+      releaseOpenFiles();
     }
     return false;
   }
@@ -117,7 +117,7 @@ final class RunFolder {
       try {
         return query.apply(readable);
       } catch (StoreDamage | DiskFailure failure) {
-        RunFile failed = blame(readable, failure);
+        RunFile failed = findAndDropFailedRun(readable, failure);
         List<IndexRun> now = runs;
         readable =
             (now.equals(current) ? readable : now)
@@ -129,14 +129,15 @@ final class RunFolder {
   }
 
   /** Returns the run that has failed, and leaves it out from now on if the file is at fault. */
-  private RunFile blame(List<? extends IndexRun> suspects, RuntimeException failure) {
+  private RunFile findAndDropFailedRun(
+      List<? extends IndexRun> suspects, RuntimeException failure) {
     StoreDamage damage =
         failure instanceof DiskFailure unreadable
             ? StoreDamage.of(unreadable)
             : (StoreDamage) failure;
     for (IndexRun run : suspects) {
       if (run instanceof RunFile file && file.path().equals(damage.file())) {
-        if (!isPassing(failure) && remove(file::equals)) {
+        if (!isTransient(failure) && remove(file::equals)) {
           found.accept(damage);
         }
         return file;
@@ -146,7 +147,7 @@ final class RunFolder {
   }
 
   /** A lack of file handles says nothing about the file. */
-  private boolean isPassing(RuntimeException failure) {
+  private boolean isTransient(RuntimeException failure) {
     return failure instanceof DiskFailure unreadable
         && unreadable.operation().equals("open")
         && disk.exists(unreadable.file());
@@ -165,7 +166,7 @@ final class RunFolder {
   }
 
   /** Returns at most {@code limit} keys that begin with a prefix. */
-  static List<Bytes> complete(List<IndexRun> runs, Bytes prefix, int limit) {
+  static List<Bytes> findByPrefix(List<IndexRun> runs, Bytes prefix, int limit) {
     List<Bytes> keys = new ArrayList<>();
     Bytes least = Bytes.of(Arrays.copyOf(prefix.toArray(), Hash.LENGTH));
     for (IndexRun run : runs.reversed()) {
@@ -211,7 +212,7 @@ final class RunFolder {
   private void save(
       IndexRun.Heights heights, Hash origin, Iterator<IndexEntry> entries, Runnable pause) {
     RunFile.Name name = RunFile.write(disk, folder, heights, origin, entries, pause);
-    release(); // The file may replace a damaged one of the same name.
+    releaseOpenFiles(); // The file may replace a damaged one of the same name.
     put(new RunFile(handles, folder, name, origin));
   }
 
@@ -221,8 +222,8 @@ final class RunFolder {
    * @param floor entries up to this height are left out
    * @param pause see {@link RunFile#write}
    */
-  boolean merge(long floor, long maxEntries, Runnable pause) {
-    List<RunFile> inputs = chooseInputs(floor, maxEntries);
+  boolean mergeIfDue(long floor, long maxEntries, Runnable pause) {
+    List<RunFile> inputs = chooseMergeInputs(floor, maxEntries);
     if (inputs.isEmpty()) {
       return false;
     }
@@ -241,7 +242,7 @@ final class RunFolder {
           Iterators.filter(all, entry -> entry.height() > floor),
           pause);
     } catch (StoreDamage | DiskFailure failure) {
-      RunFile failed = blame(inputs, failure);
+      RunFile failed = findAndDropFailedRun(inputs, failure);
       if (runs.contains(failed)) {
         throw failure;
       }
@@ -250,7 +251,7 @@ final class RunFolder {
   }
 
   /** Returns the longest row of adjacent files that is worth merging, or none. */
-  private List<RunFile> chooseInputs(long floor, long maxEntries) {
+  private List<RunFile> chooseMergeInputs(long floor, long maxEntries) {
     List<RunFile> files = files().stream().filter(run -> run.heights().last() > floor).toList();
     List<RunFile> best = List.of();
     for (int from = 0; from < files.size(); from++) {
@@ -260,7 +261,7 @@ final class RunFolder {
       for (int to = from;
           to < Math.min(files.size(), from + MAX_INPUTS) && files.get(to).heights().first() == next;
           to++) {
-        long size = Math.max(SMALL_ENTRIES, files.get(to).count());
+        long size = Math.max(SMALL_ENTRIES, files.get(to).entryCount());
         total += size;
         largest = Math.max(largest, size);
         next = files.get(to).heights().last() + 1;
@@ -297,13 +298,13 @@ final class RunFolder {
       // A killed process may have renamed their replacement without this sync.
       disk.syncDirectory(folder);
       unused.forEach(name -> disk.delete(folder.resolve(name)));
-      release();
+      releaseOpenFiles();
       disk.syncDirectory(folder);
     }
   }
 
-  void release() {
-    handles.release();
+  void releaseOpenFiles() {
+    handles.closeHandles();
   }
 
   void close() {

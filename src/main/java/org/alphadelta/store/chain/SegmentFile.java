@@ -20,7 +20,7 @@ import org.alphadelta.store.disk.StoreDamage;
  * <pre>
  * for each block  its frame: the lengths of the next two pieces (4 bytes each), and one byte
  *                   that is 1 if the block is the first of an append
- *                 its {@linkplain SegmentRecord#summary summary}
+ *                 its {@linkplain SegmentRecord#encodeSummary summary}
  *                 its transactions
  * once closed     for each block, the position of its frame (4 bytes)
  *                 the number of blocks (4 bytes)
@@ -64,7 +64,7 @@ record SegmentFile(Path path, DiskFile file, Hash genesis, long first) {
   }
 
   Bytes encode(long height, SegmentRecord record, boolean beginsAppend) {
-    Bytes summary = record.summary();
+    Bytes summary = record.encodeSummary();
     Bytes transactions = record.transactions();
     Frame frame =
         new Frame(summary.length() + CHECKSUM, transactions.length() + CHECKSUM, beginsAppend);
@@ -75,16 +75,16 @@ record SegmentFile(Path path, DiskFile file, Hash genesis, long first) {
   void appendTable(ImmutableIntArray positions) {
     List<Bytes> table = new ArrayList<>();
     for (int i = 0; i < positions.length(); i++) {
-      table.add(withChecksums(first + i, number(positions.get(i))));
+      table.add(withChecksums(first + i, encodeInt(positions.get(i))));
     }
-    table.add(withChecksums(first, number(positions.length())));
+    table.add(withChecksums(first, encodeInt(positions.length())));
     file.append(Bytes.join(table));
     ClosedFile.appendFooter(file);
   }
 
   SegmentRecord read(long height, long position, boolean withTransactions) {
     Frame frame = Frame.of(readPiece(height, position, FRAME));
-    return SegmentRecord.of(
+    return SegmentRecord.decode(
         readPiece(height, position + FRAME, frame.summary()),
         withTransactions
             ? readPiece(height, position + FRAME + frame.summary(), frame.transactions())
@@ -94,9 +94,9 @@ record SegmentFile(Path path, DiskFile file, Hash genesis, long first) {
   /**
    * Returns the positions of the records up to {@code last}, which must take {@code length} bytes.
    */
-  ImmutableIntArray scan(long last, int length) {
+  ImmutableIntArray scanRecordPositions(long last, int length) {
     if (file.size() < length) {
-      throw damage(path, file.size(), "the file ends here, but it had " + length + " bytes");
+      throw damageError(path, file.size(), "the file ends here, but it had " + length + " bytes");
     }
     ImmutableIntArray.Builder positions = ImmutableIntArray.builder();
     Bytes buffer = Bytes.EMPTY;
@@ -113,7 +113,7 @@ record SegmentFile(Path path, DiskFile file, Hash genesis, long first) {
       at += Frame.of(requirePiece(height, at, frame, FRAME)).recordBytes();
     }
     if (at != length) {
-      throw damage(path, at, "block " + last + " ends here, but it ended at byte " + length);
+      throw damageError(path, at, "block " + last + " ends here, but it ended at byte " + length);
     }
     return positions.build();
   }
@@ -124,7 +124,8 @@ record SegmentFile(Path path, DiskFile file, Hash genesis, long first) {
   boolean hasAppendAbove(long limit, long height, long position) {
     long at = position;
     for (long next = height; ; next++) {
-      Optional<Frame> frame = content(next, file.read(at, FRAME), FRAME).map(Frame::of);
+      Optional<Frame> frame =
+          verifyAndStripChecksum(next, file.read(at, FRAME), FRAME).map(Frame::of);
       if (frame.isEmpty() || (next > limit && frame.get().beginsAppend())) {
         return frame.isPresent();
       }
@@ -133,32 +134,32 @@ record SegmentFile(Path path, DiskFile file, Hash genesis, long first) {
   }
 
   /** Returns the height of the last block in a closed segment. */
-  long readLast() {
+  long readLastHeight() {
     return first + readNumber(first, readFooter().length() - NUMBER) - 1;
   }
 
   /** Returns the position of a record in a closed segment that ends with the block {@code last}. */
-  int locate(long height, long last) {
+  int readRecordPosition(long height, long last) {
     return readNumber(height, file.size() - ClosedFile.FOOTER_BYTES - NUMBER * (last - height + 2));
   }
 
-  /** Like {@link #readLast}, but verifies every byte. */
+  /** Like {@link #readLastHeight}, but verifies every byte. */
   long verifyClosed() {
-    long last = readLast();
+    long last = readLastHeight();
     for (long height = first; height <= last; height++) {
-      read(height, locate(height, last), true);
+      read(height, readRecordPosition(height, last), true);
     }
     if (!readFooter().matches(file)) {
-      throw damage(path, 0, "the file does not match its digest");
+      throw damageError(path, 0, "the file does not match its digest");
     }
     return last;
   }
 
   private ClosedFile readFooter() {
-    return ClosedFile.read(file)
+    return ClosedFile.readFooter(file)
         .orElseThrow(
             () ->
-                damage(
+                damageError(
                     path,
                     Math.max(0, file.size() - ClosedFile.FOOTER_BYTES),
                     "the file is cut short, or its footer has changed"));
@@ -174,14 +175,14 @@ record SegmentFile(Path path, DiskFile file, Hash genesis, long first) {
 
   private Bytes requirePiece(long height, long position, Bytes piece, int length) {
     if (piece.length() < length) {
-      throw damage(path, file.size(), "the file ends before the end of block " + height);
+      throw damageError(path, file.size(), "the file ends before the end of block " + height);
     }
-    return content(height, piece, length)
+    return verifyAndStripChecksum(height, piece, length)
         .orElseThrow(
-            () -> damage(path, position, "block " + height + " does not match its checksum"));
+            () -> damageError(path, position, "block " + height + " does not match its checksum"));
   }
 
-  private Optional<Bytes> content(long height, Bytes piece, int length) {
+  private Optional<Bytes> verifyAndStripChecksum(long height, Bytes piece, int length) {
     return piece.length() < length
         ? Optional.empty()
         : Optional.of(piece.slice(0, length - CHECKSUM))
@@ -200,14 +201,15 @@ record SegmentFile(Path path, DiskFile file, Hash genesis, long first) {
   }
 
   private Bytes checksum(long height, Bytes content) {
-    return number(Checksum.of(genesis.bytes(), Bytes.of(BlockKeys.number(height)), content));
+    return encodeInt(
+        Checksum.of(genesis.bytes(), Bytes.of(BlockKeys.encodeNumber(height)), content));
   }
 
-  private static Bytes number(int value) {
+  private static Bytes encodeInt(int value) {
     return Bytes.of(Ints.toByteArray(value));
   }
 
-  static StoreDamage damage(Path path, long position, String what) {
+  static StoreDamage damageError(Path path, long position, String what) {
     return new StoreDamage(path, position, what + "; see docs/monitoring/damage.md");
   }
 }

@@ -20,7 +20,7 @@ record SegmentRecord(
     Bytes transactions) {
 
   /** Returns all parts but the transactions, each after its length in 4 bytes. */
-  Bytes summary() {
+  Bytes encodeSummary() {
     ByteBuffer out = ByteBuffer.allocate(summaryBytes());
     for (Bytes part : List.of(header, subtrees, newAccounts, certificate, previousCertificate)) {
       out.putInt(part.length()).put(part.toArray());
@@ -37,7 +37,7 @@ record SegmentRecord(
         + previousCertificate.length();
   }
 
-  static SegmentRecord of(Bytes summary, Bytes transactions) {
+  static SegmentRecord decode(Bytes summary, Bytes transactions) {
     ByteBuffer in = ByteBuffer.wrap(summary.toArray());
     return new SegmentRecord(
         readPart(in), readPart(in), readPart(in), readPart(in), readPart(in), transactions);

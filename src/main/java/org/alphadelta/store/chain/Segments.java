@@ -59,7 +59,7 @@ final class Segments implements AutoCloseable {
    * @param length its committed bytes. With 0, it need not exist.
    */
   record End(Hash genesis, long height, long first, int length) {
-    static End after(Hash genesis, long height) {
+    static End emptyAfter(Hash genesis, long height) {
       return new End(genesis, height, height + 1, 0);
     }
 
@@ -121,14 +121,14 @@ final class Segments implements AutoCloseable {
 
   void load(End end, List<SegmentRecord> waiting) {
     firsts.clear();
-    firsts.addAll(list());
-    tail = Optional.of(new Tail(end, Suppliers.memoize(() -> scan(end)), waiting));
+    firsts.addAll(listFirstHeights());
+    tail = Optional.of(new Tail(end, Suppliers.memoize(() -> scanOpenSegment(end)), waiting));
   }
 
-  private ImmutableIntArray scan(End end) {
+  private ImmutableIntArray scanOpenSegment(End end) {
     return end.length() == 0
         ? ImmutableIntArray.of()
-        : use(end.first(), open -> open.scan(end.height(), end.length()));
+        : readSegment(end.first(), open -> open.scanRecordPositions(end.height(), end.length()));
   }
 
   /** Returns false for a store without a genesis, and for one that is not converted yet. */
@@ -146,7 +146,7 @@ final class Segments implements AutoCloseable {
   }
 
   /** Returns the first heights of the files in the folder, whether or not they are committed. */
-  List<Long> list() {
+  List<Long> listFirstHeights() {
     return disk.list(folder, NAME.asMatchPredicate()).stream()
         .map(name -> Digits.toLong(name.replace(SUFFIX, "")))
         .sorted()
@@ -158,7 +158,7 @@ final class Segments implements AutoCloseable {
   }
 
   /** Returns the last height of the segment with this block, or empty if that segment is open. */
-  Optional<Long> lastOfClosed(long height) {
+  Optional<Long> findClosedSegmentEnd(long height) {
     long open = end().first();
     return height >= open
         ? Optional.empty()
@@ -178,20 +178,20 @@ final class Segments implements AutoCloseable {
     long open = now.end().first();
     if (height >= open) {
       int position = now.positions().get().get((int) (height - open));
-      return use(open, file -> file.read(height, position, withTransactions));
+      return readSegment(open, file -> file.read(height, position, withTransactions));
     }
-    return use(
-        firstOf(height),
+    return readSegment(
+        segmentStartOf(height),
         file -> {
-          long last = file.readLast();
+          long last = file.readLastHeight();
           if (height > last) {
-            throw missing(last + 1);
+            throw missingSegmentError(last + 1);
           }
-          return file.read(height, file.locate(height, last), withTransactions);
+          return file.read(height, file.readRecordPosition(height, last), withTransactions);
         });
   }
 
-  private long firstOf(long height) {
+  private long segmentStartOf(long height) {
     return Objects.requireNonNullElse(firsts.floor(height), height);
   }
 
@@ -199,7 +199,7 @@ final class Segments implements AutoCloseable {
    * Like {@link #write}, but lets a small block wait, unless it begins or closes a segment. The
    * caller commits a waiting block itself.
    */
-  Tail add(List<SegmentRecord> records, long maxBlocks) {
+  Tail writeOrDefer(List<SegmentRecord> records, long maxBlocks) {
     Tail now = tail.orElseThrow();
     List<SegmentRecord> waiting = Stream.concat(now.waiting().stream(), records.stream()).toList();
     long length = now.end().length();
@@ -207,7 +207,7 @@ final class Segments implements AutoCloseable {
       length += SegmentFile.sizeOf(record);
     }
     return records.size() == 1
-            && WaitingBlocks.admits(now.height() + 1, records.getFirst())
+            && WaitingBlocks.canWait(now.height() + 1, records.getFirst())
             && now.end().length() > 0
             && !isFull(now.height() + 1, length, maxBlocks)
         ? new Tail(now.end(), now.positions(), waiting)
@@ -236,14 +236,17 @@ final class Segments implements AutoCloseable {
     try (DiskFile file = isNew ? disk.create(path) : disk.open(path)) {
       SegmentFile segment = new SegmentFile(path, file, end.genesis(), end.first());
       if (file.size() != end.length()) {
-        throw SegmentFile.damage(path, file.size(), "another program has changed the file's size");
+        throw SegmentFile.damageError(
+            path, file.size(), "another program has changed the file's size");
       }
       Tail next = writeRecords(segment, records);
       if (isFull(next.height(), next.end().length(), maxBlocks)) {
         segment.appendTable(next.positions().get());
         next =
             new Tail(
-                End.after(end.genesis(), next.end().height()), ImmutableIntArray::of, List.of());
+                End.emptyAfter(end.genesis(), next.end().height()),
+                ImmutableIntArray::of,
+                List.of());
       }
       file.sync();
       if (isNew) {
@@ -282,7 +285,7 @@ final class Segments implements AutoCloseable {
   /**
    * Durably removes what a crash has left beyond the end. First call {@link #requireNoLaterCommit}.
    */
-  void cutUnfinished() {
+  void truncateUncommitted() {
     End end = end();
     Path path = path(end.first());
     if (!tail.orElseThrow().positions().get().isEmpty()) {
@@ -305,10 +308,10 @@ final class Segments implements AutoCloseable {
     End end = end();
     if (firsts.higher(end.first()) != null
         || (firsts.contains(end.first())
-            && use(
+            && readSegment(
                 end.first(),
                 open -> open.hasAppendAbove(height() + 1, end.height() + 1, end.length())))) {
-      throw SegmentFile.damage(
+      throw SegmentFile.damageError(
           path(end.first()),
           end.length(),
           "final blocks follow, but the LevelDB beside this folder ends at height " + height());
@@ -317,15 +320,16 @@ final class Segments implements AutoCloseable {
 
   /** Throws {@link StoreDamage} if a segment begins above the last block that LevelDB knows of. */
   void requireNoneAbove(long height) {
-    if (list().stream().anyMatch(first -> first > height)) {
-      throw SegmentFile.damage(folder, 0, "the LevelDB of these blocks is missing or out of date");
+    if (listFirstHeights().stream().anyMatch(first -> first > height)) {
+      throw SegmentFile.damageError(
+          folder, 0, "the LevelDB of these blocks is missing or out of date");
     }
   }
 
   /** Returns the first heights of the closed segments that have no block above a height. */
   List<Long> closedUpTo(long height) {
     return firsts.headSet(height, true).stream()
-        .filter(first -> lastOfClosed(first).filter(last -> last <= height).isPresent())
+        .filter(first -> findClosedSegmentEnd(first).filter(last -> last <= height).isPresent())
         .toList();
   }
 
@@ -335,7 +339,7 @@ final class Segments implements AutoCloseable {
       disk.delete(path(first));
       disk.syncDirectory(folder);
       firsts.remove(first);
-      files.release();
+      files.closeHandles();
     }
   }
 
@@ -345,12 +349,12 @@ final class Segments implements AutoCloseable {
    *
    * @param isReadWhole selects the files of which every byte is verified, and not only the framing
    */
-  List<StoreDamage> check(long pruned, Predicate<Path> isReadWhole) {
+  List<StoreDamage> findDamage(long pruned, Predicate<Path> isReadWhole) {
     List<StoreDamage> found = new ArrayList<>();
     long height = pruned + 1;
     while (height <= end().height()) {
-      Optional<Long> closed = lastOfClosed(height);
-      long first = closed.isPresent() ? firstOf(height) : end().first();
+      Optional<Long> closed = findClosedSegmentEnd(height);
+      long first = closed.isPresent() ? segmentStartOf(height) : end().first();
       long last = closed.orElse(end().height());
       try {
         boolean isWhole = isReadWhole.test(path(first));
@@ -368,29 +372,31 @@ final class Segments implements AutoCloseable {
   }
 
   private void checkClosed(long first, long last, boolean isWhole) {
-    long found = use(first, isWhole ? SegmentFile::verifyClosed : SegmentFile::readLast);
+    long found =
+        readSegment(first, isWhole ? SegmentFile::verifyClosed : SegmentFile::readLastHeight);
     if (found < last) {
-      throw missing(found + 1);
+      throw missingSegmentError(found + 1);
     }
   }
 
-  private <T> T use(long first, Function<SegmentFile, T> reading) {
+  private <T> T readSegment(long first, Function<SegmentFile, T> reading) {
     Path path = path(first);
     try {
       return files.read(
           path, file -> reading.apply(new SegmentFile(path, file, end().genesis(), first)));
     } catch (DiskFailure failure) {
-      throw disk.exists(path) ? failure : missing(first);
+      throw disk.exists(path) ? failure : missingSegmentError(first);
     }
   }
 
-  private StoreDamage missing(long height) {
-    return SegmentFile.damage(path(height), 0, "the segment with block " + height + " is missing");
+  private StoreDamage missingSegmentError(long height) {
+    return SegmentFile.damageError(
+        path(height), 0, "the segment with block " + height + " is missing");
   }
 
   /** Closes the files. The next read opens them again. */
-  void release() {
-    files.release();
+  void releaseOpenFiles() {
+    files.closeHandles();
   }
 
   @Override

@@ -55,7 +55,7 @@ public final class SnapshotFiles {
    *
    * @throws StoreDamage if their files have been damaged since the download
    */
-  List<CommitteeChange> changesUpTo(StateSnapshot snapshot, Committee founders) {
+  List<CommitteeChange> readChangesUpTo(StateSnapshot snapshot, Committee founders) {
     Header header = snapshot.header();
     List<CommitteeChange> changes =
         changes().read(header.chain()).stream()
@@ -74,7 +74,7 @@ public final class SnapshotFiles {
    * one, until this node has made its own.
    */
   public Optional<Bytes> offered(GenesisPairId pair) {
-    return content(pair, BEGIN).or(() -> content(pair, OFFERED));
+    return readContent(pair, BEGIN).or(() -> readContent(pair, OFFERED));
   }
 
   /**
@@ -82,8 +82,9 @@ public final class SnapshotFiles {
    * be cleaned up after a crash. Also deletes the trees of an earlier snapshot that a crash left
    * unfinished.
    */
-  public void prepare(GenesisPairId pair, PairSnapshot next) {
-    snapshot(pair, UNFINISHED).ifPresent(left -> giveUp(pair, left.trees().toList()));
+  public void markUnfinished(GenesisPairId pair, PairSnapshot next) {
+    readSnapshot(pair, UNFINISHED)
+        .ifPresent(left -> deleteUnfinishedTrees(pair, left.treeRoots().toList()));
     file(pair, UNFINISHED).replace(next.canonical());
   }
 
@@ -92,27 +93,27 @@ public final class SnapshotFiles {
    * The previously served snapshot and any downloaded snapshot are discarded, along with the trees
    * that only they used.
    */
-  public void offer(GenesisPairId pair, PairSnapshot snapshot) {
+  public void replaceServed(GenesisPairId pair, PairSnapshot snapshot) {
     Set<Hash> earlier = new HashSet<>();
-    snapshot(pair, OFFERED).ifPresent(old -> old.trees().forEach(earlier::add));
-    begin(pair).ifPresent(old -> old.trees().forEach(earlier::add));
+    readSnapshot(pair, OFFERED).ifPresent(old -> old.treeRoots().forEach(earlier::add));
+    readDownloaded(pair).ifPresent(old -> old.treeRoots().forEach(earlier::add));
     // Mark the old snapshot as unfinished, so that its trees are cleaned up after a crash.
-    content(pair, OFFERED).ifPresent(old -> file(pair, UNFINISHED).replace(old));
+    readContent(pair, OFFERED).ifPresent(old -> file(pair, UNFINISHED).replace(old));
     file(pair, OFFERED).replace(snapshot.canonical());
-    snapshot.trees().forEach(earlier::remove);
+    snapshot.treeRoots().forEach(earlier::remove);
     disk.delete(file(pair, BEGIN).path());
-    trees.remove(earlier);
+    trees.deleteTreesAndOrphans(earlier);
   }
 
   /**
    * Deletes the state trees of a snapshot that could not be completed, given their root hashes.
    * Trees that the served or the downloaded snapshot also uses are kept.
    */
-  public void giveUp(GenesisPairId pair, Collection<Hash> unfinished) {
+  public void deleteUnfinishedTrees(GenesisPairId pair, Collection<Hash> unfinished) {
     Set<Hash> gone = new HashSet<>(unfinished);
-    snapshot(pair, OFFERED).ifPresent(old -> old.trees().forEach(gone::remove));
-    begin(pair).ifPresent(old -> old.trees().forEach(gone::remove));
-    trees.remove(gone);
+    readSnapshot(pair, OFFERED).ifPresent(old -> old.treeRoots().forEach(gone::remove));
+    readDownloaded(pair).ifPresent(old -> old.treeRoots().forEach(gone::remove));
+    trees.deleteTreesAndOrphans(gone);
   }
 
   /**
@@ -121,12 +122,13 @@ public final class SnapshotFiles {
    * written.
    */
   public boolean discardFetchedExcept(Set<Hash> needed) {
-    List<Hash> unneeded = trees.fetched().stream().filter(root -> !needed.contains(root)).toList();
+    List<Hash> unneeded =
+        trees.listFetched().stream().filter(root -> !needed.contains(root)).toList();
     return unneeded.isEmpty()
-        || StateFiles.unlessWriting(
+        || StateFiles.tryRunCleanup(
             () -> {
               Set<Hash> used = treesOfSnapshots(any -> true);
-              unneeded.forEach(root -> trees.discard(root, used.contains(root)));
+              unneeded.forEach(root -> trees.deleteFetched(root, used.contains(root)));
             });
   }
 
@@ -137,11 +139,11 @@ public final class SnapshotFiles {
   public void drop(GenesisPairId pair) {
     List<String> suffixes = List.of(OFFERED, BEGIN, UNFINISHED);
     InheritanceFiles inherited = new InheritanceFiles(disk, home);
-    Set<Hash> gone = new HashSet<>(inherited.release(pair));
+    Set<Hash> gone = new HashSet<>(inherited.releaseTrees(pair));
     suffixes.forEach(
-        suffix -> snapshot(pair, suffix).ifPresent(old -> old.trees().forEach(gone::add)));
+        suffix -> readSnapshot(pair, suffix).ifPresent(old -> old.treeRoots().forEach(gone::add)));
     gone.removeAll(treesOfSnapshots(name -> !name.startsWith(pair.alpha().hex())));
-    trees.remove(gone);
+    trees.deleteTreesAndOrphans(gone);
     inherited.delete(pair);
     suffixes.forEach(suffix -> new FileTree(disk, file(pair, suffix).path()).delete());
   }
@@ -154,7 +156,7 @@ public final class SnapshotFiles {
         PairSnapshot.CODEC
             .decode(content)
             .toOptional()
-            .ifPresent(one -> one.trees().forEach(used::add));
+            .ifPresent(one -> one.treeRoots().forEach(used::add));
       }
     }
     return used;
@@ -175,10 +177,10 @@ public final class SnapshotFiles {
           .copy(pair.id().chain(kind), new InheritanceFiles(to.disk, to.home));
       changes().copy(pair.id().chain(kind), to.changes());
     }
-    newest(pair.id())
+    readServed(pair.id())
         .ifPresent(
             offered -> {
-              offered.trees().forEach(tree -> trees.copy(tree, to.trees));
+              offered.treeRoots().forEach(tree -> trees.copy(tree, to.trees));
               to.file(pair.id(), OFFERED).replace(offered.canonical());
             });
   }
@@ -187,42 +189,42 @@ public final class SnapshotFiles {
    * Returns the downloaded snapshot from which this node starts both chains, or empty if there is
    * none.
    */
-  public Optional<PairSnapshot> begin(GenesisPairId pair) {
-    return snapshot(pair, BEGIN);
+  public Optional<PairSnapshot> readDownloaded(GenesisPairId pair) {
+    return readSnapshot(pair, BEGIN);
   }
 
   /**
    * Records that this node will start both chains from a downloaded snapshot instead of from the
    * genesis. The snapshot's state trees and {@link #changes} must already be stored.
    */
-  public void beginWith(GenesisPairId pair, PairSnapshot snapshot) {
+  public void saveDownloaded(GenesisPairId pair, PairSnapshot snapshot) {
     file(pair, BEGIN).replace(snapshot.canonical());
   }
 
   /**
    * Discards the downloaded snapshot, if there is one, so that the chains start from their genesis.
    */
-  public void forgetBegin(GenesisPairId pair) {
-    begin(pair)
+  public void deleteDownloaded(GenesisPairId pair) {
+    readDownloaded(pair)
         .ifPresent(
             old -> {
               disk.delete(file(pair, BEGIN).path());
               disk.syncDirectory(home.state());
-              giveUp(pair, old.trees().toList());
+              deleteUnfinishedTrees(pair, old.treeRoots().toList());
             });
   }
 
   /** Returns the snapshot that is served to peers. */
-  public Optional<PairSnapshot> newest(GenesisPairId pair) {
-    return begin(pair).or(() -> snapshot(pair, OFFERED));
+  public Optional<PairSnapshot> readServed(GenesisPairId pair) {
+    return readDownloaded(pair).or(() -> readSnapshot(pair, OFFERED));
   }
 
-  private Optional<PairSnapshot> snapshot(GenesisPairId pair, String suffix) {
-    return content(pair, suffix)
+  private Optional<PairSnapshot> readSnapshot(GenesisPairId pair, String suffix) {
+    return readContent(pair, suffix)
         .flatMap(content -> PairSnapshot.CODEC.decode(content).toOptional());
   }
 
-  private Optional<Bytes> content(GenesisPairId pair, String suffix) {
+  private Optional<Bytes> readContent(GenesisPairId pair, String suffix) {
     return file(pair, suffix).read() instanceof CheckedFile.Content(Bytes content)
         ? Optional.of(content)
         : Optional.empty();

@@ -107,7 +107,7 @@ final class SortedEntries implements Iterable<IndexEntry> {
 
   private synchronized IndexEntry decode(int offset) {
     return new IndexEntry(
-        Bytes.between(content, offset, offset + Hash.LENGTH),
+        Bytes.copyOfRange(content, offset, offset + Hash.LENGTH),
         ByteBuffer.wrap(content).getLong(offset + Hash.LENGTH) ^ Long.MIN_VALUE);
   }
 }

@@ -79,22 +79,22 @@ public final class StateFiles {
    * Returns whether all chunks of these genesis accounts are stored and were validated for this
    * number of accounts. This reads every chunk.
    */
-  public boolean has(AccountsRoot accounts) {
-    return isChecked(accounts) && holds(accounts.root());
+  public boolean hasValidatedAccounts(AccountsRoot accounts) {
+    return isValidated(accounts) && hasCompleteTree(accounts.root());
   }
 
   /**
    * Returns whether these accounts were validated and are stored permanently, not just for an open
    * proposal. This reads no chunk.
    */
-  public boolean keeps(AccountsRoot accounts) {
-    return isChecked(accounts) && !marks.has(accounts.root().hex());
+  public boolean hasPermanentAccounts(AccountsRoot accounts) {
+    return isValidated(accounts) && !marks.has(accounts.root().hex());
   }
 
-  private boolean isChecked(AccountsRoot accounts) {
-    return checkedFile(accounts.root())
+  private boolean isValidated(AccountsRoot accounts) {
+    return validationMarkerFile(accounts.root())
         .read(Codec.SMALL_BYTES)
-        .filter(checkedAs(accounts)::equals)
+        .filter(validationMarker(accounts)::equals)
         .isPresent();
   }
 
@@ -103,23 +103,23 @@ public final class StateFiles {
    * nothing if the tree is already here for another reason.
    */
   public void markFetched(Hash root) {
-    if (!disk.exists(outlineFile(root).path()) && !disk.exists(checkedFile(root).path())) {
+    if (!disk.exists(outlineFile(root).path()) && !disk.exists(validationMarkerFile(root).path())) {
       marks.add(root.hex());
     }
   }
 
   /** Returns the roots of the trees that were downloaded only for open proposals. */
-  public List<Hash> fetched() {
+  public List<Hash> listFetched() {
     return marks.list().stream().filter(CHUNK.asMatchPredicate()).map(Hash::ofHex).toList();
   }
 
-  /** Makes a tree permanent, so that {@link #fetched} no longer lists it. */
-  public void keep(Hash root) {
+  /** Makes a tree permanent, so that {@link #listFetched} no longer lists it. */
+  public void markPermanent(Hash root) {
     marks.remove(root.hex());
   }
 
   /** Marks a tree as the accounts that a chain inherits, so that no clean-up ever deletes it. */
-  public void keepInherited(Hash root) {
+  public void markInherited(Hash root) {
     synchronized (ONE_WRITER) {
       if (!disk.exists(inheritedFile(root).path())) {
         inheritedFile(root).replace(root.bytes());
@@ -127,8 +127,8 @@ public final class StateFiles {
     }
   }
 
-  /** Undoes {@link #keepInherited}. */
-  void releaseInherited(Hash root) {
+  /** Undoes {@link #markInherited}. */
+  void unmarkInherited(Hash root) {
     inheritedFile(root).delete();
   }
 
@@ -137,34 +137,34 @@ public final class StateFiles {
   }
 
   /** Returns whether a tree's outline and all its chunks are readable. This reads every chunk. */
-  public boolean holds(Hash root) {
-    return outline(root).filter(all -> unreadable(all).isEmpty()).isPresent();
+  public boolean hasCompleteTree(Hash root) {
+    return readOutline(root).filter(all -> findUnreadableParts(all).isEmpty()).isPresent();
   }
 
   /**
-   * Deletes a tree that {@link #fetched} lists, except for the chunks that other trees use. Call it
-   * from {@link #unlessWriting}.
+   * Deletes a tree that {@link #listFetched} lists, except for the chunks that other trees use.
+   * Call it from {@link #tryRunCleanup}.
    *
    * @param shared true if a snapshot uses the tree, which then becomes the snapshot's to delete
    */
-  void discard(Hash root, boolean shared) {
-    checkedFile(root).delete();
+  void deleteFetched(Hash root, boolean shared) {
+    validationMarkerFile(root).delete();
     if (!shared) {
       synchronized (ONE_WRITER) {
-        disk.list(directory, AtomicFile::isLeftover).stream()
-            .filter(name -> isOf(root, name))
+        disk.list(directory, AtomicFile::isTemporaryName).stream()
+            .filter(name -> isFileOfTree(root, name))
             .forEach(name -> disk.delete(directory.resolve(name)));
       }
-      remove(Set.of(root));
+      deleteTreesAndOrphans(Set.of(root));
     }
     marks.remove(root.hex());
   }
 
-  private boolean isOf(Hash root, String name) {
+  private boolean isFileOfTree(Hash root, String name) {
     return name.startsWith(root.hex())
-        || outline(root).stream()
-            .flatMap(this::files)
-            .anyMatch(part -> name.startsWith(part.file().hex()));
+        || readOutline(root).stream()
+            .flatMap(this::nonEmptyParts)
+            .anyMatch(part -> name.startsWith(part.fileHash().hex()));
   }
 
   /**
@@ -172,11 +172,11 @@ public final class StateFiles {
    * is being written.
    */
   public boolean removeUnlistedChunks() {
-    return unlessWriting(() -> remove(Set.of()));
+    return tryRunCleanup(() -> deleteTreesAndOrphans(Set.of()));
   }
 
   /** Runs code that writes chunks before their outline. No unlisted chunk is deleted meanwhile. */
-  public static void writing(Runnable trees) {
+  public static void runWithoutCleanup(Runnable trees) {
     UNLISTED.get().readLock().lock();
     try {
       trees.run();
@@ -185,8 +185,8 @@ public final class StateFiles {
     }
   }
 
-  /** Runs a deletion and returns true, unless another thread is in {@link #writing}. */
-  static boolean unlessWriting(Runnable deletion) {
+  /** Runs a deletion and returns true, unless another thread is in {@link #runWithoutCleanup}. */
+  static boolean tryRunCleanup(Runnable deletion) {
     if (!UNLISTED.get().writeLock().tryLock()) {
       return false;
     }
@@ -198,30 +198,30 @@ public final class StateFiles {
     }
   }
 
-  public long bytes(StatePart part) {
-    return chunkFile(part.file()).size();
+  public long chunkFileBytes(StatePart part) {
+    return chunkFile(part.fileHash()).size();
   }
 
   /**
    * Writes a marker file to record that all genesis accounts under this root hash have been
-   * validated. {@link #has} requires the marker.
+   * validated. {@link #hasValidatedAccounts} requires the marker.
    */
-  public void checked(AccountsRoot accounts) {
-    checkedFile(accounts.root()).replace(checkedAs(accounts));
+  public void markValidated(AccountsRoot accounts) {
+    validationMarkerFile(accounts.root()).replace(validationMarker(accounts));
   }
 
-  private static Bytes checkedAs(AccountsRoot accounts) {
+  private static Bytes validationMarker(AccountsRoot accounts) {
     return Bytes.utf8(
         accounts.count() + accounts.restart().map(old -> " and " + old.receipts()).orElse(""));
   }
 
-  private AtomicFile checkedFile(Hash root) {
+  private AtomicFile validationMarkerFile(Hash root) {
     return new AtomicFile(disk, directory.resolve(root.hex() + CHECKED));
   }
 
   /**
    * Divides a tree into chunks and writes them, and then their outline. Chunks that are already
-   * stored are not written again. Call it from {@link #writing}.
+   * stored are not written again. Call it from {@link #runWithoutCleanup}.
    *
    * @param beforeChunk runs before each chunk, and may throw to abort
    */
@@ -238,7 +238,7 @@ public final class StateFiles {
   }
 
   private void writeUnlessStored(StatePart part, Bytes content) {
-    if (!encodedChunk(part.file()).equals(Optional.of(content))) {
+    if (!readEncodedChunk(part.fileHash()).equals(Optional.of(content))) {
       writeEncoded(part, content);
     }
   }
@@ -253,7 +253,7 @@ public final class StateFiles {
 
   /** Stores the canonical bytes of a part's chunk or section, which the caller has verified. */
   public void writeEncoded(StatePart part, Bytes chunk) {
-    replace(chunkFile(part.file()), part.file(), chunk);
+    replace(chunkFile(part.fileHash()), part.fileHash(), chunk);
   }
 
   private static void replace(CheckedFile file, Hash name, Bytes content) {
@@ -266,64 +266,68 @@ public final class StateFiles {
    * Returns the canonical bytes of a state tree's outline (its list of parts), or empty if it is
    * missing or damaged.
    */
-  public Optional<Bytes> encodedOutline(Hash root) {
-    return content(outlineFile(root), root);
+  public Optional<Bytes> readEncodedOutline(Hash root) {
+    return readContent(outlineFile(root), root);
   }
 
   /** Returns a state tree's outline (its list of parts), or empty if it is missing or damaged. */
-  public Optional<StateOutline> outline(Hash root) {
-    return encodedOutline(root)
+  public Optional<StateOutline> readOutline(Hash root) {
+    return readEncodedOutline(root)
         .flatMap(content -> StateOutline.CODEC.decode(content).toOptional())
-        .filter(outline -> outline.isOf(root));
+        .filter(outline -> outline.matches(root));
   }
 
   /**
    * Returns the canonical bytes of the chunk that holds one part of a state tree, or empty if it is
    * missing or damaged.
    */
-  public Optional<Bytes> encodedChunk(Hash part) {
-    return content(chunkFile(part), part);
+  public Optional<Bytes> readEncodedChunk(Hash part) {
+    return readContent(chunkFile(part), part);
   }
 
   /**
    * Returns the chunk that holds one part of a state tree, or empty if it is missing or damaged.
    */
-  public Optional<StateChunk> chunk(StatePart part) {
+  public Optional<StateChunk> readChunk(StatePart part) {
     return part.entries() == 0
         ? Optional.of(new StateChunk(List.of()))
-        : encodedChunk(part.hash())
+        : readEncodedChunk(part.hash())
             .flatMap(content -> StateChunk.CODEC.decode(content).toOptional());
   }
 
   /**
    * Returns the outline of a section, or empty if it is missing or damaged, or the part is none.
    */
-  public Optional<StateOutline> section(StatePart part) {
-    return part.section().flatMap(this::encodedChunk).flatMap(part::open);
+  public Optional<StateOutline> readSection(StatePart part) {
+    return part.section().flatMap(this::readEncodedChunk).flatMap(part::decodeOutline);
   }
 
   /** Streams the parts of a tree that need a file, including those of its stored sections. */
-  private Stream<StatePart> files(StateOutline outline) {
+  private Stream<StatePart> nonEmptyParts(StateOutline outline) {
     return outline.parts().stream()
         .flatMap(
-            part -> Stream.concat(Stream.of(part), section(part).stream().flatMap(this::files)))
+            part ->
+                Stream.concat(
+                    Stream.of(part), readSection(part).stream().flatMap(this::nonEmptyParts)))
         .filter(part -> part.entries() > 0);
   }
 
   /** Returns the parts that have no file yet. It does not look for the chunks of sections. */
-  public List<StatePart> missing(StateOutline outline) {
+  public List<StatePart> findMissingParts(StateOutline outline) {
     return outline.parts().stream()
         .filter(
             part ->
                 part.isSection()
-                    ? section(part).isEmpty()
+                    ? readSection(part).isEmpty()
                     : part.entries() > 0 && !disk.exists(chunkFile(part.hash()).path()))
         .toList();
   }
 
   /** Returns the parts of a tree whose files are missing or damaged. This reads every file. */
-  public List<StatePart> unreadable(StateOutline outline) {
-    return files(outline).filter(part -> encodedChunk(part.file()).isEmpty()).toList();
+  public List<StatePart> findUnreadableParts(StateOutline outline) {
+    return nonEmptyParts(outline)
+        .filter(part -> readEncodedChunk(part.fileHash()).isEmpty())
+        .toList();
   }
 
   /**
@@ -331,22 +335,24 @@ public final class StateFiles {
    * there are skipped.
    */
   void copy(Hash root, StateFiles to) {
-    outline(root)
+    readOutline(root)
         .ifPresent(
             all -> {
               to.write(all);
-              files(all)
-                  .filter(part -> !to.disk.exists(to.chunkFile(part.file()).path()))
+              nonEmptyParts(all)
+                  .filter(part -> !to.disk.exists(to.chunkFile(part.fileHash()).path()))
                   .forEach(
                       part ->
-                          encodedChunk(part.file())
+                          readEncodedChunk(part.fileHash())
                               .ifPresent(chunk -> to.writeEncoded(part, chunk)));
-              checkedFile(root).read(Codec.SMALL_BYTES).ifPresent(to.checkedFile(root)::replace);
+              validationMarkerFile(root)
+                  .read(Codec.SMALL_BYTES)
+                  .ifPresent(to.validationMarkerFile(root)::replace);
             });
   }
 
   /** Deletes a damaged chunk, so that it counts as missing. */
-  public void remove(StatePart part) {
+  public void deleteChunk(StatePart part) {
     disk.delete(chunkFile(part.hash()).path());
   }
 
@@ -355,15 +361,18 @@ public final class StateFiles {
    * deletes every chunk file that no remaining tree uses. This also removes the chunk files of a
    * tree that was only partly written.
    */
-  void remove(Set<Hash> trees) {
+  void deleteTreesAndOrphans(Set<Hash> trees) {
     LongStream.Builder listed = LongStream.builder();
     for (String name : disk.list(directory, any -> any.endsWith(OUTLINE))) {
       Hash tree = Hash.ofHex(name.substring(0, name.length() - OUTLINE.length()));
       if (trees.contains(tree) && !isPermanent(tree)) {
         disk.delete(directory.resolve(name));
       } else {
-        outline(tree)
-            .ifPresent(all -> files(all).forEach(part -> listed.accept(brief(part.file().hex()))));
+        readOutline(tree)
+            .ifPresent(
+                all ->
+                    nonEmptyParts(all)
+                        .forEach(part -> listed.accept(namePrefixAsLong(part.fileHash().hex()))));
       }
     }
     // The names of a million chunks would not fit into the heap, so they are read in 16 passes.
@@ -375,21 +384,22 @@ public final class StateFiles {
               name ->
                   name.charAt(0) == first
                       && CHUNK.matcher(name).matches()
-                      && Arrays.binarySearch(used, brief(name)) < 0)
+                      && Arrays.binarySearch(used, namePrefixAsLong(name)) < 0)
           .forEach(name -> disk.delete(directory.resolve(name)));
     }
   }
 
   /** Returns the first 64 bits of a file's name. A collision only keeps an unused file. */
-  private static long brief(String name) {
+  private static long namePrefixAsLong(String name) {
     return HexFormat.fromHexDigitsToLong(name, 0, 2 * Long.BYTES);
   }
 
   private boolean isPermanent(Hash root) {
-    return disk.exists(checkedFile(root).path()) || disk.exists(inheritedFile(root).path());
+    return disk.exists(validationMarkerFile(root).path())
+        || disk.exists(inheritedFile(root).path());
   }
 
-  private static Optional<Bytes> content(CheckedFile file, Hash name) {
+  private static Optional<Bytes> readContent(CheckedFile file, Hash name) {
     return file.read() instanceof CheckedFile.Content(Bytes content)
             && content.length() >= Hash.LENGTH
             && content.slice(0, Hash.LENGTH).equals(name.bytes())

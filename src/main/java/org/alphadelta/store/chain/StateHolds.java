@@ -12,7 +12,7 @@ final class StateHolds {
   /** States below this height are gone, or will be with a batch that is being written. */
   private long lowest;
 
-  synchronized Optional<BlockStore.Hold> add(long height) {
+  synchronized Optional<BlockStore.Hold> tryHold(long height) {
     if (height < lowest) {
       return Optional.empty();
     }
@@ -26,7 +26,7 @@ final class StateHolds {
   }
 
   /** Returns the height, at most {@code wanted}, below which the caller may drop states. */
-  synchronized long dropBelow(long wanted) {
+  synchronized long advanceDropLimit(long wanted) {
     long allowed = held.values().stream().reduce(wanted, Math::min);
     lowest = Math.max(lowest, allowed);
     return allowed;

@@ -69,28 +69,28 @@ final class StateNodes {
 
   private StateNodes() {}
 
-  /** Returns the root of the accounts tree from the output of {@link #roots}. */
-  static StateNode accountsRoot(byte[] roots) {
-    return reference(ByteBuffer.wrap(roots));
+  /** Returns the root of the accounts tree from the output of {@link #encodeRoots}. */
+  static StateNode decodeAccountsRoot(byte[] roots) {
+    return readReference(ByteBuffer.wrap(roots));
   }
 
   /** Encodes the record number and hash of each state tree root, in order. */
-  static byte[] roots(List<StateNode> roots) {
+  static byte[] encodeRoots(List<StateNode> roots) {
     ByteBuffer bytes = ByteBuffer.allocate(roots.size() * REFERENCE);
-    roots.forEach(root -> put(bytes, root));
+    roots.forEach(root -> putReference(bytes, root));
     return bytes.array();
   }
 
   /**
-   * Decodes the output of {@link #roots} into state trees whose nodes are read on demand. {@code
-   * readers} returns the node reader for the tree with a given index.
+   * Decodes the output of {@link #encodeRoots} into state trees whose nodes are read on demand.
+   * {@code readers} returns the node reader for the tree with a given index.
    */
-  static List<StateTree> trees(byte[] roots, IntFunction<StateReader> readers) {
+  static List<StateTree> decodeTrees(byte[] roots, IntFunction<StateReader> readers) {
     ByteBuffer bytes = ByteBuffer.wrap(roots);
     List<StateTree> trees = new ArrayList<>();
     while (bytes.hasRemaining()) {
 
-      trees.add(StateTree.stored(reference(bytes), readers.apply(trees.size())));
+      trees.add(StateTree.ofStored(readReference(bytes), readers.apply(trees.size())));
     }
     return trees;
   }
@@ -116,15 +116,17 @@ final class StateNodes {
           .put(leaf.value().toArray())
           .array();
     }
-    ByteBuffer page = ByteBuffer.allocate(size(node));
+    ByteBuffer page = ByteBuffer.allocate(encodedSize(node));
     write(page, node);
     return page.array();
   }
 
   /** Returns the number of bytes that {@link #write} writes. */
-  private static int size(StateNode node) {
+  private static int encodedSize(StateNode node) {
     if (node instanceof Branch branch) {
-      return refersTwice(branch) ? 1 + 2 * REFERENCE : 1 + size(branch.zero()) + size(branch.one());
+      return hasTwoStoredChildren(branch)
+          ? 1 + 2 * REFERENCE
+          : 1 + encodedSize(branch.zero()) + encodedSize(branch.one());
     }
     if (node instanceof PackedPage.Subtree subtree) {
       return subtree.length();
@@ -135,15 +137,15 @@ final class StateNodes {
     return node instanceof Stored ? 1 + REFERENCE : 1;
   }
 
-  private static boolean refersTwice(Branch branch) {
+  private static boolean hasTwoStoredChildren(Branch branch) {
     return branch.zero() instanceof Stored && branch.one() instanceof Stored;
   }
 
   private static void write(ByteBuffer page, StateNode node) {
     if (node instanceof Branch branch) {
-      if (refersTwice(branch)) {
-        put(page.put(REFERENCES), branch.zero());
-        put(page, branch.one());
+      if (hasTwoStoredChildren(branch)) {
+        putReference(page.put(REFERENCES), branch.zero());
+        putReference(page, branch.one());
       } else {
         write(page.put(BRANCH), branch.zero());
         write(page, branch.one());
@@ -151,12 +153,12 @@ final class StateNodes {
     } else if (node instanceof PackedPage.Subtree subtree) {
       subtree.copyTo(page);
     } else if (node instanceof Leaf leaf) {
-      put(page.put(SMALL_LEAF).put((byte) leaf.key().length()), leaf.key());
-      put(page.put((byte) leaf.value().length()), leaf.value());
+      putBytes(page.put(SMALL_LEAF).put((byte) leaf.key().length()), leaf.key());
+      putBytes(page.put((byte) leaf.value().length()), leaf.value());
     } else if (node instanceof Empty) {
       page.put(EMPTY);
     } else {
-      put(page.put(STORED), node);
+      putReference(page.put(STORED), node);
     }
   }
 
@@ -186,41 +188,42 @@ final class StateNodes {
     return switch (kind) {
       case LEAF ->
           Leaf.of(
-              take(bytes, Short.toUnsignedInt(bytes.getShort())), take(bytes, bytes.remaining()));
-      case REFERENCES -> Branch.of(reference(bytes), reference(bytes));
+              readBytes(bytes, Short.toUnsignedInt(bytes.getShort())),
+              readBytes(bytes, bytes.remaining()));
+      case REFERENCES -> Branch.of(readReference(bytes), readReference(bytes));
       case BRANCH -> Branch.of(read(bytes), read(bytes));
       case SMALL_LEAF ->
           Leaf.of(
-              take(bytes, Byte.toUnsignedInt(bytes.get())),
-              take(bytes, Byte.toUnsignedInt(bytes.get())));
-      case STORED -> reference(bytes);
+              readBytes(bytes, Byte.toUnsignedInt(bytes.get())),
+              readBytes(bytes, Byte.toUnsignedInt(bytes.get())));
+      case STORED -> readReference(bytes);
       case EMPTY -> StateTree.EMPTY.root();
       default -> throw new IllegalArgumentException("a state node has the unknown kind " + kind);
     };
   }
 
-  private static Bytes take(ByteBuffer bytes, int length) {
+  private static Bytes readBytes(ByteBuffer bytes, int length) {
     int from = bytes.position();
     bytes.position(from + length); // throws if the length exceeds the record
-    return Bytes.between(bytes.array(), from, from + length);
+    return Bytes.copyOfRange(bytes.array(), from, from + length);
   }
 
-  private static void put(ByteBuffer bytes, StateNode child) {
+  private static void putReference(ByteBuffer bytes, StateNode child) {
     if (!(child instanceof Stored || child instanceof Empty)) {
       throw new UnsafeState("cannot refer to a node that is not stored yet: " + child);
     }
     long number = child instanceof Stored stored ? stored.number() : 0;
-    put(bytes.putLong(number), child.hash().bytes());
+    putBytes(bytes.putLong(number), child.hash().bytes());
   }
 
-  private static void put(ByteBuffer bytes, Bytes content) {
+  private static void putBytes(ByteBuffer bytes, Bytes content) {
     content.copyTo(bytes.array(), bytes.position());
     bytes.position(bytes.position() + content.length());
   }
 
-  private static StateNode reference(ByteBuffer bytes) {
+  private static StateNode readReference(ByteBuffer bytes) {
     long number = bytes.getLong();
-    Hash hash = new Hash(take(bytes, Hash.LENGTH));
+    Hash hash = new Hash(readBytes(bytes, Hash.LENGTH));
     return number == 0 ? new Empty() : new Stored(number, hash);
   }
 }

@@ -54,7 +54,7 @@ public record StoreFiles(Path directory) {
     if (isUnfinished()) {
       return List.of();
     }
-    return StoredPages.areOld(this) ? List.of(directory, pages()) : List.of(directory);
+    return StoredPages.hasOldFormat(this) ? List.of(directory, pages()) : List.of(directory);
   }
 
   /** Returns whether opening this closed store would convert it, or finish doing so. */
@@ -70,10 +70,10 @@ public record StoreFiles(Path directory) {
   }
 
   /** Returns a hash that tells a store's file from all others, if that takes little reading. */
-  public static Optional<Hash> digest(Path file) {
+  public static Optional<Hash> readDigest(Path file) {
     return file.toString().endsWith(PageFile.SUFFIX)
-        ? PageFiles.digest(file)
-        : ClosedFile.digest(file);
+        ? PageFiles.readDigest(file)
+        : ClosedFile.readDigest(file);
   }
 
   /** Checks each LevelDB of a closed store with {@code look}, and that the store can be opened. */
@@ -86,9 +86,9 @@ public record StoreFiles(Path directory) {
       torn.addAll(report.torn());
     }
     if (damages.isEmpty() && !isUnfinished()) {
-      damages.addAll(asDamages(StoredSegments.check(directory)));
+      damages.addAll(asDamages(StoredSegments.checkFraming(directory)));
       if (damages.isEmpty()) {
-        mismatch().ifPresent(damages::add);
+        findPageDamage().ifPresent(damages::add);
       }
     }
     return new LevelFiles.Report(damages, torn);
@@ -131,8 +131,8 @@ public record StoreFiles(Path directory) {
     StoreFiles target = new StoreFiles(to);
     for (int attempt = 0; attempt < COPY_ATTEMPTS; attempt++) {
       databases.update(directory, to);
-      if (StoredPages.copy(this, target, databases, closed)
-          && StoredSegments.copy(directory, to, closed)) {
+      if (StoredPages.tryCopy(this, target, databases, closed)
+          && StoredSegments.tryCopy(directory, to, closed)) {
         new IndexFiles(directory).copyPrunedIds(to, closed);
         return;
       }
@@ -144,12 +144,12 @@ public record StoreFiles(Path directory) {
    */
   public void linkTo(Path to) throws IOException {
     new IndexFiles(directory).linkDerived(to);
-    copyTo(to, (from, copy) -> new LevelCopy(from, copy).updateWithLinks(), LevelCopy::link);
+    copyTo(to, (from, copy) -> new LevelCopy(from, copy).updateWithLinks(), LevelCopy::linkOrCopy);
   }
 
-  private Optional<LevelFiles.Damage> mismatch() {
+  private Optional<LevelFiles.Damage> findPageDamage() {
     try (StoredPages pages = new StoredPages(this)) {
-      pages.check();
+      pages.requireOpenable();
       return Optional.empty();
     } catch (StoreDamage damage) {
       return Optional.of(new LevelFiles.Damage(damage.file(), damage.offset(), damage.what()));

@@ -41,13 +41,13 @@ public record StoredBlocks(SortedMap<Long, CommittedBlock> blocks) {
   }
 
   /** Returns the height of the newest block, or 0 if there is none. */
-  public static long height(Path directory) {
-    return newest(directory, BlockKeys.HEAD).map(BlockKeys::number).orElse(0L);
+  public static long readHeight(Path directory) {
+    return readValue(directory, BlockKeys.HEAD).map(BlockKeys::decodeNumber).orElse(0L);
   }
 
   /** Returns the height above which the store has every block. */
-  public static long pruned(Path directory) {
-    return newest(directory, BlockKeys.PRUNED).map(BlockKeys::number).orElse(0L);
+  public static long readPrunedHeight(Path directory) {
+    return readValue(directory, BlockKeys.PRUNED).map(BlockKeys::decodeNumber).orElse(0L);
   }
 
   /**
@@ -62,66 +62,66 @@ public record StoredBlocks(SortedMap<Long, CommittedBlock> blocks) {
             at -> List.of(BlockKeys.block(at), BlockKeys.header(at), BlockKeys.certificate(at)),
             (blocks, at) ->
                 blocks
-                    .encoded(at, true)
+                    .readEncodedBlock(at, true)
                     .flatMap(value -> CommittedBlock.CODEC.decode(value).toOptional())));
   }
 
   /** Returns the headers at these heights, unless they are pruned. */
-  public static Map<Long, Header> headers(Path directory, Set<Long> heights) {
+  public static Map<Long, Header> readHeaders(Path directory, Set<Long> heights) {
     return StoredSegments.read(
         directory,
         heights,
         at -> List.of(BlockKeys.header(at)),
         (blocks, at) ->
-            blocks.header(at).flatMap(value -> Header.CODEC.decode(value).toOptional()));
+            blocks.readHeader(at).flatMap(value -> Header.CODEC.decode(value).toOptional()));
   }
 
   /** Returns the block hashes at these heights, as far as {@link LevelBlockStore#hash} has them. */
-  public static Map<Long, Hash> hashes(Path directory, Set<Long> heights) {
+  public static Map<Long, Hash> readHashes(Path directory, Set<Long> heights) {
     Map<Long, Hash> hashes = new TreeMap<>();
-    headers(directory, heights).forEach((height, header) -> hashes.put(height, header.hash()));
+    readHeaders(directory, heights).forEach((height, header) -> hashes.put(height, header.hash()));
     List<Long> pruned = heights.stream().filter(height -> !hashes.containsKey(height)).toList();
     Map<Bytes, byte[]> groups =
-        values(directory, pruned.stream().map(BlockPruning::hashesOf).toList());
+        readValues(directory, pruned.stream().map(BlockPruning::hashGroupKey).toList());
     for (long height : pruned) {
-      Optional.ofNullable(groups.get(Bytes.of(BlockPruning.hashesOf(height))))
-          .flatMap(group -> BlockPruning.hashIn(group, height))
+      Optional.ofNullable(groups.get(Bytes.of(BlockPruning.hashGroupKey(height))))
+          .flatMap(group -> BlockPruning.findHashInGroup(group, height))
           .ifPresent(hash -> hashes.put(height, hash));
     }
     return hashes;
   }
 
   /** Returns the tree of blocks 1 to {@code height}, or empty if the store lacks that height. */
-  public static Optional<BlockTree> tree(Path directory, long height) {
-    List<Long> ends = BlockTree.ends(height);
+  public static Optional<BlockTree> readBlockTree(Path directory, long height) {
+    List<Long> ends = BlockTree.subtreeEndHeights(height);
     Map<Long, List<Hash>> nodes =
         StoredSegments.read(
-            directory, ends, at -> List.of(BlockKeys.subtrees(at)), BlockReader::subtrees);
+            directory, ends, at -> List.of(BlockKeys.subtrees(at)), BlockReader::readSubtrees);
     return nodes.size() < ends.size()
         ? Optional.empty()
         : Optional.of(BlockTree.read(height, end -> Objects.requireNonNull(nodes.get(end))));
   }
 
   /** Returns the committees that the stored validator changes prove, without an upgrade's split. */
-  public static CommitteeHistory committees(Path directory, Committee founders) {
+  public static CommitteeHistory readCommittees(Path directory, Committee founders) {
     CommitteeHistory history = CommitteeHistory.of(founders);
-    for (CommitteeChange change : changes(directory)) {
-      history = history.after(change.header().height(), change.next());
+    for (CommitteeChange change : readChanges(directory)) {
+      history = history.withChange(change.header().height(), change.next());
     }
     return history;
   }
 
   /** Returns the proof of the split of an upgrade, if the chain has reached it. */
-  public static Optional<SplitProof> split(Path directory) {
-    return newest(directory, BlockKeys.SPLIT)
+  public static Optional<SplitProof> readSplit(Path directory) {
+    return readValue(directory, BlockKeys.SPLIT)
         .map(value -> SplitProof.CODEC.decode(Bytes.of(value)).orThrow());
   }
 
   /** Returns the stored validator changes, oldest first. */
-  public static List<CommitteeChange> changes(Path directory) {
-    long count = newest(directory, BlockKeys.CHANGES).map(BlockKeys::number).orElse(0L);
+  public static List<CommitteeChange> readChanges(Path directory) {
+    long count = readValue(directory, BlockKeys.CHANGES).map(BlockKeys::decodeNumber).orElse(0L);
     List<byte[]> keys = LongStream.range(0, count).mapToObj(BlockKeys::change).toList();
-    Map<Bytes, byte[]> values = values(directory, keys);
+    Map<Bytes, byte[]> values = readValues(directory, keys);
     return keys.stream()
         .map(
             key ->
@@ -135,15 +135,15 @@ public record StoredBlocks(SortedMap<Long, CommittedBlock> blocks) {
   }
 
   /** Returns the governance state after the newest block of an Alpha chain. */
-  public static GovernanceState governance(Path directory, NetworkId network) {
-    Optional<byte[]> roots = newest(directory, BlockKeys.stateRoots(height(directory)));
+  public static GovernanceState readGovernance(Path directory, NetworkId network) {
+    Optional<byte[]> roots = readValue(directory, BlockKeys.stateRoots(readHeight(directory)));
     if (roots.isEmpty()) {
       return GovernanceState.EMPTY;
     }
-    Map<Bytes, byte[]> nodes = governanceNodes(directory);
+    Map<Bytes, byte[]> nodes = readGovernanceNodes(directory);
     try {
       List<StateTree> trees =
-          StateNodes.trees(
+          StateNodes.decodeTrees(
               roots.get(),
               mapping ->
                   node ->
@@ -165,7 +165,7 @@ public record StoredBlocks(SortedMap<Long, CommittedBlock> blocks) {
    * Reads all stored nodes of Alpha's governance state, which consists of every state tree except
    * the accounts tree. The result maps LevelDB keys to values.
    */
-  private static Map<Bytes, byte[]> governanceNodes(Path directory) {
+  private static Map<Bytes, byte[]> readGovernanceNodes(Path directory) {
     int accounts = Mappings.of(ChainKind.ALPHA).indexOf(Mappings.ACCOUNT);
     int all = Mappings.of(ChainKind.ALPHA).size();
     Map<Bytes, byte[]> nodes = new HashMap<>();
@@ -180,35 +180,38 @@ public record StoredBlocks(SortedMap<Long, CommittedBlock> blocks) {
                   value ->
                       nodes.computeIfAbsent(
                           Bytes.of(entry.key()),
-                          key -> CheckedRecords.content(directory, entry.key(), value)));
+                          key ->
+                              CheckedRecords.verifyAndStripChecksum(
+                                  directory, entry.key(), value)));
           return true;
         });
     return nodes;
   }
 
-  static Optional<byte[]> newest(Path directory, byte[] key) {
-    return values(directory, List.of(key)).values().stream().findFirst();
+  static Optional<byte[]> readValue(Path directory, byte[] key) {
+    return readValues(directory, List.of(key)).values().stream().findFirst();
   }
 
-  static Map<Bytes, byte[]> values(Path directory, List<byte[]> keys) {
+  static Map<Bytes, byte[]> readValues(Path directory, List<byte[]> keys) {
     Map<Bytes, byte[]> values =
-        new HashMap<>(LevelEntries.values(directory, LevelLog.Content.OF_PEERS, keys));
-    values.replaceAll((key, stored) -> CheckedRecords.content(directory, key.toArray(), stored));
+        new HashMap<>(LevelEntries.readValues(directory, LevelLog.Content.OF_PEERS, keys));
+    values.replaceAll(
+        (key, stored) -> CheckedRecords.verifyAndStripChecksum(directory, key.toArray(), stored));
     return values;
   }
 
   /**
    * Returns the split of an upgrade or else the newest validator change, if the chain has either.
    */
-  public static Optional<CommitteeChange> lastChange(Path directory) {
-    return split(directory)
+  public static Optional<CommitteeChange> readLastChange(Path directory) {
+    return readSplit(directory)
         .map(SplitProof::asChange)
         .or(
             () ->
-                newest(directory, BlockKeys.CHANGES)
-                    .map(BlockKeys::number)
+                readValue(directory, BlockKeys.CHANGES)
+                    .map(BlockKeys::decodeNumber)
                     .filter(count -> count > 0)
-                    .flatMap(count -> newest(directory, BlockKeys.change(count - 1)))
+                    .flatMap(count -> readValue(directory, BlockKeys.change(count - 1)))
                     .map(value -> CommitteeChange.CODEC.decode(Bytes.of(value)).orThrow()));
   }
 }

@@ -39,7 +39,7 @@ final class StoredPages implements AutoCloseable {
 
   StoredPages(StoreFiles store) {
     this.store = store;
-    this.records = records(store.directory());
+    this.records = recordReader(store.directory());
     Optional<PageList> listed = PageList.read(records);
     this.list = listed.orElse(PageList.EMPTY);
     this.old = listed.isPresent() ? Optional.empty() : Optional.of(new OldPages(store, records));
@@ -47,17 +47,20 @@ final class StoredPages implements AutoCloseable {
   }
 
   /** Returns a reader of the checked records in a LevelDB's files. */
-  static Function<byte[], Optional<byte[]>> records(Path directory) {
+  static Function<byte[], Optional<byte[]>> recordReader(Path directory) {
     Function<byte[], Optional<byte[]>> stored =
         LevelEntries.reader(directory, LevelLog.Content.OF_PEERS);
-    return key -> stored.apply(key).map(value -> CheckedRecords.content(directory, key, value));
+    return key ->
+        stored
+            .apply(key)
+            .map(value -> CheckedRecords.verifyAndStripChecksum(directory, key, value));
   }
 
   /** Returns the store's list, or empty if it has none that can be read. */
-  private static Optional<PageList> listOf(StoreFiles store) {
+  private static Optional<PageList> readPageList(StoreFiles store) {
     try {
       Map<Bytes, byte[]> values =
-          StoredBlocks.values(
+          StoredBlocks.readValues(
               store.directory(), List.of(BlockKeys.PAGE_FILES, BlockKeys.GROWN_PAGE_FILE));
       return PageList.read(key -> Optional.ofNullable(values.get(Bytes.of(key))));
     } catch (StoreDamage reportedByTheCheck) {
@@ -66,9 +69,9 @@ final class StoredPages implements AutoCloseable {
   }
 
   /** Returns whether the pages are still in a LevelDB of their own. */
-  static boolean areOld(StoreFiles store) {
+  static boolean hasOldFormat(StoreFiles store) {
     return !new FileDisk().list(store.pages(), name -> !name.endsWith(PageFile.SUFFIX)).isEmpty()
-        && listOf(store).isEmpty();
+        && readPageList(store).isEmpty();
   }
 
   /**
@@ -76,7 +79,7 @@ final class StoredPages implements AutoCloseable {
    * most, and the files of an interrupted conversion give their space back.
    */
   static long bytesToConvert(StoreFiles store) {
-    if (!areOld(store)) {
+    if (!hasOldFormat(store)) {
       return 0;
     }
     long needed = 0;
@@ -88,14 +91,14 @@ final class StoredPages implements AutoCloseable {
   }
 
   /** Returns the root of the newest accounts on disk, or empty if there are none. */
-  Optional<Stored> root() {
+  Optional<Stored> readRoot() {
     Optional<StateNode> root =
         old.isPresent()
             ? old.get().savedRoot()
             : records
                 .apply(BlockKeys.HEAD)
-                .flatMap(head -> records.apply(BlockKeys.stateRoots(BlockKeys.number(head))))
-                .map(StateNodes::accountsRoot);
+                .flatMap(head -> records.apply(BlockKeys.stateRoots(BlockKeys.decodeNumber(head))))
+                .map(StateNodes::decodeAccountsRoot);
     return root.filter(Stored.class::isInstance).map(Stored.class::cast);
   }
 
@@ -106,7 +109,7 @@ final class StoredPages implements AutoCloseable {
     }
     Optional<PageFile> file = list.fileOf(number);
     return file.isEmpty()
-        ? records.apply(AccountPages.key(number))
+        ? records.apply(AccountPages.waitingPageKey(number))
         : file.filter(listed -> Files.exists(files.path(listed)))
             .flatMap(listed -> files.find(listed, number));
   }
@@ -114,31 +117,32 @@ final class StoredPages implements AutoCloseable {
   /** Decodes a page that must exist, and verifies its hash. */
   static StateNode decode(Path place, Stored node, Optional<byte[]> page) {
     try {
-      return StateNodes.decode(page.orElseThrow(() -> missing(place, node.number())), node);
+      return StateNodes.decode(
+          page.orElseThrow(() -> missingPageError(place, node.number())), node);
     } catch (IllegalArgumentException other) {
-      throw PageFiles.damage(place, 0, String.valueOf(other.getMessage()));
+      throw PageFiles.damageError(place, 0, String.valueOf(other.getMessage()));
     }
   }
 
-  private static StoreDamage missing(Path place, long number) {
-    return PageFiles.damage(place, 0, "account page " + number + " is missing");
+  private static StoreDamage missingPageError(Path place, long number) {
+    return PageFiles.damageError(place, 0, "account page " + number + " is missing");
   }
 
   /** Verifies that a stopped store can be opened and has lost no write. It reads little. */
-  void check() {
+  void requireOpenable() {
     if (old.isPresent()) {
       Set<Long> heights = Set.copyOf(old.get().unsavedHeights());
       Map<Long, CommittedBlock> blocks =
           heights.isEmpty() ? Map.of() : StoredBlocks.read(store.directory(), heights).blocks();
-      old.get().recover(at -> Optional.ofNullable(blocks.get(at)));
+      old.get().rebuildUnsavedPages(at -> Optional.ofNullable(blocks.get(at)));
       return;
     }
     list.files().forEach(files::verifyLength);
-    Optional<Stored> root = root();
+    Optional<Stored> root = readRoot();
     if (root.isPresent()) {
       for (long waiting = list.lastPage() + 1; waiting <= root.get().number(); waiting++) {
         if (get(waiting).isEmpty()) {
-          throw missing(store.directory(), waiting);
+          throw missingPageError(store.directory(), waiting);
         }
       }
       decode(store.pages(), root.get(), get(root.get().number()));
@@ -148,9 +152,9 @@ final class StoredPages implements AutoCloseable {
   /** Verifies every byte of a store's page files, and lists the damage. The node may be running. */
   static List<LevelFiles.Damage> audit(StoreFiles store, Predicate<Path> isSkipped) {
     List<LevelFiles.Damage> damages = new ArrayList<>();
-    for (PageFile file : listOf(store).orElse(PageList.EMPTY).files()) {
+    for (PageFile file : readPageList(store).orElse(PageList.EMPTY).files()) {
       try (PageFiles files = new PageFiles(ReadOnlyDisk.unbuffered(), store.pages())) {
-        Underway.progress();
+        Underway.reportProgress();
         if (!isSkipped.test(files.path(file))) {
           files.verify(file);
         }
@@ -164,7 +168,7 @@ final class StoredPages implements AutoCloseable {
   }
 
   private static boolean isListed(StoreFiles store, PageFile file) {
-    return listOf(store).orElse(PageList.EMPTY).files().stream()
+    return readPageList(store).orElse(PageList.EMPTY).files().stream()
         .anyMatch(listed -> listed.id() == file.id());
   }
 
@@ -173,10 +177,10 @@ final class StoredPages implements AutoCloseable {
    *
    * @return false if a collection has overtaken the copy, whose LevelDB must then be copied again
    */
-  static boolean copy(
+  static boolean tryCopy(
       StoreFiles from, StoreFiles to, StoreFiles.DatabaseCopy databases, LevelCopy.Copier copier)
       throws IOException {
-    Optional<PageList> list = listOf(to);
+    Optional<PageList> list = readPageList(to);
     if (list.isEmpty()) {
       databases.update(from.pages(), to.pages());
       return oldPagesMatch(to) || !oldPagesMatch(from);
@@ -190,7 +194,7 @@ final class StoredPages implements AutoCloseable {
       Path copy = to.pages().resolve(file.name());
       try {
         if (copy.toFile().length() < file.length()) {
-          Underway.progress();
+          Underway.reportProgress();
           Files.deleteIfExists(copy);
           copier.copy(from.pages().resolve(file.name()), copy);
         }
@@ -204,7 +208,7 @@ final class StoredPages implements AutoCloseable {
 
   private static boolean oldPagesMatch(StoreFiles store) {
     try (StoredPages pages = new StoredPages(store)) {
-      pages.old.ifPresent(OldPages::requireMatch);
+      pages.old.ifPresent(OldPages::requireMatchingBlocks);
       return true;
     } catch (StoreDamage mismatch) {
       return false;

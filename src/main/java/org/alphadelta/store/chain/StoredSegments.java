@@ -40,9 +40,10 @@ final class StoredSegments implements AutoCloseable {
         new BlockReader(
             this::get,
             segments,
-            new BlockRecords(this::get, (key, what) -> CheckedRecords.damage(directory, key, what)),
+            new BlockRecords(
+                this::get, (key, what) -> CheckedRecords.damageError(directory, key, what)),
             damage -> {});
-    fetch(
+    prefetch(
         Stream.concat(
                 WaitingBlocks.keys().stream(),
                 Stream.of(
@@ -69,7 +70,7 @@ final class StoredSegments implements AutoCloseable {
     NavigableSet<Long> left = new TreeSet<>(heights); // in order, so each committee is read once
     while (!left.isEmpty()) {
       try (StoredSegments store = new StoredSegments(directory)) {
-        store.fetch(
+        store.prefetch(
             left.stream()
                 .filter(store::mayUseDatabase)
                 .flatMap(at -> keys.apply(at).stream())
@@ -81,7 +82,7 @@ final class StoredSegments implements AutoCloseable {
                 .ifPresent(one -> found.put(left.first(), one));
           }
         } catch (StoreDamage damage) {
-          if (!store.isOvertakenBy(directory)) {
+          if (!store.isPrunedFurtherIn(directory)) {
             throw damage;
           }
         }
@@ -91,20 +92,23 @@ final class StoredSegments implements AutoCloseable {
   }
 
   private boolean mayUseDatabase(long height) {
-    return height <= blocks.number(BlockKeys.PRUNED) || height > blocks.window().expired();
+    return height <= blocks.readNumber(BlockKeys.PRUNED)
+        || height > blocks.readCertificateWindow().expired();
   }
 
-  private boolean isOvertakenBy(Path store) {
-    return StoredBlocks.newest(store, BlockKeys.PRUNED_HEADERS).map(BlockKeys::number).orElse(0L)
-        > prunedHeaders();
+  private boolean isPrunedFurtherIn(Path store) {
+    return StoredBlocks.readValue(store, BlockKeys.PRUNED_HEADERS)
+            .map(BlockKeys::decodeNumber)
+            .orElse(0L)
+        > prunedHeaderHeight();
   }
 
-  private long prunedHeaders() {
-    return blocks.number(BlockKeys.PRUNED_HEADERS);
+  private long prunedHeaderHeight() {
+    return blocks.readNumber(BlockKeys.PRUNED_HEADERS);
   }
 
   /** Checks the framing of a closed store's segments. An unfinished append is no damage. */
-  static List<StoreDamage> check(Path directory) {
+  static List<StoreDamage> checkFraming(Path directory) {
     try (StoredSegments store = new StoredSegments(directory)) {
       store.blocks.requireNoLostCommit();
       return store.checkCommitted(file -> false);
@@ -115,11 +119,11 @@ final class StoredSegments implements AutoCloseable {
     }
   }
 
-  /** Like {@link Segments#check}. The node may be running, and may prune meanwhile. */
+  /** Like {@link Segments#findDamage}. The node may be running, and may prune meanwhile. */
   static List<StoreDamage> audit(Path directory, Predicate<Path> isReadWhole) {
     try (StoredSegments store = new StoredSegments(directory)) {
       return store.checkCommitted(isReadWhole).stream()
-          .filter(damage -> Files.exists(damage.file()) || !store.isOvertakenBy(directory))
+          .filter(damage -> Files.exists(damage.file()) || !store.isPrunedFurtherIn(directory))
           .toList();
     } catch (StoreDamage damage) {
       return List.of(damage);
@@ -130,7 +134,7 @@ final class StoredSegments implements AutoCloseable {
 
   private List<StoreDamage> checkCommitted(Predicate<Path> isReadWhole) {
     return segments.isLoaded() && get(BlockKeys.HEAD).isPresent()
-        ? segments.check(prunedHeaders(), isReadWhole)
+        ? segments.findDamage(prunedHeaderHeight(), isReadWhole)
         : List.of();
   }
 
@@ -142,26 +146,26 @@ final class StoredSegments implements AutoCloseable {
    *     open segment, so that is never shared, even if the original has closed it since.
    * @return false if pruning has overtaken the copy, whose LevelDB must then be updated
    */
-  static boolean copy(Path from, Path to, LevelCopy.Copier closed) throws IOException {
+  static boolean tryCopy(Path from, Path to, LevelCopy.Copier closed) throws IOException {
     try (StoredSegments copy = new StoredSegments(to);
         Segments source =
             new Segments(ReadOnlyDisk.unbuffered(), new StoreFiles(from).segments())) {
       if (copy.segments.isLoaded()) {
         Files.createDirectories(new StoreFiles(to).segments());
-        copy.update(source, closed);
+        copy.copySegmentsFrom(source, closed);
       }
-      return copy.checkCommitted(file -> false).isEmpty() || !copy.isOvertakenBy(from);
+      return copy.checkCommitted(file -> false).isEmpty() || !copy.isPrunedFurtherIn(from);
     } catch (StoreDamage damage) {
       return true; // The copy's LevelDB is damaged, which its check reports.
     }
   }
 
-  private void update(Segments source, LevelCopy.Copier closed) throws IOException {
+  private void copySegmentsFrom(Segments source, LevelCopy.Copier closed) throws IOException {
     Segments.End end = segments.end();
-    for (long first : source.list()) {
+    for (long first : source.listFirstHeights()) {
       Path file = source.path(first);
       Path copy = segments.path(first);
-      Underway.progress();
+      Underway.reportProgress();
       try {
         if (first < end.first()
             && (Files.notExists(copy) || Files.size(copy) != Files.size(file))) {
@@ -179,21 +183,21 @@ final class StoredSegments implements AutoCloseable {
       }
     }
     segments.load(end);
-    for (long first : segments.closedUpTo(prunedHeaders())) {
+    for (long first : segments.closedUpTo(prunedHeaderHeight())) {
       Files.delete(segments.path(first));
     }
   }
 
   /** Looks up many keys at once, because each lookup reads LevelDB's logs. */
-  private void fetch(List<byte[]> keys) {
-    Map<Bytes, byte[]> found = StoredBlocks.values(directory, keys);
+  private void prefetch(List<byte[]> keys) {
+    Map<Bytes, byte[]> found = StoredBlocks.readValues(directory, keys);
     keys.stream()
         .map(Bytes::of)
         .forEach(key -> values.put(key, Optional.ofNullable(found.get(key))));
   }
 
   private Optional<byte[]> get(byte[] key) {
-    return values.computeIfAbsent(Bytes.of(key), absent -> StoredBlocks.newest(directory, key));
+    return values.computeIfAbsent(Bytes.of(key), absent -> StoredBlocks.readValue(directory, key));
   }
 
   @Override

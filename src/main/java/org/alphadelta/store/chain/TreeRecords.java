@@ -16,18 +16,18 @@ import org.iq80.leveldb.WriteBatch;
 
 /**
  * Stores the nodes of a chain's {@link BlockTree}. Each block has one record with the hashes that
- * it {@linkplain BlockTree#completedBy completes}, which take 64 bytes on average.
+ * it {@linkplain BlockTree#subtreesCompletedBy completes}, which take 64 bytes on average.
  */
 final class TreeRecords {
   private TreeRecords() {}
 
   /** Returns the records of the next blocks. {@code stored} reads an earlier record. */
-  static List<Bytes> complete(List<Block> blocks, LongFunction<List<Hash>> stored) {
+  static List<Bytes> computeRecords(List<Block> blocks, LongFunction<List<Hash>> stored) {
     Map<Long, List<Hash>> known = new HashMap<>();
     List<Bytes> records = new ArrayList<>();
     for (Block block : blocks) {
       List<Hash> roots =
-          BlockTree.completedBy(
+          BlockTree.subtreesCompletedBy(
               new BlockId(block.height(), block.hash()),
               end -> known.computeIfAbsent(end, stored::apply));
       known.put(block.height(), roots);
@@ -37,11 +37,11 @@ final class TreeRecords {
   }
 
   /** Adds the records of a snapshot's ancestors to a batch, and returns that of its block. */
-  static Bytes begin(WriteBatch batch, BlockTree ancestors, Header header) {
-    LongFunction<List<Hash>> frontier = end -> List.of(ancestors.subtree(end));
-    BlockTree.ends(ancestors.height())
+  static Bytes putSnapshotAncestors(WriteBatch batch, BlockTree ancestors, Header header) {
+    LongFunction<List<Hash>> frontier = end -> List.of(ancestors.subtreeEndingAt(end));
+    BlockTree.subtreeEndHeights(ancestors.height())
         .forEach(end -> batch.put(BlockKeys.subtrees(end), pack(frontier.apply(end))));
-    return Bytes.of(pack(BlockTree.completedBy(BlockId.of(header), frontier)));
+    return Bytes.of(pack(BlockTree.subtreesCompletedBy(BlockId.of(header), frontier)));
   }
 
   /**
@@ -50,7 +50,7 @@ final class TreeRecords {
    *
    * @param lastKept the newest kept block up to {@code height}, or 0
    */
-  static List<Long> replacedBy(long height, long lastKept) {
+  static List<Long> heightsObsoletedBy(long height, long lastKept) {
     List<Long> replaced = new ArrayList<>();
     for (long half = 1;
         half < Long.lowestOneBit(height) && lastKept <= height - 2 * half;
@@ -66,7 +66,7 @@ final class TreeRecords {
 
   static List<Hash> unpack(byte[] record) {
     return IntStream.range(0, record.length / Hash.LENGTH)
-        .mapToObj(i -> new Hash(Bytes.between(record, i * Hash.LENGTH, (i + 1) * Hash.LENGTH)))
+        .mapToObj(i -> new Hash(Bytes.copyOfRange(record, i * Hash.LENGTH, (i + 1) * Hash.LENGTH)))
         .toList();
   }
 }

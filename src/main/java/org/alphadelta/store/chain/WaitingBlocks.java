@@ -17,7 +17,7 @@ import org.iq80.leveldb.WriteBatch;
  *
  * <p>The records form a ring, so they need no deletion, and a reader of a running node's files can
  * fetch them together with the head. A record holds the height (8 bytes), the length of the
- * {@linkplain SegmentRecord#summary summary} (4 bytes), the summary and the transactions.
+ * {@linkplain SegmentRecord#encodeSummary summary} (4 bytes), the summary and the transactions.
  */
 final class WaitingBlocks {
   /** A block whose height is a multiple of this never waits, so no slot in use is overwritten. */
@@ -30,7 +30,7 @@ final class WaitingBlocks {
 
   private WaitingBlocks() {}
 
-  static boolean admits(long height, SegmentRecord record) {
+  static boolean canWait(long height, SegmentRecord record) {
     return height % SLOTS != 0 && SegmentFile.sizeOf(record) <= MAX_BYTES;
   }
 
@@ -43,7 +43,7 @@ final class WaitingBlocks {
   }
 
   static void put(WriteBatch batch, long height, SegmentRecord record) {
-    Bytes summary = record.summary();
+    Bytes summary = record.encodeSummary();
     byte[] value = new byte[PREFIX + summary.length() + record.transactions().length()];
     ByteBuffer.wrap(value).putLong(height).putInt(summary.length());
     summary.copyTo(value, PREFIX);
@@ -58,17 +58,18 @@ final class WaitingBlocks {
    */
   static List<SegmentRecord> read(
       Path directory, Function<byte[], Optional<byte[]>> database, long written) {
-    long head = database.apply(BlockKeys.HEAD).map(BlockKeys::number).orElse(written);
+    long head = database.apply(BlockKeys.HEAD).map(BlockKeys::decodeNumber).orElse(written);
     List<SegmentRecord> records = new ArrayList<>();
     for (long height = written + 1; height <= head; height++) {
       byte[] value = database.apply(key(height)).orElse(new byte[0]);
-      if (value.length < PREFIX || BlockKeys.number(value) != height) {
-        throw CheckedRecords.damage(directory, BlockKeys.block(height), "is missing");
+      if (value.length < PREFIX || BlockKeys.decodeNumber(value) != height) {
+        throw CheckedRecords.damageError(directory, BlockKeys.block(height), "is missing");
       }
       int split = PREFIX + ByteBuffer.wrap(value).getInt(Long.BYTES);
       records.add(
-          SegmentRecord.of(
-              Bytes.between(value, PREFIX, split), Bytes.between(value, split, value.length)));
+          SegmentRecord.decode(
+              Bytes.copyOfRange(value, PREFIX, split),
+              Bytes.copyOfRange(value, split, value.length)));
     }
     return List.copyOf(records);
   }

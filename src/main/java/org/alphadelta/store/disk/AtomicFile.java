@@ -45,9 +45,9 @@ public record AtomicFile(Disk disk, Path path) {
 
   /** Like {@link #replace}, for content that is streamed instead of held in memory. */
   public <E extends Exception> void replaceBy(Content<E> content) throws E {
-    Path directory = directory(path);
+    Path directory = parentOf(path);
     disk.mkdirs(directory);
-    Path beside = beside();
+    Path beside = temporaryPath();
     disk.delete(beside);
     try (DiskFile file = disk.create(beside)) {
       content.writeTo(file);
@@ -59,21 +59,21 @@ public record AtomicFile(Disk disk, Path path) {
 
   /** Deletes the file, and the temporary file of a write that a crash interrupted. */
   public void delete() {
-    disk.delete(beside());
+    disk.delete(temporaryPath());
     disk.delete(path);
   }
 
-  private Path beside() {
+  private Path temporaryPath() {
     return path.resolveSibling(path.getFileName() + BESIDE);
   }
 
   /** Returns whether a file name is that of a temporary file, which a crash can leave behind. */
-  public static boolean isLeftover(String name) {
+  public static boolean isTemporaryName(String name) {
     return name.endsWith(BESIDE);
   }
 
   /** Returns the directory that holds the name of a file. */
-  public static Path directory(Path file) {
+  public static Path parentOf(Path file) {
     Path parent = file.getParent();
     if (parent == null) {
       throw new IllegalArgumentException("the path has no parent directory: " + file);

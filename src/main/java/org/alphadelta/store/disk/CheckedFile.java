@@ -47,7 +47,7 @@ public record CheckedFile(Disk disk, Path path, int limit) {
             "found " + size + " bytes, expected " + HEADER + " to " + ((long) limit + HEADER));
       }
       Bytes content = file.read(HEADER, (int) (size - HEADER));
-      return damage(file, Checksum.of(content))
+      return checkHeader(file, Checksum.of(content))
           .<Reading>map(Damaged::new)
           .orElseGet(() -> new Content(content));
     } catch (DiskFailure failure) {
@@ -63,7 +63,7 @@ public record CheckedFile(Disk disk, Path path, int limit) {
    *
    * @throws StoreDamage if it is damaged
    */
-  public Optional<Bytes> intact() {
+  public Optional<Bytes> readOrThrow() {
     return switch (read()) {
       case Absent() -> Optional.empty();
       case Damaged(String reason) -> throw new StoreDamage(path, 0, reason);
@@ -71,13 +71,13 @@ public record CheckedFile(Disk disk, Path path, int limit) {
     };
   }
 
-  /** Like {@link #intact()}, and decodes the content. A malformed value is damage too. */
-  public <T> Optional<T> intact(Codec<T> codec) {
-    return intact()
+  /** Like {@link #readOrThrow()}, and decodes the content. A malformed value is damage too. */
+  public <T> Optional<T> readOrThrow(Codec<T> codec) {
+    return readOrThrow()
         .map(bytes -> codec.decode(bytes).orThrow(why -> new StoreDamage(path, 0, why.sentence())));
   }
 
-  private static Optional<String> damage(DiskFile file, int found) {
+  private static Optional<String> checkHeader(DiskFile file, int found) {
     ByteBuffer header = ByteBuffer.wrap(file.read(0, HEADER).toArray());
     int mark = header.getInt();
     int stored = header.getInt();
@@ -98,7 +98,7 @@ public record CheckedFile(Disk disk, Path path, int limit) {
    * Takes the bytes of a whole file and returns the value after the header. Returns empty if the
    * magic number or the checksum in the header is wrong.
    */
-  public static Optional<Bytes> content(Bytes file) {
+  public static Optional<Bytes> verifyAndStripHeader(Bytes file) {
     if (file.length() < HEADER) {
       return Optional.empty();
     }
@@ -111,7 +111,7 @@ public record CheckedFile(Disk disk, Path path, int limit) {
 
   public void replace(Bytes content) {
     requireWithinLimit(content.length());
-    new AtomicFile(disk, path).replace(header(Checksum.of(content)), content);
+    new AtomicFile(disk, path).replace(encodeHeader(Checksum.of(content)), content);
   }
 
   /**
@@ -124,7 +124,7 @@ public record CheckedFile(Disk disk, Path path, int limit) {
     new AtomicFile(disk, path)
         .replaceBy(
             file -> {
-              file.append(header(checksum));
+              file.append(encodeHeader(checksum));
               parts.get().forEachRemaining(file::append);
             });
   }
@@ -136,7 +136,7 @@ public record CheckedFile(Disk disk, Path path, int limit) {
     }
   }
 
-  private static Bytes header(int checksum) {
+  private static Bytes encodeHeader(int checksum) {
     return Bytes.of(ByteBuffer.allocate(HEADER).putInt(MARK).putInt(checksum).array());
   }
 }

@@ -31,7 +31,7 @@ public final class Checksum {
    * <p>This distinguishes bit rot from a torn write, which changes many bits. Because a CRC is
    * linear, the search needs only one shift per bit.
    */
-  public static OptionalLong flippedBit(Bytes content, int stored) {
+  public static OptionalLong findFlippedBit(Bytes content, int stored) {
     int difference = of(content) ^ stored;
     if (difference == 0) {
       return OptionalLong.empty();

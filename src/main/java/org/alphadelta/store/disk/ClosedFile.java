@@ -28,24 +28,25 @@ public record ClosedFile(long length, Hash digest) {
   /** Reads a file and appends its footer. The caller syncs it. */
   public static void appendFooter(DiskFile file) {
     long length = file.size();
-    file.write(length, new ClosedFile(length, hash(file, length)).footer());
+    file.write(length, new ClosedFile(length, hash(file, length)).encodeFooter());
   }
 
   /** Reads only the footer. Returns empty if the file does not end with an intact one. */
-  public static Optional<ClosedFile> read(DiskFile file) {
+  public static Optional<ClosedFile> readFooter(DiskFile file) {
     long length = file.size() - FOOTER_BYTES;
     Bytes footer = length < 0 ? Bytes.EMPTY : file.read(length, FOOTER_BYTES);
     if (footer.length() < FOOTER_BYTES) {
       return Optional.empty();
     }
     Hash digest = new Hash(footer.slice(Long.BYTES, Long.BYTES + Hash.LENGTH));
-    return Optional.of(new ClosedFile(length, digest)).filter(read -> read.footer().equals(footer));
+    return Optional.of(new ClosedFile(length, digest))
+        .filter(read -> read.encodeFooter().equals(footer));
   }
 
   /** Returns the digest in the footer of a file on the real disk, or empty if it has no footer. */
-  public static Optional<Hash> digest(Path path) {
+  public static Optional<Hash> readDigest(Path path) {
     try (DiskFile file = new FileDisk().openToRead(path)) {
-      return read(file).map(ClosedFile::digest);
+      return readFooter(file).map(ClosedFile::digest);
     }
   }
 
@@ -54,10 +55,11 @@ public record ClosedFile(long length, Hash digest) {
     return hash(file, length).equals(digest);
   }
 
-  public Bytes footer() {
+  public Bytes encodeFooter() {
     ByteBuffer out = ByteBuffer.allocate(FOOTER_BYTES);
     out.putLong(length).put(digest.bytes().toArray());
-    return Bytes.of(out.putInt(Checksum.of(Bytes.first(out.array(), out.position()))).array());
+    return Bytes.of(
+        out.putInt(Checksum.of(Bytes.copyOfPrefix(out.array(), out.position()))).array());
   }
 
   private static Hash hash(DiskFile file, long length) {

@@ -21,10 +21,10 @@ public final class DiskFailure extends UncheckedIOException implements Stopping 
   private final String reason;
 
   public DiskFailure(String operation, Path file, IOException cause) {
-    super(operation + " " + file + ": " + why(cause), cause);
+    super(operation + " " + file + ": " + describeCause(cause), cause);
     this.operation = operation;
     this.file = file;
-    this.reason = why(cause);
+    this.reason = describeCause(cause);
   }
 
   public DiskFailure(String operation, Path file, String why) {
@@ -35,7 +35,7 @@ public final class DiskFailure extends UncheckedIOException implements Stopping 
    * Returns the reason for an I/O error without the file path, which the JDK includes in its
    * messages.
    */
-  private static String why(IOException cause) {
+  private static String describeCause(IOException cause) {
     return switch (cause) {
       case NoSuchFileException missing -> "no such file";
       case AccessDeniedException denied -> "permission denied";
@@ -52,7 +52,7 @@ public final class DiskFailure extends UncheckedIOException implements Stopping 
    * Returns whether a sync failed. The content on disk is then unknown, so the operation must not
    * be retried.
    */
-  public boolean isOfSync() {
+  public boolean isSyncFailure() {
     return operation.startsWith("sync");
   }
 

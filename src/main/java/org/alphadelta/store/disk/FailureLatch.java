@@ -17,7 +17,7 @@ public final class FailureLatch {
     this.path = path;
   }
 
-  public <T> T guarded(Supplier<T> access) throws IOException {
+  public <T> T call(Supplier<T> access) throws IOException {
     if (failed) {
       throw new IOException(
           path
@@ -34,7 +34,7 @@ public final class FailureLatch {
   }
 
   public void run(Runnable access) throws IOException {
-    guarded(
+    call(
         () -> {
           access.run();
           return true;

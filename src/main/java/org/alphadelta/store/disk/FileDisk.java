@@ -46,21 +46,21 @@ public final class FileDisk implements Disk {
 
   @Override
   public DiskFile open(Path file) {
-    return channel("open", file, READ, WRITE);
+    return openChannel("open", file, READ, WRITE);
   }
 
   DiskFile openToRead(Path file) {
-    return channel("open", file, READ);
+    return openChannel("open", file, READ);
   }
 
   @Override
   public DiskFile create(Path file) {
-    return channel("create", file, READ, WRITE, CREATE_NEW);
+    return openChannel("create", file, READ, WRITE, CREATE_NEW);
   }
 
   @Override
   public boolean exists(Path path) {
-    try (Underway call = Underway.disk(path)) {
+    try (Underway call = Underway.beginDiskCall(path)) {
       return Files.exists(path, LinkOption.NOFOLLOW_LINKS);
     }
   }
@@ -100,7 +100,7 @@ public final class FileDisk implements Disk {
       at = at.getParent();
     }
     for (Path made : missing) {
-      try (Underway call = Underway.disk(made)) {
+      try (Underway call = Underway.beginDiskCall(made)) {
         Files.createDirectory(made);
       } catch (java.nio.file.FileAlreadyExistsException e) {
         if (!Files.isDirectory(made)) {
@@ -118,9 +118,9 @@ public final class FileDisk implements Disk {
 
   @Override
   public void rename(Path from, Path to) {
-    try (Underway call = Underway.disk(to)) {
+    try (Underway call = Underway.beginDiskCall(to)) {
       if (Files.isSymbolicLink(to)) {
-        replaceTarget(from, target(to));
+        replaceTarget(from, resolveSymlinks(to));
       } else {
         moveOrOverwrite(from, to);
       }
@@ -135,7 +135,7 @@ public final class FileDisk implements Disk {
     delete(beside);
     new FileTree(this, from).copyTo(beside);
     moveOrOverwrite(beside, target);
-    syncDirectory(AtomicFile.directory(target));
+    syncDirectory(AtomicFile.parentOf(target));
     delete(from);
   }
 
@@ -143,7 +143,7 @@ public final class FileDisk implements Disk {
     try {
       Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     } catch (FileSystemException refused) {
-      if (!Files.isRegularFile(to) || !Volumes.isPinned(to)) {
+      if (!Files.isRegularFile(to) || !Volumes.hasMountOrSymlink(to)) {
         throw refused;
       }
       try (FileChannel mounted = FileChannel.open(to, WRITE)) {
@@ -155,7 +155,7 @@ public final class FileDisk implements Disk {
   }
 
   /** Follows a chain of links to its end, which need not exist. */
-  private static Path target(Path link) throws IOException {
+  private static Path resolveSymlinks(Path link) throws IOException {
     Path at = link.toAbsolutePath();
     for (int links = 0; Files.isSymbolicLink(at); links++) {
       if (links == MAX_LINKS) {
@@ -168,7 +168,7 @@ public final class FileDisk implements Disk {
 
   @Override
   public void syncDirectory(Path directory) {
-    try (Underway call = Underway.disk(directory);
+    try (Underway call = Underway.beginDiskCall(directory);
         FileChannel channel = FileChannel.open(directory, READ)) {
       channel.force(true);
     } catch (IOException e) {
@@ -178,15 +178,15 @@ public final class FileDisk implements Disk {
 
   @Override
   public void delete(Path file) {
-    try (Underway call = Underway.disk(file)) {
+    try (Underway call = Underway.beginDiskCall(file)) {
       Files.deleteIfExists(file);
     } catch (IOException e) {
       throw new DiskFailure("delete", file, e);
     }
   }
 
-  private DiskFile channel(String operation, Path file, OpenOption... options) {
-    try (Underway call = Underway.disk(file)) {
+  private DiskFile openChannel(String operation, Path file, OpenOption... options) {
+    try (Underway call = Underway.beginDiskCall(file)) {
       return new ChannelFile(file, FileChannel.open(file, Set.of(options), mode));
     } catch (IOException e) {
       throw new DiskFailure(operation, file, e);
@@ -196,7 +196,7 @@ public final class FileDisk implements Disk {
   private record ChannelFile(Path file, FileChannel channel) implements DiskFile {
     @Override
     public long size() {
-      try (Underway call = Underway.disk(file)) {
+      try (Underway call = Underway.beginDiskCall(file)) {
         return channel.size();
       } catch (IOException e) {
         throw new DiskFailure("size", file, e);
@@ -208,7 +208,7 @@ public final class FileDisk implements Disk {
       ByteBuffer buffer =
           ByteBuffer.allocate(
               length <= SMALL_READ_BYTES ? length : Math.clamp(size() - position, 0, length));
-      try (Underway call = Underway.disk(file)) {
+      try (Underway call = Underway.beginDiskCall(file)) {
         while (buffer.hasRemaining()) {
           if (channel.read(buffer, position + buffer.position()) < 0) {
             break;
@@ -217,13 +217,13 @@ public final class FileDisk implements Disk {
       } catch (IOException e) {
         throw new DiskFailure("read", file, e);
       }
-      return Bytes.between(buffer.array(), 0, buffer.position());
+      return Bytes.copyOfRange(buffer.array(), 0, buffer.position());
     }
 
     @Override
     public void write(long position, Bytes content) {
       ByteBuffer buffer = content.asBuffer();
-      try (Underway call = Underway.disk(file)) {
+      try (Underway call = Underway.beginDiskCall(file)) {
         while (buffer.hasRemaining()) {
           channel.write(buffer, position + buffer.position());
         }
@@ -234,7 +234,7 @@ public final class FileDisk implements Disk {
 
     @Override
     public void truncate(long size) {
-      try (Underway call = Underway.disk(file)) {
+      try (Underway call = Underway.beginDiskCall(file)) {
         channel.truncate(size);
       } catch (IOException e) {
         throw new DiskFailure("truncate", file, e);
@@ -243,7 +243,7 @@ public final class FileDisk implements Disk {
 
     @Override
     public void sync() {
-      try (Underway call = Underway.disk(file)) {
+      try (Underway call = Underway.beginDiskCall(file)) {
         // force(false) is fdatasync, which also makes a changed file size durable.
         channel.force(false);
       } catch (IOException e) {
@@ -253,7 +253,7 @@ public final class FileDisk implements Disk {
 
     @Override
     public void close() {
-      try (Underway call = Underway.disk(file)) {
+      try (Underway call = Underway.beginDiskCall(file)) {
         channel.close();
       } catch (IOException e) {
         throw new DiskFailure("close", file, e);

@@ -20,9 +20,9 @@ public record FileTree(Disk disk, Path root) {
   private static final int PIECE = 1 << 20;
 
   /** Returns whether the tree holds a file, and not only directories. */
-  public boolean holdsFile() {
+  public boolean containsAnyFile() {
     return Files.isDirectory(root)
-        ? children().stream().anyMatch(FileTree::holdsFile)
+        ? children().stream().anyMatch(FileTree::containsAnyFile)
         : disk.exists(root);
   }
 
@@ -31,7 +31,7 @@ public record FileTree(Disk disk, Path root) {
    * linked an empty directory there.
    */
   public boolean isUsed() {
-    return disk.exists(root) && (holdsFile() || !Volumes.isPinned(root));
+    return disk.exists(root) && (containsAnyFile() || !Volumes.hasMountOrSymlink(root));
   }
 
   /**
@@ -41,15 +41,15 @@ public record FileTree(Disk disk, Path root) {
    */
   public void moveTo(Path to) {
     finishMove();
-    if (!disk.exists(to) && !Volumes.isPinned(root) && renamed(to)) {
+    if (!disk.exists(to) && !Volumes.hasMountOrSymlink(root) && tryRename(to)) {
       return;
     }
-    if (!holdsFile()) {
+    if (!containsAnyFile()) {
       delete();
       return;
     }
-    if (Volumes.real(to).startsWith(Volumes.real(root))
-        || Volumes.real(root).startsWith(Volumes.real(to))) {
+    if (Volumes.realPath(to).startsWith(Volumes.realPath(root))
+        || Volumes.realPath(root).startsWith(Volumes.realPath(to))) {
       throw new DiskFailure(
           "move to " + to + " from",
           root,
@@ -66,7 +66,7 @@ public record FileTree(Disk disk, Path root) {
     }
   }
 
-  private boolean renamed(Path to) {
+  private boolean tryRename(Path to) {
     try {
       disk.rename(root, to);
     } catch (DiskFailure failure) {
@@ -75,8 +75,8 @@ public record FileTree(Disk disk, Path root) {
       }
       throw failure;
     }
-    disk.syncDirectory(AtomicFile.directory(to));
-    disk.syncDirectory(AtomicFile.directory(root));
+    disk.syncDirectory(AtomicFile.parentOf(to));
+    disk.syncDirectory(AtomicFile.parentOf(root));
     return true;
   }
 
@@ -90,34 +90,34 @@ public record FileTree(Disk disk, Path root) {
 
   /** Returns how many more bytes {@link #moveTo} needs at {@code to}. A rename needs none. */
   public long bytesNeededAt(Path to) {
-    return !disk.exists(to) && !Volumes.isPinned(root) && Volumes.shareMount(root, to)
+    return !disk.exists(to) && !Volumes.hasMountOrSymlink(root) && Volumes.shareMount(root, to)
         ? 0
         : Math.max(0, bytes() - new FileTree(disk, to).bytes());
   }
 
   /** Returns the total size of the files, or 0 if the tree does not exist. */
   public long bytes() {
-    return sum(file -> file.toFile().length());
+    return sumOverFiles(file -> file.toFile().length());
   }
 
   /** Like {@link #bytes}, but divides each file's size among its hard links. */
   public long diskBytes() {
-    return sum(file -> file.toFile().length() / links(file));
+    return sumOverFiles(file -> file.toFile().length() / countHardLinks(file));
   }
 
   /** Like {@link #bytes}, without the files that other hard links would keep on the disk. */
   public long unsharedBytes() {
-    return sum(file -> links(file) > 1 ? 0 : file.toFile().length());
+    return sumOverFiles(file -> countHardLinks(file) > 1 ? 0 : file.toFile().length());
   }
 
-  private long sum(ToLongFunction<Path> size) {
+  private long sumOverFiles(ToLongFunction<Path> size) {
     return Files.isDirectory(root)
-        ? children().stream().mapToLong(child -> child.sum(size)).sum()
+        ? children().stream().mapToLong(child -> child.sumOverFiles(size)).sum()
         : size.applyAsLong(root);
   }
 
   /** Returns the number of hard links to a file, or 1 if that is unknown. */
-  public static int links(Path file) {
+  public static int countHardLinks(Path file) {
     try {
       return Math.max(1, (Integer) Files.getAttribute(file, "unix:nlink"));
     } catch (IOException absent) {
@@ -127,14 +127,14 @@ public record FileTree(Disk disk, Path root) {
 
   /** Copies the tree to {@code to}, where none of its files may exist yet. */
   public void copyTo(Path to) {
-    copy(to);
-    disk.syncDirectory(AtomicFile.directory(to));
+    copyRecursively(to);
+    disk.syncDirectory(AtomicFile.parentOf(to));
   }
 
-  private void copy(Path to) {
+  private void copyRecursively(Path to) {
     if (Files.isDirectory(root)) {
       disk.mkdirs(to);
-      disk.list(root).forEach(name -> child(name).copy(to.resolve(name)));
+      disk.list(root).forEach(name -> child(name).copyRecursively(to.resolve(name)));
       disk.syncDirectory(to);
       return;
     }
@@ -150,24 +150,24 @@ public record FileTree(Disk disk, Path root) {
   /** Deletes the tree if it exists. Of a linked file, only the link is deleted. */
   public void delete() {
     if (disk.exists(root)) {
-      remove();
-      disk.syncDirectory(AtomicFile.directory(root));
+      deleteRecursively();
+      disk.syncDirectory(AtomicFile.parentOf(root));
     }
   }
 
   public void deleteAllBut(String kept) {
     disk.list(root).stream()
         .filter(name -> !name.equals(kept))
-        .forEach(name -> child(name).remove());
+        .forEach(name -> child(name).deleteRecursively());
     disk.syncDirectory(root);
   }
 
-  private void remove() {
+  private void deleteRecursively() {
     if (Files.isDirectory(root)) {
-      children().forEach(FileTree::remove);
+      children().forEach(FileTree::deleteRecursively);
       disk.syncDirectory(root);
       String[] left = root.toFile().list();
-      if (Volumes.isPinned(root) || (left != null && left.length > 0)) {
+      if (Volumes.hasMountOrSymlink(root) || (left != null && left.length > 0)) {
         return;
       }
     }

@@ -16,7 +16,7 @@ import org.alphadelta.core.OperatorError;
  * damaged, and this build must neither repair it nor guess what it means.
  *
  * <p>A directory with only keys and settings needs no such file, because operators assemble those
- * by hand. It gets one before its first data, when a process {@linkplain HomeLock#require locks}
+ * by hand. It gets one before its first data, when a process {@linkplain HomeLock#acquire locks}
  * it.
  */
 public record FormatFile(HomeLayout home) {
@@ -41,14 +41,14 @@ public record FormatFile(HomeLayout home) {
    */
   public int requireReadable() {
     // A node that starts meanwhile writes the file before its data, so look for the file again.
-    if (Files.notExists(home.format()) && holdsData() && Files.notExists(home.format())) {
-      throw otherVersion(home.root(), "an older", "it has data but no file 'format'");
+    if (Files.notExists(home.formatFile()) && hasData() && Files.notExists(home.formatFile())) {
+      throw otherVersionError(home.root(), "an older", "it has data but no file 'format'");
     }
-    Optional<Bytes> content = new ReadOnlyDisk().read(home.format(), MAX_BYTES);
+    Optional<Bytes> content = new ReadOnlyDisk().read(home.formatFile(), MAX_BYTES);
     if (content.isPresent()) {
       String text = content.get().utf8().strip();
       if (!text.matches("[1-9][0-9]{0,8}")) {
-        throw new StoreDamage(home.format(), 0, "the file does not hold a format number");
+        throw new StoreDamage(home.formatFile(), 0, "the file does not hold a format number");
       }
       requireReadable(home.root(), Digits.toLong(text));
       return Digits.toInt(text);
@@ -65,7 +65,7 @@ public record FormatFile(HomeLayout home) {
               + " was written by adn 0.1.0, whose chains this version does not continue. Nothing was changed. Keep using 0.1.0, or bring the balances to a new network: see docs/reference/formats.md.");
     }
     if (format < OLDEST || format > CURRENT) {
-      throw otherVersion(
+      throw otherVersionError(
           subject,
           format < CURRENT ? "an older" : "a newer",
           "it has format "
@@ -78,9 +78,9 @@ public record FormatFile(HomeLayout home) {
   }
 
   /** Durably records this build's format, unless the directory already names one. */
-  public void write(Disk disk) {
-    if (!disk.exists(home.format())) {
-      new AtomicFile(disk, home.format()).replace(Bytes.utf8(CURRENT + "\n"));
+  public void writeIfAbsent(Disk disk) {
+    if (!disk.exists(home.formatFile())) {
+      new AtomicFile(disk, home.formatFile()).replace(Bytes.utf8(CURRENT + "\n"));
     }
   }
 
@@ -88,25 +88,25 @@ public record FormatFile(HomeLayout home) {
    * Durably closes a home of an earlier format to its release. Call it before writing data that
    * only this format has.
    */
-  public void raise(Disk disk) {
-    if (disk.exists(home.format()) && requireReadable() < CURRENT) {
-      new AtomicFile(disk, home.format()).replace(Bytes.utf8(CURRENT + "\n"));
+  public void raiseToCurrent(Disk disk) {
+    if (disk.exists(home.formatFile()) && requireReadable() < CURRENT) {
+      new AtomicFile(disk, home.formatFile()).replace(Bytes.utf8(CURRENT + "\n"));
     }
   }
 
   /** Returns the error (exit code 11) for a directory with other signs of a newer version. */
-  public OperatorError newer(String evidence) {
-    return otherVersion(home.root(), "a newer", evidence);
+  public OperatorError newerVersionError(String evidence) {
+    return otherVersionError(home.root(), "a newer", evidence);
   }
 
-  private boolean holdsData() {
-    return Files.exists(home.current())
+  private boolean hasData() {
+    return Files.exists(home.currentPairFile())
         || Files.exists(home.journal().resolve("CURRENT"))
         || new ReadOnlyDisk()
             .list(home.signing()).stream().anyMatch(name -> name.endsWith(".state"));
   }
 
-  private static OperatorError otherVersion(Path subject, String age, String evidence) {
+  private static OperatorError otherVersionError(Path subject, String age, String evidence) {
     return new OperatorError(
         ExitCode.WRONG_BUILD,
         lenientFormat(

@@ -59,20 +59,20 @@ public record FreeSpaceCheck(List<Path> folders, int warnBelowMib) {
   public static FreeSpaceCheck at(Path file) {
     Path existing = Volumes.nearestExisting(file);
     return new FreeSpaceCheck(
-        Files.isDirectory(existing) ? existing : AtomicFile.directory(existing), 0);
+        Files.isDirectory(existing) ? existing : AtomicFile.parentOf(existing), 0);
   }
 
   /**
    * Returns the MiB above the floor that a start needs beside databases of this size. A merge
    * writes no more than it reads, and both chains may merge at once.
    */
-  public static long mergesMib(long databaseBytes) {
+  public static long compactionReserveMib(long databaseBytes) {
     return Math.min(databaseBytes >> 20, 2 * (SPARE_MIB - FLOOR_MIB));
   }
 
   /** Checks every volume on which a node stores data. */
   public static FreeSpaceCheck of(HomeLayout home, int warnBelowMib) {
-    return new FreeSpaceCheck(Volumes.of(home), warnBelowMib);
+    return new FreeSpaceCheck(Volumes.oneFolderPerVolume(home), warnBelowMib);
   }
 
   /** Returns the bytes available to this user on the fullest volume, or 0 if that is unknown. */
@@ -81,29 +81,29 @@ public record FreeSpaceCheck(List<Path> folders, int warnBelowMib) {
   }
 
   /** Returns the reason to stop the node and the next step, or empty if there is enough space. */
-  public Optional<String> shortage() {
-    return shortage(0);
+  public Optional<String> findShortage() {
+    return findShortage(0);
   }
 
-  /** Like {@link #shortage()}, for a node that is about to write {@code plannedMib} more. */
-  public Optional<String> shortage(long plannedMib) {
-    return below(FLOOR_MIB + plannedMib, "is full").map(FreeSpaceCheck::withNextStep);
+  /** Like {@link #findShortage()}, for a node that is about to write {@code plannedMib} more. */
+  public Optional<String> findShortage(long plannedMib) {
+    return describeIfBelow(FLOOR_MIB + plannedMib, "is full").map(FreeSpaceCheck::withNextStep);
   }
 
   /**
    * Returns the reason and the next step if a volume has free bytes, but no room for more files.
    * Java cannot read the number of free inodes, so this creates files. Do not call it often.
    */
-  public Optional<String> inodeShortage() {
+  public Optional<String> probeInodeShortage() {
     return folders.stream()
-        .filter(folder -> Volumes.freeBytes(folder) >= MIB && lacksInodes(folder))
+        .filter(folder -> Volumes.freeBytes(folder) >= MIB && failsInodeProbe(folder))
         .findFirst()
         .map(
             folder ->
                 lenientFormat(
                     "the disk of %s has %s MiB free, but has run out of inodes (see 'df -i')."
                         + " Delete files there that are not adn's, however small. See %s",
-                    folder, Volumes.freeBytes(folder) / MIB, ConditionCode.DISK_LOW.page()));
+                    folder, Volumes.freeBytes(folder) / MIB, ConditionCode.DISK_LOW.runbookPath()));
   }
 
   /**
@@ -112,18 +112,18 @@ public record FreeSpaceCheck(List<Path> folders, int warnBelowMib) {
    *
    * @param failure a sentence about the write that contains the operating system's message
    */
-  public Optional<String> explain(String failure) {
+  public Optional<String> explainWriteFailure(String failure) {
     if (!failure.contains(NO_SPACE)) {
       return Optional.empty();
     }
     Path fullest = Collections.min(folders, Comparator.comparingLong(Volumes::freeBytes));
-    return inodeShortage()
+    return probeInodeShortage()
         .or(() -> Optional.of(withNextStep("the disk of " + fullest + " is full")))
         .map(cause -> failure + ": " + cause);
   }
 
   /** Each file loses its name as soon as it is open, so not even a crash leaves it behind. */
-  private static boolean lacksInodes(Path folder) {
+  private static boolean failsInodeProbe(Path folder) {
     Path probe = folder.resolve(".inode-probe");
     try (Closer files = Closer.create()) {
       for (int i = 0; i < SPARE_INODES; i++) {
@@ -137,21 +137,22 @@ public record FreeSpaceCheck(List<Path> folders, int warnBelowMib) {
 
   private static String withNextStep(String shortage) {
     ConditionCode code = ConditionCode.DISK_LOW;
-    return shortage + ". " + code.nextStep() + " See " + code.page();
+    return shortage + ". " + code.nextStep() + " See " + code.runbookPath();
   }
 
   /** Returns a warning that names each volume that is low on space, or empty if there is none. */
-  public Optional<String> warning() {
-    return below(warnBelowMib, "is filling up, and the node stops below " + FLOOR_MIB + " MiB");
+  public Optional<String> findLowSpaceWarning() {
+    return describeIfBelow(
+        warnBelowMib, "is filling up, and the node stops below " + FLOOR_MIB + " MiB");
   }
 
-  private Optional<String> below(long mib, String what) {
+  private Optional<String> describeIfBelow(long mib, String what) {
     return folders.stream()
-        .flatMap(folder -> below(folder, mib, what).stream())
+        .flatMap(folder -> describeIfBelow(folder, mib, what).stream())
         .reduce((one, other) -> one + "; " + other);
   }
 
-  private static Optional<String> below(Path folder, long mib, String what) {
+  private static Optional<String> describeIfBelow(Path folder, long mib, String what) {
     long left = Volumes.freeBytes(folder) / MIB;
     return left >= mib
         ? Optional.empty()

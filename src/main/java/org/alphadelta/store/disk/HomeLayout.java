@@ -18,7 +18,7 @@ import org.alphadelta.crypto.ValidatorKeyFiles;
  *
  * @param records the directory that holds the validator key, signing states, consensus logs and
  *     journal. This is normally {@code root}. A standby machine of a validator that runs on several
- *     machines uses a subdirectory instead (see {@link #follower}).
+ *     machines uses a subdirectory instead (see {@link #machineLayout}).
  */
 public record HomeLayout(Path root, Path records) {
 
@@ -35,7 +35,7 @@ public record HomeLayout(Path root, Path records) {
    * Returns the layout of a clustered machine's own records, which it keeps as a holder too. This
    * layout shares the home's block stores, but has a separate journal and no validator key.
    */
-  public HomeLayout follower() {
+  public HomeLayout machineLayout() {
     return new HomeLayout(root, root.resolve("follower"));
   }
 
@@ -44,16 +44,16 @@ public record HomeLayout(Path root, Path records) {
     return Files.exists(config());
   }
 
-  public Path lock() {
+  public Path lockFile() {
     return root.resolve("lock");
   }
 
   /** Returns the file that exists if the last node in this home ran on LevelDB's Java engine. */
-  public Path engine() {
+  public Path javaEngineMarker() {
     return root.resolve("engine");
   }
 
-  public Path format() {
+  public Path formatFile() {
     return root.resolve("format");
   }
 
@@ -102,7 +102,7 @@ public record HomeLayout(Path root, Path records) {
 
   /** Reads the identity of this home's validator from its key files. Empty if there are none. */
   public Optional<ValidatorId> validatorId() {
-    return validatorKeyFiles().identity();
+    return validatorKeyFiles().readIdentity();
   }
 
   public Path chains() {
@@ -113,7 +113,7 @@ public record HomeLayout(Path root, Path records) {
    * Returns the path of {@code chains/current}. This file names the pair of Alpha and Delta chains
    * that the node currently runs.
    */
-  public Path current() {
+  public Path currentPairFile() {
     return chains().resolve("current");
   }
 
@@ -124,7 +124,7 @@ public record HomeLayout(Path root, Path records) {
 
   /** Like {@link #pairNames}, without the pairs whose blocks were dropped. */
   public List<String> pairNamesWithBlocks(Disk disk) {
-    return pairNames(disk).stream().filter(name -> !disk.exists(dropped(name))).toList();
+    return pairNames(disk).stream().filter(name -> !disk.exists(droppedMarker(name))).toList();
   }
 
   public Path pair(GenesisPairId pair) {
@@ -132,12 +132,12 @@ public record HomeLayout(Path root, Path records) {
   }
 
   /** Returns the file that says that the operator has dropped a chain pair's blocks and state. */
-  public Path dropped(GenesisPairId pair) {
-    return dropped(pair.directory());
+  public Path droppedMarker(GenesisPairId pair) {
+    return droppedMarker(pair.directory());
   }
 
-  /** Like {@link #dropped(GenesisPairId)}, given the name of the chain pair's directory. */
-  public Path dropped(String pairDirectory) {
+  /** Like {@link #droppedMarker(GenesisPairId)}, given the name of the chain pair's directory. */
+  public Path droppedMarker(String pairDirectory) {
     return chains().resolve(pairDirectory).resolve("dropped");
   }
 
@@ -320,7 +320,7 @@ public record HomeLayout(Path root, Path records) {
   }
 
   /** Returns the file with the running node's admin port, token and process id (mode 0600). */
-  public Path admin() {
+  public Path adminFile() {
     return root.resolve("run").resolve("admin.json");
   }
 
@@ -362,7 +362,7 @@ public record HomeLayout(Path root, Path records) {
   }
 
   /** Names a file or folder of this home in public, which means without the home's own path. */
-  public PublicText nameOf(Path path) {
+  public PublicText publicNameOf(Path path) {
     PublicText name =
         path.startsWith(root) && !path.equals(root)
             ? PublicText.vouchFor(root.relativize(path).toString())

@@ -43,7 +43,7 @@ public final class HomeLock implements AutoCloseable {
     this.channel = channel;
   }
 
-  /** The result of {@link #take}. */
+  /** The result of {@link #tryAcquire}. */
   public sealed interface Outcome {}
 
   /** The lock is held until {@link HomeLock#close} is called or the process exits. */
@@ -73,20 +73,20 @@ public final class HomeLock implements AutoCloseable {
    * Tries to lock an existing home. Returns {@link Taken}, or {@link InUse} if a process already
    * holds the lock.
    */
-  public static Outcome take(HomeLayout home) {
+  public static Outcome tryAcquire(HomeLayout home) {
     try {
       Path file = realPath(home);
       if (!HELD.get().add(file)) {
         return new InUse(home.root(), OptionalLong.of(ProcessHandle.current().pid()));
       }
-      Optional<FileChannel> channel = lock(file);
+      Optional<FileChannel> channel = tryLockFile(file);
       if (channel.isEmpty()) {
         HELD.get().remove(file);
-        return new InUse(home.root(), holder(file));
+        return new InUse(home.root(), readPid(file));
       }
       return new Taken(new HomeLock(file, channel.get()));
     } catch (IOException e) {
-      throw new DiskFailure("lock", home.lock(), e);
+      throw new DiskFailure("lock", home.lockFile(), e);
     }
   }
 
@@ -96,17 +96,17 @@ public final class HomeLock implements AutoCloseable {
    * @throws OperatorError with exit code 10 if the home is in use, 11 if it has another format, or
    *     1 if one of its folders is a link to nothing
    */
-  public static HomeLock require(HomeLayout home) {
+  public static HomeLock acquire(HomeLayout home) {
     Volumes.requireLinksResolve(home);
     HomeLock lock =
-        switch (take(home)) {
+        switch (tryAcquire(home)) {
           case Taken taken -> taken.lock();
           case InUse use -> throw OperatorError.of(ExitCode.SAFETY_STOP, use);
         };
     try {
       FormatFile format = new FormatFile(home);
       format.requireReadable();
-      format.write(new FileDisk());
+      format.writeIfAbsent(new FileDisk());
       return lock;
     } catch (RuntimeException refused) {
       lock.close();
@@ -118,8 +118,8 @@ public final class HomeLock implements AutoCloseable {
    * Returns the process that has locked the home, or empty if the home is not locked. This needs
    * only read permission and writes nothing.
    */
-  public static Optional<InUse> heldBy(HomeLayout home) {
-    if (!Files.exists(home.lock())) {
+  public static Optional<InUse> findHolder(HomeLayout home) {
+    if (!Files.exists(home.lockFile())) {
       return Optional.empty();
     }
     try {
@@ -130,11 +130,11 @@ public final class HomeLock implements AutoCloseable {
       try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ);
           FileLock shared = channel.tryLock(0, Long.MAX_VALUE, true)) {
         return shared == null
-            ? Optional.of(new InUse(home.root(), holder(file)))
+            ? Optional.of(new InUse(home.root(), readPid(file)))
             : Optional.empty();
       }
     } catch (IOException e) {
-      throw new DiskFailure("lock", home.lock(), e);
+      throw new DiskFailure("lock", home.lockFile(), e);
     }
   }
 
@@ -149,10 +149,10 @@ public final class HomeLock implements AutoCloseable {
   }
 
   private static Path realPath(HomeLayout home) throws IOException {
-    return home.root().toRealPath().resolve(home.lock().getFileName());
+    return home.root().toRealPath().resolve(home.lockFile().getFileName());
   }
 
-  private static Optional<FileChannel> lock(Path file) throws IOException {
+  private static Optional<FileChannel> tryLockFile(Path file) throws IOException {
     FileChannel channel =
         FileChannel.open(
             file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
@@ -160,17 +160,17 @@ public final class HomeLock implements AutoCloseable {
       channel.close();
       return Optional.empty();
     }
-    write(channel, ProcessHandle.current().pid());
+    writePid(channel, ProcessHandle.current().pid());
     return Optional.of(channel);
   }
 
-  private static void write(FileChannel channel, long pid) throws IOException {
+  private static void writePid(FileChannel channel, long pid) throws IOException {
     channel.truncate(0);
     channel.write(ByteBuffer.wrap((pid + "\n").getBytes(StandardCharsets.US_ASCII)), 0);
     channel.force(true);
   }
 
-  private static OptionalLong holder(Path file) throws IOException {
+  private static OptionalLong readPid(Path file) throws IOException {
     ByteBuffer text = ByteBuffer.allocate(PID_TEXT_LIMIT);
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
       channel.read(text, 0);

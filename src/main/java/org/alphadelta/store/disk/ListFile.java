@@ -21,17 +21,18 @@ public record ListFile(Disk disk, Path path) {
 
   /** Replaces all values, durably. After a crash the file has either the old or the new values. */
   public void replace(List<Bytes> values) {
-    checked()
+    checkedFile()
         .replace(
             values.stream().mapToLong(value -> Integer.BYTES + (long) value.length()).sum(),
             () ->
                 IntStream.iterate(0, at -> at < values.size(), at -> at + BATCH)
-                    .mapToObj(at -> framed(values.subList(at, Math.min(at + BATCH, values.size()))))
+                    .mapToObj(
+                        at -> encodeValues(values.subList(at, Math.min(at + BATCH, values.size()))))
                     .iterator());
   }
 
   /** Joins the values, each preceded by its length in four bytes. */
-  private static Bytes framed(List<Bytes> values) {
+  private static Bytes encodeValues(List<Bytes> values) {
     List<Bytes> parts = new ArrayList<>();
     for (Bytes value : values) {
       parts.add(Bytes.of(ByteBuffer.allocate(Integer.BYTES).putInt(value.length()).array()));
@@ -47,7 +48,7 @@ public record ListFile(Disk disk, Path path) {
    */
   public <T> Optional<T> read(Function<List<Bytes>, T> decoder) {
     try {
-      return checked().intact().map(ListFile::split).map(decoder);
+      return checkedFile().readOrThrow().map(ListFile::decodeValues).map(decoder);
     } catch (IllegalArgumentException e) {
       throw new StoreDamage(path, 0, String.valueOf(e.getMessage()));
     } catch (DiskFailure failure) {
@@ -55,7 +56,7 @@ public record ListFile(Disk disk, Path path) {
     }
   }
 
-  private static List<Bytes> split(Bytes content) {
+  private static List<Bytes> decodeValues(Bytes content) {
     List<Bytes> values = new ArrayList<>();
     int at = 0;
     while (at < content.length()) {
@@ -73,7 +74,7 @@ public record ListFile(Disk disk, Path path) {
     return values;
   }
 
-  private CheckedFile checked() {
+  private CheckedFile checkedFile() {
     return new CheckedFile(disk, path, LIMIT);
   }
 }

@@ -67,18 +67,19 @@ public final class OpenFiles implements AutoCloseable {
     if (isClosed) {
       throw new StoreClosed(path);
     }
-    Handle handle = take(path).orElseGet(() -> new Handle(path, disk.open(path), current));
+    Handle handle =
+        takeIdleHandle(path).orElseGet(() -> new Handle(path, disk.open(path), current));
     Optional<Handle> surplus = Optional.of(handle);
     try {
       T result = reading.apply(handle.file());
-      surplus = giveBack(handle);
+      surplus = returnHandle(handle);
       return result;
     } finally {
       surplus.ifPresent(unused -> unused.file().close());
     }
   }
 
-  private synchronized Optional<Handle> take(Path path) {
+  private synchronized Optional<Handle> takeIdleHandle(Path path) {
     for (int i = 0; i < idle.size(); i++) {
       if (idle.get(i).path().equals(path)) {
         return Optional.of(idle.remove(i));
@@ -88,7 +89,7 @@ public final class OpenFiles implements AutoCloseable {
   }
 
   /** Returns the handle that must be closed, if any. */
-  private synchronized Optional<Handle> giveBack(Handle handle) {
+  private synchronized Optional<Handle> returnHandle(Handle handle) {
     if (handle.generation() != generation) {
       return Optional.of(handle);
     }
@@ -100,11 +101,11 @@ public final class OpenFiles implements AutoCloseable {
    * Closes all handles, those of running reads when they end. Later reads open their files again.
    * Call it after deleting or replacing a file.
    */
-  public void release() {
-    takeAll().forEach(handle -> handle.file().close());
+  public void closeHandles() {
+    invalidateHandles().forEach(handle -> handle.file().close());
   }
 
-  private synchronized List<Handle> takeAll() {
+  private synchronized List<Handle> invalidateHandles() {
     long next = generation + 1;
     generation = next;
     List<Handle> all = List.copyOf(idle);
@@ -115,6 +116,6 @@ public final class OpenFiles implements AutoCloseable {
   @Override
   public void close() {
     isClosed = true;
-    release();
+    closeHandles();
   }
 }

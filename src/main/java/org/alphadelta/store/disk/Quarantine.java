@@ -22,15 +22,15 @@ public final class Quarantine {
    * Moves a file or directory into quarantine, durably, and returns its new path. The name gets the
    * next free number as a suffix. A directory that is a mount point or a link stays behind, empty.
    */
-  public Path take(Path file) {
-    Path to = free(file);
+  public Path moveIn(Path file) {
+    Path to = nextFreePath(file);
     new FileTree(disk, file).moveTo(to);
     return to;
   }
 
   /** Truncates a file at byte {@code from} and saves the removed bytes in quarantine, durably. */
-  public Path takeEnd(Path file, long from) {
-    Path to = free(file);
+  public Path truncateAndSaveTail(Path file, long from) {
+    Path to = nextFreePath(file);
     try (DiskFile cut = disk.open(file);
         DiskFile kept = disk.create(to)) {
       for (long at = from; at < cut.size(); at += PIECE) {
@@ -44,7 +44,7 @@ public final class Quarantine {
     return to;
   }
 
-  private Path free(Path file) {
+  private Path nextFreePath(Path file) {
     disk.mkdirs(directory);
     for (int number = 1; number <= LIMIT; number++) {
       Path to = directory.resolve(file.getFileName() + "." + number);

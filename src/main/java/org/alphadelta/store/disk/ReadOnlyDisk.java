@@ -41,7 +41,7 @@ public final class ReadOnlyDisk implements Disk {
 
   @Override
   public DiskFile create(Path file) {
-    throw refused("create", file);
+    throw readOnlyError("create", file);
   }
 
   @Override
@@ -61,12 +61,12 @@ public final class ReadOnlyDisk implements Disk {
 
   @Override
   public void mkdirs(Path directory) {
-    throw refused("mkdirs", directory);
+    throw readOnlyError("mkdirs", directory);
   }
 
   @Override
   public void rename(Path from, Path to) {
-    throw refused("rename", from);
+    throw readOnlyError("rename", from);
   }
 
   @Override
@@ -76,10 +76,10 @@ public final class ReadOnlyDisk implements Disk {
 
   @Override
   public void delete(Path file) {
-    throw refused("delete", file);
+    throw readOnlyError("delete", file);
   }
 
-  private static DiskFailure refused(String operation, Path file) {
+  private static DiskFailure readOnlyError(String operation, Path file) {
     return new DiskFailure(operation, file, "the disk was opened read-only");
   }
 
@@ -116,7 +116,7 @@ public final class ReadOnlyDisk implements Disk {
 
     @Override
     public void write(long position, Bytes added) {
-      throw refused("write", path);
+      throw readOnlyError("write", path);
     }
 
     @Override

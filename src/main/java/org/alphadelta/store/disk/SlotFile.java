@@ -65,10 +65,11 @@ public final class SlotFile implements AutoCloseable {
     Slot slot = new Slot(1, first);
     byte[] whole =
         slotBytes == LARGE_SLOT_BYTES
-            ? StampedSectors.spread(0, Bytes.of(new byte[2 * room(slotBytes)])).toArray()
+            ? StampedSectors.addStamps(0, Bytes.of(new byte[2 * capacityBytes(slotBytes)]))
+                .toArray()
             : new byte[2 * slotBytes];
-    byte[] written = form(slot, slotBytes).toArray();
-    System.arraycopy(written, 0, whole, place(slot, slotBytes), written.length);
+    byte[] written = encodeSlot(slot, slotBytes).toArray();
+    System.arraycopy(written, 0, whole, offsetOf(slot, slotBytes), written.length);
     new AtomicFile(disk, path).replace(Bytes.of(whole));
   }
 
@@ -87,11 +88,11 @@ public final class SlotFile implements AutoCloseable {
     DiskFile file = disk.open(path);
     try {
       int slotBytes = sizing.applyAsInt(file);
-      Slot newest = newest(path, file, slotBytes);
+      Slot newest = readNewestSlot(path, file, slotBytes);
       // A killed process may have written or renamed the file without syncing. Sync before anything
       // relies on the value.
       file.sync();
-      disk.syncDirectory(AtomicFile.directory(path));
+      disk.syncDirectory(AtomicFile.parentOf(path));
       return Optional.of(new SlotFile(path, file, slotBytes, newest));
     } catch (RuntimeException e) {
       file.close();
@@ -117,9 +118,9 @@ public final class SlotFile implements AutoCloseable {
           "write", path, "an earlier write failed, so further writes are refused");
     }
     Slot next = new Slot(current.sequence() + 1, content);
-    Bytes form = form(next, slotBytes);
+    Bytes form = encodeSlot(next, slotBytes);
     failed = true;
-    file.write(place(next, slotBytes), form);
+    file.write(offsetOf(next, slotBytes), form);
     file.sync();
     failed = false;
     current = next;
@@ -130,7 +131,7 @@ public final class SlotFile implements AutoCloseable {
     file.close();
   }
 
-  public static Slot newest(Path path, DiskFile file, int slotBytes) {
+  public static Slot readNewestSlot(Path path, DiskFile file, int slotBytes) {
     if (file.size() != 2L * slotBytes) {
       throw new StoreDamage(
           path, file.size(), "found " + file.size() + " bytes, expected " + 2L * slotBytes);
@@ -138,8 +139,8 @@ public final class SlotFile implements AutoCloseable {
     Bytes even = file.read(0, slotBytes);
     Bytes odd = file.read(slotBytes, slotBytes);
     List<Slot> valid = new ArrayList<>();
-    read(path, even, 0).ifPresent(valid::add);
-    read(path, odd, slotBytes).ifPresent(valid::add);
+    decodeSlot(path, even, 0).ifPresent(valid::add);
+    decodeSlot(path, odd, slotBytes).ifPresent(valid::add);
     Slot newest =
         valid.stream()
             .max(Comparator.comparingLong(Slot::sequence))
@@ -152,19 +153,19 @@ public final class SlotFile implements AutoCloseable {
     return newest;
   }
 
-  private static Optional<Slot> read(Path path, Bytes stored, int at) {
+  private static Optional<Slot> decodeSlot(Path path, Bytes stored, int at) {
     boolean stamped = stored.length() == LARGE_SLOT_BYTES;
     if (stamped && StampedSectors.isTorn(stored)) {
       return Optional.empty();
     }
-    Bytes slot = stamped ? StampedSectors.gather(stored) : stored;
+    Bytes slot = stamped ? StampedSectors.stripStamps(stored) : stored;
     ByteBuffer header = header(slot);
     int checksum = header.getInt();
     long sequence = header.getLong();
     int length = header.getInt();
-    if (fits(slot, length) && Checksum.of(covered(slot, length)) == checksum) {
+    if (fits(slot, length) && Checksum.of(checksummedBytes(slot, length)) == checksum) {
       Slot found = new Slot(sequence, slot.slice(HEADER, HEADER + length));
-      if (place(found, stored.length()) != at) {
+      if (offsetOf(found, stored.length()) != at) {
         throw new StoreDamage(
             path, at, "write number " + sequence + " is stored in the wrong slot");
       }
@@ -176,7 +177,7 @@ public final class SlotFile implements AutoCloseable {
     // The flipped bit may be in the length field, so try each possible length.
     for (int bit = -1; bit < Integer.SIZE; bit++) {
       int tried = bit < 0 ? length : length ^ (1 << bit);
-      if (fits(slot, tried) && trailer(slot, tried) == checksum && !isBlank(slot)) {
+      if (fits(slot, tried) && trailingChecksum(slot, tried) == checksum && !isBlank(slot)) {
         throw new StoreDamage(
             path,
             at,
@@ -194,7 +195,7 @@ public final class SlotFile implements AutoCloseable {
    */
   private static void requireNoNewer(Path path, Bytes slot, Slot newest, int at) {
     if (slot.length() == LARGE_SLOT_BYTES) {
-      if (StampedSectors.mayHoldLater(slot, newest.sequence())) {
+      if (StampedSectors.mayHoldLaterWrite(slot, newest.sequence())) {
         throw new StoreDamage(path, at, "the slot that may hold the newest write is corrupted");
       }
       return;
@@ -204,7 +205,7 @@ public final class SlotFile implements AutoCloseable {
     int length = header.getInt(CHECKSUM + Long.BYTES);
     if (sequence > newest.sequence()
         && fits(slot, length)
-        && Checksum.of(covered(slot, length)) == trailer(slot, length)) {
+        && Checksum.of(checksummedBytes(slot, length)) == trailingChecksum(slot, length)) {
       throw new StoreDamage(
           path,
           at,
@@ -224,36 +225,36 @@ public final class SlotFile implements AutoCloseable {
     return ByteBuffer.wrap(slot.slice(0, HEADER).toArray());
   }
 
-  private static Bytes covered(Bytes slot, int length) {
+  private static Bytes checksummedBytes(Bytes slot, int length) {
     return slot.slice(CHECKSUM, HEADER + length);
   }
 
-  private static int trailer(Bytes slot, int length) {
+  private static int trailingChecksum(Bytes slot, int length) {
     return ByteBuffer.wrap(slot.slice(HEADER + length, FRAME + length).toArray()).getInt();
   }
 
-  private static int place(Slot slot, int slotBytes) {
+  private static int offsetOf(Slot slot, int slotBytes) {
     return (slot.sequence() & 1) == 0 ? 0 : slotBytes;
   }
 
-  private static Bytes form(Slot slot, int slotBytes) {
+  private static Bytes encodeSlot(Slot slot, int slotBytes) {
     int length = slot.content().length();
-    if (length > room(slotBytes) - FRAME) {
+    if (length > capacityBytes(slotBytes) - FRAME) {
       throw new UnsafeState(
           "a slot can hold at most "
-              + (room(slotBytes) - FRAME)
+              + (capacityBytes(slotBytes) - FRAME)
               + " bytes, but the value has "
               + length);
     }
     ByteBuffer form = ByteBuffer.allocate(FRAME + length);
     form.putInt(0).putLong(slot.sequence()).putInt(length).put(slot.content().toArray());
-    int checksum = Checksum.of(covered(Bytes.of(form.array()), length));
+    int checksum = Checksum.of(checksummedBytes(Bytes.of(form.array()), length));
     form.putInt(0, checksum).putInt(HEADER + length, checksum);
     Bytes plain = Bytes.of(form.array());
-    return slotBytes == LARGE_SLOT_BYTES ? StampedSectors.spread(slot.sequence(), plain) : plain;
+    return slotBytes == LARGE_SLOT_BYTES ? StampedSectors.addStamps(slot.sequence(), plain) : plain;
   }
 
-  private static int room(int slotBytes) {
-    return slotBytes == LARGE_SLOT_BYTES ? StampedSectors.room(slotBytes) : slotBytes;
+  private static int capacityBytes(int slotBytes) {
+    return slotBytes == LARGE_SLOT_BYTES ? StampedSectors.capacityBytes(slotBytes) : slotBytes;
   }
 }

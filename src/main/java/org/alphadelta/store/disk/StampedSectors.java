@@ -28,12 +28,12 @@ final class StampedSectors {
   private StampedSectors() {}
 
   /** Returns the bytes of a slot that the stamps leave. */
-  static int room(int slotBytes) {
+  static int capacityBytes(int slotBytes) {
     return slotBytes / SECTOR * PAYLOAD;
   }
 
   /** Returns whole sectors with this content. */
-  static Bytes spread(long sequence, Bytes content) {
+  static Bytes addStamps(long sequence, Bytes content) {
     int sectors = Math.max(FEWEST_SECTORS, Math.ceilDiv(content.length(), PAYLOAD));
     byte[] padded = Arrays.copyOf(content.toArray(), sectors * PAYLOAD);
     byte[] stamp =
@@ -51,9 +51,9 @@ final class StampedSectors {
   }
 
   /** Returns a slot without its stamps. */
-  static Bytes gather(Bytes slot) {
+  static Bytes stripStamps(Bytes slot) {
     byte[] sectors = slot.toArray();
-    ByteBuffer content = ByteBuffer.allocate(room(sectors.length));
+    ByteBuffer content = ByteBuffer.allocate(capacityBytes(sectors.length));
     for (int at = 0; at < sectors.length; at += SECTOR) {
       content.put(sectors, at, PAYLOAD);
     }
@@ -64,8 +64,8 @@ final class StampedSectors {
    * Returns false if the stamps prove that no write after {@code sequence} was completed in this
    * slot.
    */
-  static boolean mayHoldLater(Bytes slot, long sequence) {
-    List<Optional<Stamp>> stamps = stamps(slot);
+  static boolean mayHoldLaterWrite(Bytes slot, long sequence) {
+    List<Optional<Stamp>> stamps = parseStamps(slot);
     return stamps.stream().limit(FEWEST_SECTORS).allMatch(Optional::isEmpty)
         || stamps.stream()
             .flatMap(Optional::stream)
@@ -78,12 +78,14 @@ final class StampedSectors {
    * content.
    */
   static boolean isTorn(Bytes slot) {
-    return stamp(slot, 0).filter(write -> wasInterrupted(write, stamps(slot))).isPresent();
+    return parseStamp(slot, 0)
+        .filter(write -> wasInterrupted(write, parseStamps(slot)))
+        .isPresent();
   }
 
-  private static List<Optional<Stamp>> stamps(Bytes slot) {
+  private static List<Optional<Stamp>> parseStamps(Bytes slot) {
     return IntStream.range(0, slot.length() / SECTOR)
-        .mapToObj(sector -> stamp(slot, sector))
+        .mapToObj(sector -> parseStamp(slot, sector))
         .toList();
   }
 
@@ -94,7 +96,7 @@ final class StampedSectors {
         .anyMatch(other -> !other.equals(write));
   }
 
-  private static Optional<Stamp> stamp(Bytes slot, int sector) {
+  private static Optional<Stamp> parseStamp(Bytes slot, int sector) {
     Bytes bytes = slot.slice(sector * SECTOR + PAYLOAD, (sector + 1) * SECTOR);
     ByteBuffer fields = ByteBuffer.wrap(bytes.toArray());
     Stamp stamp = new Stamp(fields.getLong(), fields.getInt(), fields.getInt());

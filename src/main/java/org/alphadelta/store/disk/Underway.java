@@ -23,7 +23,7 @@ public final class Underway implements AutoCloseable {
     ACTOR,
     /**
      * Work that takes as long as the data is large. Actors may have to wait for it. It must show
-     * {@link Underway#progress}.
+     * {@link Underway#reportProgress}.
      */
     LONG_WORK,
     /** A wait for another process, which is not this node's fault. */
@@ -55,7 +55,7 @@ public final class Underway implements AutoCloseable {
   private final long beganNanos;
   private volatile boolean progressed;
 
-  /** The thread that handles a {@link #message}. */
+  /** The thread that handles a {@link #beginMessage}. */
   private volatile Optional<Thread> handler = Optional.empty();
 
   private Underway(Kind kind, String subject) {
@@ -65,36 +65,38 @@ public final class Underway implements AutoCloseable {
   }
 
   private static Underway begin(Kind kind, String subject) {
-    progress();
+    reportProgress();
     Underway begun = new Underway(kind, subject);
     begun.table.open().put(begun.id, begun);
     return begun;
   }
 
-  public static Underway disk(Path path) {
+  public static Underway beginDiskCall(Path path) {
     return begin(Kind.DISK, path.toString());
   }
 
-  public static Underway actor(String name) {
+  public static Underway beginActorWork(String name) {
     return begin(Kind.ACTOR, name);
   }
 
-  /** Like {@link #actor}, for work on this thread. Each of its remote calls is progress. */
-  public static Underway message(String actor) {
-    Underway handling = actor(actor);
+  /**
+   * Like {@link #beginActorWork}, for work on this thread. Each of its remote calls is progress.
+   */
+  public static Underway beginMessage(String actor) {
+    Underway handling = beginActorWork(actor);
     handling.handler = Optional.of(Thread.currentThread());
     return handling;
   }
 
   /** Begins long work on this thread. {@code what} is the subject of a public sentence. */
-  public static Underway longWork(String what) {
+  public static Underway beginLongWork(String what) {
     Underway work = begin(Kind.LONG_WORK, what);
     work.table.working().put(Thread.currentThread(), work);
     return work;
   }
 
   /** Notes that this thread's long work, if any, advances. Beginning any operation does so too. */
-  public static void progress() {
+  public static void reportProgress() {
     Underway work = TABLE.get().working().get(Thread.currentThread());
     if (work != null) {
       work.progressed = true;
@@ -110,7 +112,7 @@ public final class Underway implements AutoCloseable {
     return was;
   }
 
-  public static Underway remote() {
+  public static Underway beginRemoteCall() {
     for (Underway one : TABLE.get().open().values()) {
       if (one.handler.filter(Thread.currentThread()::equals).isPresent()) {
         one.progressed = true;

@@ -52,18 +52,18 @@ public final class Volumes {
     }
     folders.addAll(List.of(home.mempools(), home.parameters(), home.state(), home.quarantine()));
 
-    for (HomeLayout own : List.of(new HomeLayout(home.root()), home.follower())) {
+    for (HomeLayout own : List.of(new HomeLayout(home.root()), home.machineLayout())) {
       folders.addAll(List.of(own.records(), own.signing(), own.certificates(), own.journal()));
     }
     return folders.stream().distinct().toList();
   }
 
   /** Returns the first of the {@link #dataFolders} on each volume. */
-  public static List<Path> of(HomeLayout home) {
+  public static List<Path> oneFolderPerVolume(HomeLayout home) {
     Map<Object, Path> first = new LinkedHashMap<>();
     for (Path folder : dataFolders(home)) {
       if (Files.isDirectory(folder)) {
-        first.putIfAbsent(identity(folder), folder);
+        first.putIfAbsent(volumeId(folder), folder);
       }
     }
     return List.copyOf(first.values());
@@ -89,7 +89,7 @@ public final class Volumes {
   /** Returns the bytes that this user may still write at {@code path}, which need not exist yet. */
   public static long freeBytes(Path path) {
     // FileStore is not used because it cannot find the mount point in a chroot.
-    try (Underway call = Underway.disk(path)) {
+    try (Underway call = Underway.beginDiskCall(path)) {
       return nearestExisting(path).toFile().getUsableSpace();
     }
   }
@@ -98,15 +98,15 @@ public final class Volumes {
    * Returns whether a path is a mount point or a link, or has one below it. Such a path must keep
    * its name.
    */
-  public static boolean isPinned(Path path) {
+  public static boolean hasMountOrSymlink(Path path) {
     if (Files.isSymbolicLink(path)) {
       return true;
     }
     if (!Files.exists(path)) {
       return false;
     }
-    Path real = real(path);
-    return !device(path).equals(device(AtomicFile.directory(path.toAbsolutePath())))
+    Path real = realPath(path);
+    return !deviceId(path).equals(deviceId(AtomicFile.parentOf(path.toAbsolutePath())))
         || mountPoints().anyMatch(mount -> mount.startsWith(real))
         || hasLinkBelow(path);
   }
@@ -120,12 +120,12 @@ public final class Volumes {
 
   /** Returns whether a rename can move a file between these paths, which need not exist yet. */
   public static boolean shareMount(Path one, Path other) {
-    return device(nearestExisting(one)).equals(device(nearestExisting(other)))
+    return deviceId(nearestExisting(one)).equals(deviceId(nearestExisting(other)))
         && mountOf(one).equals(mountOf(other));
   }
 
   /** Returns the path with all links resolved. The end of the path need not exist. */
-  static Path real(Path path) {
+  static Path realPath(Path path) {
     Path existing = nearestExisting(path);
     try {
       return existing.toRealPath().resolve(existing.relativize(path.toAbsolutePath()));
@@ -135,27 +135,27 @@ public final class Volumes {
   }
 
   /** Returns a value that is equal for existing directories that share their free space. */
-  public static Object identity(Path folder) {
+  public static Object volumeId(Path folder) {
     // Directories with their own quota share a device, but report different sizes.
-    return List.of(device(folder), folder.toFile().getTotalSpace());
+    return List.of(deviceId(folder), folder.toFile().getTotalSpace());
   }
 
   /** Returns the path itself if it exists, and otherwise its nearest ancestor that does. */
   public static Path nearestExisting(Path path) {
     Path at = path.toAbsolutePath();
     while (!Files.exists(at) && at.getParent() != null) {
-      at = AtomicFile.directory(at);
+      at = AtomicFile.parentOf(at);
     }
     return at;
   }
 
   private static Optional<Path> mountOf(Path path) {
     return mountPoints()
-        .filter(real(path)::startsWith)
+        .filter(realPath(path)::startsWith)
         .max(Comparator.comparingInt(Path::getNameCount));
   }
 
-  private static Object device(Path path) {
+  private static Object deviceId(Path path) {
     try {
       return Files.getAttribute(path, "unix:dev");
     } catch (IOException e) {
@@ -169,13 +169,13 @@ public final class Volumes {
       return new String(Files.readAllBytes(MOUNTS), StandardCharsets.UTF_8)
           .lines()
           .map(line -> Splitter.on(' ').splitToList(line).get(MOUNT_POINT_COLUMN))
-          .flatMap(Volumes::unescaped);
+          .flatMap(Volumes::parseMountPath);
     } catch (IOException notLinux) {
       return Stream.empty();
     }
   }
 
-  private static Stream<Path> unescaped(String field) {
+  private static Stream<Path> parseMountPath(String field) {
     String name =
         OCTAL_ESCAPE
             .matcher(field)

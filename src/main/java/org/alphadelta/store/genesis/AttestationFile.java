@@ -39,13 +39,13 @@ public final class AttestationFile {
    * Verifies the file and its signatures. Returns the problem, or empty if the file is valid or
    * absent.
    */
-  public Optional<String> damage(SignatureVerifier verifier) {
+  public Optional<String> findDamage(SignatureVerifier verifier) {
     try {
       Optional<Bytes> content = file.read(MAX_BYTES);
       List<SignedAttestation> read = read();
       boolean sound =
           content.isEmpty()
-              || frame(read).equals(content.get())
+              || encodeFrame(read).equals(content.get())
                   && read.stream().allMatch(attestation -> attestation.verify(verifier));
       return sound
           ? Optional.empty()
@@ -68,10 +68,10 @@ public final class AttestationFile {
 
   /** Replaces the file's content, durably. */
   public void replace(List<SignedAttestation> attestations) {
-    file.replace(frame(attestations));
+    file.replace(encodeFrame(attestations));
   }
 
-  private static Bytes frame(List<SignedAttestation> attestations) {
+  private static Bytes encodeFrame(List<SignedAttestation> attestations) {
     return attestations.isEmpty()
         ? Bytes.EMPTY
         : Frames.encode(new GenesisMessage.Attestations(attestations));

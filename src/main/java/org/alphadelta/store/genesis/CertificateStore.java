@@ -53,7 +53,7 @@ public final class CertificateStore {
    * already stored, even one with different signers. The block does not name the source Delta, so a
    * certificate with another one replaces it.
    */
-  public void keep(UpgradeCertificate certificate) {
+  public void save(UpgradeCertificate certificate) {
     Path path = path(certificate);
     synchronized (ONE_WRITER) {
       if (!disk.exists(path)
@@ -76,7 +76,7 @@ public final class CertificateStore {
    *
    * @throws StoreDamage if a file is damaged
    */
-  public List<UpgradeCertificate> all() {
+  public List<UpgradeCertificate> readAll() {
     return disk.list(directory).stream()
         .filter(name -> name.endsWith(SUFFIX))
         .map(name -> read(directory.resolve(name)))
@@ -87,8 +87,8 @@ public final class CertificateStore {
    * Extracts the certificate from the bytes of a certificate file, or returns empty if they are
    * damaged.
    */
-  public static Optional<Bytes> content(Bytes file) {
-    return CheckedFile.content(file);
+  public static Optional<Bytes> extractCertificateBytes(Bytes file) {
+    return CheckedFile.verifyAndStripHeader(file);
   }
 
   private UpgradeCertificate read(Path path) {

@@ -22,7 +22,7 @@ public final class GenesisCache {
   private final Quarantine quarantine;
   private final Function<CachedGenesis, Optional<Rejection>> check;
 
-  /** The result of {@link #read}. */
+  /** The result of {@link #readOrQuarantine}. */
   public sealed interface Reading {}
 
   public record Absent() implements Reading {}
@@ -45,11 +45,11 @@ public final class GenesisCache {
     this.check = check;
   }
 
-  public Reading read() {
+  public Reading readOrQuarantine() {
     return switch (file().read()) {
       case CheckedFile.Absent absent -> new Absent();
       case CheckedFile.Damaged damaged -> moveToQuarantine(damaged.reason());
-      case CheckedFile.Content content -> verified(content.bytes());
+      case CheckedFile.Content content -> verifyOrQuarantine(content.bytes());
     };
   }
 
@@ -64,7 +64,7 @@ public final class GenesisCache {
         disk, later ? home.laterGenesisCache() : home.genesisCache(), CachedGenesis.MAX_BYTES);
   }
 
-  private Reading verified(Bytes content) {
+  private Reading verifyOrQuarantine(Bytes content) {
     return switch (CachedGenesis.CODEC.decode(content)) {
       case Decoded.Malformed<CachedGenesis>(var why) -> moveToQuarantine(why.sentence());
       case Decoded.Ok<CachedGenesis>(CachedGenesis genesis) ->
@@ -76,6 +76,6 @@ public final class GenesisCache {
   }
 
   private Reading moveToQuarantine(String reason) {
-    return new Damaged(reason, quarantine.take(file().path()));
+    return new Damaged(reason, quarantine.moveIn(file().path()));
   }
 }

@@ -52,12 +52,12 @@ public final class GenesisFiles {
     this.cached =
         directories.isEmpty() && !disk.exists(home.genesisCache())
             ? Optional.empty()
-            : summary(home.genesisCache());
+            : readSummaryOrRecordFault(home.genesisCache());
     for (String name : directories) {
-      summary(home.chains().resolve(name).resolve(home.genesisName()))
+      readSummaryOrRecordFault(home.chains().resolve(name).resolve(home.genesisName()))
           .ifPresent(pair -> pairs.put(name, pair));
     }
-    this.current = pointer();
+    this.current = readPointerOrRecordFault();
   }
 
   /** Reads and checks the files without changing them. */
@@ -90,7 +90,7 @@ public final class GenesisFiles {
    * Moves damaged files to quarantine and restores them where possible. Returns one log line per
    * file.
    */
-  public List<PublicText> restore(Disk writable) {
+  public List<PublicText> repairFaults(Disk writable) {
     Quarantine quarantine = new Quarantine(writable, home);
     List<PublicText> lines = new ArrayList<>();
     for (Fault fault : faults) {
@@ -100,10 +100,11 @@ public final class GenesisFiles {
               : PublicText.of(
                   "%s; kept in %s",
                   PublicText.of("was damaged").withDetails("was damaged: " + fault.what()),
-                  home.nameOf(quarantine.take(fault.file())));
+                  home.publicNameOf(quarantine.moveIn(fault.file())));
       lines.add(
           PublicText.of(
-              "%s %s; %s", home.nameOf(fault.file()), damaged, recreate(writable, fault.file())));
+              "%s %s; %s",
+              home.publicNameOf(fault.file()), damaged, recreate(writable, fault.file())));
     }
     return lines;
   }
@@ -123,22 +124,22 @@ public final class GenesisFiles {
 
   /** Restores a genesis file from its other copy. Returns a phrase for the log. */
   private PublicText copy(Disk writable, Path from, Path to) {
-    GenesisPair pair = genesis(from);
+    GenesisPair pair = readGenesis(from);
     file(writable, to)
         .replace(
             to.equals(home.genesisCache())
                 ? new CachedGenesis(pair, List.of()).canonical()
                 : pair.canonical());
-    return PublicText.of("restored from %s", home.nameOf(from));
+    return PublicText.of("restored from %s", home.publicNameOf(from));
   }
 
-  private Optional<GenesisSummary> summary(Path path) {
+  private Optional<GenesisSummary> readSummaryOrRecordFault(Path path) {
     if (!disk.exists(path)) {
       faults.add(new Fault(path, "no such file", true));
       return Optional.empty();
     }
     try {
-      GenesisPair pair = genesis(path);
+      GenesisPair pair = readGenesis(path);
       return Optional.of(new GenesisSummary(pair.id(), pair.committee()));
     } catch (StoreDamage damage) {
       faults.add(new Fault(path, damage.what(), false));
@@ -149,15 +150,15 @@ public final class GenesisFiles {
   }
 
   /** Reads the cache or a pair's genesis file, and throws {@link StoreDamage} if it is unsound. */
-  private GenesisPair genesis(Path path) {
+  private GenesisPair readGenesis(Path path) {
     boolean isCache = path.equals(home.genesisCache());
     CheckedFile file = file(disk, path);
     GenesisPair pair =
         (isCache
-                ? file.intact(CachedGenesis.CODEC).map(CachedGenesis::pair)
-                : file.intact(GenesisPair.CODEC))
+                ? file.readOrThrow(CachedGenesis.CODEC).map(CachedGenesis::pair)
+                : file.readOrThrow(GenesisPair.CODEC))
             .orElseThrow(() -> new StoreDamage(path, 0, "no such file"));
-    if (!pair.alpha().hasItsParameters() || !pair.delta().hasItsParameters()) {
+    if (!pair.alpha().parametersMatchHeader() || !pair.delta().parametersMatchHeader()) {
       throw new StoreDamage(
           path, 0, "the genesis parameters do not match the hash in their header");
     }
@@ -171,14 +172,14 @@ public final class GenesisFiles {
     return new CheckedFile(disk, path, CachedGenesis.MAX_BYTES);
   }
 
-  private Optional<GenesisPairId> pointer() {
+  private Optional<GenesisPairId> readPointerOrRecordFault() {
     Optional<GenesisPairId> named = Optional.empty();
     Optional<String> fault = Optional.empty();
     try {
       named = new ChainPointer(disk, home).read();
       fault =
           named
-              .filter(pair -> !isHere(pair))
+              .filter(pair -> !hasPair(pair))
               .map(pair -> "the file points to " + pair + ", which this home does not have");
     } catch (StoreDamage damage) {
       fault = Optional.of("the file does not name a chain pair");
@@ -186,9 +187,9 @@ public final class GenesisFiles {
       fault = Optional.of(StoreDamage.of(failure).what());
     }
     if (named.isEmpty() && fault.isEmpty() && !pairs().isEmpty()) {
-      faults.add(new Fault(home.current(), "no such file", true));
+      faults.add(new Fault(home.currentPairFile(), "no such file", true));
     }
-    fault.ifPresent(what -> faults.add(new Fault(home.current(), what, false)));
+    fault.ifPresent(what -> faults.add(new Fault(home.currentPairFile(), what, false)));
     return fault.isPresent() ? Optional.empty() : named;
   }
 
@@ -196,7 +197,7 @@ public final class GenesisFiles {
    * Returns whether this home has the chain pair {@code named}. If the pair's genesis is readable,
    * its id must equal {@code named}. Otherwise it is enough that the pair's directory exists.
    */
-  private boolean isHere(GenesisPairId named) {
+  private boolean hasPair(GenesisPairId named) {
     return pairs().stream()
         .map(GenesisSummary::pair)
         .filter(pair -> pair.directory().equals(named.directory()))

@@ -65,7 +65,7 @@ public final class GenesisRebuild {
     }
     try {
       GenesisPair pair =
-          GenesisGenerator.pair(both.getFirst(), both.getLast(), Optional.of(source));
+          GenesisGenerator.generatePair(both.getFirst(), both.getLast(), Optional.of(source));
       return GenesisGenerator.check(pair)
           .<Result>map(why -> new Unusable("Its parameters are invalid: " + why.message()))
           .orElseGet(() -> new Built(pair));
@@ -75,7 +75,7 @@ public final class GenesisRebuild {
   }
 
   private boolean hasAccounts(GenesisParameters parameters) {
-    return parameters.stored().map(state::has).orElse(true);
+    return parameters.stored().map(state::hasValidatedAccounts).orElse(true);
   }
 
   /**
@@ -83,11 +83,11 @@ public final class GenesisRebuild {
    * the Alpha and Delta parameter files, and the account lists that they refer to.
    */
   public boolean hasFiles(ProposalTerms terms) {
-    return parameters(terms.alphaParams()).isPresent()
-        && parameters(terms.deltaParams()).isPresent();
+    return readCompleteParameters(terms.alphaParams()).isPresent()
+        && readCompleteParameters(terms.deltaParams()).isPresent();
   }
 
-  private Optional<GenesisParameters> parameters(Cid cid) {
+  private Optional<GenesisParameters> readCompleteParameters(Cid cid) {
     return store.read(cid) instanceof ParameterStore.Found found
         ? GenesisParameters.CODEC.decode(found.content()).toOptional().filter(this::hasAccounts)
         : Optional.empty();

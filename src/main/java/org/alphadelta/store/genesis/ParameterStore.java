@@ -60,17 +60,17 @@ public final class ParameterStore {
   }
 
   /** Returns the files that were stored only for open proposals. */
-  public List<Cid> fetched() {
-    return parse(marks.list());
+  public List<Cid> listFetched() {
+    return parseCids(marks.list());
   }
 
-  /** Makes a file permanent, so that {@link #fetched} no longer lists it. */
-  public void keep(Cid cid) {
+  /** Makes a file permanent, so that {@link #listFetched} no longer lists it. */
+  public void markPermanent(Cid cid) {
     marks.remove(cid.toString());
   }
 
-  /** Deletes a file that {@link #fetched} lists. */
-  public void discard(Cid cid) {
+  /** Deletes a file that {@link #listFetched} lists. */
+  public void deleteFetched(Cid cid) {
     synchronized (ONE_AT_A_TIME) {
       new AtomicFile(disk, home.parameters(cid)).delete();
     }
@@ -79,11 +79,11 @@ public final class ParameterStore {
 
   public Reading read(Cid cid) {
     synchronized (ONE_AT_A_TIME) {
-      return checked(cid);
+      return readOrQuarantine(cid);
     }
   }
 
-  private Reading checked(Cid cid) {
+  private Reading readOrQuarantine(Cid cid) {
     Path path = home.parameters(cid);
     if (!disk.exists(path)) {
       return new Absent();
@@ -92,7 +92,7 @@ public final class ParameterStore {
     try (DiskFile file = disk.open(path)) {
       long size = file.size();
       Bytes content = file.read(0, (int) Math.min(size, GenesisParameters.MAX_FILE_BYTES));
-      if (cid.names(content)) {
+      if (cid.matches(content)) {
         return new Found(content);
       }
       fault =
@@ -102,7 +102,7 @@ public final class ParameterStore {
                   "found %s bytes with content id %s, expected %s",
                   size, Cid.ofContent(content), cid);
     }
-    return new Damaged(fault, new Quarantine(disk, home).take(path));
+    return new Damaged(fault, new Quarantine(disk, home).moveIn(path));
   }
 
   /** Stores a file durably under its content id, unless it is already stored. */
@@ -114,7 +114,7 @@ public final class ParameterStore {
         content.length());
     Cid cid = Cid.ofContent(content);
     synchronized (ONE_AT_A_TIME) {
-      if (!(checked(cid) instanceof Found)) {
+      if (!(readOrQuarantine(cid) instanceof Found)) {
         new AtomicFile(disk, home.parameters(cid)).replace(content);
       }
     }
@@ -122,7 +122,7 @@ public final class ParameterStore {
   }
 
   /** Returns the stored files that are unreadable or do not match their names. Changes no file. */
-  public static List<StoreDamage> damages(Disk disk, HomeLayout home) {
+  public static List<StoreDamage> findDamage(Disk disk, HomeLayout home) {
     List<StoreDamage> damages = new ArrayList<>();
     for (Cid cid : new ParameterStore(disk, home).list()) {
       try (DiskFile file = disk.open(home.parameters(cid))) {
@@ -145,10 +145,10 @@ public final class ParameterStore {
 
   /** Returns the content ids of the stored files, without verifying them. */
   public List<Cid> list() {
-    return parse(disk.list(home.parameters()));
+    return parseCids(disk.list(home.parameters()));
   }
 
-  private static List<Cid> parse(List<String> names) {
+  private static List<Cid> parseCids(List<String> names) {
     List<Cid> cids = new ArrayList<>();
     for (String name : names) {
       try {

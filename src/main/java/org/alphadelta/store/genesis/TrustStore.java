@@ -59,7 +59,7 @@ public final class TrustStore {
       if (file.read() instanceof CheckedFile.Content(Bytes content)) {
         written = KnownHistories.CODEC.decode(content).toOptional().orElse(KnownHistories.NONE);
       }
-      trust = Optional.of(Trust.of(pins, written, certificates.all(), verifier));
+      trust = Optional.of(Trust.of(pins, written, certificates.readAll(), verifier));
     }
     return trust.get();
   }
@@ -74,7 +74,7 @@ public final class TrustStore {
     Trust next = change.apply(get());
     if (!next.known().own().equals(get().known().own())) {
       // The own history may now confirm a stored certificate of a retired generation.
-      next = next.withCertificates(certificates.all(), verifier);
+      next = next.withCertificates(certificates.readAll(), verifier);
     }
     if (!next.known().equals(written)) {
       write(next.known());
@@ -84,19 +84,19 @@ public final class TrustStore {
   }
 
   /**
-   * Notes that peers may know changes of these chains that this value lacks, until {@link #polled}
-   * is called.
+   * Notes that peers may know changes of these chains that this value lacks, until {@link
+   * #markPolled} is called.
    */
-  public void awaitPoll(GenesisPairId pair) {
+  public void markPollPending(GenesisPairId pair) {
     Stream.of(ChainKind.values()).map(pair::chain).forEach(unpolled::add);
   }
 
-  public void polled(GenesisPairId pair) {
+  public void markPolled(GenesisPairId pair) {
     Stream.of(ChainKind.values()).map(pair::chain).forEach(unpolled::remove);
   }
 
   /** Returns whether it is too early to take a chain's blocks from peers. */
-  public boolean awaitsPoll(ChainId chain) {
+  public boolean isPollPending(ChainId chain) {
     return unpolled.contains(chain);
   }
 
@@ -105,7 +105,7 @@ public final class TrustStore {
       file.replace(histories.canonical());
       written = histories;
     } catch (DiskFailure failure) {
-      if (failure.isOfSync()) {
+      if (failure.isSyncFailure()) {
         throw failure;
       }
       LogCode.STORAGE_WRITE_FAILED.log("{}; the write will be retried", failure.getMessage());

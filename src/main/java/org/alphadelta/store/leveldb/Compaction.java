@@ -23,39 +23,42 @@ final class Compaction {
   /** Blocks until the keys from {@code first} to {@code last} are compacted. */
   static void run(DB db, Path directory, byte[] first, byte[] last) {
     if (db instanceof DbImpl java) {
-      levelByLevel(java, directory, first, last);
+      compactLevelByLevel(java, directory, first, last);
     } else {
       db.compactRange(first, last);
     }
   }
 
   /** The Java engine does not implement {@link DB#compactRange}, only its step for one level. */
-  private static void levelByLevel(DbImpl db, Path directory, byte[] first, byte[] last) {
+  private static void compactLevelByLevel(DbImpl db, Path directory, byte[] first, byte[] last) {
     db.flushMemTable();
     // The tables of level 0 overlap. Moving only some of them down could bring old values back.
-    pushDown(db, directory, 0, FIRST_KEY, LAST_KEY);
-    for (int level = 1; isUsedBelow(directory, level, first, last); level++) {
-      pushDown(db, directory, level, first, last);
+    compactLevel(db, directory, 0, FIRST_KEY, LAST_KEY);
+    for (int level = 1; hasOverlapBelow(directory, level, first, last); level++) {
+      compactLevel(db, directory, level, first, last);
     }
   }
 
-  private static void pushDown(DbImpl db, Path directory, int level, byte[] first, byte[] last) {
-    for (int attempt = 0; attempt < ATTEMPTS && isUsed(directory, level, first, last); attempt++) {
+  private static void compactLevel(
+      DbImpl db, Path directory, int level, byte[] first, byte[] last) {
+    for (int attempt = 0;
+        attempt < ATTEMPTS && hasOverlappingTable(directory, level, first, last);
+        attempt++) {
       db.compactRange(level, Slices.wrappedBuffer(first), Slices.wrappedBuffer(last));
     }
   }
 
-  private static boolean isUsedBelow(Path directory, int level, byte[] first, byte[] last) {
+  private static boolean hasOverlapBelow(Path directory, int level, byte[] first, byte[] last) {
     for (int below = level + 1; below < DbConstants.NUM_LEVELS; below++) {
-      if (isUsed(directory, below, first, last)) {
+      if (hasOverlappingTable(directory, below, first, last)) {
         return true;
       }
     }
     return false;
   }
 
-  private static boolean isUsed(Path directory, int level, byte[] first, byte[] last) {
-    return LevelDirectory.live(directory).stream()
+  private static boolean hasOverlappingTable(Path directory, int level, byte[] first, byte[] last) {
+    return LevelDirectory.readLiveManifest(directory).stream()
         .flatMap(live -> live.tables().values().stream())
         .anyMatch(
             table ->

@@ -33,14 +33,15 @@ final class FileNumbers {
    * @throws DiskFailure if the directory is locked or cannot be written
    */
   static void skipUsed(Path directory) {
-    LevelDirectory.live(directory).ifPresent(live -> skipUsed(directory.toFile(), live.nextFile()));
+    LevelDirectory.readLiveManifest(directory)
+        .ifPresent(live -> skipUsed(directory.toFile(), live.nextFileNumber()));
   }
 
   private static void skipUsed(File directory, long next) {
     List<File> unrecorded =
         Filename.listFiles(directory).stream()
             .filter(file -> file.getName().matches("MANIFEST-[0-9]+|[0-9]+\\.log"))
-            .filter(file -> number(file) >= next)
+            .filter(file -> parseFileNumber(file) >= next)
             .toList();
     if (unrecorded.isEmpty()) {
       return;
@@ -53,7 +54,8 @@ final class FileNumbers {
             Files.delete(file.toPath());
           }
         }
-        recordUsed(directory, unrecorded.stream().mapToLong(FileNumbers::number).max().orElse(0));
+        recordUsed(
+            directory, unrecorded.stream().mapToLong(FileNumbers::parseFileNumber).max().orElse(0));
       } finally {
         lock.release();
       }
@@ -80,7 +82,7 @@ final class FileNumbers {
     }
   }
 
-  private static long number(File file) {
+  private static long parseFileNumber(File file) {
     return Filename.parseFileName(file).getFileNumber();
   }
 }

@@ -18,7 +18,7 @@ record LevelBatch(long sequence, long count) {
 
   /** Receives one put or deletion from a LevelDB write batch. The value is empty for a deletion. */
   interface Changes {
-    void take(byte[] key, long sequence, Optional<byte[]> value);
+    void accept(byte[] key, long sequence, Optional<byte[]> value);
   }
 
   /**
@@ -26,35 +26,35 @@ record LevelBatch(long sequence, long count) {
    *
    * @throws IllegalArgumentException if the batch is too short
    */
-  static LevelBatch of(byte[] batch) {
+  static LevelBatch parseHeader(byte[] batch) {
     checkArgument(batch.length >= HEADER, "a write batch is too short: %s bytes", batch.length);
     ByteBuffer header = ByteBuffer.wrap(batch).order(ByteOrder.LITTLE_ENDIAN);
     return new LevelBatch(header.getLong(), Integer.toUnsignedLong(header.getInt()));
   }
 
   /** Returns the sequence number of the first change after this batch. */
-  long next() {
+  long nextSequence() {
     return sequence + count;
   }
 
-  void visit(byte[] batch, Changes changes) {
+  void forEachChange(byte[] batch, Changes changes) {
     LevelInput in = new LevelInput(batch, HEADER);
     long at = sequence;
     while (in.hasMore()) {
-      int kind = in.take(1)[0];
-      byte[] key = in.prefixed();
-      changes.take(
+      int kind = in.readBytes(1)[0];
+      byte[] key = in.readLengthPrefixed();
+      changes.accept(
           key,
           at++,
           switch (kind) {
-            case VALUE -> Optional.of(in.prefixed());
+            case VALUE -> Optional.of(in.readLengthPrefixed());
             case DELETION -> Optional.empty();
             default ->
                 throw new IllegalArgumentException(
                     "a write batch has a change of unknown kind " + kind);
           });
     }
-    if (at != next()) {
+    if (at != nextSequence()) {
       throw new IllegalArgumentException(
           "a write batch has " + (at - sequence) + " changes, but its header says " + count);
     }

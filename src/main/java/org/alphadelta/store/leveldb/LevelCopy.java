@@ -38,7 +38,7 @@ public record LevelCopy(Path from, Path to) {
    * Such a copy is quick and small, but no backup.
    */
   public void updateWithLinks() throws IOException {
-    update(LevelCopy::link);
+    update(LevelCopy::linkOrCopy);
   }
 
   /**
@@ -64,11 +64,11 @@ public record LevelCopy(Path from, Path to) {
         copy(from.resolve(name), LevelCopy::copyIfChanged, kept);
       }
     }
-    Optional<LevelManifest> live = LevelDirectory.live(to);
+    Optional<LevelManifest> live = LevelDirectory.readLiveManifest(to);
     if (live.isEmpty()) {
       return;
     }
-    for (Path log : LevelDirectory.logs(from, live.get())) {
+    for (Path log : LevelDirectory.listLiveLogs(from, live.get())) {
       copy(log, LevelCopy::copyIfChanged, kept);
       if (!Files.exists(to.resolve(from.relativize(log)))) {
         // Without its newest log, the copy would look intact but be older than this call.
@@ -78,9 +78,9 @@ public record LevelCopy(Path from, Path to) {
     }
     for (LevelManifest.Table table : live.get().tables().values()) {
       if (table.isCompleteIn(to)) {
-        kept.add(table.in(to));
+        kept.add(table.pathIn(to));
       } else {
-        copy(table.in(from), tables, kept);
+        copy(table.pathIn(from), tables, kept);
       }
     }
     for (String name : new FileDisk().list(to)) {
@@ -91,7 +91,7 @@ public record LevelCopy(Path from, Path to) {
   }
 
   /** Links a file, or copies it if the file system refuses that. */
-  public static void link(Path table, Path link) throws IOException {
+  public static void linkOrCopy(Path table, Path link) throws IOException {
     try {
       Files.createLink(link, table);
     } catch (IOException | UnsupportedOperationException otherVolume) {
@@ -110,7 +110,7 @@ public record LevelCopy(Path from, Path to) {
   private void copy(Path file, Copier copier, Set<Path> kept) throws IOException {
     Path copy = to.resolve(from.relativize(file));
     try {
-      Underway.progress();
+      Underway.reportProgress();
       copier.copy(file, copy);
       kept.add(copy);
     } catch (NoSuchFileException compacted) {

@@ -78,7 +78,7 @@ public final class LevelDatabase implements AutoCloseable {
   private static DB verifyAndOpen(Path directory, LevelEngine.Tuning tuning) {
     LevelFiles.checkBeforeOpening(directory).requireUndamaged();
     LevelEngine engine = LevelEngine.current();
-    try (Underway call = Underway.disk(directory)) {
+    try (Underway call = Underway.beginDiskCall(directory)) {
       return engine.open(directory, tuning);
     }
   }
@@ -99,9 +99,9 @@ public final class LevelDatabase implements AutoCloseable {
    * @param conclusive accepts a result that is right even if a write overlapped the lookups
    * @throws StoreDamage if LevelDB cannot parse its files
    */
-  public <T> T read(
+  public <T> T readConsistently(
       Function<Function<byte[], Optional<byte[]>>, T> lookups, Predicate<T> conclusive) {
-    return whileOpen(
+    return callWhileOpen(
         db -> {
           Function<byte[], Optional<byte[]>> get = key -> get(db, key);
           long stamp = writing.tryOptimisticRead();
@@ -109,7 +109,7 @@ public final class LevelDatabase implements AutoCloseable {
           if (conclusive.test(result) || writing.validate(stamp)) {
             return result;
           }
-          return holding(writing.asReadLock(), () -> lookups.apply(get));
+          return callLocked(writing.asReadLock(), () -> lookups.apply(get));
         });
   }
 
@@ -117,8 +117,8 @@ public final class LevelDatabase implements AutoCloseable {
    * Returns at most {@code limit} keys that begin with a prefix, from the key {@code first} on.
    * They are unverified, and a concurrent write or compaction may hide some.
    */
-  public List<Bytes> keys(Bytes prefix, Bytes first, int limit) {
-    return whileOpen(
+  public List<Bytes> listKeys(Bytes prefix, Bytes first, int limit) {
+    return callWhileOpen(
         db -> {
           List<Bytes> found = new ArrayList<>();
           try (DBIterator entries = db.iterator(new ReadOptions().fillCache(false))) {
@@ -139,11 +139,11 @@ public final class LevelDatabase implements AutoCloseable {
 
   private Optional<byte[]> get(DB db, byte[] key) {
     for (int attempt = 1; ; attempt++) {
-      try (Underway call = Underway.disk(directory)) {
+      try (Underway call = Underway.beginDiskCall(directory)) {
         return Optional.ofNullable(db.get(key, new ReadOptions().verifyChecksums(true)));
       } catch (RuntimeException failure) {
         if (attempt == READ_ATTEMPTS) {
-          throw unreadable(failure);
+          throw classifyReadFailure(failure);
         }
       }
     }
@@ -153,7 +153,7 @@ public final class LevelDatabase implements AutoCloseable {
    * Tells damage from a failure of the system, such as a full disk or too many open files. The Java
    * engine throws arbitrary runtime exceptions when it parses a damaged table.
    */
-  private UnsafeState unreadable(RuntimeException failure) {
+  private UnsafeState classifyReadFailure(RuntimeException failure) {
     Throwable cause = Throwables.getRootCause(failure);
     String reason = Objects.requireNonNullElse(cause.getMessage(), cause.getClass().getName());
     return cause instanceof IOException && !isCorruption(cause)
@@ -169,7 +169,7 @@ public final class LevelDatabase implements AutoCloseable {
     return String.valueOf(failure.getMessage()).startsWith("Corruption");
   }
 
-  private static <T> T holding(Lock lock, Supplier<T> use) {
+  private static <T> T callLocked(Lock lock, Supplier<T> use) {
     lock.lock();
     try {
       return use.get();
@@ -186,7 +186,7 @@ public final class LevelDatabase implements AutoCloseable {
    * @throws StoreDamage if a compaction has met a damaged table
    */
   public <T> T commit(Function<WriteBatch, T> filling) {
-    return whileOpen(db -> holding(committing, () -> write(db, filling)));
+    return callWhileOpen(db -> callLocked(committing, () -> write(db, filling)));
   }
 
   private <T> T write(DB db, Function<WriteBatch, T> filling) {
@@ -197,8 +197,8 @@ public final class LevelDatabase implements AutoCloseable {
     failed = true;
     try (WriteBatch batch = db.createWriteBatch()) {
       T written = filling.apply(batch);
-      try (Underway call = Underway.disk(directory)) {
-        holding(writing.asWriteLock(), () -> db.write(batch, SYNCED));
+      try (Underway call = Underway.beginDiskCall(directory)) {
+        callLocked(writing.asWriteLock(), () -> db.write(batch, SYNCED));
       }
       failed = false;
       return written;
@@ -212,7 +212,7 @@ public final class LevelDatabase implements AutoCloseable {
    * blocks until LevelDB has rewritten that range. Other threads can read and write meanwhile.
    */
   public void compact(byte[] first, byte[] last) {
-    whileOpen(
+    callWhileOpen(
         db -> {
           Compaction.run(db, directory, first, last);
           return true;
@@ -232,7 +232,7 @@ public final class LevelDatabase implements AutoCloseable {
       return false;
     }
     try {
-      release();
+      closeHandle();
       return true;
     } finally {
       closing.writeLock().unlock();
@@ -245,13 +245,13 @@ public final class LevelDatabase implements AutoCloseable {
     closing.writeLock().lock();
     try {
       closed = true;
-      release();
+      closeHandle();
     } finally {
       closing.writeLock().unlock();
     }
   }
 
-  private void release() {
+  private void closeHandle() {
     DB db = open;
     open = null;
     try {
@@ -263,7 +263,7 @@ public final class LevelDatabase implements AutoCloseable {
     }
   }
 
-  private DB reopened() {
+  private DB reopenIfReleased() {
     DB db = open;
     if (db == null) {
       db = verifyAndOpen(directory, tuning);
@@ -276,7 +276,7 @@ public final class LevelDatabase implements AutoCloseable {
    * Runs an operation under the close lock, because LevelDB's native code crashes the process if a
    * closed database is used.
    */
-  private <T> T whileOpen(Function<DB, T> use) {
+  private <T> T callWhileOpen(Function<DB, T> use) {
     closing.readLock().lock();
     try {
       if (closed) {
@@ -284,13 +284,13 @@ public final class LevelDatabase implements AutoCloseable {
       }
       used = true;
       DB db = open;
-      return use.apply(db != null ? db : holding(committing, this::reopened));
+      return use.apply(db != null ? db : callLocked(committing, this::reopenIfReleased));
     } catch (UnsafeState own) {
       throw own;
     } catch (DBException | IllegalStateException e) {
       // The Java engine reports a failed check of its tables as an IllegalStateException.
       throw isCorruption(e)
-          ? unreadable(e)
+          ? classifyReadFailure(e)
           : new UnsafeState("LevelDB in " + directory + ": " + e.getMessage(), e);
     } finally {
       closing.readLock().unlock();

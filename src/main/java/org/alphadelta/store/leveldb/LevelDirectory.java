@@ -31,26 +31,29 @@ final class LevelDirectory {
   }
 
   /** Returns the manifest, or empty if there is no database or the manifest is unreadable. */
-  static Optional<LevelManifest> live(Path directory) {
-    return live(directory, new LevelFindings());
+  static Optional<LevelManifest> readLiveManifest(Path directory) {
+    return readLiveManifest(directory, new LevelFindings());
   }
 
-  /** Like {@link #live(Path)}, and adds the reason for an unreadable manifest to {@code found}. */
-  static Optional<LevelManifest> live(Path directory, LevelFindings found) {
-    return new LevelDirectory(directory, found).live();
+  /**
+   * Like {@link #readLiveManifest(Path)}, and adds the reason for an unreadable manifest to {@code
+   * found}.
+   */
+  static Optional<LevelManifest> readLiveManifest(Path directory, LevelFindings found) {
+    return new LevelDirectory(directory, found).readLiveManifest();
   }
 
   /** Returns the file that {@code CURRENT} names, or empty if there is none. */
-  static Optional<Path> manifestFile(Path directory) {
-    return new LevelDirectory(directory, new LevelFindings()).manifestPath();
+  static Optional<Path> findManifestFile(Path directory) {
+    return new LevelDirectory(directory, new LevelFindings()).readManifestPath();
   }
 
   /**
    * Returns the write-ahead logs that the database still uses according to its manifest, oldest
    * first.
    */
-  static List<Path> logs(Path directory, LevelManifest live) {
-    return names(directory).stream()
+  static List<Path> listLiveLogs(Path directory, LevelManifest live) {
+    return listNames(directory).stream()
         .filter(name -> isLive(LOG.matcher(name), live))
         .map(directory::resolve)
         .toList();
@@ -60,27 +63,27 @@ final class LevelDirectory {
     return log.matches() && live.needsLog(Digits.toLong(log.group(1)));
   }
 
-  private static List<String> names(Path directory) {
+  private static List<String> listNames(Path directory) {
     return new FileDisk().list(directory);
   }
 
-  private Optional<LevelManifest> live() {
+  private Optional<LevelManifest> readLiveManifest() {
     if (Files.exists(current)) {
-      return manifestPath().flatMap(this::manifest);
+      return readManifestPath().flatMap(this::readManifest);
     }
-    if (names(directory).stream().anyMatch(n -> LOG.matcher(n).matches() || isTable(n))) {
-      found.damaged(current, 0, "the file is missing, although other LevelDB files exist");
+    if (listNames(directory).stream().anyMatch(n -> LOG.matcher(n).matches() || isTable(n))) {
+      found.addDamage(current, 0, "the file is missing, although other LevelDB files exist");
     }
     return Optional.empty();
   }
 
-  private Optional<Path> manifestPath() {
+  private Optional<Path> readManifestPath() {
     Matcher name;
     try (LevelInputFile file = LevelInputFile.open(current)) {
-      byte[] content = file.bytes(0, (int) Math.min(CURRENT_BYTES, file.size()));
+      byte[] content = file.readBytes(0, (int) Math.min(CURRENT_BYTES, file.size()));
       name = CURRENT.matcher(new String(content, StandardCharsets.ISO_8859_1));
     } catch (DiskFailure failure) {
-      found.unreadable(failure);
+      found.addReadFailure(failure);
       return Optional.empty();
     }
     Optional<Path> named =
@@ -88,22 +91,25 @@ final class LevelDirectory {
     if (named.filter(Files::exists).isPresent()) {
       return named;
     }
-    if (named.isEmpty() || names(directory).stream().anyMatch(n -> n.startsWith("MANIFEST-"))) {
-      found.damaged(current, 0, "the file does not name an existing LevelDB manifest");
+    if (named.isEmpty() || listNames(directory).stream().anyMatch(n -> n.startsWith("MANIFEST-"))) {
+      found.addDamage(current, 0, "the file does not name an existing LevelDB manifest");
     } else {
-      found.damaged(named.get(), 0, "the file is missing, although CURRENT refers to it");
+      found.addDamage(named.get(), 0, "the file is missing, although CURRENT refers to it");
     }
     return Optional.empty();
   }
 
-  private Optional<LevelManifest> manifest(Path path) {
+  private Optional<LevelManifest> readManifest(Path path) {
     LevelManifest manifest = new LevelManifest();
     found.readLog(
-        path, LevelLog.Content.OWN, LevelFiles.BATCH_BYTES, (offset, edit) -> manifest.read(edit));
+        path,
+        LevelLog.Content.OWN,
+        LevelFiles.BATCH_BYTES,
+        (offset, edit) -> manifest.applyEdit(edit));
     if (!found.hasDamages()
-        && manifest.log() == 0
-        && names(directory).stream().anyMatch(this::isUsed)) {
-      found.damaged(path, 0, "the manifest lists no files, although LevelDB data files exist");
+        && manifest.logNumber() == 0
+        && listNames(directory).stream().anyMatch(this::isDataFile)) {
+      found.addDamage(path, 0, "the manifest lists no files, although LevelDB data files exist");
     }
     return found.hasDamages() ? Optional.empty() : Optional.of(manifest);
   }
@@ -112,7 +118,7 @@ final class LevelDirectory {
    * Returns whether a file is a LevelDB table or a non-empty write-ahead log. An empty log does not
    * count, because a crash during the creation of a database can leave one behind.
    */
-  private boolean isUsed(String name) {
+  private boolean isDataFile(String name) {
     return isTable(name)
         || (LOG.matcher(name).matches() && directory.resolve(name).toFile().length() > 0);
   }

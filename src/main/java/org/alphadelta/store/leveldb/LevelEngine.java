@@ -64,7 +64,7 @@ public enum LevelEngine {
   private static final int OPEN_FILES = 202;
 
   public static LevelEngine current() {
-    return "off".equals(System.getProperty(PROPERTY, "on")) || !NativeLibrary.exists()
+    return "off".equals(System.getProperty(PROPERTY, "on")) || !NativeLibrary.isPlatformSupported()
         ? JAVA
         : NATIVE;
   }
@@ -99,7 +99,7 @@ public enum LevelEngine {
    *
    * @throws DiskFailure if the directory is locked or cannot be written
    */
-  public void prepare(Path directory) {
+  public void loadAndRepair(Path directory) {
     load();
     switch (this) {
       case NATIVE -> TableSizes.repair(directory);
@@ -115,7 +115,7 @@ public enum LevelEngine {
   }
 
   DB open(Path directory, Tuning tuning) {
-    prepare(directory);
+    loadAndRepair(directory);
     try {
       try {
         return open(directory, tuning, true);

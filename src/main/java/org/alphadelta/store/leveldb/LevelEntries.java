@@ -26,7 +26,7 @@ import org.alphadelta.store.disk.DiskFailure;
  * <p>Memory holds one block of each overlapping table, plus the logs, which are a few MiB at most.
  */
 public final class LevelEntries {
-  /** How often {@link #values} reads, if compactions keep overtaking it. */
+  /** How often {@link #readValues} reads, if compactions keep overtaking it. */
   private static final int LOOKUP_ATTEMPTS = 10;
 
   private final Path directory;
@@ -45,7 +45,7 @@ public final class LevelEntries {
 
   /** Receives an entry. Returns false to stop. */
   public interface Visitor {
-    boolean take(Entry entry);
+    boolean visit(Entry entry);
   }
 
   /**
@@ -55,20 +55,20 @@ public final class LevelEntries {
   public record Range(byte[] from, byte[] to) {
     static final Range ALL = new Range(new byte[0], new byte[0]);
 
-    public boolean holds(byte[] key) {
-      return Arrays.compareUnsigned(key, from) >= 0 && isBefore(key);
+    public boolean contains(byte[] key) {
+      return Arrays.compareUnsigned(key, from) >= 0 && endsAfter(key);
     }
 
-    private boolean isBefore(byte[] key) {
+    private boolean endsAfter(byte[] key) {
       return to.length == 0 || Arrays.compareUnsigned(key, to) < 0;
     }
 
     boolean covers(LevelManifest.Table table) {
-      return holds(table.smallest().toArray()) && holds(table.largest().toArray());
+      return contains(table.smallest().toArray()) && contains(table.largest().toArray());
     }
 
     private boolean overlaps(LevelManifest.Table table) {
-      return isBefore(table.smallest().toArray())
+      return endsAfter(table.smallest().toArray())
           && Arrays.compareUnsigned(table.largest().toArray(), from) >= 0;
     }
   }
@@ -95,7 +95,7 @@ public final class LevelEntries {
   }
 
   public static void walk(Path directory, LevelLog.Content origin, Range range, Visitor visitor) {
-    LevelDirectory.live(directory)
+    LevelDirectory.readLiveManifest(directory)
         .ifPresent(live -> walk(directory, live, origin, range, new LevelFindings(), visitor));
   }
 
@@ -110,8 +110,12 @@ public final class LevelEntries {
       LevelFindings faults,
       Visitor visitor) {
     LevelEntries entries = new LevelEntries(directory, range, live, faults);
-    entries.begin(new Run(entries.ofLogs(LevelDirectory.logs(directory, live), origin).iterator()));
-    entries.run(visitor);
+    entries.addRun(
+        new Run(
+            entries
+                .readLogEntries(LevelDirectory.listLiveLogs(directory, live), origin)
+                .iterator()));
+    entries.visitInOrder(visitor);
   }
 
   /**
@@ -121,7 +125,7 @@ public final class LevelEntries {
    *
    * @throws DiskFailure also if compactions overtake every attempt
    */
-  public static Map<Bytes, byte[]> values(
+  public static Map<Bytes, byte[]> readValues(
       Path directory, LevelLog.Content origin, List<byte[]> keys) {
     Map<Bytes, byte[]> values = new HashMap<>();
     if (keys.isEmpty()) {
@@ -130,9 +134,9 @@ public final class LevelEntries {
     Range all =
         new Range(
             Collections.min(keys, Arrays::compareUnsigned),
-            behind(Collections.max(keys, Arrays::compareUnsigned)));
+            successorKey(Collections.max(keys, Arrays::compareUnsigned)));
     for (int attempt = 0; attempt < LOOKUP_ATTEMPTS; attempt++) {
-      Optional<LevelManifest> manifest = LevelDirectory.live(directory);
+      Optional<LevelManifest> manifest = LevelDirectory.readLiveManifest(directory);
       values.clear();
       try {
         Function<byte[], Optional<byte[]>> reader = reader(directory, manifest, origin, all);
@@ -151,17 +155,17 @@ public final class LevelEntries {
 
   /** LevelDB deletes a file only after it has changed the manifest. */
   private static boolean isCurrent(Path directory, Optional<LevelManifest> manifest) {
-    return LevelDirectory.live(directory)
+    return LevelDirectory.readLiveManifest(directory)
         .map(LevelManifest::tables)
         .equals(manifest.map(LevelManifest::tables));
   }
 
   /**
-   * Like {@link #values}, for keys that are not known in advance. The reader holds the logs in
+   * Like {@link #readValues}, for keys that are not known in advance. The reader holds the logs in
    * memory.
    */
   public static Function<byte[], Optional<byte[]>> reader(Path directory, LevelLog.Content origin) {
-    return reader(directory, LevelDirectory.live(directory), origin, Range.ALL);
+    return reader(directory, LevelDirectory.readLiveManifest(directory), origin, Range.ALL);
   }
 
   private static Function<byte[], Optional<byte[]>> reader(
@@ -172,7 +176,7 @@ public final class LevelEntries {
     LevelManifest live = manifest.get();
     Map<Bytes, Entry> logged = new HashMap<>();
     new LevelEntries(directory, range, live, new LevelFindings())
-        .ofLogs(LevelDirectory.logs(directory, live), origin)
+        .readLogEntries(LevelDirectory.listLiveLogs(directory, live), origin)
         .forEach(entry -> logged.putIfAbsent(Bytes.of(entry.key()), entry));
     return key -> {
       Entry recent = logged.get(Bytes.of(key));
@@ -180,10 +184,10 @@ public final class LevelEntries {
         return recent.value(); // The logs are newer than all tables.
       }
       LevelEntries entries =
-          new LevelEntries(directory, new Range(key, behind(key)), live, new LevelFindings());
+          new LevelEntries(directory, new Range(key, successorKey(key)), live, new LevelFindings());
 
       List<byte[]> found = new ArrayList<>();
-      entries.run(
+      entries.visitInOrder(
           newest -> {
             newest.value().ifPresent(found::add);
             return false;
@@ -193,7 +197,7 @@ public final class LevelEntries {
   }
 
   /** Returns the smallest key that is greater than this key. */
-  private static byte[] behind(byte[] key) {
+  private static byte[] successorKey(byte[] key) {
     return Arrays.copyOf(key, key.length + 1);
   }
 
@@ -202,16 +206,16 @@ public final class LevelEntries {
     return order != 0 ? order : Long.compare(other.change(), one.change());
   }
 
-  private void run(Visitor visitor) {
+  private void visitInOrder(Visitor visitor) {
     try {
       boolean more = true;
-      for (openDue(); more && !open.isEmpty(); openDue()) {
+      for (openDueTables(); more && !open.isEmpty(); openDueTables()) {
         Run least = open.remove();
         Entry entry = least.next;
         if (least.advance()) {
           open.add(least);
         }
-        more = visitor.take(entry);
+        more = visitor.visit(entry);
       }
     } finally {
       open.forEach(Run::close);
@@ -222,26 +226,26 @@ public final class LevelEntries {
    * Opens each table file that is not open yet and whose smallest key is not greater than the next
    * key to be visited. Opening tables this late keeps few of them in memory.
    */
-  private void openDue() {
+  private void openDueTables() {
     while (!waiting.isEmpty()
         && (open.isEmpty()
             || Arrays.compareUnsigned(
                     waiting.element().smallest().toArray(), open.element().next.key())
                 <= 0)) {
-      Path path = waiting.remove().in(directory);
+      Path path = waiting.remove().pathIn(directory);
       if (Files.isRegularFile(path)) {
-        begin(new Run(path, range, faults));
+        addRun(new Run(path, range, faults));
       }
     }
   }
 
-  private void begin(Run run) {
+  private void addRun(Run run) {
     if (run.advance()) {
       open.add(run);
     }
   }
 
-  private List<Entry> ofLogs(List<Path> logs, LevelLog.Content origin) {
+  private List<Entry> readLogEntries(List<Path> logs, LevelLog.Content origin) {
     List<Entry> found = new ArrayList<>();
     for (Path log : logs.stream().filter(Files::isRegularFile).toList()) {
       try (LevelInputFile file = LevelInputFile.open(log)) {
@@ -267,13 +271,13 @@ public final class LevelEntries {
     }
 
     @Override
-    public void take(long offset, byte[] content) {
+    public void onRecord(long offset, byte[] content) {
       try {
-        LevelBatch.of(content)
-            .visit(
+        LevelBatch.parseHeader(content)
+            .forEachChange(
                 content,
                 (key, change, value) -> {
-                  if (range.holds(key)) {
+                  if (range.contains(key)) {
                     found.add(new Entry(log, offset, change, key, value));
                   }
                 });
@@ -283,7 +287,7 @@ public final class LevelEntries {
     }
 
     @Override
-    public void broken(LevelLog.Fault fault) {
+    public void onFault(LevelLog.Fault fault) {
       // LevelFiles reports this fault.
     }
   }
@@ -336,16 +340,16 @@ public final class LevelEntries {
     @Override
     public boolean hasNext() {
       while (block.isEmpty() && !ended) {
-        if (!table.next(this::take)) {
+        if (!table.readNextBlock(this::bufferIfInRange)) {
           ended = true;
         }
       }
       return !block.isEmpty();
     }
 
-    private void take(Entry entry) {
-      ended = !range.isBefore(entry.key());
-      if (range.holds(entry.key())) {
+    private void bufferIfInRange(Entry entry) {
+      ended = !range.endsAfter(entry.key());
+      if (range.contains(entry.key())) {
         block.add(entry);
       }
     }

@@ -68,7 +68,7 @@ public final class LevelFiles {
    * can appear several times. The entry with the highest {@code sequence} is its current version.
    */
   public interface Entries {
-    void take(Path file, long offset, long sequence, byte[] key, Optional<byte[]> value);
+    void accept(Path file, long offset, long sequence, byte[] key, Optional<byte[]> value);
   }
 
   private static final Entries IGNORE = (file, offset, sequence, key, value) -> {};
@@ -92,34 +92,35 @@ public final class LevelFiles {
    * has no database. For a block store use {@link #checkBlocks} instead, because blocks contain
    * bytes from peers that could imitate LevelDB records.
    */
-  public static Report look(Path directory, Entries entries) {
+  public static Report checkAll(Path directory, Entries entries) {
     LevelFiles checked = new LevelFiles(directory, LevelLog.Content.OWN, Optional.of(entries));
-    return checked.look(live -> live.tables().values().forEach(checked::table));
+    return checked.runChecks(live -> live.tables().values().forEach(checked::checkTable));
   }
 
   /**
-   * Like {@link #look(Path, Entries)}, but checks only the size of the tables that hold nothing but
-   * keys of {@code skipped}. The tables of a level do not overlap, so the work does not grow with
-   * the number of those keys. The keys must have been written in ascending order.
+   * Like {@link #checkAll(Path, Entries)}, but checks only the size of the tables that hold nothing
+   * but keys of {@code skipped}. The tables of a level do not overlap, so the work does not grow
+   * with the number of those keys. The keys must have been written in ascending order.
    */
-  public static Report lookAround(Path directory, LevelEntries.Range skipped, Entries entries) {
+  public static Report checkExceptRange(
+      Path directory, LevelEntries.Range skipped, Entries entries) {
     LevelFiles checked = new LevelFiles(directory, LevelLog.Content.OWN, Optional.of(entries));
-    return checked.look(live -> checked.tablesAround(live, skipped));
+    return checked.runChecks(live -> checked.checkTablesOutside(live, skipped));
   }
 
   /**
    * Verifies every byte of a block store, and passes on its entries in the order of {@link
    * LevelEntries}. A peer may have put bytes into a block that look like LevelDB records. Unlike
-   * {@link #look(Path)}, this method does not mistake such bytes for real records.
+   * {@link #checkAll(Path)}, this method does not mistake such bytes for real records.
    */
   public static Report checkBlocks(Path directory, Consumer<LevelEntries.Entry> sorted) {
     LevelFiles checked = new LevelFiles(directory, LevelLog.Content.OF_PEERS, Optional.of(IGNORE));
-    return checked.look(live -> checked.walk(live, sorted));
+    return checked.runChecks(live -> checked.checkInKeyOrder(live, sorted));
   }
 
-  /** Like {@link #look(Path, Entries)}, without visiting the entries. */
-  public static Report look(Path directory) {
-    return look(directory, IGNORE);
+  /** Like {@link #checkAll(Path, Entries)}, without visiting the entries. */
+  public static Report checkAll(Path directory) {
+    return checkAll(directory, IGNORE);
   }
 
   /**
@@ -129,7 +130,7 @@ public final class LevelFiles {
    */
   public static Report checkBeforeOpening(Path directory) {
     LevelFiles checked = new LevelFiles(directory, LevelLog.Content.OF_PEERS, Optional.empty());
-    return checked.look(checked::newestTables);
+    return checked.runChecks(checked::checkNewestTables);
   }
 
   /**
@@ -138,30 +139,30 @@ public final class LevelFiles {
    */
   public static Report checkTables(Path directory) {
     LevelFiles checked = new LevelFiles(directory, LevelLog.Content.OF_PEERS, Optional.of(IGNORE));
-    LevelDirectory.live(directory)
-        .ifPresent(live -> live.tables().values().forEach(checked::table));
-    checked.found.forgetDeleted();
-    return checked.found.report();
+    LevelDirectory.readLiveManifest(directory)
+        .ifPresent(live -> live.tables().values().forEach(checked::checkTable));
+    checked.found.ignoreDeletedFiles();
+    return checked.found.toReport();
   }
 
   /**
    * Returns the path and size of a LevelDB's newest write-ahead log, for use as the position in an
    * error message. Returns the directory with offset 0 if there is no log.
    */
-  public static Torn end(Path directory) {
-    return LevelDirectory.live(directory)
-        .map(live -> LevelDirectory.logs(directory, live))
+  public static Torn endOfNewestLog(Path directory) {
+    return LevelDirectory.readLiveManifest(directory)
+        .map(live -> LevelDirectory.listLiveLogs(directory, live))
         .filter(logs -> !logs.isEmpty())
         .map(logs -> new Torn(logs.getLast(), logs.getLast().toFile().length()))
         .orElse(new Torn(directory, 0));
   }
 
-  private Report look(Consumer<LevelManifest> tables) {
-    LevelDirectory.live(directory, found).ifPresent(tables.andThen(this::logs));
-    return found.report();
+  private Report runChecks(Consumer<LevelManifest> tables) {
+    LevelDirectory.readLiveManifest(directory, found).ifPresent(tables.andThen(this::checkLogs));
+    return found.toReport();
   }
 
-  private void tablesAround(LevelManifest live, LevelEntries.Range skipped) {
+  private void checkTablesOutside(LevelManifest live, LevelEntries.Range skipped) {
     // The table with the greatest of these keys may have the change number that the log continues.
     Optional<LevelManifest.Table> newest =
         live.tables().values().stream()
@@ -171,26 +172,26 @@ public final class LevelFiles {
       if (!skipped.covers(table)
           || newest.equals(Optional.of(table))
           || !table.isCompleteIn(directory)) {
-        table(table);
+        checkTable(table);
       }
     }
   }
 
-  private void newestTables(LevelManifest live) {
+  private void checkNewestTables(LevelManifest live) {
     int older = live.tables().size() - NEWEST_TABLES;
     for (LevelManifest.Table table : live.tables().values()) {
       if (older-- <= 0 || !table.isCompleteIn(directory)) {
-        table(table);
+        checkTable(table);
       }
     }
     last = live.lastSequence();
   }
 
-  private void walk(LevelManifest live, Consumer<LevelEntries.Entry> sorted) {
+  private void checkInKeyOrder(LevelManifest live, Consumer<LevelEntries.Entry> sorted) {
     live.tables().values().stream()
-        .filter(table -> !Files.isRegularFile(table.in(directory)))
-        .forEach(this::table);
-    List<Path> logs = LevelDirectory.logs(directory, live);
+        .filter(table -> !Files.isRegularFile(table.pathIn(directory)))
+        .forEach(this::checkTable);
+    List<Path> logs = LevelDirectory.listLiveLogs(directory, live);
     try {
       LevelEntries.walk(
           directory,
@@ -206,20 +207,20 @@ public final class LevelFiles {
             return true;
           });
     } catch (DiskFailure failure) {
-      found.unreadable(failure);
+      found.addReadFailure(failure);
     }
   }
 
-  private void logs(LevelManifest live) {
-    Path first = directory.resolve(String.format(Locale.ROOT, "%06d.log", live.log()));
-    if (live.log() > 0 && !Files.exists(first)) {
-      found.damaged(first, 0, "the file is missing, although the LevelDB manifest lists it");
+  private void checkLogs(LevelManifest live) {
+    Path first = directory.resolve(String.format(Locale.ROOT, "%06d.log", live.logNumber()));
+    if (live.logNumber() > 0 && !Files.exists(first)) {
+      found.addDamage(first, 0, "the file is missing, although the LevelDB manifest lists it");
       return;
     }
     Batches batches = new Batches();
-    LevelDirectory.logs(directory, live).forEach(batches::read);
+    LevelDirectory.listLiveLogs(directory, live).forEach(batches::read);
     if (found.isEmpty() && last < live.lastSequence()) {
-      found.damaged(
+      found.addDamage(
           first,
           0,
           lenientFormat(
@@ -228,27 +229,27 @@ public final class LevelFiles {
     }
   }
 
-  private void table(LevelManifest.Table table) {
-    Path path = table.in(directory);
+  private void checkTable(LevelManifest.Table table) {
+    Path path = table.pathIn(directory);
     if (!Files.exists(path)) {
-      found.damaged(path, 0, "the file is missing, although the LevelDB manifest lists it");
+      found.addDamage(path, 0, "the file is missing, although the LevelDB manifest lists it");
       return;
     }
     try (LevelInputFile file = LevelInputFile.open(path)) {
       LevelTable blocks = new LevelTable(path, file, new byte[0], found);
       boolean more = entries.isPresent();
       while (more) {
-        more = blocks.next(this::take);
+        more = blocks.readNextBlock(this::onEntry);
       }
     } catch (DiskFailure failure) {
-      found.unreadable(failure);
+      found.addReadFailure(failure);
     }
   }
 
-  private void take(LevelEntries.Entry entry) {
+  private void onEntry(LevelEntries.Entry entry) {
     last = Math.max(last, entry.change());
     entries.ifPresent(
-        e -> e.take(entry.file(), entry.offset(), entry.change(), entry.key(), entry.value()));
+        e -> e.accept(entry.file(), entry.offset(), entry.change(), entry.key(), entry.value()));
   }
 
   /**
@@ -263,11 +264,11 @@ public final class LevelFiles {
           path,
           origin,
           entries.isPresent() ? BATCH_BYTES : LevelBatch.HEADER,
-          (offset, bytes) -> take(path, offset, bytes));
+          (offset, bytes) -> checkBatch(path, offset, bytes));
     }
 
-    private void take(Path path, long offset, byte[] bytes) {
-      LevelBatch batch = LevelBatch.of(bytes);
+    private void checkBatch(Path path, long offset, byte[] bytes) {
+      LevelBatch batch = LevelBatch.parseHeader(bytes);
       // The sequence number of the last change in the tables is known exactly only if the tables
       // were read.
       boolean exact = begun || entries.isPresent();
@@ -277,14 +278,14 @@ public final class LevelFiles {
             lenientFormat(
                 "writes are missing or out of order: found change number %s, expected %s",
                 batch.sequence(), last + 1);
-        found.damaged(path, offset, what);
+        found.addDamage(path, offset, what);
       }
       begun = true;
-      last = batch.next() - 1;
+      last = batch.nextSequence() - 1;
       entries.ifPresent(
           e ->
-              batch.visit(
-                  bytes, (key, sequence, value) -> e.take(path, offset, sequence, key, value)));
+              batch.forEachChange(
+                  bytes, (key, sequence, value) -> e.accept(path, offset, sequence, key, value)));
     }
   }
 }

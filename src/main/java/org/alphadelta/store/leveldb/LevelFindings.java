@@ -19,16 +19,16 @@ final class LevelFindings {
      *
      * @throws IllegalArgumentException if the record's content is invalid
      */
-    void take(long offset, byte[] record);
+    void accept(long offset, byte[] record);
   }
 
-  void damaged(Path file, long offset, String what) {
+  void addDamage(Path file, long offset, String what) {
     damages.add(new LevelFiles.Damage(file, offset, what));
   }
 
-  void unreadable(DiskFailure failure) {
+  void addReadFailure(DiskFailure failure) {
     StoreDamage damage = StoreDamage.of(failure);
-    damaged(damage.file(), 0, damage.what());
+    addDamage(damage.file(), 0, damage.what());
   }
 
   /**
@@ -43,26 +43,26 @@ final class LevelFindings {
           wanted,
           new LevelLog.Records() {
             @Override
-            public void take(long offset, byte[] record) {
+            public void onRecord(long offset, byte[] record) {
               try {
-                content.take(offset, record);
+                content.accept(offset, record);
               } catch (IllegalArgumentException impossible) {
                 // The checksum is valid, but the content is not.
-                damaged(path, offset, String.valueOf(impossible.getMessage()));
+                addDamage(path, offset, String.valueOf(impossible.getMessage()));
               }
             }
 
             @Override
-            public void broken(LevelLog.Fault fault) {
+            public void onFault(LevelLog.Fault fault) {
               if (fault.torn()) {
                 torn.add(new LevelFiles.Torn(path, fault.offset()));
               } else {
-                damaged(path, fault.offset(), fault.what());
+                addDamage(path, fault.offset(), fault.what());
               }
             }
           });
     } catch (DiskFailure failure) {
-      unreadable(failure);
+      addReadFailure(failure);
     }
   }
 
@@ -78,11 +78,11 @@ final class LevelFindings {
    * Forgets the damage that was reported for files that no longer exist. An open LevelDB deletes
    * files that it no longer needs, so their disappearance during a check is not damage.
    */
-  void forgetDeleted() {
+  void ignoreDeletedFiles() {
     damages.removeIf(damage -> !Files.exists(damage.file()));
   }
 
-  LevelFiles.Report report() {
+  LevelFiles.Report toReport() {
     return new LevelFiles.Report(damages, torn);
   }
 }

@@ -25,7 +25,7 @@ public final class LevelInput {
     return at;
   }
 
-  public long varint() {
+  public long readVarint() {
     long value = 0;
     for (int i = 0; i < MAX_VARINT_BYTES; i++) {
       if (at >= bytes.length) {
@@ -40,7 +40,7 @@ public final class LevelInput {
     throw new IllegalArgumentException("a varint is truncated or too long at offset " + at);
   }
 
-  byte[] take(long length) {
+  byte[] readBytes(long length) {
     if (length < 0 || length > bytes.length - at) {
       throw new IllegalArgumentException(
           "a string of " + length + " bytes at offset " + at + " is truncated");
@@ -50,7 +50,7 @@ public final class LevelInput {
     return taken;
   }
 
-  public byte[] prefixed() {
-    return take(varint());
+  public byte[] readLengthPrefixed() {
+    return readBytes(readVarint());
   }
 }

@@ -54,18 +54,20 @@ final class LevelInputFile implements AutoCloseable {
     return size;
   }
 
-  int unsigned(long at) {
-    return buffer[load(at, 1)] & 0xff;
+  int readUnsignedByte(long at) {
+    return buffer[ensureBuffered(at, 1)] & 0xff;
   }
 
-  int number(long at) {
-    return ByteBuffer.wrap(buffer).order(ByteOrder.LITTLE_ENDIAN).getInt(load(at, Integer.BYTES));
+  int readInt(long at) {
+    return ByteBuffer.wrap(buffer)
+        .order(ByteOrder.LITTLE_ENDIAN)
+        .getInt(ensureBuffered(at, Integer.BYTES));
   }
 
-  byte[] bytes(long from, int length) {
+  byte[] readBytes(long from, int length) {
     byte[] taken = new byte[length];
     if (length <= PIECE) {
-      System.arraycopy(buffer, load(from, length), taken, 0, length);
+      System.arraycopy(buffer, ensureBuffered(from, length), taken, 0, length);
     } else {
       read(from, ByteBuffer.wrap(taken));
     }
@@ -78,18 +80,18 @@ final class LevelInputFile implements AutoCloseable {
     long at = from;
     while (at < from + length) {
       int piece = (int) Math.min(from + length - at, PIECE);
-      crc.update(buffer, load(at, piece), piece);
+      crc.update(buffer, ensureBuffered(at, piece), piece);
       at += piece;
     }
     return (int) crc.getValue();
   }
 
   /** Returns the offset of the first non-zero byte in a range. */
-  OptionalLong notZero(long from, long to) {
+  OptionalLong findNonZero(long from, long to) {
     long at = from;
     while (at < to) {
       int piece = (int) Math.min(to - at, PIECE);
-      int place = load(at, piece);
+      int place = ensureBuffered(at, piece);
       for (int i = 0; i < piece; i++) {
         if (buffer[place + i] != 0) {
           return OptionalLong.of(at + i);
@@ -101,7 +103,7 @@ final class LevelInputFile implements AutoCloseable {
   }
 
   boolean isZero(long from, long to) {
-    return notZero(from, to).isEmpty();
+    return findNonZero(from, to).isEmpty();
   }
 
   @Override
@@ -117,7 +119,7 @@ final class LevelInputFile implements AutoCloseable {
    * Loads a range of the file into the buffer if necessary, and returns the buffer index at which
    * it starts. The range must not be longer than the buffer.
    */
-  private int load(long from, int length) {
+  private int ensureBuffered(long from, int length) {
     if (from < start || from + length > start + filled) {
       checkArgument(
           from >= 0 && from + length <= size,

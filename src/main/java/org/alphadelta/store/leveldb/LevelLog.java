@@ -45,9 +45,9 @@ public final class LevelLog {
      * Receives a valid log record and its byte offset. {@code content} is truncated to the maximum
      * length that was passed to {@link LevelLog#read}.
      */
-    void take(long offset, byte[] content);
+    void onRecord(long offset, byte[] content);
 
-    void broken(Fault fault);
+    void onFault(Fault fault);
   }
 
   /**
@@ -98,7 +98,7 @@ public final class LevelLog {
    * Recovers a CRC-32C from the masked form in which LevelDB stores it. LevelDB rotates the CRC and
    * adds a constant.
    */
-  static int unmask(int masked) {
+  static int unmaskChecksum(int masked) {
     return Integer.rotateLeft(masked - 0xa282ead8, 15);
   }
 
@@ -109,9 +109,9 @@ public final class LevelLog {
    * @param masked the stored checksum, in LevelDB's masked form
    * @param found the checksum computed from the data
    */
-  static OptionalLong changedByte(int masked, int found) {
+  static OptionalLong findFlippedChecksumByte(int masked, int found) {
     for (int k = 0; k < Integer.SIZE; k++) {
-      if (unmask(masked ^ (1 << k)) == found) {
+      if (unmaskChecksum(masked ^ (1 << k)) == found) {
         return OptionalLong.of(k / Byte.SIZE);
       }
     }
@@ -122,60 +122,61 @@ public final class LevelLog {
     while (at < file.size()) {
       long blockLeft = BLOCK - at % BLOCK;
       if (blockLeft < HEADER) {
-        padding(Math.min(at + blockLeft, file.size()));
+        checkPadding(Math.min(at + blockLeft, file.size()));
       } else if (isBlank(at) && file.isZero(at, file.size())) {
         at = file.size(); // preallocated and never written
-      } else if (isValid(at) && follows(type(at))) {
-        take();
+      } else if (isValid(at) && isExpectedType(typeAt(at))) {
+        consumeFragment();
       } else {
-        resumeAfter(broken());
+        reportAndSkip(diagnoseFault());
       }
     }
     if (open) {
-      records.broken(new Fault(true, recordStart, "the last record is incomplete"));
+      records.onFault(new Fault(true, recordStart, "the last record is incomplete"));
     }
   }
 
-  private void padding(long end) {
-    file.notZero(at, end)
+  private void checkPadding(long end) {
+    file.findNonZero(at, end)
         .ifPresent(
             byteAt ->
-                records.broken(new Fault(false, byteAt, "the padding of a log block is not zero")));
+                records.onFault(
+                    new Fault(false, byteAt, "the padding of a log block is not zero")));
     at = end;
   }
 
-  private void take() {
-    int type = type(at);
+  private void consumeFragment() {
+    int type = typeAt(at);
     if (type == FULL || type == FIRST) {
       recordStart = at;
       open = true;
       record.reset();
     }
-    int keep = Math.min(length(at), wanted - record.size());
-    record.writeBytes(file.bytes(at + HEADER, keep));
-    at += HEADER + length(at);
+    int keep = Math.min(lengthAt(at), wanted - record.size());
+    record.writeBytes(file.readBytes(at + HEADER, keep));
+    at += HEADER + lengthAt(at);
     if (type == FULL || type == LAST) {
       open = false;
-      records.take(recordStart, record.toByteArray());
+      records.onRecord(recordStart, record.toByteArray());
     }
   }
 
-  private boolean follows(int type) {
+  private boolean isExpectedType(int type) {
     return open ? type == MIDDLE || type == LAST : type == FULL || type == FIRST;
   }
 
-  private void resumeAfter(Fault fault) {
-    records.broken(fault);
-    at = fault.torn() ? file.size() : nextRecord(Content.OWN).orElse(file.size());
+  private void reportAndSkip(Fault fault) {
+    records.onFault(fault);
+    at = fault.torn() ? file.size() : findNextRecord(Content.OWN).orElse(file.size());
     open = false;
   }
 
-  private Fault broken() {
-    OptionalLong bit = changedByte();
+  private Fault diagnoseFault() {
+    OptionalLong bit = findFlippedByte();
     if (bit.isPresent()) {
       return new Fault(false, bit.getAsLong(), "one bit is flipped");
     }
-    OptionalLong later = nextRecord(content);
+    OptionalLong later = findNextRecord(content);
     if (later.isPresent()) {
       return new Fault(
           false,
@@ -193,10 +194,10 @@ public final class LevelLog {
    * its disk sectors are all zero.
    */
   private boolean isPartlyUnwritten() {
-    if (file.size() - at < HEADER || length(at) > file.size() - at - HEADER) {
+    if (file.size() - at < HEADER || lengthAt(at) > file.size() - at - HEADER) {
       return true;
     }
-    long end = Math.min(at + HEADER + length(at), (at / BLOCK + 1) * BLOCK);
+    long end = Math.min(at + HEADER + lengthAt(at), (at / BLOCK + 1) * BLOCK);
     if (end - at > NEVER_WRITTEN && file.isZero(end - NEVER_WRITTEN, end)) {
       return true;
     }
@@ -212,30 +213,30 @@ public final class LevelLog {
    * Returns the offset of the corrupted byte, if flipping a single bit would make the invalid
    * record valid.
    */
-  private OptionalLong changedByte() {
-    Optional<OptionalLong> blank = onlyBitSet();
+  private OptionalLong findFlippedByte() {
+    Optional<OptionalLong> blank = findLoneSetBit();
     if (blank.isPresent()) {
       return blank.get();
     }
     if (file.size() - at < HEADER) {
       return OptionalLong.empty();
     }
-    int stored = file.number(at);
+    int stored = file.readInt(at);
     for (int k = 0; k < Short.SIZE; k++) {
-      int length = length(at) ^ (1 << k);
-      if (fits(at, length) && checksum(at, length) == unmask(stored)) {
+      int length = lengthAt(at) ^ (1 << k);
+      if (fits(at, length) && checksum(at, length) == unmaskChecksum(stored)) {
         return OptionalLong.of(at + Integer.BYTES + k / Byte.SIZE);
       }
     }
-    if (!fits(at, length(at))) {
+    if (!fits(at, lengthAt(at))) {
       return OptionalLong.empty();
     }
-    OptionalLong inChecksum = changedByte(stored, checksum(at, length(at)));
+    OptionalLong inChecksum = findFlippedChecksumByte(stored, checksum(at, lengthAt(at)));
     if (inChecksum.isPresent()) {
       return OptionalLong.of(at + inChecksum.getAsLong());
     }
-    Bytes covered = Bytes.of(file.bytes(at + TYPE_AT, 1 + length(at)));
-    OptionalLong bit = Checksum.flippedBit(covered, unmask(stored));
+    Bytes covered = Bytes.of(file.readBytes(at + TYPE_AT, 1 + lengthAt(at)));
+    OptionalLong bit = Checksum.findFlippedBit(covered, unmaskChecksum(stored));
     return bit.isPresent()
         ? OptionalLong.of(at + TYPE_AT + bit.getAsLong() / Byte.SIZE)
         : OptionalLong.empty();
@@ -245,11 +246,11 @@ public final class LevelLog {
    * Checks whether the rest of the log is unwritten (all zero) except for one flipped bit. If so,
    * returns the offset of the byte with that bit.
    */
-  private Optional<OptionalLong> onlyBitSet() {
-    OptionalLong place = file.notZero(at, file.size());
+  private Optional<OptionalLong> findLoneSetBit() {
+    OptionalLong place = file.findNonZero(at, file.size());
     boolean alone =
         place.isPresent()
-            && Integer.bitCount(file.unsigned(place.getAsLong())) == 1
+            && Integer.bitCount(file.readUnsignedByte(place.getAsLong())) == 1
             && file.size() - at >= HEADER
             && file.isZero(place.getAsLong() + 1, file.size());
     return alone ? Optional.of(place) : Optional.empty();
@@ -259,10 +260,10 @@ public final class LevelLog {
    * Returns the offset of the next valid log record after the current, invalid one. If there is
    * such a record, the invalid one was not the last write, so a crash cannot explain it.
    */
-  private OptionalLong nextRecord(Content origin) {
+  private OptionalLong findNextRecord(Content origin) {
     return switch (origin) {
-      case OWN -> anywhere();
-      case OF_PEERS -> whereRecordsBegin();
+      case OWN -> findRecordAtAnyOffset();
+      case OF_PEERS -> findRecordAtBoundary();
     };
   }
 
@@ -270,13 +271,13 @@ public final class LevelLog {
    * Searches for the next valid log record by trying every byte offset. This also finds records
    * that have shifted because a byte was removed from the file.
    */
-  private OptionalLong anywhere() {
+  private OptionalLong findRecordAtAnyOffset() {
     for (long place = at + 1; place + HEADER < file.size(); place++) {
-      int type = type(place);
+      int type = typeAt(place);
       if ((type == FULL || type == FIRST)
-          && length(place) > 0
-          && length(place) <= Math.min(BLOCK - HEADER, file.size() - place - HEADER)
-          && checksum(place, length(place)) == unmask(file.number(place))) {
+          && lengthAt(place) > 0
+          && lengthAt(place) <= Math.min(BLOCK - HEADER, file.size() - place - HEADER)
+          && checksum(place, lengthAt(place)) == unmaskChecksum(file.readInt(place))) {
         return OptionalLong.of(place);
       }
     }
@@ -287,15 +288,15 @@ public final class LevelLog {
    * Searches for the next valid log record only where a record can really begin: directly after the
    * current, invalid record, and from the start of each 32 KiB log block.
    */
-  private OptionalLong whereRecordsBegin() {
-    if (file.size() - at >= HEADER && fits(at, length(at))) {
-      OptionalLong sameBlock = beginning(at + HEADER + length(at));
+  private OptionalLong findRecordAtBoundary() {
+    if (file.size() - at >= HEADER && fits(at, lengthAt(at))) {
+      OptionalLong sameBlock = findRecordStart(at + HEADER + lengthAt(at));
       if (sameBlock.isPresent()) {
         return sameBlock;
       }
     }
     for (long block = (at / BLOCK + 1) * BLOCK; block < file.size(); block += BLOCK) {
-      OptionalLong found = beginning(block);
+      OptionalLong found = findRecordStart(block);
       if (found.isPresent()) {
         return found;
       }
@@ -303,13 +304,13 @@ public final class LevelLog {
     return OptionalLong.empty();
   }
 
-  private OptionalLong beginning(long from) {
+  private OptionalLong findRecordStart(long from) {
     long place = from;
     while (place < file.size() && BLOCK - place % BLOCK >= HEADER && isValid(place)) {
-      if (type(place) == FULL || type(place) == FIRST) {
+      if (typeAt(place) == FULL || typeAt(place) == FIRST) {
         return OptionalLong.of(place);
       }
-      place += HEADER + length(place);
+      place += HEADER + lengthAt(place);
     }
     return OptionalLong.empty();
   }
@@ -320,22 +321,22 @@ public final class LevelLog {
 
   private boolean isValid(long place) {
     return file.size() - place >= HEADER
-        && fits(place, length(place))
-        && type(place) >= FULL
-        && type(place) <= LAST
-        && checksum(place, length(place)) == unmask(file.number(place));
+        && fits(place, lengthAt(place))
+        && typeAt(place) >= FULL
+        && typeAt(place) <= LAST
+        && checksum(place, lengthAt(place)) == unmaskChecksum(file.readInt(place));
   }
 
   private boolean fits(long place, int length) {
     return length <= BLOCK - place % BLOCK - HEADER && length <= file.size() - place - HEADER;
   }
 
-  private int length(long place) {
-    return file.unsigned(place + 4) | file.unsigned(place + 5) << Byte.SIZE;
+  private int lengthAt(long place) {
+    return file.readUnsignedByte(place + 4) | file.readUnsignedByte(place + 5) << Byte.SIZE;
   }
 
-  private int type(long place) {
-    return file.unsigned(place + TYPE_AT);
+  private int typeAt(long place) {
+    return file.readUnsignedByte(place + TYPE_AT);
   }
 
   private int checksum(long place, int length) {

@@ -30,7 +30,7 @@ final class LevelManifest {
    */
   record Table(long level, long number, long size, Bytes smallest, Bytes largest) {
     /** Returns the table's file. The suffix depends on the LevelDB version. */
-    Path in(Path directory) {
+    Path pathIn(Path directory) {
       String name = String.format(Locale.ROOT, "%06d", number);
       Path newer = directory.resolve(name + ".ldb");
       return Files.exists(newer) ? newer : directory.resolve(name + ".sst");
@@ -41,7 +41,7 @@ final class LevelManifest {
      * too many.
      */
     boolean isCompleteIn(Path directory) {
-      long missing = size - in(directory).toFile().length();
+      long missing = size - pathIn(directory).toFile().length();
       return missing == 0 || missing == Integer.BYTES;
     }
   }
@@ -51,10 +51,10 @@ final class LevelManifest {
    *
    * @throws IllegalArgumentException if the edit is truncated or has an unknown tag
    */
-  void read(byte[] edit) {
+  void applyEdit(byte[] edit) {
     LevelInput in = new LevelInput(edit, 0);
     while (in.hasMore()) {
-      field(in.varint(), in);
+      applyField(in.readVarint(), in);
     }
   }
 
@@ -66,16 +66,16 @@ final class LevelManifest {
    * Returns the file number of the oldest write-ahead log that LevelDB still needs, or 0 if the
    * database was never used.
    */
-  long log() {
+  long logNumber() {
     return log;
   }
 
-  long previousLog() {
+  long previousLogNumber() {
     return previousLog;
   }
 
   /** Returns the lowest file number that was unused when the manifest was last written. */
-  long nextFile() {
+  long nextFileNumber() {
     return nextFile;
   }
 
@@ -87,33 +87,34 @@ final class LevelManifest {
     return number >= log || number == previousLog;
   }
 
-  private void field(long tag, LevelInput in) {
+  private void applyField(long tag, LevelInput in) {
     switch ((int) tag) {
-      case 1 -> in.prefixed(); // comparator
-      case 2 -> log = in.varint();
-      case 3 -> nextFile = in.varint();
-      case 4 -> lastSequence = in.varint();
+      case 1 -> in.readLengthPrefixed(); // comparator
+      case 2 -> log = in.readVarint();
+      case 3 -> nextFile = in.readVarint();
+      case 4 -> lastSequence = in.readVarint();
       case 5 -> {
-        in.varint(); // level of a compaction pointer
-        in.prefixed();
+        in.readVarint(); // level of a compaction pointer
+        in.readLengthPrefixed();
       }
       case 6 -> {
-        in.varint(); // level of a deleted table
-        tables.remove(in.varint());
+        in.readVarint(); // level of a deleted table
+        tables.remove(in.readVarint());
       }
       case 7 -> {
-        long level = in.varint();
-        long number = in.varint();
-        tables.put(number, new Table(level, number, in.varint(), key(in), key(in)));
+        long level = in.readVarint();
+        long number = in.readVarint();
+        tables.put(
+            number, new Table(level, number, in.readVarint(), readUserKey(in), readUserKey(in)));
       }
-      case 9 -> previousLog = in.varint();
+      case 9 -> previousLog = in.readVarint();
       default -> throw new IllegalArgumentException("a manifest edit has the unknown tag " + tag);
     }
   }
 
-  private static Bytes key(LevelInput in) {
-    byte[] key = in.prefixed();
+  private static Bytes readUserKey(LevelInput in) {
+    byte[] key = in.readLengthPrefixed();
     checkArgument(key.length >= KEY_TRAILER, "a LevelDB key is too short: %s bytes", key.length);
-    return Bytes.between(key, 0, key.length - KEY_TRAILER);
+    return Bytes.copyOfRange(key, 0, key.length - KEY_TRAILER);
   }
 }

@@ -50,13 +50,13 @@ final class LevelTable {
     try {
       readIndex(from);
     } catch (IllegalArgumentException e) {
-      fault(footer, String.valueOf(e.getMessage()));
+      reportFirstFault(footer, String.valueOf(e.getMessage()));
     }
   }
 
   private record Handle(long offset, long size) {
     static Handle of(LevelInput in) {
-      return new Handle(in.varint(), in.varint());
+      return new Handle(in.readVarint(), in.readVarint());
     }
 
     long end() {
@@ -66,13 +66,13 @@ final class LevelTable {
 
   private void readIndex(byte[] from) {
     if (footer < 0
-        || littleEndian(file.bytes(footer, FOOTER)).getLong(FOOTER - Long.BYTES) != MAGIC) {
-      fault(
+        || littleEndian(file.readBytes(footer, FOOTER)).getLong(FOOTER - Long.BYTES) != MAGIC) {
+      reportFirstFault(
           Math.max(0, file.size() - Long.BYTES),
           "the table's footer is missing or corrupt; the file has " + file.size() + " bytes");
       return;
     }
-    byte[] end = file.bytes(footer, FOOTER);
+    byte[] end = file.readBytes(footer, FOOTER);
     LevelInput in = new LevelInput(end, 0);
     Handle meta = Handle.of(in);
     Handle index = Handle.of(in);
@@ -82,7 +82,7 @@ final class LevelTable {
             && end[in.position() - 1] != 0 // otherwise the last varint ran into the padding
             && file.isZero(footer + in.position(), file.size() - Long.BYTES),
         "the table's footer is corrupt");
-    visit(
+    forEachEntry(
         index,
         (last, value) -> {
           Handle data = Handle.of(new LevelInput(value, 0));
@@ -101,23 +101,23 @@ final class LevelTable {
    *
    * @return false if no block was left
    */
-  boolean next(Consumer<LevelEntries.Entry> entries) {
+  boolean readNextBlock(Consumer<LevelEntries.Entry> entries) {
     Handle data = waiting.poll();
     try {
       if (data == null) {
-        metaindex.ifPresent(this::checkRest);
+        metaindex.ifPresent(this::checkMetaBlocks);
       } else {
-        cover(data);
-        visit(data, (key, value) -> entries.accept(entry(data, key, value)));
+        checkContiguous(data);
+        forEachEntry(data, (key, value) -> entries.accept(decodeEntry(data, key, value)));
       }
     } catch (IllegalArgumentException e) {
-      fault(footer, String.valueOf(e.getMessage()));
+      reportFirstFault(footer, String.valueOf(e.getMessage()));
     }
     return data != null;
   }
 
   /** LevelDB appends a sequence number of 7 bytes and a type to each key. Type 0 is a deletion. */
-  private LevelEntries.Entry entry(Handle block, byte[] key, byte[] value) {
+  private LevelEntries.Entry decodeEntry(Handle block, byte[] key, byte[] value) {
     int end = key.length - LevelManifest.KEY_TRAILER;
     checkArgument(end >= 0, "a LevelDB key is too short: %s bytes", key.length);
     long trailer = littleEndian(key).getLong(end);
@@ -130,28 +130,28 @@ final class LevelTable {
   }
 
   /** The metaindex lists the blocks between the data and itself, such as a Bloom filter. */
-  private void checkRest(Handle meta) {
-    visit(
+  private void checkMetaBlocks(Handle meta) {
+    forEachEntry(
         meta,
         (name, value) -> {
           Handle other = Handle.of(new LevelInput(value, 0));
-          cover(other);
-          content(other);
+          checkContiguous(other);
+          readBlock(other);
         });
-    cover(meta);
+    checkContiguous(meta);
   }
 
   /** Each block must start where the previous one ended, so that no byte goes unchecked. */
-  private void cover(Handle block) {
+  private void checkContiguous(Handle block) {
     if (block.offset() != covered) {
-      fault(covered, "the table has bytes that belong to no block");
+      reportFirstFault(covered, "the table has bytes that belong to no block");
     }
     covered = block.end();
   }
 
   /** Visits the entries of a block and expands their prefix-compressed keys. */
-  private void visit(Handle block, BiConsumer<byte[], byte[]> visitor) {
-    byte[] content = content(block);
+  private void forEachEntry(Handle block, BiConsumer<byte[], byte[]> visitor) {
+    byte[] content = readBlock(block);
     if (content.length == 0) {
       return;
     }
@@ -165,54 +165,56 @@ final class LevelTable {
     LevelInput in = new LevelInput(content, 0);
     byte[] key = new byte[0];
     while (in.position() < entriesEnd) {
-      long shared = in.varint();
-      long unshared = in.varint();
-      long valueLength = in.varint();
-      byte[] rest = in.take(unshared);
+      long shared = in.readVarint();
+      long unshared = in.readVarint();
+      long valueLength = in.readVarint();
+      byte[] rest = in.readBytes(unshared);
       checkArgument(
           shared >= 0 && shared <= key.length,
           "a key claims to share %s bytes with the previous key, which is shorter",
           shared);
       key = Arrays.copyOf(key, (int) shared + rest.length);
       System.arraycopy(rest, 0, key, (int) shared, rest.length);
-      visitor.accept(key, in.take(valueLength));
+      visitor.accept(key, in.readBytes(valueLength));
     }
   }
 
   /** Returns the uncompressed content of a block, or no bytes if its checksum is wrong. */
-  private byte[] content(Handle block) {
+  private byte[] readBlock(Handle block) {
     if (block.offset() < 0 || block.size() < 0 || block.end() > footer || block.end() < 0) {
-      fault(covered, "the table's index points outside the file");
+      reportFirstFault(covered, "the table's index points outside the file");
       return new byte[0];
     }
     int size = Math.toIntExact(block.size());
-    byte[] content = file.bytes(block.offset(), size);
-    byte[] trailer = file.bytes(block.offset() + size, TRAILER);
+    byte[] content = file.readBytes(block.offset(), size);
+    byte[] trailer = file.readBytes(block.offset() + size, TRAILER);
     CRC32C crc = new CRC32C();
     crc.update(content);
     crc.update(trailer, 0, 1);
     int masked = littleEndian(trailer).getInt(1);
-    if ((int) crc.getValue() != LevelLog.unmask(masked)) {
-      locate(block, masked, (int) crc.getValue());
+    if ((int) crc.getValue() != LevelLog.unmaskChecksum(masked)) {
+      reportBadChecksum(block, masked, (int) crc.getValue());
       return new byte[0];
     }
     return trailer[0] == SNAPPY ? Snappy.uncompress(content, 0, size) : content;
   }
 
-  private void locate(Handle block, int masked, int computed) {
-    Bytes content = Bytes.of(file.bytes(block.offset(), Math.toIntExact(block.size() + 1)));
-    LevelLog.changedByte(masked, computed)
-        .ifPresent(at -> fault(block.end() - Integer.BYTES + at, "one bit is flipped"));
+  private void reportBadChecksum(Handle block, int masked, int computed) {
+    Bytes content = Bytes.of(file.readBytes(block.offset(), Math.toIntExact(block.size() + 1)));
+    LevelLog.findFlippedChecksumByte(masked, computed)
+        .ifPresent(at -> reportFirstFault(block.end() - Integer.BYTES + at, "one bit is flipped"));
     if (!faulty) {
-      Checksum.flippedBit(content, LevelLog.unmask(masked))
-          .ifPresent(bit -> fault(block.offset() + bit / Byte.SIZE, "one bit is flipped"));
+      Checksum.findFlippedBit(content, LevelLog.unmaskChecksum(masked))
+          .ifPresent(
+              bit -> reportFirstFault(block.offset() + bit / Byte.SIZE, "one bit is flipped"));
     }
-    fault(block.offset(), "a table block of " + content.length() + " bytes has a wrong checksum");
+    reportFirstFault(
+        block.offset(), "a table block of " + content.length() + " bytes has a wrong checksum");
   }
 
-  private void fault(long offset, String what) {
+  private void reportFirstFault(long offset, String what) {
     if (!faulty) {
-      found.damaged(path, offset, what);
+      found.addDamage(path, offset, what);
     }
     faulty = true;
   }

@@ -45,7 +45,7 @@ public final class NativeLibrary {
    * Makes {@code scratch} the first directory to try, before the JVM's temporary directory. Deletes
    * any copy of the library that a killed process has left there.
    */
-  public static synchronized void prefer(Path scratch) {
+  public static synchronized void preferDirectory(Path scratch) {
     FileDisk disk = new FileDisk();
     disk.mkdirs(scratch);
     disk.list(scratch).stream()
@@ -56,7 +56,7 @@ public final class NativeLibrary {
   }
 
   /** Returns whether LevelDB has a native library for this platform. */
-  static boolean exists() {
+  static boolean isPlatformSupported() {
     return PLATFORMS.contains(System.getProperty("os.name") + " " + System.getProperty("os.arch"));
   }
 
@@ -78,7 +78,7 @@ public final class NativeLibrary {
    * Returns the directory with a package's native libraries, if it is the first in {@code
    * java.library.path}. The launcher puts it there.
    */
-  public static Optional<Path> installed() {
+  public static Optional<Path> findInstalledDirectory() {
     return Optional.of(
             new File(System.getProperty("java.library.path", "").split(File.pathSeparator, 2)[0]))
         .filter(folder -> folder.isAbsolute() && new File(folder, "libleveldbjni.so").isFile())
@@ -86,19 +86,19 @@ public final class NativeLibrary {
   }
 
   /**
-   * Runs {@code loader} with the {@link #installed} directory. Without one, it gets a new directory
-   * into which it can unpack a library, and which is then deleted. Returns false if there is no
-   * such directory, and else the loader's result.
+   * Runs {@code loader} with the {@link #findInstalledDirectory} directory. Without one, it gets a
+   * new directory into which it can unpack a library, and which is then deleted. Returns false if
+   * there is no such directory, and else the loader's result.
    *
    * @param spares existing directories to try last
    */
   public static synchronized boolean unpack(Predicate<Path> loader, Path... spares) {
-    Optional<Path> installed = installed();
+    Optional<Path> installed = findInstalledDirectory();
     if (installed.isPresent()) {
       return loader.test(installed.get());
     }
     for (Path place : Stream.concat(PLACES.get().stream(), Stream.of(spares)).toList()) {
-      Optional<Path> folder = executableFolderIn(place);
+      Optional<Path> folder = createExecutableFolder(place);
       if (folder.isPresent()) {
         try {
           return loader.test(folder.get());
@@ -119,7 +119,7 @@ public final class NativeLibrary {
   }
 
   /** Creates a private directory, because other users could replace a file in a shared one. */
-  private static Optional<Path> executableFolderIn(Path place) {
+  private static Optional<Path> createExecutableFolder(Path place) {
     try {
       Path folder = Files.createTempDirectory(place, PREFIX);
       Path probe = folder.resolve("probe");

@@ -38,7 +38,7 @@ final class TableSizes {
    * @throws DiskFailure if the directory is locked or cannot be written
    */
   static void repair(Path directory) {
-    LevelDirectory.live(directory).ifPresent(live -> repair(directory, live));
+    LevelDirectory.readLiveManifest(directory).ifPresent(live -> repair(directory, live));
   }
 
   private static void repair(Path directory, LevelManifest live) {
@@ -52,7 +52,7 @@ final class TableSizes {
     try {
       DbLock lock = new DbLock(directory.resolve(Filename.lockFileName()).toFile());
       try {
-        Path manifest = LevelDirectory.manifestFile(directory).orElseThrow();
+        Path manifest = LevelDirectory.findManifestFile(directory).orElseThrow();
         replaceManifest(directory, manifest, correctSizes(manifest, live, overstated));
       } finally {
         lock.release();
@@ -67,13 +67,13 @@ final class TableSizes {
 
   /** A table that has really lost 4 bytes has no valid footer. */
   private static boolean isOverstated(Path directory, LevelManifest.Table table) {
-    Path path = table.in(directory);
+    Path path = table.pathIn(directory);
     if (table.size() - path.toFile().length() != Integer.BYTES) {
       return false;
     }
     LevelFindings found = new LevelFindings();
     try (LevelInputFile file = LevelInputFile.open(path)) {
-      return new LevelTable(path, file, new byte[0], found).next(entry -> {})
+      return new LevelTable(path, file, new byte[0], found).readNextBlock(entry -> {})
           && !found.hasDamages();
     }
   }
@@ -83,9 +83,9 @@ final class TableSizes {
       Path manifest, LevelManifest live, Set<LevelManifest.Table> overstated) {
     VersionEdit whole = new VersionEdit();
     whole.setComparatorName(new BytewiseComparator().name());
-    whole.setLogNumber(live.log());
-    whole.setPreviousLogNumber(live.previousLog());
-    whole.setNextFileNumber(live.nextFile());
+    whole.setLogNumber(live.logNumber());
+    whole.setPreviousLogNumber(live.previousLogNumber());
+    whole.setNextFileNumber(live.nextFileNumber());
     whole.setLastSequenceNumber(live.lastSequence());
     Map<Long, FileMetaData> recorded = readTables(manifest, live);
     for (LevelManifest.Table table : live.tables().values()) {
@@ -115,7 +115,7 @@ final class TableSizes {
             }
           }
         });
-    found.report().requireUndamaged();
+    found.toReport().requireUndamaged();
     return tables;
   }
 

@@ -27,7 +27,7 @@ public final class AttestationSlot {
 
   private final CheckedFile file;
 
-  /** The result of {@link #attest} and {@link #record}. */
+  /** The result of {@link #attest} and {@link #saveIfAbsent}. */
   public sealed interface Outcome {}
 
   /**
@@ -60,7 +60,7 @@ public final class AttestationSlot {
    * @throws StoreDamage if the file is damaged
    */
   public Optional<SignedAttestation> read() {
-    return file.intact(SignedAttestation.CODEC);
+    return file.readOrThrow(SignedAttestation.CODEC);
   }
 
   /**
@@ -76,10 +76,10 @@ public final class AttestationSlot {
           : new Refused(earlier.get());
     }
     if (governor instanceof RemoteAttester remote) {
-      remote.show(pair);
+      remote.sendGenesis(pair);
     }
     try {
-      return record(new SignedAttestation(unsigned, governor.sign(unsigned.signingBytes())));
+      return saveIfAbsent(new SignedAttestation(unsigned, governor.sign(unsigned.signingBytes())));
     } catch (SignerRefused refused) {
       if (refused.lacksKey() || refused.hasLeftChains()) {
         return new KeyMissing();
@@ -88,7 +88,7 @@ public final class AttestationSlot {
     }
   }
 
-  public Outcome record(SignedAttestation signed) {
+  public Outcome saveIfAbsent(SignedAttestation signed) {
     Optional<SignedAttestation> earlier = read();
     if (earlier.isEmpty()) {
       file.replace(signed.canonical());

@@ -76,11 +76,11 @@ public final class FileConsensusLog implements ConsensusLog {
     this.file = file;
     this.use = new FailureLatch(path);
     this.records = LogRecords.unsalted(path, file);
-    this.end = scan();
+    this.end = scanForLastHeight();
     long tail = file.size() - end;
     this.torn = tail == 0 ? Optional.empty() : Optional.of(new TornTail(path, end, tail));
     if (torn.isPresent()) {
-      records.cutTorn(end);
+      records.truncateTornWrite(end);
     }
     // Make the surviving records durable before anything relies on them.
     file.sync();
@@ -91,18 +91,18 @@ public final class FileConsensusLog implements ConsensusLog {
    * Reads the whole log to find the last height that was started. Returns the offset at which the
    * last complete record ends.
    */
-  private long scan() {
+  private long scanForLastHeight() {
     long at = 0;
-    for (Optional<LogRecords.Found> next = records.at(at);
+    for (Optional<LogRecords.Found> next = records.readAt(at);
         next.isPresent();
-        next = records.at(at)) {
+        next = records.readAt(at)) {
       LogRecords.Found found = next.get();
       if (found.kind() == START) {
-        height = startedHeight(found);
+        height = decodeHeight(found);
         heightStart = found.end();
 
         if (at == 0 && found.content().length() > Long.BYTES) {
-          records = records.salted(found.content().slice(Long.BYTES, found.content().length()));
+          records = records.withSalt(found.content().slice(Long.BYTES, found.content().length()));
         }
       }
       at = found.end();
@@ -111,19 +111,19 @@ public final class FileConsensusLog implements ConsensusLog {
   }
 
   public static FileConsensusLog open(Disk disk, Path path) throws IOException {
-    return new FailureLatch(path).guarded(() -> opened(disk, path));
+    return new FailureLatch(path).call(() -> openUnchecked(disk, path));
   }
 
   /**
    * Opens the log like {@link #open}, but throws {@link StoreDamage} directly instead of wrapping
    * it in an {@code IOException}. The startup check uses this method.
    */
-  static FileConsensusLog opened(Disk disk, Path path) {
+  static FileConsensusLog openUnchecked(Disk disk, Path path) {
     if (!disk.exists(path)) {
-      new AtomicFile(disk, path).replace(blank());
+      new AtomicFile(disk, path).replace(emptyLogBytes());
     } else {
       // A killed process may have replaced the log without syncing its name.
-      disk.syncDirectory(AtomicFile.directory(path));
+      disk.syncDirectory(AtomicFile.parentOf(path));
     }
     DiskFile file = disk.open(path);
     try {
@@ -135,11 +135,11 @@ public final class FileConsensusLog implements ConsensusLog {
   }
 
   /** Returns the content of a log in which no height has begun. */
-  public static Bytes blank() {
-    return firstRecord(0, LogRecords.newSalt());
+  public static Bytes emptyLogBytes() {
+    return encodeFirstRecord(0, LogRecords.newSalt());
   }
 
-  public Optional<TornTail> torn() {
+  public Optional<TornTail> tornTail() {
     return torn;
   }
 
@@ -155,7 +155,7 @@ public final class FileConsensusLog implements ConsensusLog {
 
       @Override
       public Optional<LogEntry> next() throws IOException {
-        return use.guarded(
+        return use.call(
             () -> {
               flush();
               if (at >= end) {
@@ -163,7 +163,7 @@ public final class FileConsensusLog implements ConsensusLog {
               }
               LogRecords.Found found =
                   records
-                      .at(at)
+                      .readAt(at)
                       .orElseThrow(
                           () ->
                               new StoreDamage(
@@ -171,7 +171,7 @@ public final class FileConsensusLog implements ConsensusLog {
                                   at,
                                   "a record that was valid when the log was opened is now unreadable"));
               at = found.end();
-              return Optional.of(entry(found));
+              return Optional.of(decodeEntry(found));
             });
       }
     };
@@ -184,7 +184,7 @@ public final class FileConsensusLog implements ConsensusLog {
           if (end >= COMPACT_BYTES || !records.isSalted()) {
             startNewFile(next, List.of());
           } else {
-            write(START, content(next));
+            bufferRecord(START, encodeHeight(next));
           }
           height = next;
           heightStart = end;
@@ -200,7 +200,7 @@ public final class FileConsensusLog implements ConsensusLog {
   public void append(LogEntry entry) throws IOException {
     use.run(
         () -> {
-          write(ENTRY, entry.canonical());
+          bufferRecord(ENTRY, entry.canonical());
           // A killed process keeps all that has led to its messages, such as a prevoted block.
           if (entry instanceof LogEntry.Own || bufferedBytes >= BUFFER_BYTES) {
             flush();
@@ -231,8 +231,8 @@ public final class FileConsensusLog implements ConsensusLog {
     }
   }
 
-  private void write(byte kind, Bytes content) {
-    Bytes record = records.form(synced, kind, content);
+  private void bufferRecord(byte kind, Bytes content) {
+    Bytes record = records.encodeRecord(synced, kind, content);
 
     buffer.add(record);
     bufferedBytes += record.length();
@@ -254,8 +254,8 @@ public final class FileConsensusLog implements ConsensusLog {
 
   private void startNewFile(long next, List<LogEntry> entries) {
     Bytes salt = LogRecords.newSalt();
-    Bytes start = firstRecord(next, salt);
-    LogRecords salted = records.salted(salt);
+    Bytes start = encodeFirstRecord(next, salt);
+    LogRecords salted = records.withSalt(salt);
     new AtomicFile(disk, path)
         .replaceBy(
             fresh -> {
@@ -263,27 +263,29 @@ public final class FileConsensusLog implements ConsensusLog {
               // The file appears only when it is synced, so each record vouches for those before
               // it.
               entries.forEach(
-                  entry -> fresh.append(salted.form(fresh.size(), ENTRY, entry.canonical())));
+                  entry ->
+                      fresh.append(salted.encodeRecord(fresh.size(), ENTRY, entry.canonical())));
             });
     clearBuffer();
     file.close();
     file = disk.open(path);
-    records = LogRecords.unsalted(path, file).salted(salt);
+    records = LogRecords.unsalted(path, file).withSalt(salt);
     heightStart = start.length();
     end = file.size();
     synced = end;
   }
 
-  private static Bytes firstRecord(long height, Bytes salt) {
+  private static Bytes encodeFirstRecord(long height, Bytes salt) {
     ByteBuffer content = ByteBuffer.allocate(Long.BYTES + LogRecords.SALT_BYTES);
-    return LogRecords.first(START, Bytes.of(content.putLong(height).put(salt.toArray()).array()));
+    return LogRecords.encodeFirstRecord(
+        START, Bytes.of(content.putLong(height).put(salt.toArray()).array()));
   }
 
-  private static Bytes content(long height) {
+  private static Bytes encodeHeight(long height) {
     return Bytes.of(ByteBuffer.allocate(Long.BYTES).putLong(0, height).array());
   }
 
-  private long startedHeight(LogRecords.Found found) {
+  private long decodeHeight(LogRecords.Found found) {
     int length = found.content().length();
     boolean salted = found.start() == 0 && length == Long.BYTES + LogRecords.SALT_BYTES;
     if (length != Long.BYTES && !salted) {
@@ -293,7 +295,7 @@ public final class FileConsensusLog implements ConsensusLog {
     return ByteBuffer.wrap(found.content().toArray()).getLong();
   }
 
-  private LogEntry entry(LogRecords.Found found) {
+  private LogEntry decodeEntry(LogRecords.Found found) {
     if (found.kind() != ENTRY) {
       throw new StoreDamage(
           path, found.start(), "found a record of kind " + found.kind() + ", expected an entry");

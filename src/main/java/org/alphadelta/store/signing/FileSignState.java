@@ -24,7 +24,7 @@ import org.alphadelta.store.disk.StoreDamage;
  * signing. All its keys share one file, which is named after its identity. The {@link SlotFile}
  * {@code signing/<genesis>-<validator>.state} is created once and never deleted. A record is
  * durable before {@link #store} returns, and is never replaced by one for an earlier height, round
- * or step. {@link SignRecord#judge} decides what may be signed.
+ * or step. {@link SignRecord#checkSigning} decides what may be signed.
  */
 public final class FileSignState implements SignState {
   private static final int SLOT_BYTES = 4096;
@@ -71,20 +71,20 @@ public final class FileSignState implements SignState {
    * yet. Loading and storing never create the file.
    */
   public void create() throws IOException {
-    create(SignRecord.fresh(chain, validator));
+    create(SignRecord.initial(chain, validator));
   }
 
   /** Creates the file with its first record, so that no crash can leave a lower watermark. */
   public void create(SignRecord record) throws IOException {
     Bytes first = record.canonical();
-    slots = Optional.of(use.guarded(() -> SlotFile.create(disk, path, slotBytes(first), first)));
+    slots = Optional.of(use.call(() -> SlotFile.create(disk, path, slotBytes(first), first)));
   }
 
   /**
    * Creates the signing state file unless it exists. Unlike {@link #create}, this can safely be
    * repeated after a crash.
    */
-  public void ensure() throws IOException {
+  public void createIfAbsent() throws IOException {
     if (!exists()) {
       create();
     }
@@ -92,22 +92,22 @@ public final class FileSignState implements SignState {
 
   @Override
   public Optional<SignRecord> load() throws IOException {
-    Optional<SlotFile> open = use.guarded(() -> open());
-    return open.isEmpty() ? Optional.empty() : Optional.of(use.guarded(() -> read(open.get())));
+    Optional<SlotFile> open = use.call(() -> open());
+    return open.isEmpty() ? Optional.empty() : Optional.of(use.call(() -> read(open.get())));
   }
 
   @Override
   public void store(SignRecord record) throws IOException {
     SlotFile open =
-        use.guarded(() -> open())
+        use.call(() -> open())
             .orElseThrow(
                 () ->
                     new IOException(
                         path
                             + " is missing, and signing without it could cause double signing; see "
                             + "docs/monitoring/damage.md"));
-    requireNotBackwards(use.guarded(() -> stored.orElseGet(() -> read(open))), record);
-    stored = Optional.of(use.guarded(() -> write(open, record)));
+    requireNotBackwards(use.call(() -> stored.orElseGet(() -> read(open))), record);
+    stored = Optional.of(use.call(() -> write(open, record)));
   }
 
   private SignRecord write(SlotFile open, SignRecord record) {
@@ -134,7 +134,7 @@ public final class FileSignState implements SignState {
    * forbid signing at or below a height, or to forbid it above a height. The node must not be
    * signing with this file at the same time.
    */
-  public SignRecord change(UnaryOperator<SignRecord> change) throws IOException {
+  public SignRecord update(UnaryOperator<SignRecord> change) throws IOException {
     SignRecord before =
         load()
             .orElseThrow(
@@ -163,7 +163,7 @@ public final class FileSignState implements SignState {
   public static SignRecord read(Path path, DiskFile file) {
     try {
       return SignRecord.CODEC
-          .decode(SlotFile.newest(path, file, slotBytes(file)).content())
+          .decode(SlotFile.readNewestSlot(path, file, slotBytes(file)).content())
           .orThrow();
     } catch (IllegalArgumentException e) {
       throw new StoreDamage(path, 0, String.valueOf(e.getMessage()));

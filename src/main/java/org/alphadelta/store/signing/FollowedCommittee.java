@@ -29,7 +29,7 @@ public final class FollowedCommittee {
    * @throws StoreDamage if the file is damaged
    */
   public Optional<CommitteeChange> read() {
-    return file.intact(CommitteeChange.CODEC);
+    return file.readOrThrow(CommitteeChange.CODEC);
   }
 
   /** Stores a change that the caller has verified, atomically and durably. */

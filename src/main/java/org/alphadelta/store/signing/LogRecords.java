@@ -71,7 +71,7 @@ final class LogRecords {
     return new LogRecords(path, file, MARK, Bytes.EMPTY);
   }
 
-  LogRecords salted(Bytes salt) {
+  LogRecords withSalt(Bytes salt) {
     int own = ByteBuffer.wrap(salt.toArray()).getInt();
     return new LogRecords(path, file, own, salt.slice(Integer.BYTES, SALT_BYTES));
   }
@@ -91,20 +91,20 @@ final class LogRecords {
   }
 
   /** Returns the valid record that starts at this offset, if any. */
-  Optional<Found> at(long start) {
-    return covered(start).filter(found -> found.mark() == mark);
+  Optional<Found> readAt(long start) {
+    return readIgnoringMagic(start).filter(found -> found.mark() == mark);
   }
 
-  Bytes form(long synced, byte kind, Bytes content) {
-    return form(mark, seed, synced, kind, content);
+  Bytes encodeRecord(long synced, byte kind, Bytes content) {
+    return encodeRecord(mark, seed, synced, kind, content);
   }
 
   /** Encodes the first record of a new file. */
-  static Bytes first(byte kind, Bytes content) {
-    return form(MARK, Bytes.EMPTY, 0, kind, content);
+  static Bytes encodeFirstRecord(byte kind, Bytes content) {
+    return encodeRecord(MARK, Bytes.EMPTY, 0, kind, content);
   }
 
-  private static Bytes form(int mark, Bytes seed, long synced, byte kind, Bytes content) {
+  private static Bytes encodeRecord(int mark, Bytes seed, long synced, byte kind, Bytes content) {
     if (content.length() > MAX_CONTENT) {
       throw new UnsafeState(
           lenientFormat(
@@ -114,7 +114,8 @@ final class LogRecords {
     ByteBuffer record = ByteBuffer.allocate(FRAME + content.length());
     record.putInt(mark).putInt(0).putInt(content.length()).putLong(synced).put(kind);
     record.put(content.asBuffer());
-    int checksum = Checksum.of(seed, Bytes.between(record.array(), COVERED_FROM, HEADER), content);
+    int checksum =
+        Checksum.of(seed, Bytes.copyOfRange(record.array(), COVERED_FROM, HEADER), content);
     record.putInt(Integer.BYTES, checksum).putInt(checksum);
     return Bytes.of(record.array());
   }
@@ -126,8 +127,8 @@ final class LogRecords {
    * @throws StoreDamage if the record was corrupted rather than interrupted: it had been written
    *     completely, or a later record shows that it had already been synced to disk
    */
-  void cutTorn(long broken) {
-    if (broken == 0 || wasWhole(broken)) { // the first record is written atomically
+  void truncateTornWrite(long broken) {
+    if (broken == 0 || wasFullyWritten(broken)) { // the first record is written atomically
       throw new StoreDamage(
           path, broken, "the record was corrupted after it had been written completely");
     }
@@ -136,7 +137,7 @@ final class LogRecords {
       ByteBuffer window = ByteBuffer.wrap(file.read(from, WINDOW + Integer.BYTES - 1).toArray());
       for (int at = 0; at + Integer.BYTES <= window.capacity() && at < WINDOW; at++) {
         if (window.getInt(at) == mark) {
-          requireNoProof(broken, from + at);
+          requireNeverSynced(broken, from + at);
         }
       }
     }
@@ -144,8 +145,8 @@ final class LogRecords {
     window = Bytes.EMPTY;
   }
 
-  private void requireNoProof(long broken, long later) {
-    Optional<Found> found = covered(later).filter(record -> record.synced() > broken);
+  private void requireNeverSynced(long broken, long later) {
+    Optional<Found> found = readIgnoringMagic(later).filter(record -> record.synced() > broken);
     if (found.isPresent()) {
       throw new StoreDamage(
           path,
@@ -160,7 +161,7 @@ final class LogRecords {
   /**
    * Reads up to {@code length} bytes. Small reads are served from a buffered window of the file.
    */
-  private Bytes near(long start, int length) {
+  private Bytes readBuffered(long start, int length) {
     long from = start - windowStart;
     if (from < 0 || from + length > window.length()) {
       window = file.read(start, Math.max(length, WINDOW));
@@ -171,8 +172,8 @@ final class LogRecords {
   }
 
   /** Returns the record at this offset if its checksum is valid, ignoring its magic number. */
-  private Optional<Found> covered(long start) {
-    Bytes head = near(start, HEADER);
+  private Optional<Found> readIgnoringMagic(long start) {
+    Bytes head = readBuffered(start, HEADER);
     if (head.length() < HEADER) {
       return Optional.empty();
     }
@@ -181,7 +182,7 @@ final class LogRecords {
     if (length < 0 || length > MAX_CONTENT) {
       return Optional.empty();
     }
-    Bytes whole = near(start, FRAME + length);
+    Bytes whole = readBuffered(start, FRAME + length);
     if (whole.length() < FRAME + length) {
       return Optional.empty();
     }
@@ -205,27 +206,28 @@ final class LogRecords {
    * For a longer record the trailing checksum proves nothing, because a power failure can lose a
    * middle sector.
    */
-  private boolean wasWhole(long at) {
+  private boolean wasFullyWritten(long at) {
     Bytes start = file.read(at, (int) (SECTOR - at % SECTOR));
-    if (number(at) != mark && start.equals(Bytes.of(new byte[start.length()]))) {
+    if (readInt(at) != mark && start.equals(Bytes.of(new byte[start.length()]))) {
       return false; // the first sector was lost, and may have held nothing that the checksum covers
     }
-    int checksum = number(at + Integer.BYTES);
-    int length = number(at + COVERED_FROM);
-    if (covered(at).isPresent()
+    int checksum = readInt(at + Integer.BYTES);
+    int length = readInt(at + COVERED_FROM);
+    if (readIgnoringMagic(at).isPresent()
         || fits(at, length)
-            && Checksum.of(seed, covered(at, length)) == number(at + HEADER + length)) {
+            && Checksum.of(seed, readChecksummedBytes(at, length))
+                == readInt(at + HEADER + length)) {
       return true;
     }
-    if (checksum == 0 || number(at) != mark) {
+    if (checksum == 0 || readInt(at) != mark) {
       return false; // the write stopped at or before the magic number
     }
-    if (endsHere(at, length, checksum)) {
+    if (hasPlausibleEnd(at, length, checksum)) {
       return at / SECTOR == (at + FRAME + length - 1) / SECTOR
-          || Checksum.flippedBit(seeded(at, length), checksum).isPresent();
+          || Checksum.findFlippedBit(readWithSeed(at, length), checksum).isPresent();
     }
     for (int bit = 0; bit < Integer.SIZE; bit++) {
-      if (endsHere(at, length ^ (1 << bit), checksum)) {
+      if (hasPlausibleEnd(at, length ^ (1 << bit), checksum)) {
         return true;
       }
     }
@@ -237,30 +239,30 @@ final class LogRecords {
    * checksum must then appear at the record's end, followed by another record, unwritten space or
    * the end of the file.
    */
-  private boolean endsHere(long at, int length, int checksum) {
-    if (!fits(at, length) || number(at + HEADER + length) != checksum) {
+  private boolean hasPlausibleEnd(long at, int length, int checksum) {
+    if (!fits(at, length) || readInt(at + HEADER + length) != checksum) {
       return false;
     }
     long next = at + FRAME + length;
-    return next + Integer.BYTES > file.size() || number(next) == mark || number(next) == 0;
+    return next + Integer.BYTES > file.size() || readInt(next) == mark || readInt(next) == 0;
   }
 
   private boolean fits(long at, int length) {
     return length >= 0 && length <= MAX_CONTENT && length <= file.size() - at - FRAME;
   }
 
-  private Bytes seeded(long at, int length) {
-    return Bytes.join(List.of(seed, covered(at, length)));
+  private Bytes readWithSeed(long at, int length) {
+    return Bytes.join(List.of(seed, readChecksummedBytes(at, length)));
   }
 
-  private Bytes covered(long at, int length) {
+  private Bytes readChecksummedBytes(long at, int length) {
     return file.read(at + COVERED_FROM, HEADER - COVERED_FROM + length);
   }
 
   /**
    * Reads a 32-bit number. Past the end of the file it returns 0, which is never a magic number.
    */
-  private int number(long at) {
+  private int readInt(long at) {
     Bytes read = file.read(at, Integer.BYTES);
     return read.length() < Integer.BYTES ? 0 : ByteBuffer.wrap(read.toArray()).getInt();
   }

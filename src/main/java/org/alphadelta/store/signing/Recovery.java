@@ -35,13 +35,13 @@ public record Recovery(Map<ChainId, Position> watermarks, long sinceMillis) {
   }
 
   /** Returns whether the validator will never sign on a chain again. */
-  public boolean bars(ChainId chain) {
-    return !chain.isLaterThan(newest())
+  public boolean isBarred(ChainId chain) {
+    return !chain.isLaterThan(newestChain())
         && watermarks.getOrDefault(chain, Position.BARRED).equals(Position.BARRED);
   }
 
   /** Returns a chain of the newest generation that the recovery covers. */
-  public ChainId newest() {
+  public ChainId newestChain() {
     return Collections.max(watermarks.keySet(), ChainId.BY_SUCCESSION);
   }
 }

@@ -54,7 +54,7 @@ public final class SigningCheck {
   private SigningCheck(HomeLayout home, Consumer<StoreDamage> found) {
     this.home = home;
     this.found = found;
-    this.held = home.validatorKeyFiles().publicKeys();
+    this.held = home.validatorKeyFiles().readPublicKeys();
   }
 
   /**
@@ -66,17 +66,17 @@ public final class SigningCheck {
   public static List<LevelFiles.Torn> run(
       HomeLayout home, GenesisFiles genesis, Consumer<StoreDamage> found) {
     SigningCheck check = new SigningCheck(home, found);
-    List<SignRecord> records = check.running(genesis);
+    List<SignRecord> records = check.checkAllButLogs(genesis);
     genesis.pairs().stream()
-        .filter(pair -> !check.disk.exists(home.dropped(pair.pair())))
-        .forEach(pair -> check.logs(pair.pair(), records));
+        .filter(pair -> !check.disk.exists(home.droppedMarker(pair.pair())))
+        .forEach(pair -> check.checkPairLogs(pair.pair(), records));
     return List.copyOf(check.torn);
   }
 
   /** Like {@link #run}, but skips the consensus logs, which a running node is writing. */
   public static void runBesideNode(
       HomeLayout home, GenesisFiles genesis, Consumer<StoreDamage> found) {
-    new SigningCheck(home, found).running(genesis);
+    new SigningCheck(home, found).checkAllButLogs(genesis);
   }
 
   /**
@@ -84,15 +84,15 @@ public final class SigningCheck {
    * block store, so the engines must compare these files with the blocks. It ignores chains without
    * signing states.
    */
-  public static List<LevelFiles.Torn> ofTerm(HomeLayout home, Consumer<StoreDamage> found) {
+  public static List<LevelFiles.Torn> runForTerm(HomeLayout home, Consumer<StoreDamage> found) {
     SigningCheck check = new SigningCheck(home, found);
-    List<SignRecord> all = check.states();
+    List<SignRecord> all = check.checkAndReadStates();
     // A genesis can be large, and is needed only to tell whether this validator is a governor.
     if (all.stream().anyMatch(check::mayLackAttestation)) {
       GenesisFiles genesis = GenesisFiles.read(check.disk, home);
-      genesis.current().ifPresent(current -> check.attestations(current, genesis, all));
+      genesis.current().ifPresent(current -> check.checkAttestations(current, genesis, all));
     }
-    List<SignRecord> records = check.inUse(all);
+    List<SignRecord> records = check.withoutLostKeys(all);
     for (SignRecord alpha : records) {
       ChainId chain = alpha.chain();
       for (SignRecord delta : records) {
@@ -100,7 +100,7 @@ public final class SigningCheck {
             && delta.chain().kind() == ChainKind.DELTA
             && chain.network() == delta.chain().network()
             && chain.generation() == delta.chain().generation()) {
-          check.logsOfTerm(
+          check.checkLogsForTerm(
               new GenesisPairId(
                   chain.network(), chain.generation(), chain.genesis(), delta.chain().genesis()),
               List.of(alpha, delta));
@@ -119,56 +119,57 @@ public final class SigningCheck {
             .noneMatch(disk::exists);
   }
 
-  private void logsOfTerm(GenesisPairId pair, List<SignRecord> states) {
+  private void checkLogsForTerm(GenesisPairId pair, List<SignRecord> states) {
     // The log of a left pair is copied only if its directory exists, which may have come later.
     boolean isLeft = states.stream().anyMatch(state -> state.lastHeight().isPresent());
     for (SignRecord state : states) {
       Path log = home.consensusLog(pair, state.chain().kind());
-      if (disk.exists(isLeft ? log : home.genesis(pair)) && !disk.exists(home.dropped(pair))) {
-        guarded(() -> log(log, List.of(state), (height, count) -> {}));
+      if (disk.exists(isLeft ? log : home.genesis(pair))
+          && !disk.exists(home.droppedMarker(pair))) {
+        runAndReportDamage(() -> checkLog(log, List.of(state), (height, count) -> {}));
       }
     }
   }
 
-  private List<SignRecord> running(GenesisFiles genesis) {
-    List<SignRecord> records = states();
+  private List<SignRecord> checkAllButLogs(GenesisFiles genesis) {
+    List<SignRecord> records = checkAndReadStates();
     genesis.pairs().stream()
         .map(GenesisSummary::pair)
-        .filter(pair -> !isOnlyFollowed(pair))
-        .flatMap(pair -> new SigningFolder(home).lacking(pair).stream())
+        .filter(pair -> !isStandbyOnly(pair))
+        .flatMap(pair -> new SigningFolder(home).findMissingStates(pair).stream())
         .forEach(lacking -> found.accept(lacking.damage()));
-    genesis.current().ifPresent(current -> attestations(current, genesis, records));
-    return inUse(records);
+    genesis.current().ifPresent(current -> checkAttestations(current, genesis, records));
+    return withoutLostKeys(records);
   }
 
-  private boolean isOnlyFollowed(GenesisPairId pair) {
+  private boolean isStandbyOnly(GenesisPairId pair) {
     return disk.exists(home.clusterKey())
-        && !origin.contains(SigningOrigin.started(pair.chain(ChainKind.DELTA)));
+        && !origin.contains(SigningOrigin.startedLine(pair.chain(ChainKind.DELTA)));
   }
 
   /** Checks each file of {@code signing/} by itself, and returns the signing states. */
-  private List<SignRecord> states() {
+  private List<SignRecord> checkAndReadStates() {
     List<SignRecord> records = new ArrayList<>();
-    for (SigningFolder.Entry entry : new SigningFolder(home).entries()) {
+    for (SigningFolder.Entry entry : new SigningFolder(home).readEntries()) {
       switch (entry) {
         case SigningFolder.State state -> records.add(state.record());
         case SigningFolder.Attested attested -> {}
         case SigningFolder.Damaged damaged -> found.accept(damaged.damage());
       }
     }
-    guarded(() -> new CertificateStore(disk, home).all());
-    guarded(() -> origin.addAll(SigningOrigin.read(disk, home)));
+    runAndReportDamage(() -> new CertificateStore(disk, home).readAll());
+    runAndReportDamage(() -> origin.addAll(SigningOrigin.read(disk, home)));
     return records;
   }
 
-  private List<SignRecord> inUse(List<SignRecord> records) {
-    return records.stream().filter(record -> !isGivenUp(record, records)).toList();
+  private List<SignRecord> withoutLostKeys(List<SignRecord> records) {
+    return records.stream().filter(record -> !isOfLostKey(record, records)).toList();
   }
 
   /**
    * Returns whether a signing state is of a lost key, whose place in the home a new key has taken.
    */
-  private boolean isGivenUp(SignRecord record, List<SignRecord> all) {
+  private boolean isOfLostKey(SignRecord record, List<SignRecord> all) {
     return !held.contains(record.validator().firstKey())
         && all.stream()
             .anyMatch(
@@ -188,7 +189,7 @@ public final class SigningCheck {
     return keys;
   }
 
-  private void guarded(Runnable reading) {
+  private void runAndReportDamage(Runnable reading) {
     try {
       reading.run();
     } catch (StoreDamage damage) {
@@ -202,7 +203,8 @@ public final class SigningCheck {
    * Reports damage if this validator's attestation file (its signature over a chain pair's genesis
    * hashes) is missing. Only a governor has this file.
    */
-  private void attestations(GenesisPairId current, GenesisFiles genesis, List<SignRecord> records) {
+  private void checkAttestations(
+      GenesisPairId current, GenesisFiles genesis, List<SignRecord> records) {
     boolean handedOver =
         disk.exists(home.upgradeInfo())
             && genesis.pairs().stream().anyMatch(p -> p.pair().network() != current.network());
@@ -237,16 +239,17 @@ public final class SigningCheck {
    */
   private boolean mustHaveAttested(SignRecord record) {
     return record.last().isPresent()
-        || !(disk.exists(home.clusterKey()) || home.validatorKeyFiles().present().isEmpty());
+        || !(disk.exists(home.clusterKey())
+            || home.validatorKeyFiles().listExistingFiles().isEmpty());
   }
 
-  private void logs(GenesisPairId pair, List<SignRecord> records) {
+  private void checkPairLogs(GenesisPairId pair, List<SignRecord> records) {
     for (ChainKind kind : ChainKind.values()) {
       Path blocks = home.blocks(pair, kind);
       List<SignRecord> own =
           records.stream().filter(record -> record.chain().equals(pair.chain(kind))).toList();
-      guarded(() -> requireCertified(blocks, own));
-      guarded(() -> logAndBlocks(home.consensusLog(pair, kind), blocks, own));
+      runAndReportDamage(() -> requireStateCoversCertificate(blocks, own));
+      runAndReportDamage(() -> checkLogAndBlocks(home.consensusLog(pair, kind), blocks, own));
     }
   }
 
@@ -255,15 +258,15 @@ public final class SigningCheck {
    * newest stored block then holds a vote of this key that is later than, or conflicts with, the
    * recorded last signature.
    */
-  private void requireCertified(Path blocks, List<SignRecord> own) {
+  private void requireStateCoversCertificate(Path blocks, List<SignRecord> own) {
     if (own.isEmpty()) {
       return;
     }
-    long newest = StoredBlocks.height(blocks);
+    long newest = StoredBlocks.readHeight(blocks);
     for (CommittedBlock block : StoredBlocks.read(blocks, Set.of(newest)).blocks().values()) {
       for (SignRecord record : own) {
         new OwnSignatures(keysOf(record)::contains)
-            .in(block.certificate().orElseThrow()).stream()
+            .findIn(block.certificate().orElseThrow()).stream()
                 .filter(vote -> record.contradicts(new OwnMessage.OfVote(vote)))
                 .findFirst()
                 .ifPresent(
@@ -287,7 +290,7 @@ public final class SigningCheck {
    */
   private static void requireBlocks(Path blocks, long stored, long begun) {
     if (begun > stored + 1) {
-      LevelFiles.Torn end = LevelFiles.end(blocks);
+      LevelFiles.Torn end = LevelFiles.endOfNewestLog(blocks);
       throw new StoreDamage(
           end.file(),
           end.offset(),
@@ -307,32 +310,32 @@ public final class SigningCheck {
    * @param states the chain's signing states, of which an archive has none
    */
   public static boolean needsNoMoreBlocks(List<SignRecord> states, Path blocks) {
-    long stored = StoredBlocks.height(blocks);
+    long stored = StoredBlocks.readHeight(blocks);
     return states.stream().allMatch(one -> one.lastHeight().orElse(Long.MAX_VALUE) <= stored)
-        && StoredBlocks.split(blocks).isPresent();
+        && StoredBlocks.readSplit(blocks).isPresent();
   }
 
-  private void logAndBlocks(Path path, Path blocks, List<SignRecord> states) {
-    log(
+  private void checkLogAndBlocks(Path path, Path blocks, List<SignRecord> states) {
+    checkLog(
         path,
         states,
         (height, count) -> {
           long begun =
-              signed(states).stream()
+              statesWithSignature(states).stream()
                   .map(record -> record.watermark().height())
                   .reduce(height, Math::max);
-          long stored = begun > 1 ? StoredBlocks.height(blocks) : 0;
+          long stored = begun > 1 ? StoredBlocks.readHeight(blocks) : 0;
           if (begun > stored + 1 && needsNoMoreBlocks(states, blocks)) {
             return;
           }
           requireBlocks(blocks, stored, begun);
-          signed(states).stream()
+          statesWithSignature(states).stream()
               .filter(record -> record.watermark().height() > stored)
-              .forEach(record -> requireAll(path, record, height, count));
+              .forEach(record -> requireAllMessagesLogged(path, record, height, count));
         });
   }
 
-  private static List<SignRecord> signed(List<SignRecord> states) {
+  private static List<SignRecord> statesWithSignature(List<SignRecord> states) {
     return states.stream().filter(record -> record.last().isPresent()).toList();
   }
 
@@ -340,19 +343,19 @@ public final class SigningCheck {
    * Compares a log with the signing states. {@code then} gets its height and its number of own
    * messages.
    */
-  private void log(Path path, List<SignRecord> states, BiConsumer<Long, Long> then) {
-    List<SignRecord> signed = signed(states);
+  private void checkLog(Path path, List<SignRecord> states, BiConsumer<Long, Long> then) {
+    List<SignRecord> signed = statesWithSignature(states);
     if (isEmpty(path)) {
-      signed.forEach(record -> found.accept(forgotten(path, record)));
+      signed.forEach(record -> found.accept(missingLogError(path, record)));
       return;
     }
-    FileConsensusLog log = FileConsensusLog.opened(disk, path);
+    FileConsensusLog log = FileConsensusLog.openUnchecked(disk, path);
     try {
-      log.torn().ifPresent(tail -> torn.add(new LevelFiles.Torn(path, tail.offset())));
+      log.tornTail().ifPresent(tail -> torn.add(new LevelFiles.Torn(path, tail.offset())));
       List<OwnMessage> own = new ArrayList<>();
-      long count = readOwn(log, own);
-      signed.forEach(record -> requireOwn(path, record, own));
-      signed.forEach(record -> requireNewest(record, own));
+      long count = readOwnMessages(log, own);
+      signed.forEach(record -> requireOwnSignatures(path, record, own));
+      signed.forEach(record -> requireStateCoversLog(record, own));
       then.accept(log.height(), count);
     } catch (IOException e) {
       throw new StoreDamage(path, 0, String.valueOf(e.getMessage()));
@@ -374,7 +377,8 @@ public final class SigningCheck {
    * Collects this validator's messages at the log's last height. Returns their number, including
    * forgotten ones.
    */
-  private static long readOwn(FileConsensusLog log, List<OwnMessage> own) throws IOException {
+  private static long readOwnMessages(FileConsensusLog log, List<OwnMessage> own)
+      throws IOException {
     long forgotten = 0;
     ConsensusLog.Entries entries = log.entries();
     for (Optional<LogEntry> next = entries.next(); next.isPresent(); next = entries.next()) {
@@ -388,7 +392,7 @@ public final class SigningCheck {
     return forgotten + own.size();
   }
 
-  private void requireOwn(Path path, SignRecord record, List<OwnMessage> own) {
+  private void requireOwnSignatures(Path path, SignRecord record, List<OwnMessage> own) {
     for (OwnMessage message : own) {
       if (!keysOf(record).contains(message.author())
           || !Ed25519.verifier()
@@ -408,7 +412,7 @@ public final class SigningCheck {
    * Detects a signing state that was restored from an old backup. The consensus log then holds a
    * message of this validator that is later than the recorded last signature.
    */
-  private void requireNewest(SignRecord record, List<OwnMessage> own) {
+  private void requireStateCoversLog(SignRecord record, List<OwnMessage> own) {
     own.stream()
         .map(OwnMessage::position)
         .filter(position -> position.compareTo(record.watermark()) > 0)
@@ -430,7 +434,8 @@ public final class SigningCheck {
    * signed height. The last message may be missing, because the node can crash between signing a
    * message and logging it.
    */
-  private static void requireAll(Path path, SignRecord record, long height, long own) {
+  private static void requireAllMessagesLogged(
+      Path path, SignRecord record, long height, long own) {
     long found = record.watermark().height() == height ? own : 0;
     if (found + 1 < record.ordinal()) {
       throw new StoreDamage(
@@ -447,7 +452,7 @@ public final class SigningCheck {
    * Returns the error for a lost consensus log. Without the log the validator may have forgotten
    * which block it is locked on, so it must not sign at that height again.
    */
-  private static StoreDamage forgotten(Path path, SignRecord record) {
+  private static StoreDamage missingLogError(Path path, SignRecord record) {
     return new StoreDamage(
         path,
         0,

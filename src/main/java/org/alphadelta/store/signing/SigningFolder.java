@@ -69,14 +69,14 @@ public final class SigningFolder {
     }
   }
 
-  public List<Entry> entries() {
+  public List<Entry> readEntries() {
     List<Entry> entries = new ArrayList<>();
     for (String name : disk.list(home.signing())) {
       Path path = home.signing().resolve(name);
       if (name.endsWith(STATE)) {
-        entries.add(withRetries(path, () -> state(path)));
+        entries.add(readWithRetries(path, () -> readState(path)));
       } else if (name.endsWith(SLOT)) {
-        entries.add(withRetries(path, () -> slot(path)));
+        entries.add(readWithRetries(path, () -> readAttestation(path)));
       }
     }
     return List.copyOf(entries);
@@ -87,9 +87,9 @@ public final class SigningFolder {
    *
    * @throws StoreDamage if a signing state or an attestation is damaged
    */
-  public List<State> states() {
+  public List<State> readStates() {
     List<State> states = new ArrayList<>();
-    for (Entry entry : entries()) {
+    for (Entry entry : readEntries()) {
       switch (entry) {
         case State state -> states.add(state);
         case Attested attested -> {}
@@ -104,9 +104,9 @@ public final class SigningFolder {
    * Damaged} entry for each current chain that has no signing state. A home without a validator key
    * needs none, so its list is empty.
    */
-  public List<? extends Entry> lacking() {
+  public List<? extends Entry> findMissingStates() {
     try {
-      return new ChainPointer(disk, home).read().map(this::lacking).orElse(List.of());
+      return new ChainPointer(disk, home).read().map(this::findMissingStates).orElse(List.of());
     } catch (StoreDamage damage) {
       return List.of(Damaged.of(damage));
     } catch (DiskFailure unreadable) {
@@ -118,11 +118,11 @@ public final class SigningFolder {
    * Returns one {@link Damaged} entry for each chain of {@code pair} whose signing state file is
    * missing. The list is empty if the home has no validator key.
    */
-  List<Damaged> lacking(GenesisPairId pair) {
+  List<Damaged> findMissingStates(GenesisPairId pair) {
     Optional<ValidatorId> own = home.validatorId();
     if (own.isEmpty()
         && !disk.exists(home.validatorKey())
-        && !disk.exists(PublicKeyFile.of(home.validatorKey()))) {
+        && !disk.exists(PublicKeyFile.pathFor(home.validatorKey()))) {
       return List.of();
     }
     List<String> names = disk.list(home.signing());
@@ -151,7 +151,7 @@ public final class SigningFolder {
     return List.copyOf(lacking);
   }
 
-  private static Entry withRetries(Path path, Supplier<Entry> reading) {
+  private static Entry readWithRetries(Path path, Supplier<Entry> reading) {
     Entry read = new Damaged(path, 0, "");
     for (int attempt = 0; attempt < ATTEMPTS && read instanceof Damaged; attempt++) {
       try {
@@ -165,34 +165,34 @@ public final class SigningFolder {
     return read;
   }
 
-  private Entry state(Path path) {
-    try (SlotFile file = FileSignState.open(disk, path).orElseThrow(() -> deleted(path))) {
+  private Entry readState(Path path) {
+    try (SlotFile file = FileSignState.open(disk, path).orElseThrow(() -> deletedFileError(path))) {
       SignRecord record =
           SignRecord.CODEC
               .decode(file.current())
               .orThrow(why -> new StoreDamage(path, 0, why.sentence()));
       Path expected = home.signState(record.chain(), record.validator());
-      return expected.equals(path) ? new State(path, record) : misplaced(path, expected);
+      return expected.equals(path) ? new State(path, record) : misplacedEntry(path, expected);
     }
   }
 
-  private Entry slot(Path path) {
+  private Entry readAttestation(Path path) {
     SignedAttestation signed =
         new CheckedFile(disk, path, Codec.SMALL_BYTES)
-            .intact(SignedAttestation.CODEC)
-            .orElseThrow(() -> deleted(path));
+            .readOrThrow(SignedAttestation.CODEC)
+            .orElseThrow(() -> deletedFileError(path));
     GenesisPairId pair = signed.attestation().pair();
     Path expected =
         home.attestation(
             pair.network().number(), pair.generation(), signed.attestation().governor());
-    return expected.equals(path) ? new Attested(path, signed) : misplaced(path, expected);
+    return expected.equals(path) ? new Attested(path, signed) : misplacedEntry(path, expected);
   }
 
-  private static Entry misplaced(Path path, Path expected) {
+  private static Entry misplacedEntry(Path path, Path expected) {
     return new Damaged(path, 0, "the file's content belongs in " + expected.getFileName());
   }
 
-  private static StoreDamage deleted(Path path) {
+  private static StoreDamage deletedFileError(Path path) {
     return new StoreDamage(path, 0, "the file was deleted during the check");
   }
 }

@@ -28,7 +28,7 @@ public record SigningHold(Disk disk, HomeLayout home) {
     }
 
     /** Returns the marker's lines, or an empty list if it is not set. */
-    public List<String> lines() {
+    public List<String> readLines() {
       return new ReadOnlyDisk()
           .read(path, MAX_MARKER_BYTES)
           .orElse(Bytes.EMPTY)
@@ -52,17 +52,17 @@ public record SigningHold(Disk disk, HomeLayout home) {
   }
 
   /** Returns the marker that is set from the first write of a restore to its last. */
-  public Marker restoring() {
+  public Marker restoringMarker() {
     return new Marker(disk, home.root().resolve("restoring"));
   }
 
   /** Returns the marker of a home whose validator has moved away. Its line is the move's ticket. */
-  public Marker retired() {
+  public Marker retiredMarker() {
     return new Marker(disk, home.signing().resolve("retired"));
   }
 
   /** Returns the marker of a home that awaits a moving validator. Its line is the move's ticket. */
-  public Marker ticket() {
+  public Marker ticketMarker() {
     return new Marker(disk, home.signing().resolve("ticket"));
   }
 
@@ -70,60 +70,60 @@ public record SigningHold(Disk disk, HomeLayout home) {
    * Returns the marker of {@code adn signer stop}. The node still starts, but each new signing
    * state forbids every height.
    */
-  public Marker stopped() {
+  public Marker stoppedMarker() {
     return new Marker(disk, home.signing().resolve("stopped"));
   }
 
   /** Returns one line that says why the home must not sign, or empty if it may. */
   public Optional<String> reason() {
-    return unfinished().or(this::moved).or(this::awaiting);
+    return describeUnfinishedRestore().or(this::describeRetirement).or(this::describePendingMove);
   }
 
   /** Fails with exit code 10 if the home must not sign. */
   public void requireNone() {
-    refuse(reason());
+    throwIfPresent(reason());
   }
 
   /** Fails with exit code 10 if a restore has written only a part of the home. */
-  public void requireWhole() {
-    refuse(unfinished());
+  public void requireRestoreFinished() {
+    throwIfPresent(describeUnfinishedRestore());
   }
 
   /** Fails with exit code 10 if the validator has moved to another home. */
   public void requireNotRetired() {
-    refuse(moved());
+    throwIfPresent(describeRetirement());
   }
 
   /** Fails with exit code 10 if the home awaits a validator, which still runs in another home. */
   public void requireNoTicket() {
-    refuse(awaiting());
+    throwIfPresent(describePendingMove());
   }
 
-  private Optional<String> awaiting() {
-    return when(
-        ticket(),
+  private Optional<String> describePendingMove() {
+    return describeIfSet(
+        ticketMarker(),
         "awaits a validator that is moving here. Restore the backup of that move first. If this"
             + " is the validator's own home, delete signing/ticket; see docs/runbooks/move.md.");
   }
 
-  private Optional<String> unfinished() {
-    return when(
-        restoring(),
+  private Optional<String> describeUnfinishedRestore() {
+    return describeIfSet(
+        restoringMarker(),
         "is a backup or an unfinished restore. Run 'adn backup restore' to get a home that starts.");
   }
 
-  private Optional<String> moved() {
-    return when(
-        retired(),
+  private Optional<String> describeRetirement() {
+    return describeIfSet(
+        retiredMarker(),
         "is retired, because its validator has moved to another home. Run the validator there;"
             + " see docs/runbooks/move.md.");
   }
 
-  private Optional<String> when(Marker marker, String what) {
+  private Optional<String> describeIfSet(Marker marker, String what) {
     return marker.isSet() ? Optional.of(home.root() + " " + what) : Optional.empty();
   }
 
-  private static void refuse(Optional<String> reason) {
+  private static void throwIfPresent(Optional<String> reason) {
     if (reason.isPresent()) {
       throw OperatorError.safetyStop(reason.get());
     }

@@ -71,14 +71,15 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
    * unless their upgrade came after the recovery. A stub that a remote signer has left counts as a
    * lost state.
    */
-  public void recover(Recovery recovery) {
-    ChainId newest = recovery.newest();
-    Map<ChainId, SignRecord> states = states();
+  public void applyRecovery(Recovery recovery) {
+    ChainId newest = recovery.newestChain();
+    Map<ChainId, SignRecord> states = readStates();
     Map<ChainId, Position> all = new LinkedHashMap<>(recovery.watermarks());
     states.keySet().stream()
         .filter(chain -> !chain.isLaterThan(newest))
         .forEach(chain -> all.putIfAbsent(chain, Position.BARRED));
-    all.forEach((chain, to) -> raise(states.getOrDefault(chain, fresh(chain)), to));
+    all.forEach(
+        (chain, to) -> raiseWatermark(states.getOrDefault(chain, initialRecord(chain)), to));
     String recovered =
         RECOVERED
             + newest.canonical().hex()
@@ -89,30 +90,30 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
     write(
         Stream.concat(
                 Stream.of(firstLine(), recovered),
-                all.keySet().stream().map(SigningOrigin::started))
+                all.keySet().stream().map(SigningOrigin::startedLine))
             .toList());
   }
 
   /** A validator that has stopped for a relaunch must not sign on the chains of a late upgrade. */
-  private SignRecord fresh(ChainId chain) {
-    SignRecord fresh = SignRecord.fresh(chain, validator);
-    return new SigningHold(disk, home).stopped().isSet() ? fresh.stoppedAfter(0) : fresh;
+  private SignRecord initialRecord(ChainId chain) {
+    SignRecord fresh = SignRecord.initial(chain, validator);
+    return new SigningHold(disk, home).stoppedMarker().isSet() ? fresh.withTerminalMark(0) : fresh;
   }
 
-  private void raise(SignRecord before, Position to) {
+  private void raiseWatermark(SignRecord before, Position to) {
     if (before.isAtSigner()) {
       FileSignState.overwrite(
           disk,
           home,
           new SignRecord(before.chain(), validator, to, Optional.empty(), 0, before.lastHeight()));
     } else if (to.compareTo(before.watermark()) > 0) {
-      FileSignState.overwrite(disk, home, before.raisedTo(to));
+      FileSignState.overwrite(disk, home, before.withRaisedWatermark(to));
     } else if (to.height() == before.watermark().height()) {
-      FileSignState.overwrite(disk, home, before.resumed());
+      FileSignState.overwrite(disk, home, before.withoutRecallableLastMessage());
     }
   }
 
-  private Map<ChainId, SignRecord> states() {
+  private Map<ChainId, SignRecord> readStates() {
     Map<ChainId, SignRecord> states = new LinkedHashMap<>();
     for (String name : disk.list(home.signing())) {
       if (name.endsWith(validator.hex() + ".state")) {
@@ -128,72 +129,76 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
 
   /** Returns whether the validator is known to have had a signing state. */
   public boolean hasStarted() {
-    return lines().size() > 1;
+    return readOwnLines().size() > 1;
   }
 
   /** Returns whether the directory knows all of the validator's signatures. */
   public boolean isKnown() {
-    List<String> lines = lines();
+    List<String> lines = readOwnLines();
     return !lines.isEmpty() && !lines.contains(SUSPENDED);
   }
 
   /** Fails with exit code 10 unless {@link #isKnown}. */
-  public void require() {
+  public void requireKnown() {
     if (!isKnown()) {
-      throw OperatorError.safetyStop(advice());
+      throw OperatorError.safetyStop(recoveryAdvice());
     }
   }
 
   /** Returns one line for the operator of a directory that may not sign. */
-  public String advice() {
+  public String recoveryAdvice() {
     return home.root()
         + " does not know what its validator has signed. Run 'adn signer recover' first; see docs/runbooks/lost-disk.md.";
   }
 
   /** Returns one line for the operator of a directory that may not sign on a pair. */
-  public String advice(GenesisPairId pair) {
+  public String recoveryAdvice(GenesisPairId pair) {
     return lenientFormat(
         "This validator may have signed on %s, and %s does not know how far. Stop the node, and run 'adn signer recover' with a node of those chains; see docs/runbooks/lost-disk.md.",
         pair, home.root());
   }
 
-  /** Returns whether {@link #start} would succeed on both chains, and changes nothing. */
-  public boolean allows(GenesisPairId pair, List<UpgradeCertificate> verified) {
-    return Stream.of(ChainKind.values()).allMatch(kind -> allows(pair.chain(kind), () -> verified));
+  /**
+   * Returns whether {@link #tryInitializeState} would succeed on both chains, and changes nothing.
+   */
+  public boolean canSignOn(GenesisPairId pair, List<UpgradeCertificate> verified) {
+    return Stream.of(ChainKind.values())
+        .allMatch(kind -> canSignOn(pair.chain(kind), () -> verified));
   }
 
-  private boolean allows(ChainId chain, Supplier<List<UpgradeCertificate>> verified) {
-    List<String> lines = lines();
+  private boolean canSignOn(ChainId chain, Supplier<List<UpgradeCertificate>> verified) {
+    List<String> lines = readOwnLines();
     boolean hasState = disk.exists(home.signState(chain, validator));
-    if (lines.isEmpty() || lines.contains(started(chain))) {
+    if (lines.isEmpty() || lines.contains(startedLine(chain))) {
       return hasState && !lines.isEmpty();
     }
-    return recovered().stream()
+    return readLastRecovery().stream()
         .allMatch(
             last ->
-                chain.isLaterThan(last.chain()) && last.precedes(chain, verified, this::mayBeOwn));
+                chain.isLaterThan(last.chain())
+                    && last.precedesUpgradeTo(chain, verified, this::mayBeSoleMember));
   }
 
   /** Returns whether this validator may be a whole committee. Only a home lists its keys here. */
-  private boolean mayBeOwn(Committee committee) {
-    List<PublicKey> keys = home.validatorKeyFiles().publicKeys();
+  private boolean mayBeSoleMember(Committee committee) {
+    List<PublicKey> keys = home.validatorKeyFiles().readPublicKeys();
     return committee.size() == 1 && (keys.isEmpty() || keys.stream().anyMatch(committee::contains));
   }
 
   /**
    * Returns {@link Recovery#sinceMillis} of the last recovery, or 0 if no later chains are barred.
    */
-  public long sinceMillis() {
-    return recovered().map(Recovered::sinceMillis).orElse(0L);
+  public long recoveryCutoffMillis() {
+    return readLastRecovery().map(Recovered::sinceMillis).orElse(0L);
   }
 
   /** Returns the date of the last recovery, or 0 if there was none or version 0.2.0 has made it. */
   public long recoveredMillis() {
-    return recovered().map(Recovered::atMillis).orElse(0L);
+    return readLastRecovery().map(Recovered::atMillis).orElse(0L);
   }
 
-  private Optional<Recovered> recovered() {
-    return lines().stream()
+  private Optional<Recovered> readLastRecovery() {
+    return readOwnLines().stream()
         .filter(line -> line.startsWith(RECOVERED))
         .findFirst()
         .map(Recovered::parse);
@@ -214,7 +219,7 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
      * activation block that only this validator has signed proves nothing: a hostile node can hide
      * the first one, and lead the validator to make it again.
      */
-    boolean precedes(
+    boolean precedesUpgradeTo(
         ChainId later, Supplier<List<UpgradeCertificate>> verified, Predicate<Committee> isOwn) {
       return sinceMillis == 0
           || verified.get().stream()
@@ -235,42 +240,42 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
    *
    * @return whether the chain now has a signing state that may be used
    */
-  public boolean start(ChainId chain) {
-    return start(chain, new CertificateStore(disk, home)::all);
+  public boolean tryInitializeState(ChainId chain) {
+    return tryInitializeState(chain, new CertificateStore(disk, home)::readAll);
   }
 
-  /** Like {@link #start(ChainId)}, with certificates that the caller has verified. */
-  public boolean start(ChainId chain, Supplier<List<UpgradeCertificate>> verified) {
+  /** Like {@link #tryInitializeState(ChainId)}, with certificates that the caller has verified. */
+  public boolean tryInitializeState(ChainId chain, Supplier<List<UpgradeCertificate>> verified) {
     synchronized (WRITING) {
-      if (!allows(chain, verified)) {
+      if (!canSignOn(chain, verified)) {
         return false;
       }
       // The state comes first. In the other order, a crash would make a new chain look lost.
       if (!disk.exists(home.signState(chain, validator))) {
-        FileSignState.overwrite(disk, home, fresh(chain));
+        FileSignState.overwrite(disk, home, initialRecord(chain));
       }
-      change(lines -> lines.add(started(chain)));
+      editLines(lines -> lines.add(startedLine(chain)));
       return true;
     }
   }
 
-  /** Like {@link #start(ChainId)}, for both chains of a pair. */
-  public boolean start(GenesisPairId pair) {
-    return Stream.of(ChainKind.values()).map(pair::chain).allMatch(this::start);
+  /** Like {@link #tryInitializeState(ChainId)}, for both chains of a pair. */
+  public boolean tryInitializeState(GenesisPairId pair) {
+    return Stream.of(ChainKind.values()).map(pair::chain).allMatch(this::tryInitializeState);
   }
 
   /**
-   * Prepares a node's home for a pair, like {@link #start(ChainId)}. With a remote signer, the
-   * home's files are only stubs, and are always created.
+   * Prepares a node's home for a pair, like {@link #tryInitializeState(ChainId)}. With a remote
+   * signer, the home's files are only stubs, and are always created.
    */
-  public boolean startNode(GenesisPairId pair, boolean hasSigner) {
+  public boolean tryInitializeNodeStates(GenesisPairId pair, boolean hasSigner) {
     if (!hasSigner) {
       barIfLeft(pair);
-      return (hasStates(pair) || !mustHaveStates(pair)) && start(pair);
+      return (hasStates(pair) || !mustHaveStates(pair)) && tryInitializeState(pair);
     }
     for (ChainKind kind : ChainKind.values()) {
       if (!disk.exists(home.signState(pair.chain(kind), validator))) {
-        FileSignState.overwrite(disk, home, fresh(pair.chain(kind)).atSigner());
+        FileSignState.overwrite(disk, home, initialRecord(pair.chain(kind)).toRemoteSignerStub());
       }
     }
     return true;
@@ -284,9 +289,9 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
     for (ChainKind kind : ChainKind.values()) {
       ChainId chain = pair.chain(kind);
       synchronized (WRITING) {
-        if (isRecoveredBeyond(chain) && !lines().contains(started(chain))) {
-          raise(states().getOrDefault(chain, fresh(chain)), Position.BARRED);
-          change(lines -> lines.add(started(chain)));
+        if (isRecoveredBeyond(chain) && !readOwnLines().contains(startedLine(chain))) {
+          raiseWatermark(readStates().getOrDefault(chain, initialRecord(chain)), Position.BARRED);
+          editLines(lines -> lines.add(startedLine(chain)));
         }
       }
     }
@@ -294,7 +299,7 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
 
   /** Returns whether the last recovery was on later chains than this one. */
   public boolean isRecoveredBeyond(ChainId chain) {
-    return recovered().filter(last -> last.chain().isLaterThan(chain)).isPresent();
+    return readLastRecovery().filter(last -> last.chain().isLaterThan(chain)).isPresent();
   }
 
   /**
@@ -313,20 +318,20 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
 
   /** Keeps a node from starting, as in the archive of a move. A running node is not affected. */
   public void suspend() {
-    change(lines -> lines.add(SUSPENDED));
+    editLines(lines -> lines.add(SUSPENDED));
   }
 
   /** Undoes {@link #suspend}. */
   public void resume() {
-    change(lines -> lines.remove(SUSPENDED));
+    editLines(lines -> lines.remove(SUSPENDED));
   }
 
   /**
    * Gives another directory a suspended copy. The caller must retire this one before it resumes.
    */
-  public SigningOrigin copyTo(HomeLayout other) {
+  public SigningOrigin copySuspendedTo(HomeLayout other) {
     SigningOrigin copy = new SigningOrigin(disk, other, validator);
-    copy.write(Stream.concat(lines().stream(), Stream.of(SUSPENDED)).distinct().toList());
+    copy.write(Stream.concat(readOwnLines().stream(), Stream.of(SUSPENDED)).distinct().toList());
     return copy;
   }
 
@@ -335,23 +340,23 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
     new FileTree(disk, home.signingOrigin()).delete();
   }
 
-  private void change(Predicate<Set<String>> edit) {
+  private void editLines(Predicate<Set<String>> edit) {
     synchronized (WRITING) {
-      Set<String> lines = new LinkedHashSet<>(lines());
+      Set<String> lines = new LinkedHashSet<>(readOwnLines());
       if (!lines.isEmpty() && edit.test(lines)) {
         write(lines);
       }
     }
   }
 
-  private List<String> lines() {
+  private List<String> readOwnLines() {
     List<String> lines = read(disk, home);
     return lines.contains(firstLine()) ? lines : List.of();
   }
 
   static List<String> read(Disk disk, HomeLayout home) {
     return new CheckedFile(disk, home.signingOrigin(), MAX_BYTES)
-        .intact()
+        .readOrThrow()
         .orElse(Bytes.EMPTY)
         .utf8()
         .lines()
@@ -367,7 +372,7 @@ public record SigningOrigin(Disk disk, HomeLayout home, ValidatorId validator) {
     return "validator " + validator.hex();
   }
 
-  static String started(ChainId chain) {
+  static String startedLine(ChainId chain) {
     return "started " + chain.genesis().hex();
   }
 }

@@ -40,14 +40,14 @@ class ClientPolicyTest {
   private static final Answer DONE = Answer.of(Status.OK, "text/plain", Bytes.utf8("done"));
   private static final Answer STREAM =
       Answer.of(Status.OK, EventStream.MEDIA_TYPE, Bytes.EMPTY)
-          .followedBy(new EventStream.Sequel("1", () -> false));
+          .withSequel(new EventStream.Sequel("1", () -> false));
 
   private final CompletableFuture<Answer> held = new CompletableFuture<>();
   private final List<Socket> sockets = new ArrayList<>();
   private final RouteTable routes =
       new RouteTable(
           List.of(
-              HttpOperation.get("/livez", "", call -> DONE).vital(),
+              HttpOperation.get("/livez", "", call -> DONE).asHealthCheck(),
               HttpOperation.get("/quick", "", call -> DONE),
               HttpOperation.get("/held", "", call -> RouteTable.await(held.copy())),
               HttpOperation.post(
@@ -158,7 +158,7 @@ class ClientPolicyTest {
   @Test
   void anEvictedConnectionGets503InsteadOfAReset() throws IOException {
     Socket oldest = connect("127.0.0.2");
-    waiting().until(() -> server.connections() == 1);
+    waiting().until(() -> server.countConnections() == 1);
     for (int i = 0; i < REQUESTS; i++) {
       connect("127.0.0.2");
     }
@@ -185,7 +185,7 @@ class ClientPolicyTest {
       connect(PROXY);
     }
 
-    waiting().until(() -> server.connections() == CONNECTIONS);
+    waiting().until(() -> server.countConnections() == CONNECTIONS);
   }
 
   @Test

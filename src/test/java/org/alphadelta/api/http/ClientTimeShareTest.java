@@ -23,10 +23,10 @@ class ClientTimeShareTest {
   private final List<String> served = new CopyOnWriteArrayList<>();
 
   private Closeable take(String address) throws IOException {
-    Client client = TrustedProxies.NONE.client(InetAddress.getByName(address));
-    turns.take(client);
+    Client client = TrustedProxies.NONE.resolveClient(InetAddress.getByName(address));
+    turns.acquire(client);
     long start = nanos.get();
-    return () -> turns.leave(client, nanos.get() - start);
+    return () -> turns.releaseAndCharge(client, nanos.get() - start);
   }
 
   private Thread waiting(String address) {

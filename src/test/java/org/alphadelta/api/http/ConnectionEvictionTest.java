@@ -24,7 +24,7 @@ class ConnectionEvictionTest {
     take("a2", A, Activity.AWAITING_CLIENT, 2);
     take("b1", B, Activity.AWAITING_CLIENT, 3);
 
-    assertThat(places.victim(taken, A)).isEmpty();
+    assertThat(places.findVictim(taken, A)).isEmpty();
   }
 
   @Test
@@ -34,7 +34,7 @@ class ConnectionEvictionTest {
     take("a2", A, Activity.AWAITING_CLIENT, 1);
     take("a3", A, Activity.AWAITING_CLIENT, 3);
 
-    assertThat(places.victim(taken, A)).contains("a2");
+    assertThat(places.findVictim(taken, A)).contains("a2");
   }
 
   @Test
@@ -44,7 +44,7 @@ class ConnectionEvictionTest {
     take("a1", A, Activity.SERVED, 1);
     take("a2", A, Activity.QUEUED, 2);
 
-    assertThat(places.victim(taken, B)).contains("a2");
+    assertThat(places.findVictim(taken, B)).contains("a2");
   }
 
   @Test
@@ -53,27 +53,27 @@ class ConnectionEvictionTest {
     take("a2", A, Activity.QUEUED, Long.MIN_VALUE + 5); // later: the clock has passed its end
     take("a3", A, Activity.SERVED, 0);
 
-    assertThat(places.victim(taken, A)).contains("a2");
+    assertThat(places.findVictim(taken, A)).contains("a2");
   }
 
   @Test
   void evictsAuthorizedClientsLast() {
     take("known", A, Activity.AWAITING_CLIENT, 0);
-    taken.replaceAll((name, slot) -> slot.trusted());
+    taken.replaceAll((name, slot) -> slot.asTrusted());
     take("a2", A, Activity.SERVED, 1);
     take("a3", A, Activity.SERVED, 2);
 
-    assertThat(places.victim(taken, A)).contains("a2");
+    assertThat(places.findVictim(taken, A)).contains("a2");
   }
 
   @Test
   void usesOnlyAFractionOfTheFileDescriptors() {
     ConnectionEviction standard = new ConnectionEviction(256, 64);
 
-    assertThat(standard.among(65536)).isEqualTo(standard);
-    assertThat(standard.among(1024)).isEqualTo(new ConnectionEviction(128, 64));
-    assertThat(standard.among(200)).isEqualTo(new ConnectionEviction(25, 25));
-    assertThat(standard.among(10)).isEqualTo(new ConnectionEviction(8, 8));
+    assertThat(standard.cappedByDescriptors(65536)).isEqualTo(standard);
+    assertThat(standard.cappedByDescriptors(1024)).isEqualTo(new ConnectionEviction(128, 64));
+    assertThat(standard.cappedByDescriptors(200)).isEqualTo(new ConnectionEviction(25, 25));
+    assertThat(standard.cappedByDescriptors(10)).isEqualTo(new ConnectionEviction(8, 8));
   }
 
   private void take(String name, AddressRange from, Activity activity, long since) {

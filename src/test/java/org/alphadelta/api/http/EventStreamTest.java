@@ -68,7 +68,7 @@ class EventStreamTest {
       assertThat(numbers(reader)).isEqualTo("genesis=2,governor=" + sequence);
     }
     reader.close();
-    await().atMost(PATIENCE).until(() -> server.connections() == 0);
+    await().atMost(PATIENCE).until(() -> server.countConnections() == 0);
   }
 
   @Test
@@ -86,7 +86,7 @@ class EventStreamTest {
     for (int i = 0; i < 3 * SLOTS; i++) {
       assertThat(reader("genesis=2,governor=2").next("retry: ")).isEqualTo("1000");
     }
-    assertThat(server.connections()).isLessThanOrEqualTo(SLOTS);
+    assertThat(server.countConnections()).isLessThanOrEqualTo(SLOTS);
     node.votes = 2;
     assertThat(numbers(readers.getLast())).isEqualTo("genesis=2,governor=3");
   }

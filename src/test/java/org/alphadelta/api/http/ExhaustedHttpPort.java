@@ -36,7 +36,7 @@ public final class ExhaustedHttpPort {
     say("port " + server.port());
     System.in.read();
     // Wait until no connection is left whose descriptor the port could reuse.
-    await().until(() -> server.connections() == 0);
+    await().until(() -> server.countConnections() == 0);
     List<InputStream> taken = takeAll();
     System.in.read();
     say("had " + taken.size());

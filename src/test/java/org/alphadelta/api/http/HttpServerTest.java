@@ -41,7 +41,7 @@ class HttpServerTest {
       new HttpGateway(
           new RouteTable(
               List.of(
-                  HttpOperation.get("/livez", "", call -> done("alive")).vital(),
+                  HttpOperation.get("/livez", "", call -> done("alive")).asHealthCheck(),
                   HttpOperation.get("/small", "", call -> done("small")),
                   HttpOperation.get("/echo/{a}/{b}", "", call -> done(call.segments().toString())),
                   HttpOperation.get("/large", "", call -> LARGE_ANSWER),
@@ -88,8 +88,8 @@ class HttpServerTest {
     await()
         .atMost(PATIENCE)
         .pollInterval(Duration.ofMillis(50))
-        .until(() -> !canWrite(client) || server.connections() == 0);
-    await().atMost(PATIENCE).until(() -> server.connections() == 0);
+        .until(() -> !canWrite(client) || server.countConnections() == 0);
+    await().atMost(PATIENCE).until(() -> server.countConnections() == 0);
   }
 
   @Test
@@ -108,7 +108,7 @@ class HttpServerTest {
     await()
         .atMost(PATIENCE)
         .pollInterval(Duration.ofMillis(50))
-        .until(() -> client.getInputStream().read() >= 0 && server.connections() == 0);
+        .until(() -> client.getInputStream().read() >= 0 && server.countConnections() == 0);
   }
 
   @Test
@@ -136,7 +136,7 @@ class HttpServerTest {
     }
     assertThat(get("127.0.0.2", "/small")).endsWith("small");
     assertThat(get("127.0.0.1", "/small")).endsWith("small");
-    assertThat(server.connections()).isLessThanOrEqualTo(31);
+    assertThat(server.countConnections()).isLessThanOrEqualTo(31);
   }
 
   @Test
@@ -145,7 +145,7 @@ class HttpServerTest {
       client("127.0.1." + (1 + i % 50), "");
     }
     assertThat(get("127.0.0.1", "/small")).endsWith("small");
-    assertThat(server.connections()).isLessThanOrEqualTo(40);
+    assertThat(server.countConnections()).isLessThanOrEqualTo(40);
   }
 
   @Test
@@ -154,7 +154,7 @@ class HttpServerTest {
       client(
           i % 3 == 0 ? "127.0.0.1" : "127.0.1." + i % 3, "GET /never HTTP/1.1\r\nHost: x\r\n\r\n");
     }
-    await().atMost(PATIENCE).until(() -> server.connections() >= 30);
+    await().atMost(PATIENCE).until(() -> server.countConnections() >= 30);
 
     assertThat(get("127.0.0.1", "/livez")).endsWith("alive");
     assertThat(get("127.0.1.1", "/livez")).endsWith("alive");
@@ -248,7 +248,7 @@ class HttpServerTest {
   @MethodSource("malformedRequests")
   void rejectsAMalformedOrAmbiguousRequestWithProblemDetails(String request) throws IOException {
     assertThat(all(client("127.0.0.1", request)))
-        .as(Call.brief(request))
+        .as(Call.truncate(request))
         .containsPattern("^HTTP/1.1 (400|501) ")
         .contains("application/problem+json", "malformed-request", "nosniff")
         .doesNotContain("Jetty");

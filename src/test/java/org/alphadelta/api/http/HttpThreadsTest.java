@@ -12,7 +12,7 @@ class HttpThreadsTest {
   @ParameterizedTest
   @CsvSource({"21, false", "23, false", "24, true"})
   void usesVirtualThreadsOnlyWhereTheyAreNotPinned(String java, boolean isVirtual) {
-    ThreadPool pool = HttpServer.threads(Runtime.Version.parse(java));
+    ThreadPool pool = HttpServer.createThreadPool(Runtime.Version.parse(java));
     LifeCycle.start(pool);
     Thread worker = CompletableFuture.supplyAsync(Thread::currentThread, pool).join();
     LifeCycle.stop(pool);

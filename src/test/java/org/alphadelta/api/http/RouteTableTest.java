@@ -88,7 +88,7 @@ class RouteTableTest {
                   kit.system(),
                   () ->
                       IntStream.range(0, 100)
-                          .mapToObj(i -> table.answer(failing, call))
+                          .mapToObj(i -> table.runHandler(failing, call))
                           .reduce((one, other) -> other)
                           .orElseThrow());
       assertThat(last.status()).isEqualTo(Status.UNEXPECTED);

@@ -24,7 +24,7 @@ class TrustedProxiesTest {
       String peer,
       @Nullable String forwardedFor,
       @Nullable String forwarded) {
-    return proxies.client(
+    return proxies.resolveClient(
         InetAddresses.forString(peer),
         Optional.ofNullable(forwardedFor),
         Optional.ofNullable(forwarded));

@@ -26,7 +26,9 @@ class TurnsTest {
   private void serve(String address, Function<Turn, ?> handler) {
     try {
       turns.serve(
-          TrustedProxies.NONE.client(InetAddresses.forString(address)), activity -> {}, handler);
+          TrustedProxies.NONE.resolveClient(InetAddresses.forString(address)),
+          activity -> {},
+          handler);
     } catch (ProblemException busy) {
       seen.add("dismissed");
     }

@@ -220,7 +220,7 @@ class BrowsingRoutesTest {
 
     assertThat(done(target).findValuesAsText("text"))
         .isNotEmpty()
-        .isEqualTo(Json.list(story.sentences(), Story.Sentence::text));
+        .isEqualTo(Json.mapList(story.sentences(), Story.Sentence::text));
     assertThat(done(target).path("current").asBoolean()).isTrue();
     assertThat(journal.wholeReads).hasValue(1);
     journal.records.add(record("node", 1, 5_000, Optional.empty()));
@@ -317,7 +317,7 @@ class BrowsingRoutesTest {
             JournalRecord.NOTHING_BEFORE,
             Correlation.proposal(Histories.CHAIN),
             cause)
-        .linked();
+        .withComputedLink();
   }
 
   /** A journal in memory that counts how much is read. */
@@ -336,7 +336,7 @@ class BrowsingRoutesTest {
     }
 
     @Override
-    public SortedMap<String, Long> ends() {
+    public SortedMap<String, Long> lastSequences() {
       SortedMap<String, Long> ends = new TreeMap<>();
       all().forEach(record -> ends.put(record.stream(), record.sequence()));
       return ends;
@@ -345,7 +345,7 @@ class BrowsingRoutesTest {
     @Override
     public RecordSource records() {
       wholeReads.incrementAndGet();
-      return RecordSource.of(all().toList()).onEach(read::incrementAndGet);
+      return RecordSource.of(all().toList()).withEntryCallback(read::incrementAndGet);
     }
 
     @Override

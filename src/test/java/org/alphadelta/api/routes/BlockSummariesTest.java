@@ -50,7 +50,7 @@ class BlockSummariesTest {
     for (long height = 1; height <= 2; height++) {
       chains.alphaBlock();
       for (int request = 0; request < 3; request++) {
-        assertThat(signers.lastSeen(view()).values()).containsOnly(height);
+        assertThat(signers.readLastSignedHeights(view()).values()).containsOnly(height);
       }
     }
     assertThat(read).containsExactly(1L, 2L);
@@ -62,9 +62,9 @@ class BlockSummariesTest {
     chains.alphaBlock();
     Runnable otherRequest =
         () ->
-            assertThat(CompletableFuture.supplyAsync(() -> summaries.lastSeen(view())))
+            assertThat(CompletableFuture.supplyAsync(() -> summaries.readLastSignedHeights(view())))
                 .succeedsWithin(Duration.ofSeconds(30));
 
-    assertThat(summaries.reader(view(otherRequest)).summary(1)).isPresent();
+    assertThat(summaries.reader(view(otherRequest)).readSummary(1)).isPresent();
   }
 }

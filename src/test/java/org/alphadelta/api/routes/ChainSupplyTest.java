@@ -30,24 +30,24 @@ class ChainSupplyTest {
 
   @Test
   void aCountEndsOnABusyChainAndIsSharedForAWhile() {
-    assertThat(supply.step(new View(1, 1))).isEmpty();
-    assertThat(supply.step(new View(2, 1))).isEmpty();
-    Optional<SupplyJson> counted = supply.step(new View(3, 1));
+    assertThat(supply.advanceCount(new View(1, 1))).isEmpty();
+    assertThat(supply.advanceCount(new View(2, 1))).isEmpty();
+    Optional<SupplyJson> counted = supply.advanceCount(new View(3, 1));
 
     assertThat(counted.orElseThrow())
         .extracting(SupplyJson::height, SupplyJson::accounts, SupplyJson::supply)
         .containsExactly(1L, 100L, 100L);
-    assertThat(supply.step(new View(3 + ChainSupply.VALID_BLOCKS, 1))).isEqualTo(counted);
-    assertThat(supply.step(new View(4 + ChainSupply.VALID_BLOCKS, 1))).isEmpty();
+    assertThat(supply.advanceCount(new View(3 + ChainSupply.VALID_BLOCKS, 1))).isEqualTo(counted);
+    assertThat(supply.advanceCount(new View(4 + ChainSupply.VALID_BLOCKS, 1))).isEmpty();
   }
 
   @Test
   void aCountWhoseStateIsPrunedBeginsAgain() {
-    supply.step(new View(1, 1));
-    supply.step(new View(5, 5));
-    supply.step(new View(5, 5));
+    supply.advanceCount(new View(1, 1));
+    supply.advanceCount(new View(5, 5));
+    supply.advanceCount(new View(5, 5));
 
-    assertThat(supply.step(new View(5, 5)).map(SupplyJson::supply)).contains(500L);
+    assertThat(supply.advanceCount(new View(5, 5)).map(SupplyJson::supply)).contains(500L);
   }
 
   /** Each account's balance equals the height. */

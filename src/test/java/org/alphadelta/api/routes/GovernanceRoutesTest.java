@@ -28,7 +28,7 @@ class GovernanceRoutesTest {
   void closedProposalsAreListedAHundredAtATime() {
     GovernanceState state = GovernanceState.EMPTY.with(proposal(106));
     for (int i = 1; i <= 105; i++) {
-      state = state.closed(proposal(i), ProposalStatus.WITHDRAWN, i);
+      state = state.withClosure(proposal(i), ProposalStatus.WITHDRAWN, i);
     }
 
     ProposalsJson first = GovernanceRoutes.page(state, 200, 0);

@@ -93,7 +93,7 @@ class KeyRetentionTest {
     List<PublicKey> own = List.of(Actors.v(key), Actors.v(NEW));
     KeyRetention retention =
         new KeyRetention(own, alpha, Optional.of(delta), List.of(alpha), genesis, false);
-    return retention.json().keys().getFirst().neededFor().stream()
+    return retention.toJson().keys().getFirst().neededFor().stream()
         .map(KeyNeedJson::code)
         .filter(code -> !code.equals("credits"))
         .toList();

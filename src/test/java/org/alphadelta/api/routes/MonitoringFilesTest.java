@@ -27,7 +27,7 @@ class MonitoringFilesTest {
           .as(code.label())
           .filteredOn(alert -> alert.contains("adn_condition{code=\"" + code + "\"}"))
           .singleElement()
-          .satisfies(alert -> assertThat(alert).contains(code.page()));
+          .satisfies(alert -> assertThat(alert).contains(code.runbookPath()));
     }
   }
 

@@ -45,7 +45,7 @@ class ProposalChangesTest {
 
   @Test
   void showsNothingOfAFileThatContradictsTheProposal() {
-    file = Optional.of(TARGET.parameters().inheriting().canonical());
+    file = Optional.of(TARGET.parameters().withInheritedAccounts().canonical());
 
     assertThat(compare().file()).isEqualTo("unusable");
     assertThat(compare().target()).isEmpty();
@@ -60,7 +60,7 @@ class ProposalChangesTest {
   }
 
   private ChainChangesJson compare() {
-    return changes.chain(
+    return changes.compareChain(
         Optional.of(SOURCE.alpha().parameters().chain()),
         TARGET.header(),
         TARGET.parameters().cid());

@@ -39,20 +39,20 @@ public final class SampleMetrics {
                 Optional.empty(),
                 Optional.empty()));
     NodeMetrics metrics = node.metrics();
-    metrics.disk().watch(Path.of("/"), List.of(Path.of("/")));
-    metrics.mempool().opened(ChainKind.ALPHA, 1).set(1);
+    metrics.disk().setVolumes(Path.of("/"), List.of(Path.of("/")));
+    metrics.mempool().registerMempool(ChainKind.ALPHA, 1).set(1);
     new SignatureTally(
             metrics.chains(),
             status(node).pair().orElseThrow().chain(ChainKind.ALPHA),
             key -> false)
-        .started(1, Actors.committee(1, 0));
+        .onHeightStarted(1, Actors.committee(1, 0));
     return node;
   }
 
   public static Scrape scrape() {
     FakeNode node = node();
     return new Scrape(
-        Metrics.text(status(node), node.names(), node.metrics().scrape()).body().utf8());
+        Metrics.render(status(node), node.names(), node.metrics().scrape()).body().utf8());
   }
 
   private static NodeStatus status(FakeNode node) {

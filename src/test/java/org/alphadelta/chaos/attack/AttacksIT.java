@@ -95,7 +95,7 @@ class AttacksIT {
 
     Outcome outcome = ChaosRun.text(scenario).on(mode).run(directory);
     assertThat(outcome.verdict())
-        .as("%s", String.join("\n", ResultText.lines(outcome.json())))
+        .as("%s", String.join("\n", ResultText.lines(outcome.toJson())))
         .isEqualTo(Verdict.VALID);
     RunDirectory files = new RunDirectory(directory);
     List<Event> events = AttackRecord.read(files);

@@ -23,7 +23,7 @@ class BadRelayTest {
                 + how
                 + " }]",
             Attacks.behaviors());
-    host.schedule.operating(1);
+    host.schedule.onOperationStarted(1);
     host.waits(Adversary.TICK_MILLIS);
     assertThat(host.takeSent(Routes.class))
         .hasSize(3)

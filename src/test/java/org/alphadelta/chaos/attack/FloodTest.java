@@ -100,7 +100,7 @@ class FloodTest {
             .singleElement()
             .matches(seen -> seen.node().equals("v1") && seen.held());
 
-        host.schedule.reached(ChainName.ALPHA, 3);
+        host.schedule.onHeightReached(ChainName.ALPHA, 3);
         host.waits(Adversary.TICK_MILLIS);
         kept.setSoTimeout(PATIENCE_MILLIS);
         assertThat(kept.getInputStream().readAllBytes())

@@ -93,7 +93,7 @@ class JoiningAttacksTest {
     assertThat(host.fired).isEmpty();
     GenesisPair served = servedTo("j1", host);
     assertThat(served.id()).isEqualTo(GENESIS.id());
-    assertThat(List.of(served.alpha(), served.delta())).noneMatch(Genesis::hasItsParameters);
+    assertThat(List.of(served.alpha(), served.delta())).noneMatch(Genesis::parametersMatchHeader);
     assertThat(host.fired).hasSize(2);
   }
 
@@ -124,7 +124,7 @@ class JoiningAttacksTest {
         .isInstanceOfSatisfying(
             AttestationTally.Result.Agreed.class,
             agreed -> assertThat(agreed.pair()).isNotEqualTo(GENESIS.id()));
-    assertThat(empty.withAll(lies, TestChains.VERIFIER).counted()).hasSize(1);
+    assertThat(empty.withAll(lies, TestChains.VERIFIER).validAttestations()).hasSize(1);
   }
 
   @Test
@@ -167,7 +167,7 @@ class JoiningAttacksTest {
     GenesisMessage.Attestations both = host.takeSent(GenesisMessage.Attestations.class).getFirst();
     assertThat(
             new DoubleAttestation(both.attestations().getFirst(), both.attestations().getLast())
-                .proves(TestChains.VERIFIER))
+                .verify(TestChains.VERIFIER))
         .isTrue();
     host.hears("v1", both);
     for (int answers = 0; answers < 31; answers++) {

@@ -73,7 +73,7 @@ class RetiredKeysTest {
               header,
               Forgeries.certificate(header, now.keys().stream().map(keys::get).toList()),
               next));
-      truth = truth.after(changes.getLast());
+      truth = truth.withUnverifiedChange(changes.getLast());
     }
   }
 
@@ -89,7 +89,7 @@ class RetiredKeysTest {
             ALPHA, new ChangePage(changes, Optional.empty()).canonical(), 0));
     Bytes page = host.takeSent(StateMessage.ChangesResponse.class).getFirst().content();
     return founders
-        .follow(ChangePage.CODEC.decode(page).orThrow().changes())
+        .verifyChanges(ChangePage.CODEC.decode(page).orThrow().changes())
         .orThrow(why -> new IllegalStateException(why.sentence()))
         .history(Optional.empty());
   }
@@ -123,18 +123,22 @@ class RetiredKeysTest {
     leave(3);
     History fork = servedHistory();
     assertThat(
-            Trust.of(Pins.of(GENESIS)).shown(fork).shown(truth.history(Optional.empty())).dispute())
+            Trust.of(Pins.of(GENESIS))
+                .withShownHistory(fork)
+                .withShownHistory(truth.history(Optional.empty()))
+                .findDispute())
         .isPresent();
-    assertThat(withRecentPin().rulesOut(fork).map(Rejection::code)).contains(BlockPin.CONTRADICTED);
+    assertThat(withRecentPin().findExclusion(fork).map(Rejection::code))
+        .contains(BlockPin.CONTRADICTED);
   }
 
   @Test
   void onlyARecentPinRulesOutItsUpgrade() {
     leave(3);
     UpgradeCertificate forged = servedUpgrades().getFirst();
-    assertThat(Trust.of(Pins.of(GENESIS)).judge(forged, TestChains.VERIFIER))
+    assertThat(Trust.of(Pins.of(GENESIS)).evaluateCertificate(forged, TestChains.VERIFIER))
         .isEqualTo(new Trust.Verdict.New());
-    assertThat(withRecentPin().judge(forged, TestChains.VERIFIER))
+    assertThat(withRecentPin().evaluateCertificate(forged, TestChains.VERIFIER))
         .isInstanceOfSatisfying(
             Trust.Verdict.RuledOut.class,
             out -> assertThat(out.why().code()).isEqualTo(BlockPin.CONTRADICTED));

@@ -46,7 +46,7 @@ class SlotGrabIT {
   void anObserverStaysConnectedAndItsTransfersBecomeFinalWhileTheAttackLasts() throws IOException {
     Outcome outcome = ChaosRun.text(SCENARIO).on(Mode.REAL).run(directory);
     assertThat(outcome.verdict())
-        .as("%s", String.join("\n", ResultText.lines(outcome.json())))
+        .as("%s", String.join("\n", ResultText.lines(outcome.toJson())))
         .isEqualTo(Verdict.VALID);
     List<Event> events = AttackRecord.read(new RunDirectory(directory));
     List<Event> during =

@@ -127,11 +127,12 @@ class UpgradeAttacksTest {
   void falseReadinessLetsTheTrueReportOutNeitherByGossipNorInABlock() {
     FakeHost host = host(() -> new FalseReadiness(chain));
     SignedTransaction report =
-        Forgeries.transaction(GENESIS, host.signer(), 1, new Payload.AttestReadiness(ID, ID, ID));
+        Forgeries.signTransaction(
+            GENESIS, host.signer(), 1, new Payload.AttestReadiness(ID, ID, ID));
     host.says("v1", new PeerMessage.TransactionGossip(List.of(report)));
     assertThat(host.takeSent(PeerMessage.TransactionGossip.class).getFirst().transactions())
         .containsExactly(
-            Forgeries.transaction(
+            Forgeries.signTransaction(
                 GENESIS,
                 host.signer(),
                 1,
@@ -171,7 +172,7 @@ class UpgradeAttacksTest {
     host.says("v1", new GenesisMessage.ParametersResponse(terms.alphaParams(), Bytes.EMPTY));
     host.says("v2", new GenesisMessage.ParametersResponse(terms.alphaParams(), Bytes.EMPTY));
     Bytes file = host.takeSent(GenesisMessage.ParametersResponse.class).getFirst().content();
-    assertThat(terms.alphaParams().names(file)).isTrue();
+    assertThat(terms.alphaParams().matches(file)).isTrue();
     host.hears(
         "v2",
         new StateMessage.OutlineRequest(

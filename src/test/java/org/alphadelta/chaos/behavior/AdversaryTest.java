@@ -98,7 +98,7 @@ class AdversaryTest {
     FakeHost host = host("{ does = mute-votes, heights = \"2-3\" }");
     host.says(vote("v4", PREVOTE, 1));
     host.says(vote("v4", PREVOTE, 2));
-    host.schedule.calm();
+    host.schedule.beginCalm();
     host.says(vote("v4", PREVOTE, 3));
     assertThat(host.sentTo("v1")).extracting(ConsensusMessage::height).containsExactly(1L, 3L);
   }
@@ -154,9 +154,9 @@ class AdversaryTest {
   void startsTicksAndEndsWithItsRule() {
     FakeHost host = host("{ does = hooks, heights = 2 }");
     host.waits(Adversary.TICK_MILLIS);
-    host.schedule.reached(ChainName.ALPHA, 2);
+    host.schedule.onHeightReached(ChainName.ALPHA, 2);
     host.waits(2 * Adversary.TICK_MILLIS);
-    host.schedule.reached(ChainName.ALPHA, 3);
+    host.schedule.onHeightReached(ChainName.ALPHA, 3);
     host.waits(2 * Adversary.TICK_MILLIS);
     assertThat(host.fired)
         .extracting(Event.RuleFired::action)

@@ -164,7 +164,7 @@ class ConsensusBehaviorsTest {
             "v4",
             "byzantine { v3 = { does = equivocate-proposals }, v4 = { does = equivocate-votes } }",
             Behaviors.consensus());
-    host.schedule.reached(ChainName.ALPHA, OF_V3);
+    host.schedule.onHeightReached(ChainName.ALPHA, OF_V3);
     host.hears("v3", signerOf("v3").proposal(0, Forger.another(block(OF_V3))));
     host.hears("v3", signerOf("v3").proposal(0, block(OF_V3)));
     assertThat(told(host, "v1")).isEqualTo("prevote A, precommit A");
@@ -200,7 +200,8 @@ class ConsensusBehaviorsTest {
             .allMatch(
                 s ->
                     isGenuine(
-                        new VoteMessage(new SignedVote(polka.vote(s.validator()), s.signature()))));
+                        new VoteMessage(
+                            new SignedVote(polka.prevoteOf(s.validator()), s.signature()))));
   }
 
   @Test
@@ -233,7 +234,7 @@ class ConsensusBehaviorsTest {
   void outdatedSendsOldMessagesAgain() {
     FakeHost host = FakeHost.with("does = outdated");
     host.hears("v1", vote("v1", PREVOTE, 1));
-    host.schedule.reached(ChainName.ALPHA, 3);
+    host.schedule.onHeightReached(ChainName.ALPHA, 3);
     host.waits(0);
     assertThat(host.sentTo("v2")).containsOnly(vote("v1", PREVOTE, 1));
   }

@@ -83,7 +83,7 @@ public class FakeHost implements Host, Scheduler, RuleSchedule.Listener {
                 .toList());
     schedule = new RuleSchedule(scenario.rules(), this, this);
     adversary = new Adversary(this, scenario, behaviors, schedule);
-    schedule.reached(ChainName.ALPHA, 1);
+    schedule.onHeightReached(ChainName.ALPHA, 1);
     adversary.start();
   }
 
@@ -124,7 +124,7 @@ public class FakeHost implements Host, Scheduler, RuleSchedule.Listener {
   }
 
   public void says(String peer, PeerMessage message) {
-    adversary.sending(new Transmission(name, peer, PairName.SOURCE, message));
+    adversary.onOutgoing(new Transmission(name, peer, PairName.SOURCE, message));
   }
 
   public void hears(String peer, ConsensusMessage message) {
@@ -132,12 +132,12 @@ public class FakeHost implements Host, Scheduler, RuleSchedule.Listener {
   }
 
   public void hears(String peer, PeerMessage message) {
-    adversary.receiving(new Transmission(peer, name, PairName.SOURCE, message));
+    adversary.onIncoming(new Transmission(peer, name, PairName.SOURCE, message));
   }
 
   /** Lets the honest node propose, prevote and precommit its block. */
   public void playsOwnRound() {
-    schedule.reached(ChainName.ALPHA, OWN);
+    schedule.onHeightReached(ChainName.ALPHA, OWN);
     says(signerOf("v4").proposal(0, block(OWN)));
     says(vote("v4", VoteType.PREVOTE, OWN));
     says(vote("v4", VoteType.PRECOMMIT, OWN));
@@ -230,13 +230,13 @@ public class FakeHost implements Host, Scheduler, RuleSchedule.Listener {
   }
 
   @Override
-  public void after(long millis, Runnable action) {
+  public void schedule(long millis, Runnable action) {
     timers.add(new Timer(now + millis, action));
   }
 
   @Override
-  public void started(Rule rule) {}
+  public void onRuleStarted(Rule rule) {}
 
   @Override
-  public void ended(Rule rule) {}
+  public void onRuleEnded(Rule rule) {}
 }

@@ -85,7 +85,7 @@ class SimulatedBehaviorsTest {
   void twoOfFourForkTheChainAndAreBothNamed(String rules) {
     Result result = run("byzantine { v3 = " + rules + ", v4 = " + rules + " }");
 
-    assertThat(result.violated())
+    assertThat(result.violatedProperties())
         .filteredOn(property -> property.name().equals("agreement"))
         .flatMap(Result.PropertyResult::findings)
         .flatMap(Result.Finding::culprits)

@@ -209,14 +209,14 @@ class ConductRulesTest {
 
   @Test
   void reportsASignatureAtAStoredHeight() {
-    rules.history(key(0)).stores(1);
+    rules.history(key(0)).recordStoredHeight(1);
     sign(vote(VoteType.PREVOTE, 0, NIL, 0));
     assertThat(wrong).singleElement().asString().contains("stored height 1");
   }
 
   @Test
   void reportsASignatureBeforeMoreThanAThirdResponded() {
-    rules.history(key(0)).starts(0, Optional.empty());
+    rules.history(key(0)).recordStart(0, Optional.empty());
     answers(0, 3);
     sign(vote(VoteType.PREVOTE, 0, NIL, 0));
     assertThat(wrong).singleElement().asString().contains("from only 1");
@@ -224,9 +224,9 @@ class ConductRulesTest {
 
   @Test
   void ignoresAResponseForAnotherHeight() {
-    rules.history(key(0)).starts(0, Optional.empty());
+    rules.history(key(0)).recordStart(0, Optional.empty());
     answers(0, 3);
-    rules.history(key(0)).answered(key(2), 2);
+    rules.history(key(0)).recordAnswer(key(2), 2);
     sign(vote(VoteType.PREVOTE, 0, NIL, 0));
     assertThat(wrong).singleElement().asString().contains("from only 1");
   }
@@ -245,7 +245,7 @@ class ConductRulesTest {
   @Test
   void reportsSigningAgainFromAnOutdatedSigningState() {
     sign(vote(VoteType.PREVOTE, 0, NIL, 0));
-    rules.history(key(0)).starts(0, Optional.empty());
+    rules.history(key(0)).recordStart(0, Optional.empty());
     answers(0, 2);
     answers(0, 3);
     sign(vote(VoteType.PREVOTE, 0, NIL, 0));
@@ -269,7 +269,7 @@ class ConductRulesTest {
     Optional<PolkaCertificate> polka =
         validRound < 0 ? Optional.empty() : Optional.of(polka(validRound, value, 0, 1, 2));
     ConsensusMessage.ProposalMessage message = proposal(who, round, value, validRound, polka);
-    wrong.addAll(rules.signed(Signatures.statedIn(message).getFirst(), committee));
+    wrong.addAll(rules.recordAndCheckSignature(Signatures.statedIn(message).getFirst(), committee));
     sent(who, message);
   }
 
@@ -287,13 +287,13 @@ class ConductRulesTest {
   }
 
   private void sign(SignedVote vote) {
-    wrong.addAll(rules.signed(new OwnMessage.OfVote(vote), committee));
+    wrong.addAll(rules.recordAndCheckSignature(new OwnMessage.OfVote(vote), committee));
     hear(new ConsensusMessage.VoteMessage(vote));
   }
 
   private void sent(int who, ConsensusMessage message) {
     hear(message);
-    rules.sent(key(who), message).ifPresent(wrong::add);
+    rules.recordAndCheckMessage(key(who), message).ifPresent(wrong::add);
   }
 
   private void hear(ConsensusMessage message) {
@@ -309,7 +309,7 @@ class ConductRulesTest {
   }
 
   private void answers(int to, int from) {
-    rules.history(key(to)).answered(key(from), 1);
+    rules.history(key(to)).recordAnswer(key(from), 1);
   }
 
   private PolkaCertificate polka(int round, Hash value, int... who) {

@@ -139,7 +139,8 @@ public final class HandMadeRun {
         kind ->
             GenesisParameters.of(
                 NetworkId.DEVNET, generation, kind, chain, GATE, members, accounts);
-    return GenesisGenerator.pair(of.apply(ChainKind.ALPHA), of.apply(ChainKind.DELTA), predecessor);
+    return GenesisGenerator.generatePair(
+        of.apply(ChainKind.ALPHA), of.apply(ChainKind.DELTA), predecessor);
   }
 
   Genesis genesis(ChainName chain) {
@@ -147,7 +148,7 @@ public final class HandMadeRun {
   }
 
   private Signature sign(String node, Bytes message) {
-    return cache.signer(KEYS.get(NAMES.indexOf(node))).sign(message);
+    return cache.cachingSigner(KEYS.get(NAMES.indexOf(node))).sign(message);
   }
 
   public void add(Event event) {
@@ -193,7 +194,7 @@ public final class HandMadeRun {
                           new AccountsRoot.Restart(genesis(old).header().chain(), block, 0))));
         };
     target =
-        GenesisGenerator.pair(
+        GenesisGenerator.generatePair(
             of.apply(ChainKind.ALPHA), of.apply(ChainKind.DELTA), Optional.empty());
     entries.set(2, new Entry(2, 0, entries.get(1).event()));
     add(new Event.GenesisCreated(PairName.TARGET, target));
@@ -202,9 +203,9 @@ public final class HandMadeRun {
   /** Lets the new chains inherit their accounts, and returns their genesis. */
   GenesisPair inheriting() {
     target =
-        GenesisGenerator.pair(
-            TARGET.alpha().parameters().inheriting(),
-            TARGET.delta().parameters().inheriting(),
+        GenesisGenerator.generatePair(
+            TARGET.alpha().parameters().withInheritedAccounts(),
+            TARGET.delta().parameters().withInheritedAccounts(),
             Optional.of(SOURCE.alpha().hash()));
     entries.set(2, new Entry(2, 0, new Event.GenesisCreated(PairName.TARGET, target)));
     Stream.of(ChainName.NEW_ALPHA, ChainName.NEW_DELTA)
@@ -373,7 +374,7 @@ public final class HandMadeRun {
   void store(ChainName chain, CertifiedBlock block, String... nodes) {
     Stream.of(nodes).forEach(node -> add(new Event.BlockStored(node, chain, block)));
     chains.get(chain).offer("v1", CommittedBlock.of(block));
-    chains.get(chain).advance(alphaOf(chain), executed -> {});
+    chains.get(chain).executeReadyBlocks(alphaOf(chain), executed -> {});
   }
 
   void grow(ChainName chain, int blocks) {
@@ -433,7 +434,7 @@ public final class HandMadeRun {
   }
 
   List<String> violated() {
-    return result().violated().stream().map(Result.PropertyResult::name).toList();
+    return result().violatedProperties().stream().map(Result.PropertyResult::name).toList();
   }
 
   static Result.PropertyResult property(Result result, String name) {

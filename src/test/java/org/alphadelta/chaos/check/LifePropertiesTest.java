@@ -291,10 +291,10 @@ class LifePropertiesTest {
   @Test
   void aReadingWaitsForItsBlockAndPassesOnlyWithTheExpectedFacts() {
     Readings facts = upgraded().readings();
-    assertThat(facts.split(ALPHA)).hasValue(18L);
-    assertThat(facts.agreed(ALPHA, 19, List.of("v1", "v4"))).isEmpty();
-    assertThat(facts.agreed(ALPHA, 19, List.of("v4")).orElseThrow().ok()).isTrue();
-    assertThat(facts.activates(ALPHA, 18, Optional.empty()).orElseThrow().ok()).isFalse();
+    assertThat(facts.findSplitHeight(ALPHA)).hasValue(18L);
+    assertThat(facts.checkAgreement(ALPHA, 19, List.of("v1", "v4"))).isEmpty();
+    assertThat(facts.checkAgreement(ALPHA, 19, List.of("v4")).orElseThrow().ok()).isTrue();
+    assertThat(facts.checkActivation(ALPHA, 18, Optional.empty()).orElseThrow().ok()).isFalse();
   }
 
   @Test

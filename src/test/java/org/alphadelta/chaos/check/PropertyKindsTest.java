@@ -78,7 +78,7 @@ class PropertyKindsTest {
     run.entries().forEach(checker);
 
     assertThat(checker.facts().liveness().awaitsDebts()).isEqualTo(waits);
-    assertThat(checker.violated()).isEqualTo(!waits);
+    assertThat(checker.isViolated()).isEqualTo(!waits);
   }
 
   @ParameterizedTest

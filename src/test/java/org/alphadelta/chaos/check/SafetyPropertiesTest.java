@@ -68,7 +68,7 @@ class SafetyPropertiesTest {
 
     Result result = fork.result();
     assertThat(fork.violated()).containsExactly("agreement", "fault-tolerance");
-    assertThat(result.violated())
+    assertThat(result.violatedProperties())
         .allSatisfy(
             p -> assertThat(p.findings().getFirst().culprits()).containsExactly("v3", "v4"));
     assertThat(result.summary()).contains("v3", "v4");
@@ -87,7 +87,7 @@ class SafetyPropertiesTest {
     assertThat(two.result().summary()).contains("v3", "v4");
     Checker checker = two.checker();
     two.entries().forEach(checker);
-    assertThat(checker.violated()).isFalse();
+    assertThat(checker.isViolated()).isFalse();
   }
 
   @Test
@@ -117,13 +117,15 @@ class SafetyPropertiesTest {
     run.grow(ALPHA, 1);
     Block second = run.decide(ALPHA, run.next(ALPHA)).block();
     CertifiedBlock third = run.decide(ALPHA, run.next(ALPHA));
-    run.add(new Event.BlockStored("v2", ALPHA, CommittedBlock.linked(second)));
+    run.add(new Event.BlockStored("v2", ALPHA, CommittedBlock.withoutCertificate(second)));
     run.store(ALPHA, third, "v2");
     assertThat(run.violated()).doesNotContain("valid-blocks");
 
     run.add(
         new Event.BlockStored(
-            "v3", ALPHA, CommittedBlock.linked(HandMadeRun.with(second, "timeMillis", 9L))));
+            "v3",
+            ALPHA,
+            CommittedBlock.withoutCertificate(HandMadeRun.with(second, "timeMillis", 9L))));
     run.store(ALPHA, third, "v3");
     assertThat(run.violated()).contains("valid-blocks");
   }
@@ -131,7 +133,7 @@ class SafetyPropertiesTest {
   @Test
   void blockOneNeedsACertificateInEveryCopy() {
     Block first = run.decide(ALPHA, run.next(ALPHA)).block();
-    run.add(new Event.BlockStored("v2", ALPHA, CommittedBlock.linked(first)));
+    run.add(new Event.BlockStored("v2", ALPHA, CommittedBlock.withoutCertificate(first)));
     assertThat(run.violated()).contains("valid-blocks");
   }
 

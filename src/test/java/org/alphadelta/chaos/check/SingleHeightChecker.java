@@ -63,7 +63,9 @@ public final class SingleHeightChecker {
     Signatures.attachedTo(message)
         .forEach(vote -> votes.add(vote, Optional.empty(), 0).ifPresent(sightings::add));
     if (honest.contains(sender)) {
-      conduct.sent(sender, message).ifPresent(what -> violation(sender.brief() + " sent " + what));
+      conduct
+          .recordAndCheckMessage(sender, message)
+          .ifPresent(what -> violation(sender.brief() + " sent " + what));
     }
     sightings.forEach(this::check);
   }
@@ -81,13 +83,13 @@ public final class SingleHeightChecker {
     if (!sighting.valid()) {
       wrong.accept("the signature is invalid");
     } else if (sighting.shownBy().isPresent()) {
-      conduct.signed(message, committee).forEach(wrong);
+      conduct.recordAndCheckSignature(message, committee).forEach(wrong);
     }
   }
 
   public void delivered(PublicKey to, PublicKey from, ConsensusMessage message) {
     if (message instanceof ConsensusMessage.HeightAnswer answer && honest.contains(to)) {
-      conduct.history(to).answered(from, answer.height());
+      conduct.history(to).recordAnswer(from, answer.height());
     }
   }
 
@@ -99,9 +101,9 @@ public final class SingleHeightChecker {
     }
     decided = Optional.of(certificate.value());
     votes
-        .defect(certificate, committee)
+        .findDefect(certificate, committee)
         .ifPresent(why -> violation(validator.brief() + " stored an invalid block: " + why));
-    conduct.history(validator).stores(certificate.height());
+    conduct.history(validator).recordStoredHeight(certificate.height());
   }
 
   public void accused(Evidence evidence) {

@@ -188,6 +188,6 @@ class TransferPropertiesTest {
       }
     }
     assertThat(seen).containsExactly(Books.Defect.values());
-    assertThat(checker.violated()).isFalse();
+    assertThat(checker.isViolated()).isFalse();
   }
 }

@@ -186,7 +186,7 @@ class ChaosCommandsTest {
         .extracting(entry -> entry.path("name").asText())
         .doesNotHaveDuplicates();
     for (CatalogEntry entry : catalog.entries()) {
-      String example = String.join("\n", Entries.example(entry));
+      String example = String.join("\n", Entries.exampleScenario(entry));
       ScenarioReader.read(entry.name(), example, catalog, Set.copyOf(entry.runsOn()));
     }
     assertThat(terminal.type("list", "behaviors").exitsWith(0).out())

@@ -31,7 +31,7 @@ class ChaosJoinCommandTest {
 
   @BeforeAll
   static void found() throws IOException {
-    LiveNetwork.found(founded, 2, 200).newcomer("outsider");
+    LiveNetwork.found(founded, 2, 200).createNewcomer("outsider");
   }
 
   @BeforeEach
@@ -73,7 +73,7 @@ class ChaosJoinCommandTest {
 
   @Test
   void refusesARunningNode() throws IOException {
-    try (HomeLock running = HomeLock.require(home)) {
+    try (HomeLock running = HomeLock.acquire(home)) {
       assertThat(refused(ExitCode.SAFETY_STOP, ATTACK, "--yes")).hasLineCount(1);
     }
   }

@@ -44,7 +44,7 @@ record Run(List<Entry> entries, Result result) {
     history.subscribe(entries::add);
     history.subscribe(checker);
     Simulator.run(
-        scenario, BEHAVIORS, history, new Simulator.Options(cache, engines, checker::violated));
+        scenario, BEHAVIORS, history, new Simulator.Options(cache, engines, checker::isViolated));
     return new Run(entries, checker.result());
   }
 

@@ -56,7 +56,7 @@ class SimulatorTest {
 
   private String written(Run run) throws IOException {
     Path file = Files.createTempDirectory(directory, "run").resolve("history.jsonl");
-    try (HistoryFile.Writer writer = HistoryFile.writer(file)) {
+    try (HistoryFile.Writer writer = HistoryFile.openWriter(file)) {
       run.entries().forEach(writer);
     }
     List<Entry> read = new ArrayList<>();
@@ -135,7 +135,7 @@ end { height = 12, at-most = 60m }
 
   @Test
   void refusesACluster() {
-    assertThat(Simulator.refusals(Run.scenario("network.clustered = [v1]"))).hasSize(1);
+    assertThat(Simulator.listRefusals(Run.scenario("network.clustered = [v1]"))).hasSize(1);
   }
 
   static Stream<HostFault> hostFaults() {

@@ -25,14 +25,14 @@ class VerificationCacheTest {
   @ValueSource(booleans = {true, false})
   void rule17_aVerdictIsOfKeyBytesAndSignatureTogether(boolean caching) {
     VerificationCache cache = new VerificationCache(caching);
-    Signer signer = cache.signer(ONE);
+    Signer signer = cache.cachingSigner(ONE);
     Question good = new Question(ONE.publicKey(), WORD, signer.sign(WORD));
     List<Question> altered =
         List.of(
             new Question(OTHER.publicKey(), WORD, good.signature()),
             new Question(ONE.publicKey(), OTHER_WORD, good.signature()),
             new Question(ONE.publicKey(), WORD, signer.sign(OTHER_WORD)),
-            new Question(ONE.publicKey(), WORD, cache.signer(OTHER).sign(WORD)));
+            new Question(ONE.publicKey(), WORD, cache.cachingSigner(OTHER).sign(WORD)));
     for (int again = 0; again < 2; again++) {
       assertThat(verify(cache, good)).isTrue();
       altered.forEach(a -> assertThat(verify(cache, a)).as("%s", a).isFalse());

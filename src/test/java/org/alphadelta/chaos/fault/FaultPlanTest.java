@@ -49,7 +49,7 @@ class FaultPlanTest implements Scheduler, Machines {
   }
 
   @Override
-  public void after(long millis, Runnable action) {
+  public void schedule(long millis, Runnable action) {
     timers.computeIfAbsent(now + millis, any -> new ArrayList<>()).add(action);
   }
 
@@ -180,7 +180,7 @@ class FaultPlanTest implements Scheduler, Machines {
           at.signs = precommit    | 9  | []
           """)
   void aHostFaultFollowsTheHeight(String when, long height, String expected) {
-    plan("does = kill, node = v1, " + when).schedule().reached(ChainName.ALPHA, height);
+    plan("does = kill, node = v1, " + when).schedule().onHeightReached(ChainName.ALPHA, height);
     assertThat(calls).hasToString(expected);
   }
 
@@ -228,7 +228,7 @@ class FaultPlanTest implements Scheduler, Machines {
     FaultPlan plan =
         plan("does = kill, node = v1 }, { does = pause, node = v2, at.height = 9 }, { does = drop");
     advanceTo(60_000);
-    plan.schedule().reached(ChainName.ALPHA, 9);
+    plan.schedule().onHeightReached(ChainName.ALPHA, 9);
     assertThat(calls).containsExactly("inject", "lift");
     assertThat(plan.route(precommit("v1", "v1", 9, 0), 0)).isEqualTo(Route.UNDISTURBED);
   }

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @NotInMainnetBuild
 class FloodVerdictTest {
   private static final FloodKind KIND = FloodKind.BLOCKS_REQUESTS;
-  private static final int HANDLED = 10 * KIND.leastPerSecond();
+  private static final int HANDLED = 10 * KIND.minHandledPerSecond();
 
   @ParameterizedTest
   @CsvSource({
@@ -41,7 +41,7 @@ class FloodVerdictTest {
     FloodVerdict verdict =
         new FloodVerdict(KIND, 3, 10, HANDLED + more, pace, resident, joiner, status, List.of());
 
-    assertThat(verdict.ok(false)).isEqualTo(problem.isEmpty());
+    assertThat(verdict.hasPassed(false)).isEqualTo(problem.isEmpty());
     assertThat(verdict.problems())
         .hasSize(problem.isEmpty() ? 0 : 1)
         .allSatisfy(text -> assertThat(text).startsWith(problem + ":"));
@@ -55,21 +55,21 @@ class FloodVerdictTest {
     "16, 4, 7.1, after"
   })
   void namesTheBlockRateThatIsTooLow(double initial, double during, double after, String miss) {
-    assertThat(new Pace(initial, 8, during, after).misses())
+    assertThat(new Pace(initial, 8, during, after).describeShortfalls())
         .hasSize(miss.isEmpty() ? 0 : 1)
         .allSatisfy(text -> assertThat(text).startsWith(miss + ":"));
   }
 
   @Test
   void onlyThePaceIsOptional() {
-    assertThat(verdict(1).ok(true)).isFalse();
-    assertThat(verdict(1).ok(false)).isTrue();
-    assertThat(verdict(8, "a node exited").ok(false)).isFalse();
+    assertThat(verdict(1).hasPassed(true)).isFalse();
+    assertThat(verdict(1).hasPassed(false)).isTrue();
+    assertThat(verdict(8, "a node exited").hasPassed(false)).isFalse();
   }
 
   @Test
   void reportsAllMeasurementsInOneDocument() {
-    assertThat(FloodVerdict.json(List.of(verdict(7.123)), true))
+    assertThat(FloodVerdict.toJson(List.of(verdict(7.123)), true))
         .hasToString(
             "{\"kinds\":[{\"kind\":\"blocks-requests\",\"ok\":true,\"handled\":"
                 + HANDLED

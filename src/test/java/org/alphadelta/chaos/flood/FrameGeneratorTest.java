@@ -26,8 +26,8 @@ class FrameGeneratorTest {
   @EnumSource(FrameKind.class)
   void generatesFramesThatANodeCanDecode(FrameKind kind) {
     for (boolean large : List.of(false, false, true)) {
-      byte[] frame = GENERATOR.frame(kind, large);
-      Bytes content = Bytes.between(frame, Frames.LENGTH_BYTES, frame.length);
+      byte[] frame = GENERATOR.generateFrame(kind, large);
+      Bytes content = Bytes.copyOfRange(frame, Frames.LENGTH_BYTES, frame.length);
       assertThat(Envelope.decode(kind, content).orThrow().frameKind()).isEqualTo(kind);
     }
   }
@@ -37,7 +37,7 @@ class FrameGeneratorTest {
     for (FrameKind kind :
         List.of(
             FrameKind.VALUE_RESPONSE, FrameKind.MISSING_RESPONSE, FrameKind.PARAMETERS_RESPONSE)) {
-      assertThat(GENERATOR.frame(kind, true).length).isGreaterThan(1_000_000);
+      assertThat(GENERATOR.generateFrame(kind, true).length).isGreaterThan(1_000_000);
     }
   }
 }

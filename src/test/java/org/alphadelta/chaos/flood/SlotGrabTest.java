@@ -33,7 +33,8 @@ class SlotGrabTest {
       try (FloodBurst unused = grab(node)) {
         await("the record has made the idle connections a named sentry's")
             .atMost(ListeningNode.PATIENCE)
-            .until(() -> count(node, peer -> !peer.standing().role().namedBy().isEmpty()) > 50);
+            .until(
+                () -> count(node, peer -> !peer.standing().sentryRole().namedBy().isEmpty()) > 50);
 
         for (int i = 0; i < NEWCOMERS; i++) {
           assertServed(node.outsider("127.0.10." + (1 + i)));

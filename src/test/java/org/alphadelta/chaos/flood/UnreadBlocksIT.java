@@ -66,7 +66,7 @@ class UnreadBlocksIT {
   void theVictimsNameTheValidatorAndGoOn() throws Exception {
     LiveMember exposed = network.proposer(2);
     LiveMember hidden = network.proposer(3);
-    LiveMember sentry = network.standIn(network.proposer(1));
+    LiveMember sentry = network.createStandIn(network.proposer(1));
     set(hidden, "sentries", sentry.nodeKeys().publicKey().hex() + "@127.0.0.1:" + sentry.p2pPort());
     for (LiveMember node : List.of(exposed, hidden, network.proposer(4))) {
       set(node, "peers", "127.0.0.1:" + sentry.p2pPort());
@@ -116,7 +116,7 @@ class UnreadBlocksIT {
   private int attack(int port, FullBlocks blocks) throws IOException {
     WireClient first =
         await().atMost(PATIENCE).ignoreExceptions().until(() -> connect(port), any -> true);
-    first.send(blocks.proposal().orElseThrow());
+    first.send(blocks.tryBuildProposal().orElseThrow());
     first.send(blocks.requests().getFirst());
     while (first.next().frameKind() != FrameKind.VALUE_RESPONSE) {
       // The response shows that the victim holds the block.
@@ -167,7 +167,7 @@ class UnreadBlocksIT {
     untilClosed(
         far,
         () -> {
-          Bytes content = Bytes.first(buffer, near.getInputStream().read(buffer));
+          Bytes content = Bytes.copyOfPrefix(buffer, near.getInputStream().read(buffer));
           window.acquire(TunnelMessage.TunnelData.weight(content));
           far.send(new TunnelMessage.TunnelData(1, content));
         });

@@ -70,9 +70,9 @@ class HistoryFileTest {
   @Test
   void readsABalanceThatWasStoredWithoutASequenceNumber() {
     Event served = new Event.BalanceServed("v1", ALPHA, 1, HandMadeRun.key("v1"), 7);
-    ObjectNode line = HistoryJson.parse(HistoryJson.write(served)).orElseThrow();
+    ObjectNode line = HistoryJson.parse(HistoryJson.encode(served)).orElseThrow();
     assertThat(line.remove("next_sequence")).isNotNull();
-    assertThat(HistoryJson.event(line)).isEqualTo(served);
+    assertThat(HistoryJson.toEvent(line)).isEqualTo(served);
   }
 
   @Test
@@ -130,7 +130,7 @@ class HistoryFileTest {
             new Event.ShutdownStarted(Event.EndCause.FINISHED),
             new Event.Interrupted(),
             new Event.OperationEnded(1, Optional.of("refused")),
-            new Event.KeyAdded("v1", Roster.keysOf("v1 again").publicKey()),
+            new Event.KeyAdded("v1", Roster.deriveKeys("v1 again").publicKey()),
             new Event.HealthReported("v1", List.of()),
             new Event.HealthReported(
                 "v1",
@@ -229,7 +229,7 @@ class HistoryFileTest {
           lines.set(index, vote.toString());
         });
 
-    assertThat(check().violated())
+    assertThat(check().violatedProperties())
         .extracting(Result.PropertyResult::name)
         .containsExactly("history-intact");
   }
@@ -242,7 +242,7 @@ class HistoryFileTest {
         "v1", ALPHA, new ConsensusMessage.VoteMessage(new SignedVote(other, signed.signature())));
     write();
 
-    assertThat(check().violated())
+    assertThat(check().violatedProperties())
         .extracting(Result.PropertyResult::name)
         .containsExactly("honest-conduct");
   }
@@ -289,7 +289,7 @@ class HistoryFileTest {
 
   private void write() {
     run.add(new Event.RunEnded(Event.EndCause.FINISHED));
-    try (HistoryFile.Writer writer = HistoryFile.writer(file)) {
+    try (HistoryFile.Writer writer = HistoryFile.openWriter(file)) {
       run.entries().forEach(writer);
     }
   }

@@ -29,7 +29,7 @@ class MergedLogTest {
             "2027-01-01T00:00:06.000Z ERROR node.failed"),
         StandardCharsets.ISO_8859_1);
 
-    assertThat(MergedLog.of(run).lines())
+    assertThat(MergedLog.readAll(run).lines())
         .map(line -> line.source() + " " + line.millis())
         .containsExactly(
             "runner -1000", "runner 0", "v1 1500", "v1 1500", "v1 1500", "runner 3000", "v1 4000");

@@ -33,7 +33,7 @@ class HeightBarrierTest {
     PeerMessage frame =
         new PeerMessage.ConsensusFrame(ChainKind.ALPHA, new ConsensusMessage.VoteMessage(signed));
     String name = type == VoteType.PREVOTE ? "prevote" : "precommit";
-    barrier.pass(
+    barrier.deliverOrHold(
         new Transmission("v1", to, PairName.SOURCE, frame),
         () -> delivered.add(to + " " + name + " " + height + "/" + round));
   }

@@ -40,8 +40,8 @@ import org.junit.jupiter.api.Timeout;
 @Tag("slow")
 @Timeout(60)
 class RelaysTest {
-  private static final KeyPair DIALER = Roster.keysOf("dialer");
-  private static final KeyPair DIALED = Roster.keysOf("dialed");
+  private static final KeyPair DIALER = Roster.deriveKeys("dialer");
+  private static final KeyPair DIALED = Roster.deriveKeys("dialed");
   private static final GenesisPairId PAIR =
       new GenesisPairId(NetworkId.DEVNET, 0, Sha256.tagged("alpha"), Sha256.tagged("delta"));
   private static final PeerMessage PASSED = new PeerMessage.UpgradeScheduled(1);
@@ -67,7 +67,7 @@ class RelaysTest {
           }
 
           @Override
-          public void read(Link link, Link.Frame frame) {
+          public void onFrame(Link link, Link.Frame frame) {
             frame
                 .message()
                 .ifPresent(
@@ -118,7 +118,7 @@ class RelaysTest {
 
       assertThat(b.next()).isEqualTo(PASSED);
       assertThat(a.next()).isEqualTo(PASSED);
-      assertThat(b.handshake().nodeKey()).isEqualTo(DIALER.publicKey());
+      assertThat(b.handshakeResult().nodeKey()).isEqualTo(DIALER.publicKey());
       assertThat(seen)
           .contains(
               new Seen("a", "b", Optional.of(PAIR), DROPPED),
@@ -136,7 +136,7 @@ class RelaysTest {
       a.send(PASSED);
     }
     try (WireClient b = accepted.join()) {
-      assertThat(b.frame().content().toArray())
+      assertThat(b.readFrame().content().toArray())
           .isEqualTo(Arrays.copyOfRange(broken, Frames.LENGTH_BYTES, broken.length));
       assertThat(b.next()).isEqualTo(PASSED);
       assertThatIOException().isThrownBy(b::next);
@@ -157,7 +157,7 @@ class RelaysTest {
 
   @Test
   void closesAConnectionFromAKeyThatIsNotOfTheRun() {
-    assertThatIOException().isThrownBy(() -> dial(Roster.keysOf("stranger")));
+    assertThatIOException().isThrownBy(() -> dial(Roster.deriveKeys("stranger")));
     assertThat(seen).isEmpty();
   }
 }

@@ -205,8 +205,8 @@ class ChaosRunTest {
             new Result(Verdict.VALID, "", List.of(idle), List.of()),
             Optional.empty(),
             "");
-    assertThat(run.json().at("/properties/0/verdict").asText()).isEqualTo("not-checked");
-    assertThat(ResultText.lines(run.json(), true))
+    assertThat(run.toJson().at("/properties/0/verdict").asText()).isEqualTo("not-checked");
+    assertThat(ResultText.lines(run.toJson(), true))
         .anyMatch(line -> line.matches(" *not checked.*agreement"));
     assertThat(JunitFile.of(List.of(run))).contains("skipped=\"1\"", "\"agreement\"><skipped");
   }
@@ -218,7 +218,7 @@ class ChaosRunTest {
 
   @Test
   void aReplayLineSurvivesTheShell() {
-    assertThat(new RunDirectory(Path.of("/my runs/it's")).replay(List.of(Path.of("/a.jar"))))
+    assertThat(new RunDirectory(Path.of("/my runs/it's")).replayCommand(List.of(Path.of("/a.jar"))))
         .endsWith(" chaos replay '/my runs/it'\\''s' --with /a.jar");
   }
 }

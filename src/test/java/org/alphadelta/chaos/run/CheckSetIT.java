@@ -36,7 +36,7 @@ class CheckSetIT {
     Outcome run =
         CheckSet.grade(List.of(classes), List.of(life), 1, directory.resolve("out")).getFirst();
 
-    String text = String.join("\n", ResultText.lines(run.json()));
+    String text = String.join("\n", ResultText.lines(run.toJson()));
 
     assertThat(run.verdict()).as(text).isEqualTo(Verdict.INVALID);
     assertThat(text)

@@ -117,7 +117,7 @@ class DeterminismIT {
     RunDirectory directory = RunDirectory.create(scratch);
     Result result =
         ScenarioRunner.of(catalog)
-            .record(scenario, Mode.SIM, directory, new Simulators(1))
+            .runAndRecord(scenario, Mode.SIM, directory, new Simulators(1))
             .result();
     String digest = Hashing.sha256().hashBytes(Files.readAllBytes(directory.history())).toString();
     Directories.delete(scratch);

@@ -99,7 +99,7 @@ class LifeSearchTest {
     Features features = new Features(NOISY);
     buggy().run(NOISY, features, () -> false);
 
-    assertThat(features.met())
+    assertThat(features.coveredPairs())
         .contains(
             "cluster + backup",
             "token + rotate",
@@ -119,7 +119,7 @@ class LifeSearchTest {
   @Test
   void shrinksALifeToWhatItsFailureNeeds() {
     Scenario smallest =
-        Failure.of(NOISY, buggy(), entry -> {}, property -> true, () -> false)
+        Failure.runAndFind(NOISY, buggy(), entry -> {}, property -> true, () -> false)
             .map(failure -> Shrinker.shrink(failure, buggy(), Shrinker.ENGINE_RUNS, () -> false))
             .orElseThrow()
             .smallest()
@@ -153,8 +153,8 @@ class LifeSearchTest {
                 },
                 Verdict.VALID));
     explorer.explore(hasBegun::get, () -> true);
-    assertThat(explorer.runs()).isZero();
-    explorer.explore(() -> false, () -> explorer.begun() < 1);
+    assertThat(explorer.runCount()).isZero();
+    explorer.explore(() -> false, () -> explorer.startedRunCount() < 1);
     assertThat(explorer.inconclusive()).hasSize(1);
   }
 
@@ -185,8 +185,8 @@ class LifeSearchTest {
                 }
               });
       seeds.add(new CopyOnWriteArrayList<>());
-      explorer.onRun(run -> seeds.getLast().add(run.trial().scenario().seed()));
-      explorer.explore(() -> false, () -> explorer.begun() < 20);
+      explorer.setRunListener(run -> seeds.getLast().add(run.trial().scenario().seed()));
+      explorer.explore(() -> false, () -> explorer.startedRunCount() < 20);
     }
     assertThat(seeds.getLast()).hasSize(20).isEqualTo(seeds.getFirst());
   }
@@ -200,13 +200,14 @@ class LifeSearchTest {
         explorer(
             new Fake(
                 (life, n) -> {
-                  guided.addAll(Features.planned(life));
+                  guided.addAll(Features.plannedPairs(life));
                   return false;
                 },
                 Verdict.VALID));
-    explorer.explore(() -> false, () -> explorer.begun() < 20);
+    explorer.explore(() -> false, () -> explorer.startedRunCount() < 20);
     for (int seed = 0; seed < 20; seed++) {
-      uniform.addAll(Features.planned(LifeGenerator.draw(CATALOG.names(), seed, seed % 3 == 2)));
+      uniform.addAll(
+          Features.plannedPairs(LifeGenerator.draw(CATALOG.names(), seed, seed % 3 == 2)));
     }
     assertThat(guided.size()).isGreaterThan(uniform.size() * 5 / 4);
   }
@@ -227,7 +228,8 @@ class LifeSearchTest {
   private Runner buggy() {
     return new Fake(
         (life, n) ->
-            life.life().get(n - 1).name().equals("move") && Features.planned(life).containsAll(BUG),
+            life.life().get(n - 1).name().equals("move")
+                && Features.plannedPairs(life).containsAll(BUG),
         Verdict.INVALID);
   }
 

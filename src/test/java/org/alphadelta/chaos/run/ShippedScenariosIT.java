@@ -32,7 +32,7 @@ class ShippedScenariosIT {
         .filter(
             name ->
                 catalog
-                    .modes(catalog.read(ScenarioSource.shipped(name), Set.of()))
+                    .supportedModes(catalog.read(ScenarioSource.shipped(name), Set.of()))
                     .contains(Mode.SIM))
         .filter(name -> name.matches(ShortRun.size(".*", "restored-backup|two-equivocators")))
         .toList();

@@ -37,7 +37,7 @@ class ShippedScenariosTest {
 
   static List<String> simulated() {
     return ScenarioSource.SHIPPED.stream()
-        .filter(name -> CATALOG.modes(read(name)).contains(Mode.ENGINE))
+        .filter(name -> CATALOG.supportedModes(read(name)).contains(Mode.ENGINE))
         .toList();
   }
 
@@ -69,7 +69,7 @@ class ShippedScenariosTest {
 
   @Test
   void aLinkDelayNeedsTheSimulatorOfWholeNodes() {
-    assertThat(CATALOG.modes(read(FORTY))).containsExactly(Mode.SIM);
+    assertThat(CATALOG.supportedModes(read(FORTY))).containsExactly(Mode.SIM);
   }
 
   @ParameterizedTest

@@ -56,7 +56,7 @@ class SimulatorsIT {
     record Line(String text) {}
     Line sent = new Line("0".repeat(23_000_000));
 
-    assertThat(Simulators.read(Json.tree(sent).toString(), Line.class).text())
+    assertThat(Simulators.parseJson(Json.toTree(sent).toString(), Line.class).text())
         .hasSameSizeAs(sent.text());
   }
 

@@ -67,8 +67,8 @@ public enum BugHunt implements Function<long[], List<Object>> {
         seed++) {
       ConsensusStates states = new ConsensusStates();
       Scenario scenario = new Campaign(ScenarioGenerator.Shape.plain(HEIGHTS)).scenario(seed);
-      found = Failure.of(scenario, runner, states, property -> true, () -> false);
-      heights += states.heights();
+      found = Failure.runAndFind(scenario, runner, states, property -> true, () -> false);
+      heights += states.countHeights();
     }
     if (found.isEmpty()) {
       return List.of();

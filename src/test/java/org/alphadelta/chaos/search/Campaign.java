@@ -69,7 +69,7 @@ public record Campaign(ScenarioGenerator.Shape shape, Engines engines) {
       runner(false).run(scenario, again, () -> false);
       uncachedHash = Optional.of(again.counts().traceHash());
     }
-    return new SeedRun(seed, result.violated(), tally.counts(), uncachedHash);
+    return new SeedRun(seed, result.violatedProperties(), tally.counts(), uncachedHash);
   }
 
   private Runner runner(boolean caching) {

@@ -69,7 +69,8 @@ class CampaignTest {
             """);
     Runner simulator = ChaosCatalog.builtIn().engine();
     for (long seed = 1; seed <= SEEDS; seed++) {
-      assertThat(simulator.run(scenario.withSeed(seed), entry -> {}, () -> false).violated())
+      assertThat(
+              simulator.run(scenario.withSeed(seed), entry -> {}, () -> false).violatedProperties())
           .as("seed " + seed)
           .isEmpty();
     }

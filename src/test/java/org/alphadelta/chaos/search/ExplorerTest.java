@@ -14,7 +14,7 @@ class ExplorerTest {
 
   private static Optional<Failure> explore(Runner runner) {
     Explorer explorer = new Explorer(runner, new ConsensusGuide(GENERATOR, 1));
-    return explorer.explore(() -> false, () -> explorer.begun() < 60);
+    return explorer.explore(() -> false, () -> explorer.startedRunCount() < 60);
   }
 
   @Test
@@ -27,11 +27,11 @@ class ExplorerTest {
   void variationsStayWithinTheToleranceAndKeepACalmPeriod() {
     Dice dice = new Dice(1);
     Variations variations = new Variations(GENERATOR, dice);
-    Scenario scenario = GENERATOR.brief(dice);
+    Scenario scenario = GENERATOR.drawShortScenario(dice);
     for (int i = 0; i < 200; i++) {
       scenario =
           variations.vary(scenario, new ConsensusStates.Place(ChainName.ALPHA, 1, i % 3, 1_000));
-      assertThat(Tolerance.holds(scenario)).isTrue();
+      assertThat(Tolerance.isTolerable(scenario)).isTrue();
       assertThat(scenario.calm()).isPresent();
       assertThat(scenario.rules()).extracting(Rule::id).doesNotHaveDuplicates();
     }

@@ -56,7 +56,7 @@ class LifeGeneratorTest {
       assertThat(NetworkRun.refusals(life.withRules(List.of()))).as(text).isEmpty();
       assertThat(4 * life.expectedStageAfter(life.life().size()).forecast().past().size())
           .isGreaterThanOrEqualTo(3 * life.life().size());
-      assertThat(Tolerance.holds(life)).as(text).isTrue();
+      assertThat(Tolerance.isTolerable(life)).as(text).isTrue();
       assertThat(life.expectedStageAfter(life.life().size()).hasQuorum()).isTrue();
       assertThat(life.faults())
           .allMatch(
@@ -84,7 +84,7 @@ class LifeGeneratorTest {
           true  | {does=propose, no=v1}, {does=stop, node=v2}, {does=activate}, {does=start, node=v2} | seed=1
       """)
   void countsStoppedAndLyingValidatorsAgainstEveryQuorum(boolean holds, String life, String rest) {
-    assertThat(Tolerance.holds(read("life=[" + life + "], " + rest))).isEqualTo(holds);
+    assertThat(Tolerance.isTolerable(read("life=[" + life + "], " + rest))).isEqualTo(holds);
   }
 
   @Test
@@ -92,7 +92,7 @@ class LifeGeneratorTest {
     for (int seed = 0; seed < 5; seed++) {
       Scenario life = RivalLife.draw(CATALOG.names(), seed);
       assertThat(read(ScenarioWriter.write(life))).isEqualTo(life);
-      assertThat(Features.planned(life)).contains("rival-transfers + wait");
+      assertThat(Features.plannedPairs(life)).contains("rival-transfers + wait");
     }
   }
 
@@ -164,7 +164,7 @@ class LifeGeneratorTest {
   }
 
   private static Set<String> traits(Scenario life) {
-    Set<String> traits = new TreeSet<>(Features.planned(life));
+    Set<String> traits = new TreeSet<>(Features.plannedPairs(life));
     Stage model = life.expectedStageAfter(0);
     boolean rejected = false;
     for (Operation operation : life.life()) {
@@ -190,7 +190,7 @@ class LifeGeneratorTest {
         .forEach(lie -> traits.add(lie.does()));
     for (Rule fault : life.faults()) {
       if (fault.arguments().flag("every-access")) {
-        traits.add("frozen disk" + life.aim(fault).map(role -> " of " + role).orElse(""));
+        traits.add("frozen disk" + life.targetRole(fault).map(role -> " of " + role).orElse(""));
       }
       traits.add((life.deployment().sentries().isEmpty() ? "" : "sentries with ") + fault.does());
       long together =
@@ -212,7 +212,7 @@ class LifeGeneratorTest {
         Stream.generate(() -> guide.plan().getFirst().scenario()).limit(12).toList();
     for (int first = 0; first + 5 <= lives.size(); first++) {
       assertThat(lives.subList(first, first + 5))
-          .flatMap(Features::planned)
+          .flatMap(Features::plannedPairs)
           .map(pair -> pair.substring(pair.lastIndexOf(' ') + 1))
           .contains("upgrade", "join", "restart", "pay", "set-parameters")
           .contains("add", "replace", "handover", "staying");

@@ -69,16 +69,16 @@ final class RivalProposals implements Narrator, Function<Path, String> {
         new NetworkRun.Options(
             directory,
             List.of(),
-            checker::violated,
+            checker::isViolated,
             line -> {},
             this,
             checker.facts(),
             new Mixed()));
-    return Json.tree(checker.result()).toString();
+    return Json.toTree(checker.result()).toString();
   }
 
   @Override
-  public void before(Operation operation, Scene scene) {
+  public void beforeOperation(Operation operation, Scene scene) {
     switch (++number) {
       case 1, 2 -> rival = propose(scene, "set-role", scene.node("v3").address(), "public");
       case 4 -> approveUpgrade(scene);
@@ -89,7 +89,7 @@ final class RivalProposals implements Narrator, Function<Path, String> {
 
   /** Votes on the rival that the first change has lapsed. A correct node refuses that. */
   @Override
-  public void after(Operation operation, Scene scene) {
+  public void afterOperation(Operation operation, Scene scene) {
     if (number == 1) {
       vote(scene, "v3", rival);
     }

@@ -58,7 +58,7 @@ class ScenarioGeneratorTest {
   void fewerThanAThirdAreFaultyAndTheCalmHasItsBound() {
     for (Scenario scenario : Stream.concat(PLAIN.stream(), BOTH_CHAINS.stream()).toList()) {
       int size = scenario.network().members().size();
-      assertThat(3 * Tolerance.faulty(scenario.rules()).size()).isLessThan(size);
+      assertThat(3 * Tolerance.faultyNodes(scenario.rules()).size()).isLessThan(size);
       assertThat(scenario.calm()).isPresent();
       assertThat(scenario.expect().decidesWithinRounds()).hasValue(2 * ((size - 1) / 3) + 2);
     }
@@ -73,7 +73,7 @@ class ScenarioGeneratorTest {
             BOTH_CHAINS.get(2),
             SIGNERS.get(2),
             SIGNERS.get(3),
-            GENERATOR.brief(new Dice(1)))) {
+            GENERATOR.drawShortScenario(new Dice(1)))) {
       assertThat(FakeRunner.read(ScenarioWriter.write(scenario)))
           .isEqualTo(ScenarioDraft.of(scenario, d -> d.name = "test"));
     }

@@ -41,6 +41,8 @@ class SeededChangeBugsTest {
     Result result = RivalProposals.run(List.of(classes), directory.resolve("run"));
 
     System.out.println(bug + " | " + result.summary());
-    assertThat(result.violated()).extracting(Result.PropertyResult::name).contains(bug.property());
+    assertThat(result.violatedProperties())
+        .extracting(Result.PropertyResult::name)
+        .contains(bug.property());
   }
 }

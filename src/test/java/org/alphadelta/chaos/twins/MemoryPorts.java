@@ -22,7 +22,7 @@ final class MemoryPorts implements ConsensusLog, SignState {
   private SignRecord record;
 
   MemoryPorts(ChainId chain, PublicKey key) {
-    record = SignRecord.fresh(chain, new ValidatorId(key));
+    record = SignRecord.initial(chain, new ValidatorId(key));
   }
 
   @Override

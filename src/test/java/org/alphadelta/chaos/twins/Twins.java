@@ -91,7 +91,8 @@ final class Twins {
       List<Member> members = new ArrayList<>();
       for (int i = 0; i < TwinSchedule.NODES; i++) {
         int key = i % TwinSchedule.VALIDATORS;
-        Signer signer = cache.signer(KeyPair.ofSeed(Sha256.tagged("twins/key" + key).bytes()));
+        Signer signer =
+            cache.cachingSigner(KeyPair.ofSeed(Sha256.tagged("twins/key" + key).bytes()));
         signers.add(signer);
         peers.add(new PeerIdentity("n" + i, Optional.of(signer.publicKey())));
         if (i < TwinSchedule.VALIDATORS) {
@@ -304,7 +305,8 @@ final class Twins {
     // No quorum is high enough to save a polka that has the twins' signature.
     Optional<ConsensusMessage> observed =
         twin(to)
-            ? SelfFilter.without(world.key(to), signature -> true, Integer.MAX_VALUE, message)
+            ? SelfFilter.withoutSignatures(
+                world.key(to), signature -> true, Integer.MAX_VALUE, message)
             : Optional.of(message);
     boolean late =
         message instanceof ConsensusMessage.VoteMessage m

@@ -35,7 +35,7 @@ class CertificateCommandTest {
 
   @BeforeEach
   void writeFiles() throws IOException {
-    Files.writeString(directory.resolve("pins.json"), PinFile.text(Pairs.pins(FIRST)));
+    Files.writeString(directory.resolve("pins.json"), PinFile.format(Pairs.pins(FIRST)));
     write("one", ONE.canonical());
     write("two", TWO.canonical());
     write("other", RIVAL.canonical());
@@ -80,7 +80,7 @@ class CertificateCommandTest {
 
   @Test
   void certificatesBelowThePinnedGenerationProveNothingNotEvenAFork() throws IOException {
-    Files.writeString(directory.resolve("pins.json"), PinFile.text(Pairs.pins(SECOND)));
+    Files.writeString(directory.resolve("pins.json"), PinFile.format(Pairs.pins(SECOND)));
     verify("one", "other", "two").exitsWith(3);
   }
 
@@ -99,7 +99,7 @@ class CertificateCommandTest {
   @Test
   void theFileOfAHomeIsReadTooAndADamagedOneIsRefused() throws IOException {
     HomeLayout home = new HomeLayout(directory.resolve("home"));
-    new CertificateStore(new FileDisk(), home).keep(ONE);
+    new CertificateStore(new FileDisk(), home).save(ONE);
     try (var files = Files.list(home.certificates())) {
       Path file = files.findFirst().orElseThrow();
       String name = directory.relativize(file).toString();

@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("slow")
 class GenesisFromTest {
   private static final GenesisPair SOURCE =
-      GenesisGenerator.pair(
+      GenesisGenerator.generatePair(
           parameters(ChainKind.ALPHA, new ChainParameters(400, 51, 22, 3, 104, 5, 6, 7, 8, 9)),
           parameters(
               ChainKind.DELTA, new ChainParameters(1000, 61, 32, 13, 114, 15, 16, 950, 18, 19)),
@@ -126,7 +126,8 @@ class GenesisFromTest {
 
     for (ChainKind kind : ChainKind.values()) {
       assertThat(created().of(kind).parameters())
-          .isEqualTo(Records.with(SOURCE.of(kind).parameters(), "generation", 1).inheriting());
+          .isEqualTo(
+              Records.with(SOURCE.of(kind).parameters(), "generation", 1).withInheritedAccounts());
     }
     assertThat(created().alpha().header().predecessor()).contains(SOURCE.alpha().hash());
   }

@@ -78,7 +78,7 @@ class JournalCheckpointTest {
 
   private Path home(String name, List<JournalRecord> records) throws IOException {
     Path home = JournalHome.of(directory.resolve(name), records);
-    new FormatFile(new HomeLayout(home)).write(new FileDisk());
+    new FormatFile(new HomeLayout(home)).writeIfAbsent(new FileDisk());
     Files.writeString(home.resolve("config/adn.conf"), "adn.network = testnet\n");
     QuickKeys.nodeKey(home, KeyPair.ofSeed(Bytes.of(new byte[KeyPair.SEED_LENGTH])));
     return home;

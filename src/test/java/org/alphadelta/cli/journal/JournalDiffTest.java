@@ -35,7 +35,7 @@ class JournalDiffTest {
   private Path export(String name, List<GovernorEvent> events, long timeMillis) throws IOException {
     List<String> lines =
         Histories.linked(Streams.GOVERNOR, events, timeMillis).stream()
-            .map(linked -> RecordJson.exported(linked.record()).toString())
+            .map(linked -> RecordJson.toExportJson(linked.record()).toString())
             .toList();
     return Files.write(directory.resolve(name), lines);
   }
@@ -119,8 +119,8 @@ class JournalDiffTest {
                 none,
                 Correlation.proposal(Histories.PROPOSAL),
                 Optional.empty())
-            .linked();
-    Files.writeString(other, RecordJson.exported(veto).toString(), StandardOpenOption.APPEND);
+            .withComputedLink();
+    Files.writeString(other, RecordJson.toExportJson(veto).toString(), StandardOpenOption.APPEND);
     assertThat(new Cli().run("journal", "diff", one, other).out()).contains("[veto 1]");
     assertThat(new Cli().run("journal", "explain", "proposal", "--file", other).out())
         .contains("[veto 1]");
@@ -135,6 +135,6 @@ class JournalDiffTest {
       file.read(Streams.GOVERNOR, from, entry -> !first.add(entry));
       assertThat(first).extracting(StoredEntry::sequence).containsExactly(from);
     }
-    assertThat(file.last(Streams.GOVERNOR)).isEqualTo(3_100);
+    assertThat(file.readLastSequence(Streams.GOVERNOR)).isEqualTo(3_100);
   }
 }

@@ -53,7 +53,7 @@ class TypedTimeTest {
   })
   void readsATimeAndNamesTheZoneOfALocalOne(
       String option, String text, Instant expected, String note) {
-    assertThat(Instant.ofEpochMilli(time.millis(option, text))).isEqualTo(expected);
+    assertThat(Instant.ofEpochMilli(time.parseMillis(option, text))).isEqualTo(expected);
     assertThat(notes).hasSize(note.isEmpty() ? 0 : 1).allMatch(line -> line.contains(note));
   }
 
@@ -76,17 +76,17 @@ class TypedTimeTest {
         "+999999999-01-01T00:00Z"
       })
   void refusesTextThatIsNotExactlyOneMoment(String text) {
-    assertThatThrownBy(() -> time.millis("--since", text)).isInstanceOf(OperatorError.class);
+    assertThatThrownBy(() -> time.parseMillis("--since", text)).isInstanceOf(OperatorError.class);
   }
 
   @Test
   void refusesOnlyLocalTimesIfTheZoneIsUncertain() {
     TypedTime uncertain = new TypedTime(NOW, Optional.empty(), notes::add);
 
-    assertThatThrownBy(() -> uncertain.millis("--since", "today"))
+    assertThatThrownBy(() -> uncertain.parseMillis("--since", "today"))
         .isInstanceOf(OperatorError.class);
-    assertThat(uncertain.millis("--since", "21:30 UTC"))
-        .isEqualTo(uncertain.millis("--since", "1 hour ago"));
+    assertThat(uncertain.parseMillis("--since", "21:30 UTC"))
+        .isEqualTo(uncertain.parseMillis("--since", "1 hour ago"));
   }
 
   @ParameterizedTest

@@ -33,8 +33,8 @@ class KeysRecoverTest {
   void writeSecrets() throws IOException {
     key = directory.resolve("my.key");
     words = directory.resolve("words");
-    HomeFiles.write(words, PHRASE + "\n", true);
-    HomeFiles.write(directory.resolve("passphrase"), "secret\n", true);
+    HomeFiles.createFile(words, PHRASE + "\n", true);
+    HomeFiles.createFile(directory.resolve("passphrase"), "secret\n", true);
   }
 
   @Test
@@ -52,7 +52,7 @@ class KeysRecoverTest {
     assertThat(recovered.json()).isEqualTo(made.json());
     assertThat(Files.readString(fresh).split(" ")).hasSize(24);
     assertThat(made + " " + recovered).doesNotContain(Files.readString(fresh).substring(0, 20));
-    ValidatorId id = new ValidatorId(KeyFile.publicKey(home.validatorKey()).orElseThrow());
+    ValidatorId id = new ValidatorId(KeyFile.readPublicKey(home.validatorKey()).orElseThrow());
     assertThat(new SigningOrigin(new FileDisk(), home, id).isKnown()).isFalse();
   }
 

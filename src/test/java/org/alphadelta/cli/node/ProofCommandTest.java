@@ -79,7 +79,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ProofCommandTest {
   private static final StateKey ACCOUNT = TestChains.accountKey(ChainKind.ALPHA, Actors.v(1));
   private static final StateKey NOBODY = TestChains.accountKey(ChainKind.ALPHA, Actors.v(9));
-  private static final StateKey APPROVED = Mappings.proposal(ChainKind.ALPHA, PROPOSAL);
+  private static final StateKey APPROVED = Mappings.proposalKey(ChainKind.ALPHA, PROPOSAL);
   private static final String VOTER = PROPOSAL.hex() + ":" + ACCOUNT.key();
   private static final int LATEST = ACTIVATION + 1;
 
@@ -93,7 +93,7 @@ class ProofCommandTest {
     return json(
         new StateApi.Version(
                 head.chain(), head.height(), head.hash(), head.state().root(), split, 0)
-            .entry(head.state().prove(at).orElseThrow(), true));
+            .toEntryJson(head.state().prove(at).orElseThrow(), true));
   }
 
   private static ObjectNode entry(int height, StateKey at) {
@@ -219,7 +219,7 @@ class ProofCommandTest {
     JsonNode entry =
         json(
             new StateApi.Version(head.chain(), 25, hash, head.state().root(), Optional.empty(), 2)
-                .entry(head.state().prove(ACCOUNT).orElseThrow(), true));
+                .toEntryJson(head.state().prove(ACCOUNT).orElseThrow(), true));
     JsonNode block = json(BlockJson.of(history.block(25)));
     JsonNode first = json(ChangeProofsJson.of(head.chain(), 0, history.changes().subList(0, 1)));
     JsonNode second = json(ChangeProofsJson.of(head.chain(), 1, history.changes().subList(1, 2)));

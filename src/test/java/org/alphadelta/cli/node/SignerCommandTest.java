@@ -86,7 +86,7 @@ class SignerCommandTest {
 
   private void signs(ChainId chain, long height, int round, VoteType type) throws IOException {
     FileSignState state = state(chain);
-    state.change(record -> record.signed(vote(chain, height, round, type)));
+    state.update(record -> record.withSigned(vote(chain, height, round, type)));
     state.close();
   }
 
@@ -104,7 +104,7 @@ class SignerCommandTest {
     for (String name : before.keySet()) {
       assertThat(new HomeLayout(home).signing().resolve(name).toFile().setReadOnly()).isTrue();
     }
-    try (HomeLock lock = ((HomeLock.Taken) HomeLock.take(new HomeLayout(home))).lock()) {
+    try (HomeLock lock = ((HomeLock.Taken) HomeLock.tryAcquire(new HomeLayout(home))).lock()) {
       Cli.Outcome text = cli.run("signer", "status", "--home", home);
       Cli.Outcome json = cli.run("signer", "status", "--home", home, "-o", "json");
 
@@ -130,7 +130,7 @@ class SignerCommandTest {
   @Test
   void showsAMarkAndARaisedWatermark() throws Exception {
     FileSignState state = state(ALPHA);
-    state.change(record -> record.stoppedAfter(40).covering(30));
+    state.update(record -> record.withTerminalMark(40).covering(30));
     state.close();
 
     assertThat(cli.run("signer", "status", "--home", home).out())
@@ -146,9 +146,9 @@ class SignerCommandTest {
     ValidatorId own = new ValidatorId(KEY.publicKey());
     for (SignRecord record :
         List.of(
-            SignRecord.fresh(ALPHA, own).raisedTo(forEver),
-            SignRecord.fresh(DELTA, own).covering(7).stoppedAfter(0),
-            SignRecord.fresh(later, own).atSigner())) {
+            SignRecord.initial(ALPHA, own).withRaisedWatermark(forEver),
+            SignRecord.initial(DELTA, own).covering(7).withTerminalMark(0),
+            SignRecord.initial(later, own).toRemoteSignerStub())) {
       FileSignState.overwrite(new FileDisk(), new HomeLayout(home), record);
     }
 
@@ -163,7 +163,7 @@ class SignerCommandTest {
   @Test
   void isRefusedWhileTheHomeIsInUse() throws Exception {
     Map<String, Hash> before = signing();
-    try (HomeLock lock = ((HomeLock.Taken) HomeLock.take(new HomeLayout(home))).lock()) {
+    try (HomeLock lock = ((HomeLock.Taken) HomeLock.tryAcquire(new HomeLayout(home))).lock()) {
       Cli.Outcome refused = recover().exitsWith(ExitCode.SAFETY_STOP);
       assertThat(refused.err()).contains("home-in-use");
     }

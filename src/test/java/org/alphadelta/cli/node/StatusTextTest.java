@@ -21,8 +21,8 @@ class StatusTextTest {
         Condition.of(ConditionCode.CHAIN_STALLED, "alpha g0", 0, "b").causedBy(cause.code());
 
     assertThat(
-            StatusText.conditions(
-                    Json.list(
+            StatusText.tabulateConditions(
+                    Json.mapList(
                         List.of(effect, cause),
                         one -> NodeApi.ConditionJson.of(NetworkId.TESTNET, one)))
                 .lines())

@@ -19,7 +19,7 @@ class ProposalRequestTest {
     AtomicBoolean isAway = new AtomicBoolean(true);
 
     TransactionStatusJson found =
-        ProposalRequest.status(
+        ProposalRequest.awaitStatus(
             Sha256.plain(Bytes.EMPTY),
             true,
             new Deadline(60),

@@ -284,7 +284,7 @@ class ProposalVerifyTest {
   @Test
   void oldPinsReachOnlyTheGenesisThatTheCertificatesName() throws IOException {
     Path pins =
-        Files.writeString(parameters.resolve("pins.json"), PinFile.text(Pairs.pins(SOURCE)));
+        Files.writeString(parameters.resolve("pins.json"), PinFile.format(Pairs.pins(SOURCE)));
     serveGenesis(TARGET);
     for (List<UpgradeCertificate> upgrades :
         List.<List<UpgradeCertificate>>of(
@@ -293,8 +293,8 @@ class ProposalVerifyTest {
           "GET /network/genesis/certificate",
           new GenesisCertificateJson(
               PairJson.of(TARGET.id()),
-              Json.list(Pairs.attestations(TARGET, 1, 3), AttestationJson::of),
-              Json.list(upgrades, UpgradeCertificateJson::of)));
+              Json.mapList(Pairs.attestations(TARGET, 1, 3), AttestationJson::of),
+              Json.mapList(upgrades, UpgradeCertificateJson::of)));
       cli.run(
               "genesis",
               "export",
@@ -311,7 +311,7 @@ class ProposalVerifyTest {
   void withPinsTheGovernorsMustAttestTheGenesisOfTheNode() throws IOException {
     Hash id = serve(propose(terms));
     Path pins = parameters.resolve("pins.json");
-    Files.writeString(pins, PinFile.text(Pairs.pins(SOURCE)));
+    Files.writeString(pins, PinFile.format(Pairs.pins(SOURCE)));
     serveAttestations(Pairs.attestations(SOURCE, 1, 2));
     assertThat(verify(id, "--pins", pins).err()).contains("2 of 3");
     serveAttestations(Pairs.attestations(SOURCE, 1, 3));
@@ -353,9 +353,9 @@ class ProposalVerifyTest {
 
   /** Returns a response with a proof from this state, labelled with the given height. */
   private Record proof(Hash id, long height, ChainHead head) {
-    StateProof proof = head.state().prove(Mappings.proposal(ChainKind.ALPHA, id)).orElseThrow();
+    StateProof proof = head.state().prove(Mappings.proposalKey(ChainKind.ALPHA, id)).orElseThrow();
     return new StateApi.Version(head.chain(), height, head.hash(), head.state().root(), split, 0)
-        .entry(proof, true);
+        .toEntryJson(proof, true);
   }
 
   private void serveBlock(CertifiedBlock block) {
@@ -383,7 +383,7 @@ class ProposalVerifyTest {
     node.on(
         "GET /network/genesis/certificate",
         new GenesisCertificateJson(
-            PairJson.of(SOURCE.id()), Json.list(attestations, AttestationJson::of), List.of()));
+            PairJson.of(SOURCE.id()), Json.mapList(attestations, AttestationJson::of), List.of()));
   }
 
   private Cli.Outcome verify(Hash id, Object... more) {

@@ -27,7 +27,7 @@ class SignerInitTest {
     Path node = directory.resolve("node");
     Cli.init(node, "testnet");
     ValidatorKeyFiles files = new ValidatorKeyFiles(node.resolve("keys/validator.key"));
-    PublicKey first = files.publicKeys().getFirst();
+    PublicKey first = files.readPublicKeys().getFirst();
     Passphrase passphrase = Passphrase.read(node.resolve("keys/passphrase"));
     Path spare = Files.createDirectory(node.resolve(ValidatorKeyFiles.SPARE_DIRECTORY));
     String prefix = "validator-" + first.hex().substring(0, 8);
@@ -41,12 +41,12 @@ class SignerInitTest {
         .exitsWith(0);
 
     List<PublicKey> all = List.of(first, Actors.v(1), Actors.v(2));
-    assertThat(signer.settings().publicKeys()).isEqualTo(all);
-    for (HeldKey key : signer.settings().keys()) {
+    assertThat(signer.readSettings().publicKeys()).isEqualTo(all);
+    for (HeldKey key : signer.readSettings().keys()) {
       Path file = signer.root().resolve(((HeldKey.InFile) key.source()).file());
-      assertThat(KeyFile.publicKey(file)).contains(key.publicKey());
+      assertThat(KeyFile.readPublicKey(file)).contains(key.publicKey());
     }
-    assertThat(files.publicKeys()).isEqualTo(all);
+    assertThat(files.readPublicKeys()).isEqualTo(all);
     assertThat(node.resolve("keys")).isDirectoryNotContaining("glob:**/validator*.key");
     assertThat(spare).isEmptyDirectory();
   }

@@ -54,10 +54,10 @@ class SignerMoveTest {
                 Optional.of(new SecureRandom()),
                 (file, list) -> AtomicFile.ownerOnly(file).replace(list))
             .rotation()
-            .prepare();
-    List<PublicKey> keys = files.publicKeys();
-    List<Path> rotated = files.rotated();
-    SignRecord record = SignRecord.fresh(CHAIN, new ValidatorId(keys.getFirst())).covering(40);
+            .prepareNextKey();
+    List<PublicKey> keys = files.readPublicKeys();
+    List<Path> rotated = files.listRotatedFiles();
+    SignRecord record = SignRecord.initial(CHAIN, new ValidatorId(keys.getFirst())).covering(40);
     FileSignState.overwrite(new FileDisk(), node, record);
 
     String move = "signer init --home %s --network devnet --from %s";
@@ -68,14 +68,14 @@ class SignerMoveTest {
     }
     cli.type(move + " --yes", signer.root(), node.root()).exitsWith(ExitCode.DONE);
 
-    assertThat(signer.settings().publicKeys()).isEqualTo(keys).endsWith(next.publicKey());
-    assertThat(files.publicKeys()).isEqualTo(keys);
+    assertThat(signer.readSettings().publicKeys()).isEqualTo(keys).endsWith(next.publicKey());
+    assertThat(files.readPublicKeys()).isEqualTo(keys);
     assertThat(node.validatorKey()).doesNotExist();
     assertThat(signer.origin().isKnown()).isTrue();
     assertThat(node.signingOrigin()).doesNotExist();
-    assertThat(SignStates.of(node).values()).containsExactly(record.atSigner());
+    assertThat(SignStates.readAll(node).values()).containsExactly(record.toRemoteSignerStub());
     assertThat(rotated).isNotEmpty().noneMatch(Files::exists);
-    assertThat(new SigningFolder(signer.layout()).entries())
+    assertThat(new SigningFolder(signer.layout()).readEntries())
         .containsExactly(
             new SigningFolder.State(
                 signer.layout().signState(CHAIN, new ValidatorId(keys.getFirst())), record));

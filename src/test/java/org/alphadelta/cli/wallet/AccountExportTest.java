@@ -52,9 +52,9 @@ class AccountExportTest {
     home = directory.resolve("home");
     HomeLayout layout = new HomeLayout(home);
     Files.createDirectories(layout.config().getParent());
-    new FormatFile(layout).write(new FileDisk());
+    new FormatFile(layout).writeIfAbsent(new FileDisk());
     Files.writeString(layout.config(), "");
-    new ChainDirectory(new FileDisk(), layout, PAIR.id()).ensure(PAIR);
+    new ChainDirectory(new FileDisk(), layout, PAIR.id()).createIfAbsent(PAIR);
     new ChainPointer(new FileDisk(), layout).pointAt(PAIR.id());
     for (int i = 1; i <= 4; i++) {
       chains.alphaBlock(
@@ -92,7 +92,7 @@ class AccountExportTest {
     for (int i = 1; i <= 9; i++) {
       PublicKey owner = Actors.v(i);
       earlier
-          .existing(owner)
+          .findAccount(owner)
           .ifPresent(held -> balances.put(owner, new Account(held.balance(), 0)));
     }
     assertThat(

@@ -61,7 +61,7 @@ class AccountShowTest {
 
   @BeforeEach
   void servesAnAccountWithSevenCreditsOnAlpha(@TempDir Path directory) throws IOException {
-    pins = Files.writeString(directory.resolve("pins.json"), PinFile.text(Pairs.pins(PAIR)));
+    pins = Files.writeString(directory.resolve("pins.json"), PinFile.format(Pairs.pins(PAIR)));
     node = new StubServer();
     node.on("GET /network/genesis", GenesisPairJson.of(PAIR))
         .on("GET /network/genesis/hash", PairJson.of(PAIR.id()))
@@ -69,7 +69,7 @@ class AccountShowTest {
             "GET /network/genesis/certificate",
             new GenesisCertificateJson(
                 PairJson.of(PAIR.id()),
-                Json.list(Pairs.attestations(PAIR, 1, 3), AttestationJson::of),
+                Json.mapList(Pairs.attestations(PAIR, 1, 3), AttestationJson::of),
                 List.of()));
     serve(
         chains.alphaBlock(
@@ -211,6 +211,6 @@ class AccountShowTest {
     StateKey key = new StateKey(Mappings.program(kind), Mappings.ACCOUNT, address.toString());
     return new StateApi.Version(
             head.chain(), head.height(), head.hash(), state.root(), Optional.empty(), 0)
-        .entry(state.prove(key).orElseThrow(), true);
+        .toEntryJson(state.prove(key).orElseThrow(), true);
   }
 }

@@ -37,22 +37,22 @@ final class FakeMachine implements MachinePort {
   }
 
   @Override
-  public List<Listed> listed() {
+  public List<Listed> runningMachines() {
     return List.copyOf(database.values());
   }
 
   @Override
   public List<ListenAddress> addresses() {
-    return listed().stream().map(Listed::address).toList();
+    return runningMachines().stream().map(Listed::address).toList();
   }
 
   @Override
-  public void list(Listed self) {
+  public void publishOwnEntry(Listed self) {
     database.put(name, self);
   }
 
   @Override
-  public void compare(List<MachineView> views) {
+  public void setOtherViews(List<MachineView> views) {
     others = views;
   }
 }

@@ -35,9 +35,9 @@ class JoinRuleTest {
 
   @Test
   void exactlyOneOfTwoClustersYields() {
-    assertThat(of(A, List.of(A, B, C), A, B, C).givesWay(Set.of(A))).isTrue();
-    assertThat(of(B, List.of(A, B, C), A, B, C).givesWay(Set.of(B, C))).isFalse();
-    assertThat(of(A, List.of(A, B), A, B).givesWay(Set.of(A))).isFalse();
-    assertThat(of(B, List.of(A, B), A, B).givesWay(Set.of(B))).isTrue();
+    assertThat(of(A, List.of(A, B, C), A, B, C).mustDissolve(Set.of(A))).isTrue();
+    assertThat(of(B, List.of(A, B, C), A, B, C).mustDissolve(Set.of(B, C))).isFalse();
+    assertThat(of(A, List.of(A, B), A, B).mustDissolve(Set.of(A))).isFalse();
+    assertThat(of(B, List.of(A, B), A, B).mustDissolve(Set.of(B))).isTrue();
   }
 }

@@ -72,7 +72,7 @@ class MachinesTest {
     Host(String name) {
       address = new ListenAddress(name, 1);
       machine = new FakeMachine(name, database);
-      machine.list(new MachinePort.Listed(address, false));
+      machine.publishOwnEntry(new MachinePort.Listed(address, false));
       machines = new Machines(this, machine, votes, nanos::get);
     }
 
@@ -104,7 +104,7 @@ class MachinesTest {
   }
 
   private Runnable serve(long epoch) {
-    return holder.machines.serve(
+    return holder.machines.serveAdminRequests(
         epoch,
         () -> isHeld,
         (request, deadline) -> {
@@ -119,7 +119,7 @@ class MachinesTest {
   }
 
   private HolderPort.Outcome forward() {
-    return standby.machines.holder().forward(LARGE, deadline());
+    return standby.machines.holderPort().forward(LARGE, deadline());
   }
 
   /** Runs an action just before the first message of a kind, which is then lost or delivered. */
@@ -150,7 +150,7 @@ class MachinesTest {
   @Test
   void aDelayedOrderDoesNotExtendTheDeadline() {
     List<Duration> left = new CopyOnWriteArrayList<>();
-    holder.machines.serve(
+    holder.machines.serveAdminRequests(
         1,
         () -> true,
         (request, deadline) -> {
@@ -225,7 +225,11 @@ class MachinesTest {
             () ->
                 LongStream.range(0, 9)
                     .allMatch(
-                        at -> standby.votes.at(chain, at).equals(holder.votes.at(chain, at))));
+                        at ->
+                            standby
+                                .votes
+                                .votesAt(chain, at)
+                                .equals(holder.votes.votesAt(chain, at))));
   }
 
   @Test
@@ -256,7 +260,10 @@ class MachinesTest {
     database.remove("m2");
     holder.machine.server = "second primary";
     await()
-        .until(() -> standby.machine.others.stream().anyMatch(standby.machine.view()::contradicts));
+        .until(
+            () ->
+                standby.machine.others.stream()
+                    .anyMatch(standby.machine.view()::usesOtherServerThan));
   }
 
   @Test
@@ -266,7 +273,7 @@ class MachinesTest {
     atFirst(
         RequestDeclined.class,
         false,
-        () -> standby.machines.serve(2, () -> true, (request, deadline) -> local));
+        () -> standby.machines.serveAdminRequests(2, () -> true, (request, deadline) -> local));
 
     assertThat(forward()).isEqualTo(local);
     assertThat(executed).isEmpty();
@@ -274,7 +281,7 @@ class MachinesTest {
 
   @Test
   void aFormerHolderForwardsItsOwnRequests() {
-    standby.machines.serve(
+    standby.machines.serveAdminRequests(
         0,
         () -> false,
         (request, deadline) -> {
@@ -288,7 +295,7 @@ class MachinesTest {
   @ValueSource(ints = {202, 409, 503})
   void anErrorAtTheEndOfATermIsAnUnknownOutcomeAndIsNotRepeated(int status) {
     AdminResponse response = new AdminResponse(status, "text/plain", Bytes.EMPTY);
-    holder.machines.serve(
+    holder.machines.serveAdminRequests(
         1,
         () -> true,
         (request, deadline) -> {
@@ -296,7 +303,7 @@ class MachinesTest {
           return response;
         });
 
-    assertThat(holder.machines.holder().forward(LARGE, deadline()))
+    assertThat(holder.machines.holderPort().forward(LARGE, deadline()))
         .isEqualTo(status == 202 ? response : OUTCOME_UNKNOWN);
     assertThat(executed).isEmpty();
   }

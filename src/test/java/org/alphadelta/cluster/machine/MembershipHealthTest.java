@@ -20,9 +20,9 @@ class MembershipHealthTest {
 
   private boolean isLostAfter(int looks, JoinRule rule, ListenAddress... roster) {
     for (int poll = 0; poll < looks; poll++) {
-      health.poll(rule, Set.of(roster));
+      health.recordPoll(rule, Set.of(roster));
     }
-    return health.isLost();
+    return health.mustRejoin();
   }
 
   @Test

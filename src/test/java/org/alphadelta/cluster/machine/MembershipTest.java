@@ -74,11 +74,13 @@ class MembershipTest {
     FakeMachine second = start("m2", 3, key, database);
     awaitRoster(first, "m2");
     awaitRoster(second, "m1");
-    running.getFirst().serve(1, () -> true, (request, deadline) -> MachinesTest.ACCEPTED);
+    running
+        .getFirst()
+        .serveAdminRequests(1, () -> true, (request, deadline) -> MachinesTest.ACCEPTED);
     assertThat(
             running
                 .getLast()
-                .holder()
+                .holderPort()
                 .forward(MachinesTest.LARGE, RequestDeadline.after(Duration.ofSeconds(10))))
         .isEqualTo(MachinesTest.ACCEPTED);
 
@@ -106,7 +108,7 @@ class MembershipTest {
             Adapter.toClassic(
                 system.systemActorOf(Behaviors.ignore(), "transport", Props.empty())));
 
-    Membership.end(system, Duration.ofMillis(500));
+    Membership.terminate(system, Duration.ofMillis(500));
 
     assertThat(system.getWhenTerminated()).succeedsWithin(PATIENCE);
   }

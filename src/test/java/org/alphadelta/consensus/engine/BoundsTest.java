@@ -42,7 +42,7 @@ class BoundsTest {
     for (int i = 0; i < MANY; i++) {
       stage.proposal(0, value(i));
     }
-    assertThat(stage.driver().proposals.of(0)).hasSize(ProposalKeeper.MAX_PER_ROUND);
+    assertThat(stage.driver().proposals.inRound(0)).hasSize(ProposalKeeper.MAX_PER_ROUND);
   }
 
   @Test
@@ -112,14 +112,14 @@ class BoundsTest {
     for (ConsensusMessage message :
         List.of(forgedPolka(stage), proposalWithBody(stage, large).message())) {
       for (int i = 0; i < MANY; i++) {
-        next.keep(new EngineInput.Receive(member(stage.committee, i), message), stage.committee);
+        next.offer(new EngineInput.Receive(member(stage.committee, i), message), stage.committee);
       }
     }
     assertThat(next.messages())
         .hasSize(4 * NextHeightBuffer.MAX_MESSAGES)
         .filteredOn(ConsensusMessage.PolkaMessage.class::isInstance)
         .hasSize(4 * NextHeightBuffer.MAX_POLKAS);
-    assertThat(next.take(1))
+    assertThat(next.drain(1))
         .filteredOn(
             in ->
                 in.message() instanceof ConsensusMessage.ProposalMessage m && m.body().isPresent())
@@ -132,9 +132,9 @@ class BoundsTest {
     EngineStage stage = new EngineStage(4, 3).ready();
     NextHeightBuffer next = new NextHeightBuffer(Proposers.ROTATING);
     EngineInput.Receive kept = proposalWithBody(stage, BODY_A);
-    next.keep(kept, stage.committee);
-    next.forget(kept.peer().name());
-    assertThat(next.take(1)).isEmpty();
+    next.offer(kept, stage.committee);
+    next.forgetPeer(kept.peer().name());
+    assertThat(next.drain(1)).isEmpty();
   }
 
   @Test
@@ -190,7 +190,7 @@ class BoundsTest {
             .mapToObj(i -> stage.vote(VoteType.PREVOTE, 1, 0, Optional.empty(), i))
             .toList();
     return new ConsensusMessage.PolkaMessage(
-        PolkaCertificate.of(1, 0, EngineStage.A, Driver.signatures(nil)));
+        PolkaCertificate.of(1, 0, EngineStage.A, Driver.toSignatures(nil)));
   }
 
   @Test
@@ -215,8 +215,8 @@ class BoundsTest {
     PeerLimits limits = new PeerLimits(committee);
     for (int i = 0; i < MANY; i++) {
       for (PublicKey author : committee.keys()) {
-        assertThat(limits.hasRoomFor(outsider(i), author)).isFalse();
-        limits.hasRoomFor(member(committee, i), author);
+        assertThat(limits.tryAdmitFutureVote(outsider(i), author)).isFalse();
+        limits.tryAdmitFutureVote(member(committee, i), author);
       }
     }
     assertThat(limits.used).hasSize(committee.size() * committee.size());
@@ -226,7 +226,7 @@ class BoundsTest {
   void outsidersShareOneQuota() {
     PeerLimits limits = new PeerLimits(DriverStage.committee(4));
     for (int i = 0; i < MANY; i++) {
-      limits.servesHeight(outsider(i));
+      limits.tryAdmitHeightQuery(outsider(i));
     }
     assertThat(limits.used).hasSize(1);
   }
@@ -234,13 +234,13 @@ class BoundsTest {
   @Test
   void answersOfAFewOutsidersAreRemembered() {
     HeightState height = height();
-    height.exchange();
+    height.enterExchanging();
     List<PublicKey> outsiders = new ArrayList<>();
     for (int i = 0; i < MANY; i++) {
       outsiders.add(KeeperTraces.key("outsider " + i));
-      height.answered(outsiders.getLast());
+      height.recordAnswer(outsiders.getLast());
     }
-    height.committee.keys().forEach(height::answered);
+    height.committee.keys().forEach(height::recordAnswer);
     assertThat(outsiders).filteredOn(k -> !height.awaitsAnswer(k)).hasSizeLessThan(MANY / 10);
     assertThat(height.committee.keys()).noneMatch(height::awaitsAnswer);
   }

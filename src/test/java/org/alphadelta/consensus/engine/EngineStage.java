@@ -93,7 +93,7 @@ public final class EngineStage {
     this.keys = new ArrayList<>(committee.keys());
     keys.add(KeeperTraces.key("stranger"));
 
-    this.record = Optional.of(SignRecord.fresh(CHAIN, new ValidatorId(keys.get(self))));
+    this.record = Optional.of(SignRecord.initial(CHAIN, new ValidatorId(keys.get(self))));
     this.held = ValidatorKeys.of(signer(keys.get(self)));
     this.engine = engine();
   }

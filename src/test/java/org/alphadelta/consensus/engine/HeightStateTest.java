@@ -20,26 +20,29 @@ import org.junit.jupiter.params.provider.EnumSource;
 class HeightStateTest {
   @Test
   void aHeightBeginsByReadingItsLog() {
-    assertThat(in(REPLAYING).is(REPLAYING)).isTrue();
+    assertThat(in(REPLAYING).isInPhase(REPLAYING)).isTrue();
   }
 
   @ParameterizedTest
   @EnumSource
   void anExchangeBeginsAfterTheReplayOnly(Phase phase) {
-    goes(phase, HeightState::exchange, phase == REPLAYING ? Optional.of(EXCHANGING) : NOWHERE);
+    goes(
+        phase,
+        HeightState::enterExchanging,
+        phase == REPLAYING ? Optional.of(EXCHANGING) : NOWHERE);
   }
 
   @ParameterizedTest
   @EnumSource
   void aHeightPausesAfterTheReplayOrTheExchange(Phase phase) {
     boolean may = phase == REPLAYING || phase == EXCHANGING;
-    goes(phase, HeightState::pause, may ? Optional.of(PAUSING) : NOWHERE);
+    goes(phase, HeightState::enterPausing, may ? Optional.of(PAUSING) : NOWHERE);
   }
 
   @ParameterizedTest
   @EnumSource
   void aHeightActsAfterThePauseOnly(Phase phase) {
-    goes(phase, HeightState::act, phase == PAUSING ? Optional.of(ACTING) : NOWHERE);
+    goes(phase, HeightState::enterActing, phase == PAUSING ? Optional.of(ACTING) : NOWHERE);
   }
 
   @ParameterizedTest
@@ -68,22 +71,23 @@ class HeightStateTest {
     } else {
       assertThatIllegalStateException().isThrownBy(() -> step.of(height));
     }
-    assertThat(Stream.of(Phase.values()).filter(height::is)).containsExactly(to.orElse(from));
+    assertThat(Stream.of(Phase.values()).filter(height::isInPhase))
+        .containsExactly(to.orElse(from));
   }
 
   private static HeightState in(Phase phase) {
     HeightState height = BoundsTest.height();
     switch (phase) {
       case REPLAYING -> {}
-      case EXCHANGING -> height.exchange();
-      case PAUSING -> height.pause();
+      case EXCHANGING -> height.enterExchanging();
+      case PAUSING -> height.enterPausing();
       case ACTING -> {
-        height.pause();
-        height.act();
+        height.enterPausing();
+        height.enterActing();
       }
       case CLOSED -> height.close();
       case OVERTAKEN -> {
-        height.exchange();
+        height.enterExchanging();
         height.close();
       }
     }

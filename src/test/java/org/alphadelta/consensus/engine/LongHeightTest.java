@@ -245,7 +245,7 @@ class LongHeightTest {
         1,
         round,
         value,
-        Driver.signatures(
+        Driver.toSignatures(
             voters.mapToObj(i -> stage.vote(PREVOTE, 1, round, Optional.of(value), i)).toList()));
   }
 

@@ -72,7 +72,7 @@ class RemoteSigningTest {
 
   private final class Elsewhere implements SignerChannel {
     @Override
-    public Reply<SignRecord> recall(Optional<OwnMessage> seen) {
+    public Reply<SignRecord> requestSigningState(Optional<OwnMessage> seen) {
       if (mood == Mood.AWAY) {
         throw new SignerUnavailable("gone");
       }
@@ -85,16 +85,16 @@ class RemoteSigningTest {
     }
 
     @Override
-    public Reply<Signature> sign(SignRequest request) {
+    public Reply<Signature> requestSignature(SignRequest request) {
       if (mood == Mood.REFUSING) {
         throw new SignerRefused(Rejection.of("no", "No."));
       }
       asked.add(request);
       Signature signature =
           EngineStage.sign(stage.keys.get(3), request.message().signingBytes(EngineStage.CHAIN));
-      OwnMessage signed = request.signed(signature);
+      OwnMessage signed = request.toSignedMessage(signature);
       HeightMemory memory = state.memory().with(signed);
-      state = state.signed(signed).with(request.polka().map(memory::lockedBy).orElse(memory));
+      state = state.withSigned(signed).with(request.polka().map(memory::withLock).orElse(memory));
       return () -> {
         if (mood == Mood.LOSING) {
           throw new SignerUnavailable("gone");
@@ -104,7 +104,7 @@ class RemoteSigningTest {
     }
 
     @Override
-    public void leave() {}
+    public void reportChainLeft() {}
   }
 
   private EngineStage startedWhile(Mood now) {
@@ -217,10 +217,10 @@ class RemoteSigningTest {
         IntStream.of(0, 1, 3).mapToObj(voter -> stage.vote(PRECOMMIT, 1, 0, VALUE, voter)).toList();
     state =
         state
-            .signed(new OwnMessage.OfVote(stage.vote(PREVOTE, 2, 0, NIL, 3)))
+            .withSigned(new OwnMessage.OfVote(stage.vote(PREVOTE, 2, 0, NIL, 3)))
             .with(
-                HeightMemory.EMPTY.after(
-                    CommitCertificate.of(1, 0, A, Driver.signatures(precommits))));
+                HeightMemory.EMPTY.withParentCommit(
+                    CommitCertificate.of(1, 0, A, Driver.toSignatures(precommits))));
   }
 
   @Test
@@ -254,7 +254,7 @@ class RemoteSigningTest {
   @Test
   void aRebuiltNodeResendsNoProposalWithoutItsPolka() {
     BlockProposal again = new BlockProposal(1, 3, A, Optional.of(0), own(PREVOTE).validator());
-    new Elsewhere().sign(SignRequest.of(again, Optional.empty(), List.of()));
+    new Elsewhere().requestSignature(SignRequest.of(again, Optional.empty(), List.of()));
     startedWhile(Mood.AWAY);
     answered();
     assertThat(stage.broadcasts())
@@ -264,7 +264,7 @@ class RemoteSigningTest {
   @Test
   void showsTheSignerASignatureThatItHasNotMadeAndRunsOn() {
     startedWhile(Mood.PROMPT);
-    state = state.signed(new OwnMessage.OfVote(stage.vote(PREVOTE, 1, 0, VALUE, 3)));
+    state = state.withSigned(new OwnMessage.OfVote(stage.vote(PREVOTE, 1, 0, VALUE, 3)));
     stage.hearsVotes(PREVOTE, 0, VALUE, 3).doesNotStop();
     answered();
     assertThat(proofs).isEmpty();
@@ -308,7 +308,7 @@ class RemoteSigningTest {
     PublicKey self = stage.keys.get(3);
     BlockProposal outOfTurn = new BlockProposal(1, 0, A, Optional.empty(), self);
     Signature signature = EngineStage.sign(self, outOfTurn.signingBytes(EngineStage.CHAIN));
-    List<VoteSignature> alone = Driver.signatures(List.of(stage.vote(PREVOTE, 1, 0, VALUE, 0)));
+    List<VoteSignature> alone = Driver.toSignatures(List.of(stage.vote(PREVOTE, 1, 0, VALUE, 0)));
     state =
         state.with(
             new HeightMemory(

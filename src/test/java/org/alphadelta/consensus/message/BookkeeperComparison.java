@@ -67,15 +67,15 @@ final class BookkeeperComparison {
     tally.compare(where + " voters", weighed(round.path("votesAddressesWeights")), voters);
     for (VoteType type : VoteType.values()) {
       JsonNode theirs = round.path(type == VoteType.PREVOTE ? "prevotes" : "precommits");
-      VoteCount count = ours.count(type, number);
+      VoteCount count = ours.tally(type, number);
       tally.compare(where + " " + type, count(theirs), count(count));
       tally.compare(where + " received " + type, received(theirs), received(count, type, number));
     }
   }
 
   private static boolean silent(VoteKeeper ours, int round, String address) {
-    return ours.vote(VoteType.PREVOTE, round, KeeperTraces.key(address)).isEmpty()
-        && ours.vote(VoteType.PRECOMMIT, round, KeeperTraces.key(address)).isEmpty();
+    return ours.findVote(VoteType.PREVOTE, round, KeeperTraces.key(address)).isEmpty()
+        && ours.findVote(VoteType.PRECOMMIT, round, KeeperTraces.key(address)).isEmpty();
   }
 
   private static SortedSet<String> received(JsonNode count) {

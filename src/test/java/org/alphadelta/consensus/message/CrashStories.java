@@ -63,7 +63,7 @@ public class CrashStories {
     EngineStage stage = new EngineStage(4, 1).ready().hearsProposal(0, BODY_A);
     stage.hearsVotes(VoteType.PREVOTE, 0, VALUE_A, 0, 2).elapses(TimeoutKind.PRECOMMIT, 0);
     assertThat(proposals(stage)).hasSize(1);
-    SignRecord stopped = stage.record().stoppedAfter(0);
+    SignRecord stopped = stage.record().withTerminalMark(0);
     stage.withRecord(Optional.of(stopped)).restart().ready().doesNotStop();
     stage.elapses(TimeoutKind.PROPOSE, 1).elapses(TimeoutKind.PREVOTE, 1).doesNotStop();
     stage.hearsVotes(VoteType.PRECOMMIT, 0, VALUE_A, 0, 2);
@@ -154,7 +154,8 @@ public class CrashStories {
     stage.hearsVotes(VoteType.PREVOTE, 0, VALUE_A, 0, 1, 2);
     OwnMessage prevote = new OwnMessage.OfVote(stage.vote(VoteType.PREVOTE, 1, 0, VALUE_A, 3));
     SignRecord prevoted =
-        SignRecord.fresh(EngineStage.CHAIN, new ValidatorId(stage.keys.get(3))).signed(prevote);
+        SignRecord.initial(EngineStage.CHAIN, new ValidatorId(stage.keys.get(3)))
+            .withSigned(prevote);
     stage.withRecord(Optional.of(prevoted)).powerLoss().start(1);
     assertThat(stage.votesSaid()).isEmpty();
     stage.answers(1, 0, List.of()).answers(1, 1, List.of());
@@ -208,8 +209,8 @@ public class CrashStories {
   void rule24_aSignStateAheadOfTheLedgerStops() {
     EngineStage stage = new EngineStage(4, 3).ready().elapses(TimeoutKind.PROPOSE, 0);
     SignRecord ahead =
-        SignRecord.fresh(EngineStage.CHAIN, new ValidatorId(stage.keys.get(3)))
-            .signed(new OwnMessage.OfVote(stage.vote(VoteType.PREVOTE, 7, 0, NIL, 3)));
+        SignRecord.initial(EngineStage.CHAIN, new ValidatorId(stage.keys.get(3)))
+            .withSigned(new OwnMessage.OfVote(stage.vote(VoteType.PREVOTE, 7, 0, NIL, 3)));
     new EngineStage(4, 3).withRecord(Optional.of(ahead)).start(1).stops("ahead of the block store");
   }
 
@@ -219,7 +220,7 @@ public class CrashStories {
     EngineStage stage = new EngineStage(4, 3).ready().elapses(TimeoutKind.PROPOSE, 0);
     stage.hearsVotes(VoteType.PREVOTE, 0, NIL, 0, 1, 2).powerLossAfterSignature();
     stage.withRecord(
-        Optional.of(stage.record().raisedTo(new Position(1, 1, SigningStep.PROPOSAL))));
+        Optional.of(stage.record().withRaisedWatermark(new Position(1, 1, SigningStep.PROPOSAL))));
     stage.restart().ready().doesNotStop().hearsVotes(VoteType.PRECOMMIT, 0, NIL, 0, 1, 2);
     stage.elapses(TimeoutKind.PRECOMMIT, 0).elapses(TimeoutKind.PROPOSE, 1);
     assertThat(stage.votesSaid()).extracting(Vote::round).containsExactly(1);
@@ -230,9 +231,9 @@ public class CrashStories {
   /** Returns one of two validators whose disk was lost, and whose operator resumes at height 1. */
   private static EngineStage resumed(int self) {
     EngineStage stage = new EngineStage(2, self);
-    SignRecord fresh = SignRecord.fresh(EngineStage.CHAIN, new ValidatorId(stage.keys.get(self)));
+    SignRecord fresh = SignRecord.initial(EngineStage.CHAIN, new ValidatorId(stage.keys.get(self)));
     return stage
-        .withRecord(Optional.of(fresh.raisedTo(new Position(1, 0, SigningStep.NONE))))
+        .withRecord(Optional.of(fresh.withRaisedWatermark(new Position(1, 0, SigningStep.NONE))))
         .start(1);
   }
 
@@ -290,7 +291,7 @@ public class CrashStories {
     EngineStage stage = new EngineStage(4, 3).ready().elapses(TimeoutKind.PROPOSE, 0);
     stage
         .withRecord(
-            Optional.of(SignRecord.fresh(EngineStage.CHAIN, new ValidatorId(stage.keys.get(3)))))
+            Optional.of(SignRecord.initial(EngineStage.CHAIN, new ValidatorId(stage.keys.get(3)))))
         .restart()
         .start(1)
         .stops("disagree");
@@ -391,7 +392,9 @@ public class CrashStories {
     assertThat(stage.record().watermark()).isEqualTo(new Position(1, 0, SigningStep.PREVOTE));
     stage.on(new EngineInput.SeeOwn(stage.vote(VoteType.PREVOTE, 1, 0, NIL, 3))).doesNotStop();
     stage
-        .withRecord(Optional.of(stage.record().raisedTo(new Position(9, 3, SigningStep.PRECOMMIT))))
+        .withRecord(
+            Optional.of(
+                stage.record().withRaisedWatermark(new Position(9, 3, SigningStep.PRECOMMIT))))
         .restart();
     for (long height : new long[] {1, 4, 9}) {
       stage

@@ -125,7 +125,8 @@ public final class DriverStage {
       votes.add(vote(VoteType.PREVOTE, round, Optional.of(value), i));
     }
     return on(
-        new DriverInput.PolkaSeen(PolkaCertificate.of(1, round, value, Driver.signatures(votes))));
+        new DriverInput.PolkaSeen(
+            PolkaCertificate.of(1, round, value, Driver.toSignatures(votes))));
   }
 
   public DriverStage elapses(TimeoutKind kind, int round) {

@@ -62,14 +62,15 @@ public record Inbox(Committee committee, List<SignedVote> possible, int deliveri
     JsonNode input = Itf.value(first);
     if (Itf.tag(input).equals("ProposalAndCommitAndValidCInput")) {
       JsonNode committed = Itf.value(input);
-      return keeper.quorum(
+      return keeper.hasQuorumFor(
           VoteType.PRECOMMIT,
           Itf.number(Itf.part(committed, 0)),
           Optional.of(Itf.id(Itf.part(committed, 1).asText())));
     }
     int round = keeper.rounds().isEmpty() ? 0 : keeper.rounds().getLast();
     boolean quorum =
-        keeper.quorumAny(VoteType.PREVOTE, round) || keeper.quorumAny(VoteType.PRECOMMIT, round);
+        keeper.hasQuorumForAny(VoteType.PREVOTE, round)
+            || keeper.hasQuorumForAny(VoteType.PRECOMMIT, round);
     return (quorum ? round : 0)
         == (Itf.tag(first).equals("StartDInput") ? 0 : Itf.number(Itf.value(input)));
   }

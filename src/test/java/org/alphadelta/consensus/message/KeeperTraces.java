@@ -35,7 +35,7 @@ public final class KeeperTraces {
     }
     tally.compare(
         name + " step 0 output", "none", threshold(states.getFirst().path("lastEmitted")));
-    VoteKeeper ours = VoteKeeper.weighted(weights);
+    VoteKeeper ours = VoteKeeper.ofWeights(weights);
     int height = Itf.number(states.getFirst().path("bookkeeper").path("height"));
     BookkeeperComparison books = new BookkeeperComparison(tally, validators);
     Differences known = new Differences();
@@ -101,8 +101,8 @@ public final class KeeperTraces {
     }
 
     private static boolean stands(String expected, Vote vote, VoteKeeper keeper) {
-      boolean value = keeper.quorum(vote.type(), vote.round(), vote.value());
-      boolean any = keeper.quorumAny(vote.type(), vote.round());
+      boolean value = keeper.hasQuorumFor(vote.type(), vote.round(), vote.value());
+      boolean any = keeper.hasQuorumForAny(vote.type(), vote.round());
       return switch (vote.type()) {
         case PREVOTE ->
             value && vote.value().isPresent()

@@ -118,10 +118,10 @@ public final class Replica {
                   one.height(),
                   one.round(),
                   one.value().orElseThrow(),
-                  Driver.signatures(signed))));
+                  Driver.toSignatures(signed))));
     } else {
       signed.forEach(s -> feed(new DriverInput.VoteSeen(s)));
-      if (Quorum.agreement(
+      if (Quorum.isConsensusQuorum(
           signed.stream().map(s -> s.vote().validator()).distinct().count(), committee.size())) {
         committed.add(one);
       }
@@ -139,7 +139,7 @@ public final class Replica {
       Hash value = vote.value().orElseThrow();
       if (driver.round().step() != Step.DECIDED
           && driver.isValid(value)
-          && driver.proposals.names(vote.round(), value)) {
+          && driver.proposals.hasProposalFor(vote.round(), value)) {
         driver = decided(driver, new RoundInput.ProposalAndPrecommitQuorum(vote.round(), value));
         actual.add("decide " + vote.round() + " " + value);
       }

@@ -28,12 +28,12 @@ class AwaitedVotersTest {
   @Test
   void aRoundWaitsForThoseWithoutAVoteInItsFirstOpenStep() {
     vote(PREVOTE, 0, 1, 2);
-    assertThat(votes.awaited(0)).containsExactlyInAnyOrder(v(3), v(4));
+    assertThat(votes.awaitedVoters(0)).containsExactlyInAnyOrder(v(3), v(4));
     vote(PREVOTE, 0, 3);
     vote(PRECOMMIT, 0, 1);
     vote(PREVOTE, 1, 4);
-    assertThat(votes.awaited(0)).containsExactlyInAnyOrder(v(2), v(3));
+    assertThat(votes.awaitedVoters(0)).containsExactlyInAnyOrder(v(2), v(3));
     vote(PRECOMMIT, 0, 2, 4);
-    assertThat(votes.awaited(0)).isEmpty();
+    assertThat(votes.awaitedVoters(0)).isEmpty();
   }
 }

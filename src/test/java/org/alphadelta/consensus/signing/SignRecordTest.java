@@ -42,16 +42,17 @@ class SignRecordTest {
   private static final PublicKey OTHER = KeeperTraces.key("another");
   private static final Signature SIGNATURE = EngineStage.sign(KEY, Bytes.utf8("any"));
 
-  private static final SignRecord FRESH = SignRecord.fresh(EngineStage.CHAIN, new ValidatorId(KEY));
+  private static final SignRecord FRESH =
+      SignRecord.initial(EngineStage.CHAIN, new ValidatorId(KEY));
 
   /** A signing state after a prevote for A in round 2 of height 5. */
-  private static final SignRecord PREVOTED = FRESH.signed(vote(PREVOTE, 5, 2, VALUE_A));
+  private static final SignRecord PREVOTED = FRESH.withSigned(vote(PREVOTE, 5, 2, VALUE_A));
 
   static Stream<Arguments> table() {
     OwnMessage prevote = vote(PREVOTE, 5, 2, VALUE_A);
-    SignRecord proposed = FRESH.signed(proposal(5, 2, A));
-    SignRecord markedAt5 = PREVOTED.stoppedAfter(5);
-    SignRecord markedAt6 = PREVOTED.stoppedAfter(6);
+    SignRecord proposed = FRESH.withSigned(proposal(5, 2, A));
+    SignRecord markedAt5 = PREVOTED.withTerminalMark(5);
+    SignRecord markedAt6 = PREVOTED.withTerminalMark(6);
     String below = "sign-below-watermark";
     String differs = "sign-other-content";
     String past = "sign-past-mark";
@@ -87,20 +88,24 @@ class SignRecordTest {
         row("at a mark on the current height", markedAt5, vote(PRECOMMIT, 5, 2, VALUE_A), "fresh"),
         row("at the mark, again", markedAt5, prevote, "repeat"),
         row("above a mark on the current height", markedAt5, proposal(6, 0, A), past),
-        row("a mark below the watermark", PREVOTED.stoppedAfter(4), prevote, past),
+        row("a mark below the watermark", PREVOTED.withTerminalMark(4), prevote, past),
         row(
             "a mark before the first height",
-            FRESH.stoppedAfter(0),
+            FRESH.withTerminalMark(0),
             proposal(1, 0, A),
             "sign-barred"),
-        row("a barred chain", FRESH.raisedTo(Position.BARRED), proposal(1, 0, A), "sign-barred"),
+        row(
+            "a barred chain",
+            FRESH.withRaisedWatermark(Position.BARRED),
+            proposal(1, 0, A),
+            "sign-barred"),
         row("far above the mark", markedAt6, vote(PREVOTE, Long.MAX_VALUE, 0, NIL), past),
 
         // A terminal mark can only be lowered.
-        row("a higher second mark", markedAt6.stoppedAfter(8), proposal(7, 0, A), past),
+        row("a higher second mark", markedAt6.withTerminalMark(8), proposal(7, 0, A), past),
         row(
             "a lower second mark",
-            PREVOTED.stoppedAfter(8).stoppedAfter(6),
+            PREVOTED.withTerminalMark(8).withTerminalMark(6),
             proposal(7, 0, A),
             past),
 
@@ -116,27 +121,27 @@ class SignRecordTest {
   @MethodSource("table")
   void decidesEachSigningRequest(
       String what, SignRecord record, OwnMessage wanted, String expected) {
-    SigningVerdict verdict = record.judge(wanted);
+    SigningVerdict verdict = record.checkSigning(wanted);
     assertThat(word(verdict)).isEqualTo(expected);
     if (verdict instanceof SigningVerdict.Repeat(Signature again)) {
       assertThat(again).isEqualTo(record.last().orElseThrow().signature());
     }
     if (expected.equals("fresh")) {
-      SignRecord after = record.signed(wanted);
+      SignRecord after = record.withSigned(wanted);
       assertThat(after.watermark()).isEqualTo(wanted.position());
       assertThat(after.last()).contains(wanted);
       assertThat(after.lastHeight()).isEqualTo(record.lastHeight());
     } else {
-      assertThatIllegalStateException().isThrownBy(() -> record.signed(wanted));
+      assertThatIllegalStateException().isThrownBy(() -> record.withSigned(wanted));
     }
   }
 
   @Test
   void countsTheMessagesOfItsHeight() {
-    SignRecord twice = PREVOTED.signed(vote(PRECOMMIT, 5, 2, VALUE_A));
+    SignRecord twice = PREVOTED.withSigned(vote(PRECOMMIT, 5, 2, VALUE_A));
     assertThat(PREVOTED.ordinal()).isEqualTo(1);
     assertThat(twice.ordinal()).isEqualTo(2);
-    assertThat(twice.signed(proposal(6, 0, A)).ordinal()).isEqualTo(1);
+    assertThat(twice.withSigned(proposal(6, 0, A)).ordinal()).isEqualTo(1);
   }
 
   /**
@@ -154,10 +159,11 @@ class SignRecordTest {
 
   @Test
   void aWatermarkOnlyRises() {
-    assertThatIllegalArgumentException().isThrownBy(() -> PREVOTED.raisedTo(PREVOTED.watermark()));
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> PREVOTED.raisedTo(new Position(5, 2, SigningStep.PROPOSAL)));
-    assertThat(PREVOTED.raisedTo(new Position(5, 2, SigningStep.PRECOMMIT)).ordinal())
+        .isThrownBy(() -> PREVOTED.withRaisedWatermark(PREVOTED.watermark()));
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> PREVOTED.withRaisedWatermark(new Position(5, 2, SigningStep.PROPOSAL)));
+    assertThat(PREVOTED.withRaisedWatermark(new Position(5, 2, SigningStep.PRECOMMIT)).ordinal())
         .isEqualTo(PREVOTED.ordinal());
     assertThat(raised().ordinal()).isZero();
   }
@@ -165,8 +171,9 @@ class SignRecordTest {
   @Test
   void tellsARaisedWatermarkFromASignedOneAndFromAStub() {
     assertThat(raised().isRaised()).isTrue();
-    assertThat(List.of(FRESH, PREVOTED, PREVOTED.atSigner())).noneMatch(SignRecord::isRaised);
-    assertThat(PREVOTED.atSigner().isAtSigner()).isTrue();
+    assertThat(List.of(FRESH, PREVOTED, PREVOTED.toRemoteSignerStub()))
+        .noneMatch(SignRecord::isRaised);
+    assertThat(PREVOTED.toRemoteSignerStub().isAtSigner()).isTrue();
     assertThat(raised().isAtSigner()).isFalse();
   }
 
@@ -176,15 +183,17 @@ class SignRecordTest {
     assertThat(raised().isRaisedWithin(8)).isFalse();
     assertThat(PREVOTED.isRaisedWithin(5)).isFalse();
     assertThat(FRESH.covering(7).isRaisedWithin(7)).isFalse();
-    assertThat(FRESH.raisedTo(new Position(7, 0, SigningStep.NONE)).isAtStartOfHeight()).isTrue();
+    assertThat(FRESH.withRaisedWatermark(new Position(7, 0, SigningStep.NONE)).isAtStartOfHeight())
+        .isTrue();
     assertThat(List.of(FRESH, raised())).noneMatch(SignRecord::isAtStartOfHeight);
   }
 
   @Test
   void coveringBarsWholeHeightsAndLowersNothing() {
     SignRecord covered = FRESH.covering(1);
-    assertThat(word(covered.judge(vote(PRECOMMIT, 1, 99, NIL)))).isEqualTo("sign-below-watermark");
-    assertThat(word(covered.judge(proposal(2, 0, A)))).isEqualTo("fresh");
+    assertThat(word(covered.checkSigning(vote(PRECOMMIT, 1, 99, NIL))))
+        .isEqualTo("sign-below-watermark");
+    assertThat(word(covered.checkSigning(proposal(2, 0, A)))).isEqualTo("fresh");
     assertThat(covered.covering(1)).isEqualTo(covered);
     assertThat(PREVOTED.covering(4)).isEqualTo(PREVOTED);
     assertThat(FRESH.covering(0)).isEqualTo(FRESH);
@@ -209,7 +218,7 @@ class SignRecordTest {
   }
 
   private static SignRecord raised() {
-    return PREVOTED.raisedTo(new Position(7, 0, SigningStep.PRECOMMIT));
+    return PREVOTED.withRaisedWatermark(new Position(7, 0, SigningStep.PRECOMMIT));
   }
 
   private static String word(SigningVerdict verdict) {

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class VoteGapsTest {
   private static final SignRecord FRESH =
-      SignRecord.fresh(Pairs.testnet(4).id().chain(ChainKind.ALPHA), new ValidatorId(v(1)));
+      SignRecord.initial(Pairs.testnet(4).id().chain(ChainKind.ALPHA), new ValidatorId(v(1)));
 
   @ParameterizedTest(name = "{0}")
   @CsvSource(
@@ -51,13 +51,13 @@ class VoteGapsTest {
       List<String> words = Splitter.on('=').splitToList(step);
       long height = Long.parseLong(words.getLast());
       switch (words.getFirst()) {
-        case "state" -> gaps.loaded(FRESH.signed(vote(height)));
-        case "raised" -> gaps.loaded(FRESH.covering(height));
-        case "vote" -> gaps.signed(vote(height));
-        case "ask" -> gaps.requested(height);
-        case "queue" -> gaps.queued(height);
-        case "block" -> gaps.settled(height);
-        case "decided" -> gaps.decided(height);
+        case "state" -> gaps.onStateLoaded(FRESH.withSigned(vote(height)));
+        case "raised" -> gaps.onStateLoaded(FRESH.covering(height));
+        case "vote" -> gaps.onSigned(vote(height));
+        case "ask" -> gaps.onSignatureRequested(height);
+        case "queue" -> gaps.setQueuedHeight(height);
+        case "block" -> gaps.onHeightFinished(height);
+        case "decided" -> gaps.onDecided(height);
         case "end" -> gaps.endAfter(height);
         default -> gaps.abandon();
       }

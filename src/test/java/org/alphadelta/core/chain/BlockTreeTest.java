@@ -30,8 +30,8 @@ class BlockTreeTest {
     for (int height = 1; height <= BLOCKS; height++) {
       Header header = header(height, MerkleTree.root(leaves));
       headers.add(header);
-      leaves.add(MerkleTree.leaf(header.hash().bytes()));
-      completed.add(BlockTree.completedBy(BlockId.of(header), this::completed));
+      leaves.add(MerkleTree.leafHash(header.hash().bytes()));
+      completed.add(BlockTree.subtreesCompletedBy(BlockId.of(header), this::completed));
     }
   }
 
@@ -57,7 +57,7 @@ class BlockTreeTest {
   @Test
   void everyProofHoldsAndHasThePathOfTheRfc() {
     for (int under = 2; under <= BLOCKS; under++) {
-      var paths = MerkleTree.paths(leaves.subList(0, under - 1));
+      var paths = MerkleTree.auditPaths(leaves.subList(0, under - 1));
       for (int height = 1; height < under; height++) {
         assertThat(proof(height, under).path()).isEqualTo(paths.apply(height - 1));
         assertThat(proof(height, under).check(block(under))).isEmpty();

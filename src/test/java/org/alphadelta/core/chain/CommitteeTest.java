@@ -94,7 +94,7 @@ class CommitteeTest {
   @ParameterizedTest(name = "{0} members tolerate {1}")
   @CsvSource({"0,0", "1,0", "2,0", "3,0", "4,1", "6,1", "7,2", "10,3", "13,4", "200,66"})
   void toleratesLessThanAThird(int size, int faults) {
-    assertThat(committee(size).tolerates()).isEqualTo(faults);
+    assertThat(committee(size).toleratedFaults()).isEqualTo(faults);
   }
 
   private static Committee committee(int size) {

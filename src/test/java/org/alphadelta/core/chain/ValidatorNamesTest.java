@@ -17,14 +17,14 @@ class ValidatorNamesTest {
 
   private final Member alice = member(ONE, "alice");
   private final ValidatorNames names =
-      ValidatorNames.NONE.following(List.of(Committee.of(List.of(alice))));
+      ValidatorNames.NONE.withCommittees(List.of(Committee.of(List.of(alice))));
 
   @Test
   void aNameFollowsARotation() {
     Committee now = Committee.of(List.of(alice.with(TWO.key())));
-    ValidatorNames later = names.withOwn(List.of(ONE.key())).following(List.of(now));
+    ValidatorNames later = names.withOwn(List.of(ONE.key())).withCommittees(List.of(now));
 
-    assertThat(later.in(ONE + ", " + TWO + ", " + THREE))
+    assertThat(later.nameAddressesIn(ONE + ", " + TWO + ", " + THREE))
         .isEqualTo(
             "alice (%s, earlier key), alice (%s, this node), %s", ONE.brief(), TWO.brief(), THREE);
     assertThat(later.ownKey(now)).contains(TWO.key());
@@ -34,14 +34,15 @@ class ValidatorNamesTest {
   @Test
   void marksAnUnnamedOwnValidatorOnce() {
     ValidatorNames mine = names.withOwn(List.of(THREE.key()));
-    assertThat(mine.in(mine.in(THREE.toString()))).isEqualTo(THREE + " (this node)");
+    assertThat(mine.nameAddressesIn(mine.nameAddressesIn(THREE.toString())))
+        .isEqualTo(THREE + " (this node)");
   }
 
   @Test
   void keepsAddressesThatAreToBeCopiedOrApproved() {
     String command = "--to " + ONE + " " + ONE + "=5";
-    assertThat(names.in(command)).isEqualTo(command);
-    assertThat(names.inFull(ONE.toString())).isEqualTo("alice (" + ONE + ")");
+    assertThat(names.nameAddressesIn(command)).isEqualTo(command);
+    assertThat(names.nameFullAddressesIn(ONE.toString())).isEqualTo("alice (" + ONE + ")");
   }
 
   @Test
@@ -82,7 +83,7 @@ class ValidatorNamesTest {
   }
 
   private static Member member(Address address, String name) {
-    return new Member(address.key(), Role.PUBLIC).named(Optional.of(new DisplayName(name)));
+    return new Member(address.key(), Role.PUBLIC).withName(Optional.of(new DisplayName(name)));
   }
 
   private static Address address(int number) {

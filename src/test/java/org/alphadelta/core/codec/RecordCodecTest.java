@@ -75,7 +75,7 @@ class RecordCodecTest {
 
     assertThat(CODEC.encode(SAMPLE)).isEqualTo(bytes);
     assertThat(CODEC.decode(bytes).toOptional()).contains(SAMPLE);
-    assertThat(CODEC.lines())
+    assertThat(CODEC.schemaLines())
         .extracting(Codec.Line::name)
         .containsExactly("time_millis", "chain", "even", "words");
   }
@@ -86,7 +86,7 @@ class RecordCodecTest {
   void nameAndLimitsFollowFromTheRecord() {
     Codec<SmallPiece> codec = Codec.forType(SmallPiece.class);
     assertThat(codec.type()).isEqualTo("small piece");
-    assertThat(codec.cap()).isEqualTo(Codec.SMALL_BYTES + 2);
+    assertThat(codec.maxBytes()).isEqualTo(Codec.SMALL_BYTES + 2);
     assertThat(new SmallPiece(hex("6162")).canonical()).isEqualTo(hex("0a02 6162"));
     assertThat(codec.decode(hex("0a02 6162")).toOptional()).isPresent();
     assertThat(codec.decode(hex("0a03 616263")).toOptional()).isEmpty();
@@ -119,7 +119,7 @@ class RecordCodecTest {
     FieldType<Integer> half = FieldType.UINT32.as(n -> 2 * n, n -> n / 2);
 
     assertThat(codec(Even.class).with(1, half).encode(new Even(6))).isEqualTo(hex("0803"));
-    assertThatIllegalStateException().isThrownBy(codec(Even.class).with(2, half)::lines);
+    assertThatIllegalStateException().isThrownBy(codec(Even.class).with(2, half)::schemaLines);
   }
 
   private record Unnumbered(@Field(1) long first, long second) {}

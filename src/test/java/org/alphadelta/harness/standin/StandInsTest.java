@@ -55,7 +55,7 @@ class StandInsTest {
       pair(
           Optional.empty(),
           kind ->
-              REAL.first(
+              REAL.firstGenesisParameters(
                   NetworkId.DEVNET,
                   kind,
                   CHAIN,
@@ -73,12 +73,13 @@ class StandInsTest {
 
   private static GenesisPair pair(
       Optional<Hash> before, Function<ChainKind, GenesisParameters> each) {
-    return GenesisGenerator.pair(each.apply(ChainKind.ALPHA), each.apply(ChainKind.DELTA), before);
+    return GenesisGenerator.generatePair(
+        each.apply(ChainKind.ALPHA), each.apply(ChainKind.DELTA), before);
   }
 
   private static GenesisParameters proposed(ChainKind kind, long gate) {
     return GenesisParameters.of(NetworkId.DEVNET, 1, kind, CHAIN, gate, REAL.committee(), List.of())
-        .inheriting();
+        .withInheritedAccounts();
   }
 
   private static RehearsalPlan plan(long gate) {
@@ -151,7 +152,7 @@ class StandInsTest {
   @Test
   void theTargetHasTheProposedParametersButNeverTheProposedHashes() {
     RehearsalPlan plan = plan(10);
-    GenesisPair target = pair(Optional.of(SOURCE.id().alpha()), plan::target);
+    GenesisPair target = pair(Optional.of(SOURCE.id().alpha()), plan::targetParameters);
 
     for (ChainKind kind : ChainKind.values()) {
       assertThat(target.of(kind).parameters())
@@ -173,7 +174,7 @@ class StandInsTest {
 
   @Test
   void aLongWaitOfDeltaIsCalculated() {
-    assertThat(plan(1_000).target(ChainKind.DELTA).deltaMinAlphaBlocks()).isEqualTo(115);
+    assertThat(plan(1_000).targetParameters(ChainKind.DELTA).deltaMinAlphaBlocks()).isEqualTo(115);
     assertThat(plan(1_000).skippedMillis(ChainKind.DELTA)).isEqualTo(885 * 2_000);
   }
 
@@ -181,23 +182,26 @@ class StandInsTest {
   void aFaultOfTheRealGenesisIsNotHiddenByTheStandIns() throws IOException {
     // Only the committees differ, and a rehearsal replaces both.
     GenesisPair wrong =
-        StandIns.write(
+        StandIns.writeGenesis(
             directory,
             Optional.of(SOURCE.id().alpha()),
-            kind -> kind == ChainKind.ALPHA ? proposed(kind, 10) : plan(10).target(kind));
+            kind -> kind == ChainKind.ALPHA ? proposed(kind, 10) : plan(10).targetParameters(kind));
 
     fails(
         ExitCode.NO,
-        () -> RealUpgrade.rebuilt(wrong.alpha().header(), wrong.delta().header(), directory));
+        () ->
+            RealUpgrade.rebuildGenesis(wrong.alpha().header(), wrong.delta().header(), directory));
     fails(
         ExitCode.CANNOT_TELL,
-        () -> RealUpgrade.rebuilt(SOURCE.alpha().header(), SOURCE.delta().header(), directory));
+        () ->
+            RealUpgrade.rebuildGenesis(
+                SOURCE.alpha().header(), SOURCE.delta().header(), directory));
   }
 
   @Test
   void readingAHomeLeavesItUnchanged() throws IOException {
     HomeLayout home = new HomeLayout(directory.resolve("home"));
-    new ChainDirectory(new FileDisk(), home, SOURCE.id()).ensure(SOURCE);
+    new ChainDirectory(new FileDisk(), home, SOURCE.id()).createIfAbsent(SOURCE);
     new ChainPointer(new FileDisk(), home).pointAt(SOURCE.id());
     for (ChainKind kind : ChainKind.values()) {
       try (LevelBlockStore store = LevelBlockStore.open(home.blocks(SOURCE.id(), kind))) {
@@ -207,8 +211,8 @@ class StandInsTest {
     Map<Path, String> before = Fixture.contents(home.root());
 
     try (HomeState state = HomeState.read(home.root(), new Headroom(directory, () -> false))) {
-      assertThat(state.copy(ChainKind.ALPHA, List.of(), directory).supply()).isEqualTo(5);
-      assertThat(state.copy(ChainKind.DELTA, List.of(), directory).supply()).isEqualTo(6);
+      assertThat(state.copyBalances(ChainKind.ALPHA, List.of(), directory).supply()).isEqualTo(5);
+      assertThat(state.copyBalances(ChainKind.DELTA, List.of(), directory).supply()).isEqualTo(6);
     }
 
     assertThat(Fixture.contents(home.root())).isEqualTo(before);
@@ -231,6 +235,6 @@ class StandInsTest {
   void aCopyThatWouldFillTheDiskIsRefused() {
     fails(
         ExitCode.NO_ROOM,
-        () -> new Headroom(directory, () -> false).requireNodes(1, Long.MAX_VALUE));
+        () -> new Headroom(directory, () -> false).requireRoomForNodes(1, Long.MAX_VALUE));
   }
 }

@@ -68,9 +68,9 @@ public final class BadNight {
   }
 
   BadNight at(long second, NodeEvent event) {
-    HashLinked<NodeEvent> next = end.next(event, Histories.CODECS, millis(second));
+    HashLinked<NodeEvent> next = end.linkEvent(event, Histories.CODECS, millis(second));
     records.add(next.record());
-    end = end.after(next);
+    end = end.withRecord(next);
     return this;
   }
 

@@ -29,9 +29,9 @@ class ConditionStoryTest {
   private HashChain end = HashChain.start(Streams.NODE);
 
   private void at(long minute, NodeEvent event) {
-    HashLinked<NodeEvent> next = end.next(event, Histories.CODECS, minute * MINUTE);
+    HashLinked<NodeEvent> next = end.linkEvent(event, Histories.CODECS, minute * MINUTE);
     records.add(next.record());
-    end = end.after(next);
+    end = end.withRecord(next);
   }
 
   private void stalls(long minute, long height) {
@@ -69,9 +69,9 @@ class ConditionStoryTest {
     assertThat(told())
         .satisfiesExactly(
             verdict -> assertThat(verdict).startsWith("None is active"),
-            start -> assertThat(start).contains(Timeline.time(10 * MINUTE), "why"),
+            start -> assertThat(start).contains(Timeline.formatTime(10 * MINUTE), "why"),
             change -> assertThat(change).contains(seven.stream().map(PublicKey::brief).toList()),
-            over -> assertThat(over).contains(Timeline.time(101 * MINUTE), "1 h 30 min"));
+            over -> assertThat(over).contains(Timeline.formatTime(101 * MINUTE), "1 h 30 min"));
   }
 
   private void takes(long minute, String machine) {
@@ -79,7 +79,7 @@ class ConditionStoryTest {
   }
 
   private List<Story.Sentence> lastStop() {
-    return NodeStories.stop(Optional.empty(), RecordSource.of(records), Histories.CODECS)
+    return NodeStories.explainStop(Optional.empty(), RecordSource.of(records), Histories.CODECS)
         .sentences();
   }
 
@@ -94,7 +94,7 @@ class ConditionStoryTest {
     }
     takes(20, "m2");
     ends(20, Optional.empty());
-    assertThat(told().getLast()).contains("m1", Timeline.time(20 * MINUTE));
+    assertThat(told().getLast()).contains("m1", Timeline.formatTime(20 * MINUTE));
     assertThat(lastStop().getFirst().toString()).contains("node@m1", "[node 4]");
 
     stalls(21, 7);
@@ -127,6 +127,6 @@ class ConditionStoryTest {
 
     stalls(40, 8);
     at(45, new NodeEvent.NodeStopped(0, "told to stop"));
-    assertThat(told().getLast()).contains("5 min 0 s", Timeline.time(45 * MINUTE));
+    assertThat(told().getLast()).contains("5 min 0 s", Timeline.formatTime(45 * MINUTE));
   }
 }

@@ -43,7 +43,8 @@ class MissedStoryTest {
   private static MissedStory ofCluster(Map<String, BadNight> byStream) {
     SortedMap<String, List<StoredEntry>> streams = new TreeMap<>();
     byStream.forEach(
-        (name, night) -> streams.put(name, RecordSource.of(night.records()).page("node", 1, 99)));
+        (name, night) ->
+            streams.put(name, RecordSource.of(night.records()).readPage("node", 1, 99)));
     return MissedStory.of(new RecordSource.Listed(streams), Histories.CODECS, Long.MAX_VALUE);
   }
 
@@ -66,7 +67,7 @@ class MissedStoryTest {
   }
 
   private static void assertUnrecorded(MissedStory story, long from, long until) {
-    assertThat(story.only(Kind.UNRECORDED))
+    assertThat(story.incidentsOf(Kind.UNRECORDED))
         .extracting(Incident::span)
         .containsExactly(new TimeSpan(from, until));
   }
@@ -94,8 +95,8 @@ class MissedStoryTest {
   void aPeriodSelectsByTheTimesOfTheBlocks() {
     MissedStory story = told(BadNight.sample(""));
 
-    assertThat(story.between(millis(4_000), millis(4_001)).incidents()).hasSize(1);
-    assertThat(story.between(millis(7_231), millis(8_000)).incidents()).isEmpty();
+    assertThat(story.limitToPeriod(millis(4_000), millis(4_001)).incidents()).hasSize(1);
+    assertThat(story.limitToPeriod(millis(7_231), millis(8_000)).incidents()).isEmpty();
   }
 
   @Test
@@ -109,7 +110,7 @@ class MissedStoryTest {
   void saysWhatTheJournalCannotKnow() {
     List<JournalRecord> night = BadNight.sample("");
     assertUnrecorded(told(night), millis(25_000), millis(27_990));
-    assertUnrecorded(told(night).between(millis(-5), millis(5)), 0, millis(0));
+    assertUnrecorded(told(night).limitToPeriod(millis(-5), millis(5)), 0, millis(0));
 
     assertUnrecorded(told(List.of(night.get(0), night.get(3))), millis(0), millis(7_200));
     assertUnrecorded(
@@ -178,7 +179,7 @@ class MissedStoryTest {
   void journalsThatBeganTogetherAreCompleteFromTheFirstBeginning() {
     MissedStory story = joined(ofValidator(1), ofValidator(2), new BadNight().starts(60, "1"));
 
-    assertUnrecorded(story.between(story.beginsMillis(), millis(99)), 0, millis(60));
+    assertUnrecorded(story.limitToPeriod(story.beginsMillis(), millis(99)), 0, millis(60));
   }
 
   @Test

@@ -52,9 +52,10 @@ class ProposalStoryTest {
     var vote =
         new AdminEvent.AdminRequested(
             "alice", "", "cast-vote", "", Optional.of(Histories.PROPOSAL));
-    List<AdminEvent> requests = new ArrayList<>(Collections.nCopies(600, vote.ended("refused")));
-    requests.add(vote.ended(AdminEvent.ACCEPTED));
-    requests.add(vote.ended("refused"));
+    List<AdminEvent> requests =
+        new ArrayList<>(Collections.nCopies(600, vote.toOutcome("refused")));
+    requests.add(vote.toOutcome(AdminEvent.ACCEPTED));
+    requests.add(vote.toOutcome("refused"));
     List<JournalRecord> records =
         new ArrayList<>(Histories.stream("governor", Histories.governor()));
     records.addAll(Histories.stream(stream, requests));
@@ -135,7 +136,8 @@ class ProposalStoryTest {
   @Test
   void evidenceBeginsWithItsOffendersAndCitesEveryProof() {
     List<Story.Sentence> told =
-        NodeStories.evidence(RecordSource.of(Histories.records()), Histories.CODECS).sentences();
+        NodeStories.explainEvidence(RecordSource.of(Histories.records()), Histories.CODECS)
+            .sentences();
 
     assertThat(told.getFirst().events())
         .hasSize(told.size() - 1)

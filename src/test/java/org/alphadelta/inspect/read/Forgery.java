@@ -61,7 +61,7 @@ public final class Forgery {
       for (JournalRecord record : records) {
         int number = numbers.computeIfAbsent(record.stream(), name -> numbers.size() + FIRST);
         db.put(key(1, 0, number), record.stream().getBytes(StandardCharsets.UTF_8));
-        db.put(key(number, record.sequence(), 0), AkkaEnvelope.of(record));
+        db.put(key(number, record.sequence(), 0), AkkaEnvelope.encode(record));
         db.put(
             key(number, 0, 0), ByteBuffer.allocate(Long.BYTES).putLong(record.sequence()).array());
       }
@@ -80,7 +80,7 @@ public final class Forgery {
             JournalRecord record = records.next();
             int number = numbers.computeIfAbsent(record.stream(), name -> numbers.size() + FIRST);
             batch.put(key(1, 0, number), record.stream().getBytes(StandardCharsets.UTF_8));
-            batch.put(key(number, record.sequence(), 0), AkkaEnvelope.of(record));
+            batch.put(key(number, record.sequence(), 0), AkkaEnvelope.encode(record));
             batch.put(
                 key(number, 0, 0),
                 ByteBuffer.allocate(Long.BYTES).putLong(record.sequence()).array());
@@ -109,7 +109,7 @@ public final class Forgery {
                   previous,
                   r.correlation(),
                   r.cause())
-              .linked();
+              .withComputedLink();
       previous = next.link();
       linked.add(next);
     }
@@ -124,7 +124,7 @@ public final class Forgery {
   static List<JournalRecord> records(RecordSource source, String stream) {
     List<JournalRecord> records = new ArrayList<>();
     source
-        .page(stream, 1, Integer.MAX_VALUE)
+        .readPage(stream, 1, Integer.MAX_VALUE)
         .forEach(entry -> records.add(((StoredEntry.Recorded) entry).record()));
     return records;
   }

@@ -40,7 +40,7 @@ public enum KeyFault {
     SortedMap<String, Integer> numbers = files.numbers();
     int governor = Objects.requireNonNull(numbers.get("governor"));
     int free = Collections.max(numbers.values()) + 1;
-    long highest = files.highest("governor").orElseThrow();
+    long highest = files.storedSequenceCounter("governor").orElseThrow();
     try (DB db = LevelEngine.NATIVE.open(journal)) {
       switch (this) {
         case SECOND_NUMBER -> db.put(key(1, 0, free), text("governor"));

@@ -78,8 +78,8 @@ class MergedTimelineTest {
     List<Line> lines = new ArrayList<>();
     MergedTimeline merged = new MergedTimeline(lines::add);
     for (Copy copy : List.of(copy("a", YES, 5, 6), copy("b", YES, 5, 6), copy("c", NO, 5, 6))) {
-      merged.read(List.of(List.of(copy).iterator()));
-      merged.release(merged.lines());
+      merged.merge(List.of(List.of(copy).iterator()));
+      merged.emitLinesUpTo(merged.lineCount());
     }
 
     assertThat(told(lines)).hasSize(3).endsWith("[c]!");
@@ -92,7 +92,7 @@ class MergedTimelineTest {
             .mapToObj(time -> copy("a", OWN, time, time))
             .iterator();
 
-    assertThat(new MergedTimeline(line -> false).read(List.of(flood))).isFalse();
+    assertThat(new MergedTimeline(line -> false).merge(List.of(flood))).isFalse();
   }
 
   @Test
@@ -104,7 +104,7 @@ class MergedTimelineTest {
                     new ValidatorNames(new TreeMap<>(Map.of(Actors.v(1), new DisplayName(name)))))
             .toList();
 
-    assertThat(ValidatorNames.agreed(claims).names()).isEmpty();
+    assertThat(ValidatorNames.mergeUndisputed(claims).names()).isEmpty();
   }
 
   /** Names with the same first letter are views of one journal. */
@@ -118,7 +118,8 @@ class MergedTimelineTest {
   }
 
   private static List<Line> merge(Copy... copies) {
-    return MergedTimeline.all(Stream.of(copies).map(copy -> List.of(copy).iterator()).toList());
+    return MergedTimeline.mergeAll(
+        Stream.of(copies).map(copy -> List.of(copy).iterator()).toList());
   }
 
   private static List<String> told(List<Line> lines) {

@@ -70,7 +70,7 @@ class StoppedJournalTest {
   @BeforeAll
   static void writeAJournal() throws IOException {
     written = home("written");
-    HomeLock lock = ((HomeLock.Taken) HomeLock.take(written)).lock();
+    HomeLock lock = ((HomeLock.Taken) HomeLock.tryAcquire(written)).lock();
     try {
       Map<String, List<? extends Canonical>> first = new LinkedHashMap<>();
       first.put("genesis", Histories.genesis());
@@ -165,9 +165,9 @@ class StoppedJournalTest {
     Bytes envelope =
         new CanonicalWriter().element(1, text).uint(2, 1).text(3, first.stream()).toBytes();
     try (DB db = LevelEngine.NATIVE.open(home.journal())) {
-      db.put(AkkaKey.name(Forgery.FIRST), Bytes.utf8(first.stream()).toArray());
-      db.put(AkkaKey.record(Forgery.FIRST, 0), Longs.toByteArray(1));
-      db.put(AkkaKey.record(Forgery.FIRST, 1), envelope.toArray());
+      db.put(AkkaKey.encodeNameKey(Forgery.FIRST), Bytes.utf8(first.stream()).toArray());
+      db.put(AkkaKey.encodeRecordKey(Forgery.FIRST, 0), Longs.toByteArray(1));
+      db.put(AkkaKey.encodeRecordKey(Forgery.FIRST, 1), envelope.toArray());
     }
     VerificationReport report = verify(home);
     assertThat(report.findings()).extracting(Finding::kind).containsExactly(Finding.Kind.WRONG);
@@ -269,13 +269,13 @@ class StoppedJournalTest {
       public CommandHandler<Persist, HashLinked<?>, HashChain> commandHandler() {
         return (chain, command) ->
             Effect()
-                .persist(chain.next(command.event(), Histories.CODECS, 5))
+                .persist(chain.linkEvent(command.event(), Histories.CODECS, 5))
                 .thenRun((HashChain after) -> command.done().tell(after.sequence()));
       }
 
       @Override
       public EventHandler<HashChain, HashLinked<?>> eventHandler() {
-        return HashChain::after;
+        return HashChain::withRecord;
       }
     };
   }

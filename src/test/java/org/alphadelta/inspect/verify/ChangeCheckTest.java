@@ -99,7 +99,7 @@ class ChangeCheckTest {
       assertThat(Histories.CODECS.occurredMillis(dated.get(i)))
           .isEqualTo(store.header(place.height()).orElseThrow().timeMillis());
       assertThat(dated.get(i).manifest()).endsWith(".2");
-      assertThat(Histories.CODECS.ownMillis(undated.get(i))).isEmpty();
+      assertThat(Histories.CODECS.findEventTimeMillis(undated.get(i))).isEmpty();
     }
     assertThat(stores.blockMillis(FromBlock.Place.onAlpha(1, Histories.CHAIN))).isEmpty();
     var facts = DecidedFacts.of(RecordSource.of(dated), RecordSource.of(undated), Histories.CODECS);
@@ -107,8 +107,8 @@ class ChangeCheckTest {
   }
 
   private List<JournalRecord> recorded(OpenStores stores) {
-    return ChangeVoter.start()
-        .link(Observed.allAt(events, 7), Histories.CODECS, new Causes(), stores)
+    return ChangeVoter.initialState()
+        .linkEvents(Observed.allAt(events, 7), Histories.CODECS, new Causes(), stores)
         .stream()
         .map(HashLinked::record)
         .toList();
@@ -150,13 +150,13 @@ class ChangeCheckTest {
     List<String> found = new ArrayList<>();
     ChangeCheck check = new ChangeCheck();
     for (JournalRecord record : Histories.stream(Streams.VALIDATORS, journal)) {
-      check.see(
+      check.checkEvent(
           record,
           journal.get((int) record.sequence() - 1),
           what -> found.add("order " + record.sequence()));
     }
     Findings findings = new Findings();
-    check.compare(
+    check.compareAlpha(
         chain,
         changes(),
         chains.alpha.committees(),

@@ -80,7 +80,7 @@ class HomeComparisonTest {
     ProposalTerms terms =
         Records.with(Pairs.terms(SOURCE, TARGET, ACTIVATION), "readinessRequired", false);
     id = chains.upgrade(terms, YES);
-    new ChainDirectory(new FileDisk(), home, SOURCE.id()).ensure(SOURCE);
+    new ChainDirectory(new FileDisk(), home, SOURCE.id()).createIfAbsent(SOURCE);
     new ChainPointer(new FileDisk(), home).pointAt(SOURCE.id());
     try (LevelBlockStore alpha = LevelBlockStore.open(home.blocks(SOURCE.id(), ChainKind.ALPHA));
         LevelBlockStore delta = LevelBlockStore.open(home.blocks(SOURCE.id(), ChainKind.DELTA))) {
@@ -137,11 +137,11 @@ class HomeComparisonTest {
     journal.addAll(Histories.linked("governor", governor));
     journal.addAll(Histories.linked("ratifier", List.of(approved)));
     for (HashLinked<Canonical> next : journal) {
-      comparison.see(next.record(), next.event(), found::add);
-      governance.see(next.record(), next.event());
+      comparison.checkEvent(next.record(), next.event(), found::add);
+      governance.onEvent(next.record(), next.event());
     }
     Findings findings = new Findings();
-    comparison.end(List.of(), findings);
+    comparison.compareWithHome(List.of(), findings);
     findings
         .all()
         .forEach(one -> found.add(one.kind() == Finding.Kind.UNCHECKED ? "unchecked" : one.what()));
@@ -201,8 +201,8 @@ class HomeComparisonTest {
         .anyMatch(what -> what.contains("the file is missing"));
 
     new CertificateStore(new FileDisk(), home)
-        .keep(Pairs.certificate(SOURCE, TARGET, ACTIVATION, YES));
-    new ChainDirectory(new FileDisk(), home, TARGET.id()).ensure(TARGET);
+        .save(Pairs.certificate(SOURCE, TARGET, ACTIVATION, YES));
+    new ChainDirectory(new FileDisk(), home, TARGET.id()).createIfAbsent(TARGET);
     new ChainPointer(new FileDisk(), home).pointAt(TARGET.id());
     assertThat(found(accepted(3), asleep, approved())).containsOnly("unchecked");
   }
@@ -226,7 +226,7 @@ class HomeComparisonTest {
   @Test
   void reportsAVoteThatTheCertificateContradicts() {
     new CertificateStore(new FileDisk(), home)
-        .keep(Pairs.certificate(SOURCE, TARGET, ACTIVATION, YES));
+        .save(Pairs.certificate(SOURCE, TARGET, ACTIVATION, YES));
     assertThat(found(accepted(3), governor(), approved())).isEmpty();
     List<GovernorEvent> forged = withFirstVote(cast -> Records.with(cast, "ballot", Ballot.NO));
     assertThat(found(accepted(3), forged, approved()))
@@ -236,11 +236,11 @@ class HomeComparisonTest {
   @Test
   void aRivalCertificateOfRetiredKeysDoesNotDiscreditTheJournal() {
     UpgradeCertificate real = Pairs.certificate(SOURCE, TARGET, ACTIVATION, YES);
-    new CertificateStore(new FileDisk(), home).keep(real);
-    new CertificateStore(new FileDisk(), home).keep(Generations.resigned(real, 1));
+    new CertificateStore(new FileDisk(), home).save(real);
+    new CertificateStore(new FileDisk(), home).save(Generations.resigned(real, 1));
     assertThat(found(accepted(3), governor(), approved())).isNotEmpty();
     new TrustStore(new FileDisk(), home, Pins.of(SOURCE), TestChains.VERIFIER)
-        .update(known -> known.executed(real.history()));
+        .update(known -> known.withOwnHistory(real.history()));
     assertThat(found(accepted(3), governor(), approved())).isEmpty();
   }
 

@@ -37,8 +37,9 @@ class JournalStreamCheckpointTest {
                 + "\u2014 PeterNeumann"
                 + " x08go/ZJkuBS9UG/SffcvIAQxVBtiFupLLr8pAcElZInNIuGUgYN1FFYC2pZSNXgKvqfqdngotpRZb6KE6RyyBwJnAM=\n");
     String verifierKey = "PeterNeumann+c74f20a3+ARpc2QcUPDhMQegwxbzhKqiBfsVkmqq/LDE4izWy10TW";
-    assertThat(SignedNote.verifierKey("PeterNeumann", key.publicKey())).isEqualTo(verifierKey);
-    assertThat(SignedNote.publicKey(verifierKey)).isEqualTo(key.publicKey());
+    assertThat(SignedNote.formatVerifierKey("PeterNeumann", key.publicKey()))
+        .isEqualTo(verifierKey);
+    assertThat(SignedNote.parseVerifierKey(verifierKey)).isEqualTo(key.publicKey());
     assertThat(note.isSignedBy("PeterNeumann", key.publicKey(), Ed25519.verifier())).isTrue();
     assertThat(note.isSignedBy("EnochRoot", key.publicKey(), Ed25519.verifier())).isFalse();
     SignedNote changed = new SignedNote(text.replace("know", "see"), note.signatures());
@@ -93,6 +94,6 @@ class JournalStreamCheckpointTest {
 
   private static Optional<Finding.Kind> missing(
       JournalStreamCheckpoint known, List<JournalRecord> journal) {
-    return known.missingIn(RecordSource.of(journal)).map(Finding::kind);
+    return known.checkAgainst(RecordSource.of(journal)).map(Finding::kind);
   }
 }

@@ -285,13 +285,13 @@ class JournalVerifierTest {
   void recordsTravelAsJsonWithoutLosingABit() throws Exception {
     ObjectMapper mapper = new ObjectMapper();
     for (JournalRecord record : new History().records()) {
-      ObjectNode json = RecordJson.write(record, Histories.CODECS);
-      assertThat(RecordJson.read(mapper.readTree(json.toString()))).isEqualTo(record);
+      ObjectNode json = RecordJson.toDisplayJson(record, Histories.CODECS);
+      assertThat(RecordJson.parse(mapper.readTree(json.toString()))).isEqualTo(record);
       assertThat(json.get("sentence").asText()).endsWith(".");
     }
     List<JournalRecord> records = new History().records();
     ObjectNode vote =
-        RecordJson.write(records.get(indexOf(records, "governor", 2)), Histories.CODECS);
+        RecordJson.toDisplayJson(records.get(indexOf(records, "governor", 2)), Histories.CODECS);
     assertThat(vote.get("event").toString())
         .isEqualTo(
             "{\"type\":\"VoteRecorded\",\"chain\":\""

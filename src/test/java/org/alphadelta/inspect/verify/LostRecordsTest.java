@@ -32,7 +32,7 @@ class LostRecordsTest {
     Finding found =
         JournalStreamCheckpoint.of(RecordSource.of(whole))
             .getFirst()
-            .missingIn(RecordSource.of(Histories.stream(Streams.NODE, List.of(BEGAN, restored))))
+            .checkAgainst(RecordSource.of(Histories.stream(Streams.NODE, List.of(BEGAN, restored))))
             .orElseThrow();
     assertThat(found.kind()).isEqualTo(Finding.Kind.ROLLED_BACK);
     return found.what();

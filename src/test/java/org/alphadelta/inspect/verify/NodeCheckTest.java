@@ -45,7 +45,7 @@ class NodeCheckTest {
     List<String> found = new ArrayList<>();
     NodeCheck check = new NodeCheck();
     for (int i = 0; i < events.size(); i++) {
-      check.see(records.get(i), events.get(i), found::add);
+      check.checkEvent(records.get(i), events.get(i), found::add);
     }
     return found;
   }

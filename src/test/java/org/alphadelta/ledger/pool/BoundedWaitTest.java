@@ -68,7 +68,7 @@ class BoundedWaitTest {
   private final ChainHead genesis = new TestChains(COMMITTEE, 0).alpha;
   private final BlockContext next =
       Records.with(
-          genesis.next(Optional.empty()),
+          genesis.nextBlockContext(Optional.empty()),
           "parameters",
           Records.with(TestChains.PARAMETERS, "maxBlockBytes", BLOCK));
 
@@ -102,7 +102,8 @@ class BoundedWaitTest {
 
   private SignedTransaction draft(TransactionPool at, PublicKey sender, Payload payload) {
     return new SignedTransaction(
-        new Transaction(genesis.chain(), sender, at.available(sender).nextSequence(), payload),
+        new Transaction(
+            genesis.chain(), sender, at.accountAfterPending(sender).nextSequence(), payload),
         Signature.of(new byte[Signature.LENGTH]));
   }
 
@@ -120,14 +121,15 @@ class BoundedWaitTest {
   }
 
   private void keepWaiting(PublicKey sender, int transfers, int memoBytes) {
-    while (pool.available(sender).nextSequence() - state.account(sender).nextSequence()
+    while (pool.accountAfterPending(sender).nextSequence() - state.account(sender).nextSequence()
         < transfers) {
       assertThat(send(sender, transfer(memoBytes), MEMBER)).isPresent();
     }
   }
 
   private List<SignedTransaction> block(List<SignedTransaction> candidates) {
-    Selection selection = Execution.select(state, next, candidates, (key, text, signed) -> true);
+    Selection selection =
+        Execution.selectTransactions(state, next, candidates, (key, text, signed) -> true);
     assertThat(selection.refused()).isEmpty();
     assertThat(selection.transactions()).hasSameSizeAs(candidates);
     state = selection.executed().state();
@@ -157,7 +159,7 @@ class BoundedWaitTest {
     SignedTransaction second = send(CLIENT, transfer(memoBytes), PORT).orElseThrow();
 
     for (int left = bound(); left > 0; left--) {
-      block(pool.candidates());
+      block(pool.selectCandidates());
       refill.run();
     }
 
@@ -169,7 +171,7 @@ class BoundedWaitTest {
   void oneLongQueueDoesNotDelayAnotherSender() {
     keepWaiting(account(1), 500, LARGE);
     SignedTransaction client = send(CLIENT, transfer(LARGE), PORT).orElseThrow();
-    assertThat(pool.candidates()).contains(client);
+    assertThat(pool.selectCandidates()).contains(client);
   }
 
   @Test
@@ -184,9 +186,9 @@ class BoundedWaitTest {
     keepWaiting(governor(GOVERNORS), 1, LARGE);
     SignedTransaction honest = send(governor(GOVERNORS), vote, MEMBER).orElseThrow();
 
-    block(pool.candidates());
+    block(pool.selectCandidates());
     assertThat(state.account(CLIENT).nextSequence()).isOne();
-    IntStream.range(0, 5).forEach(i -> block(pool.candidates()));
+    IntStream.range(0, 5).forEach(i -> block(pool.selectCandidates()));
     assertThat(pending).doesNotContainKey(honest);
   }
 
@@ -202,7 +204,7 @@ class BoundedWaitTest {
     IntStream.range(10, 20)
         .forEach(i -> send(account(i), transfer(0), Source.ofClients("own", true)));
 
-    assertThat(pool.candidates()).contains(earlier, accepted, known);
+    assertThat(pool.selectCandidates()).contains(earlier, accepted, known);
   }
 
   @Test
@@ -248,7 +250,7 @@ class BoundedWaitTest {
         sent.filter(one -> !isClient && isNext(one)).ifPresent(newest::add);
       }
       block(newest.reversed().stream().filter(pending::containsKey).distinct().limit(20).toList());
-      block(pool.candidates());
+      block(pool.selectCandidates());
       for (var deadline : deadlines.entrySet()) {
         if (deadline.getValue() == own) {
           Transaction due = deadline.getKey().transaction();

@@ -27,11 +27,11 @@ class PartialBlockTest {
     PartialBlock partial =
         PartialBlock.of(
             CompactBlock.of(block, SALT, all.getLast()::equals), List.of(all.get(2), all.get(0)));
-    assertThat(partial.missing().stream()).containsExactly(1, 3);
-    assertThat(partial.block()).isEmpty();
+    assertThat(partial.missingPositions().stream()).containsExactly(1, 3);
+    assertThat(partial.tryAssemble()).isEmpty();
     var response = CompactMessage.MissingRequest.of(ChainKind.ALPHA, partial).answer(all);
     assertThat(response.transactions()).containsExactly(all.get(1), all.get(3));
-    assertThat(partial.with(response.transactions()).block().map(Block::canonical))
+    assertThat(partial.with(response.transactions()).tryAssemble().map(Block::canonical))
         .contains(block.canonical());
   }
 
@@ -40,13 +40,14 @@ class PartialBlockTest {
     byte[] other = new byte[Signature.LENGTH];
     other[0] = 1;
     var twin = new SignedTransaction(all.getFirst().transaction(), Signature.of(other));
-    assertThat(PartialBlock.of(compact(block), List.of(twin)).missing().get(0)).isTrue();
+    assertThat(PartialBlock.of(compact(block), List.of(twin)).missingPositions().get(0)).isTrue();
   }
 
   @Test
   void aRepeatedIdDoesNotMultiplyATransaction() {
     Block repeated = block(1, Actors.v(1), Collections.nCopies(9, all.getFirst()));
-    assertThat(PartialBlock.of(compact(repeated), all).missing().cardinality()).isEqualTo(8);
+    assertThat(PartialBlock.of(compact(repeated), all).missingPositions().cardinality())
+        .isEqualTo(8);
   }
 
   @Test
@@ -59,6 +60,6 @@ class PartialBlockTest {
             List.of(
                 new CompactMessage.CompactBody(ChainKind.ALPHA, compact),
                 CompactMessage.MissingRequest.of(ChainKind.ALPHA, partial)))
-        .allMatch(message -> Frames.encode(message).length() <= message.frameKind().cap());
+        .allMatch(message -> Frames.encode(message).length() <= message.frameKind().maxBytes());
   }
 }

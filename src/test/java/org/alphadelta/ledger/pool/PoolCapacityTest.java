@@ -51,11 +51,11 @@ class PoolCapacityTest {
     PooledTransaction vote = one(0, new Payload.CastVote(PROPOSAL, Ballot.YES));
     for (int i = 0; i < PoolCapacity.MAX_GOVERNANCE; i++) {
       assertThat(room.check(true, new SenderQueue(), MEMBER)).isEmpty();
-      room.added(vote);
+      room.onAdded(vote);
     }
     assertThat(room.check(true, new SenderQueue(), MEMBER)).isPresent();
     assertThat(room.check(false, new SenderQueue(), MEMBER)).isEmpty();
-    room.removed(vote);
+    room.onRemoved(vote);
     assertThat(room.check(true, new SenderQueue(), MEMBER)).isEmpty();
   }
 
@@ -64,15 +64,15 @@ class PoolCapacityTest {
     SenderQueue queue = new SenderQueue();
     queue.add(one(0, new Payload.CastVote(PROPOSAL, Ballot.YES)));
     queue.add(one(1, TestChains.pay(v(2), 1)));
-    queue.settle(new Account(10, 1));
+    queue.removeUsedAndUnfunded(new Account(10, 1));
     assertThat(queue.size()).isEqualTo(1);
-    assertThat(queue.governing()).isZero();
+    assertThat(queue.governanceCount()).isZero();
   }
 
   @Test
   void halfOfTheRoomOfGovernanceIsReservedForEachSendersFirstTransactions() {
     Payload vote = new Payload.CastVote(PROPOSAL, Ballot.YES);
-    Collections.nCopies(PoolCapacity.MAX_GOVERNANCE / 2, one(0, vote)).forEach(room::added);
+    Collections.nCopies(PoolCapacity.MAX_GOVERNANCE / 2, one(0, vote)).forEach(room::onAdded);
     SenderQueue queue = new SenderQueue();
     for (int i = 0; i < PoolCapacity.RESERVED_GOVERNANCE; i++) {
       assertThat(room.check(true, queue, MEMBER)).isEmpty();

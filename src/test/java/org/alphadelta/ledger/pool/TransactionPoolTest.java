@@ -65,7 +65,7 @@ class TransactionPoolTest {
   }
 
   private BlockContext next() {
-    return chains.alpha.next(Optional.empty());
+    return chains.alpha.nextBlockContext(Optional.empty());
   }
 
   private SignedTransaction sign(int from, long sequence, Payload payload) {
@@ -104,11 +104,11 @@ class TransactionPoolTest {
     ChainParameters dear = Records.with(TestChains.PARAMETERS, "transferFee", 101L);
 
     pool.advance(chains.alpha.state(), Records.with(next(), "parameters", dear), List.of());
-    assertThat(pool.candidates()).containsExactly(sent.getFirst());
-    assertThat(pool.available(v(1)).balance()).isEqualTo(499);
+    assertThat(pool.selectCandidates()).containsExactly(sent.getFirst());
+    assertThat(pool.accountAfterPending(v(1)).balance()).isEqualTo(499);
 
     pool.advance(chains.alpha.state(), next(), List.of());
-    assertThat(pool.available(v(1)).balance()).isEqualTo(599);
+    assertThat(pool.accountAfterPending(v(1)).balance()).isEqualTo(599);
     assertThat(pool.size()).isEqualTo(1);
   }
 
@@ -166,7 +166,7 @@ class TransactionPoolTest {
     assertThat(add(pay(2, 1, 399))).as("599 and a fee are gone").isEqualTo("insufficient-balance");
     assertThat(add(pay(2, 1, 398))).isEqualTo("applies");
     assertThat(add(pay(2, 2, 1))).isEqualTo("insufficient-balance");
-    assertThat(pool.available(v(2)).nextSequence()).isEqualTo(2);
+    assertThat(pool.accountAfterPending(v(2)).nextSequence()).isEqualTo(2);
   }
 
   @Test
@@ -193,7 +193,7 @@ class TransactionPoolTest {
     assertThat(checked).hasValue(0);
     assertThat(add(new SignedTransaction(pay(2, 1, 1).transaction(), pay(3, 0, 1).signature())))
         .isEqualTo("bad-signature");
-    assertThat(pool.candidates()).containsExactly(pay(2, 0, 1));
+    assertThat(pool.selectCandidates()).containsExactly(pay(2, 0, 1));
   }
 
   @Test
@@ -230,7 +230,7 @@ class TransactionPoolTest {
     assertThat(code(pool.check(invalid, UNTRUSTED))).isEqualTo("applies");
     assertThat(code(pool.addVerified(invalid, UNTRUSTED))).isEqualTo("applies");
     block();
-    assertThat(pool.candidates()).containsExactly(invalid);
+    assertThat(pool.selectCandidates()).containsExactly(invalid);
     assertThat(checked).hasValue(1);
   }
 
@@ -263,7 +263,7 @@ class TransactionPoolTest {
     }
     assertThat(checked).hasValue(PoolCapacity.MAX_PER_SENDER / 2);
     block(pay(2, 0, 1), pay(2, 1, 1));
-    assertThat(pool.candidates()).hasSize(PoolCapacity.MAX_PER_SENDER / 2 - 2);
+    assertThat(pool.selectCandidates()).hasSize(PoolCapacity.MAX_PER_SENDER / 2 - 2);
     assertThat(checked).hasValue(PoolCapacity.MAX_PER_SENDER / 2);
   }
 
@@ -273,7 +273,7 @@ class TransactionPoolTest {
     add(pay(2, 1, 100));
     add(pay(2, 2, 100));
     block(pay(2, 0, 850));
-    assertThat(pool.candidates()).as("149 are left").containsExactly(pay(2, 1, 100));
+    assertThat(pool.selectCandidates()).as("149 are left").containsExactly(pay(2, 1, 100));
     assertThat(add(pay(2, 2, 47))).isEqualTo("applies");
   }
 
@@ -300,18 +300,18 @@ class TransactionPoolTest {
     assertThat(fill(3, MEMBER)).as("untrusted peers weigh as one").isEqualTo(4);
     assertThat(fill(4, TransactionPool.Source.ofClients("port", false))).isEqualTo(4);
     assertThat(fill(1, UNTRUSTED) + fill(2, OTHER) + fill(3, MEMBER)).isZero();
-    assertThat(Stream.of(1, 2, 3, 4).map(i -> pool.available(v(i)).nextSequence()))
+    assertThat(Stream.of(1, 2, 3, 4).map(i -> pool.accountAfterPending(v(i)).nextSequence()))
         .containsExactly(1L, 1L, 2L, 4L);
   }
 
   /** Adds a sender's transfers until there is no room, and returns their number. */
   private int fill(int sender, TransactionPool.Source source) {
     int added = 0;
-    while (add(pay(sender, pool.available(v(sender)).nextSequence(), 1), source)
+    while (add(pay(sender, pool.accountAfterPending(v(sender)).nextSequence(), 1), source)
         .equals("applies")) {
       added++;
     }
-    assertThat(add(pay(sender, pool.available(v(sender)).nextSequence(), 1), source))
+    assertThat(add(pay(sender, pool.accountAfterPending(v(sender)).nextSequence(), 1), source))
         .isEqualTo("mempool-full");
     return added;
   }
@@ -327,7 +327,7 @@ class TransactionPoolTest {
             add(new SignedTransaction(pay(2, 0, 1).transaction(), pay(2, 1, 1).signature()), OTHER))
         .isEqualTo("bad-signature");
     assertThat(add(pay(1, 4, 1), OTHER)).isEqualTo("mempool-full");
-    assertThat(pool.available(v(1)).nextSequence()).isEqualTo(4);
+    assertThat(pool.accountAfterPending(v(1)).nextSequence()).isEqualTo(4);
   }
 
   @Test
@@ -336,7 +336,7 @@ class TransactionPoolTest {
     pool = pool(2);
     List.of(pay(3, 0, 1), pay(2, 0, 1), vote(2, 1, proposal, Ballot.YES)).forEach(this::add);
     assertThat(add(pay(4, 0, 1), OTHER)).isEqualTo("applies");
-    assertThat(pool.candidates())
+    assertThat(pool.selectCandidates())
         .containsExactly(pay(2, 0, 1), vote(2, 1, proposal, Ballot.YES), pay(4, 0, 1));
   }
 
@@ -348,7 +348,8 @@ class TransactionPoolTest {
     assertThat(add(pay(2, 0, 1))).isEqualTo("mempool-full");
     assertThat(add(vote(2, 0, proposal, Ballot.YES))).isEqualTo("applies");
     assertThat(add(vote(2, 1, proposal, Ballot.YES))).isEqualTo("yes-is-final");
-    assertThat(pool.candidates()).containsExactly(vote(2, 0, proposal, Ballot.YES), pay(1, 1, 1));
+    assertThat(pool.selectCandidates())
+        .containsExactly(vote(2, 0, proposal, Ballot.YES), pay(1, 1, 1));
   }
 
   @Test
@@ -365,7 +366,7 @@ class TransactionPoolTest {
       assertThat(add(vote(2, 1 + i, proposals.get(i / 5), ballots.get(i % 5))))
           .isEqualTo("applies");
     }
-    Payload withdraw = new Payload.WithdrawProposal(state.openOf(v(2)).orElseThrow().id());
+    Payload withdraw = new Payload.WithdrawProposal(state.openProposalOf(v(2)).orElseThrow().id());
     assertThat(add(sign(2, 1 + PoolCapacity.MAX_GOVERNANCE_PER_SENDER, withdraw)))
         .isEqualTo("mempool-full");
     assertThat(add(vote(3, 1, proposals.getFirst(), Ballot.YES))).isEqualTo("applies");
@@ -394,7 +395,7 @@ class TransactionPoolTest {
             new Payload.ProposeChange(
                 new ValidatorChange.Add(application, Role.PUBLIC, Optional.empty()))));
     block();
-    ChangeProposal change = chains.alpha.state().governance().changes().open().getFirst();
+    ChangeProposal change = chains.alpha.state().governance().changes().openChanges().getFirst();
     Payload confirm = new Payload.ConfirmSync(change.id(), change.challenges().getLast());
     for (int i = 0; i < 4; i++) {
       add(pay(2, i, 1));
@@ -403,14 +404,14 @@ class TransactionPoolTest {
     assertThat(add(sign(8, 0, confirm), UNTRUSTED)).isEqualTo("confirmation-not-awaited");
     assertThat(add(sign(9, 0, confirm), UNTRUSTED)).isEqualTo("applies");
     assertThat(add(sign(9, 1, confirm), UNTRUSTED)).isEqualTo("confirmation-not-awaited");
-    assertThat(pool.candidates()).startsWith(sign(9, 0, confirm));
+    assertThat(pool.selectCandidates()).startsWith(sign(9, 0, confirm));
   }
 
   @Test
   void aScheduledChangeDropsPendingProposalsAndKeepsTransfers() {
     block(
         sign(2, 0, new Payload.ProposeChange(new ValidatorChange.Remove(v(4), Optional.empty()))));
-    Hash id = chains.alpha.state().governance().changes().open().getFirst().id();
+    Hash id = chains.alpha.state().governance().changes().openChanges().getFirst().id();
     Payload yes = new Payload.VoteOnChange(id, Ballot.YES);
     assertThat(add(proposalAdding(v(5)))).isEqualTo("applies");
     block(sign(2, 1, yes), sign(3, 0, yes), sign(4, 0, yes));
@@ -418,7 +419,7 @@ class TransactionPoolTest {
     while (chains.alpha.committee().contains(v(4))) {
       block();
     }
-    assertThat(pool.candidates()).containsExactly(pay(4, 1, 1));
+    assertThat(pool.selectCandidates()).containsExactly(pay(4, 1, 1));
   }
 
   @Test
@@ -431,10 +432,10 @@ class TransactionPoolTest {
         < chains.alpha.state().governance().proposal(proposal).orElseThrow().votingEndsHeight()) {
       block();
     }
-    assertThat(pool.candidates()).containsExactly(pay(2, 0, 1));
+    assertThat(pool.selectCandidates()).containsExactly(pay(2, 0, 1));
   }
 
-  /** Compares the mempool with {@link Execution#select} after random operations. */
+  /** Compares the mempool with {@link Execution#selectTransactions} after random operations. */
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6})
   @Tag("slow")
@@ -446,13 +447,14 @@ class TransactionPoolTest {
         block(include(random));
       } else {
         int from = 1 + random.nextInt(4);
-        long sequence = pool.available(v(from)).nextSequence() + (random.nextInt(5) == 0 ? 1 : 0);
+        long sequence =
+            pool.accountAfterPending(v(from)).nextSequence() + (random.nextInt(5) == 0 ? 1 : 0);
         compare(
             random.nextInt(6) == 0
                 ? vote(from, sequence, proposal, Ballot.values()[random.nextInt(3)])
                 : pay(from, sequence, 1 + random.nextInt(300)));
       }
-      assertThat(refused(pool.candidates())).as("seed %d, step %d", seed, step).isEmpty();
+      assertThat(refused(pool.selectCandidates())).as("seed %d, step %d", seed, step).isEmpty();
     }
   }
 
@@ -461,7 +463,7 @@ class TransactionPoolTest {
    * number.
    */
   private SignedTransaction[] include(Random random) {
-    List<SignedTransaction> waiting = pool.candidates();
+    List<SignedTransaction> waiting = pool.selectCandidates();
     List<SignedTransaction> some =
         new ArrayList<>(waiting.subList(0, random.nextInt(waiting.size() + 1)));
     for (int i = 1; i <= 4; i++) {
@@ -469,14 +471,14 @@ class TransactionPoolTest {
         some.addFirst(TestChains.sign(chains.alpha, Actors.pair(i), TestChains.pay(v(4), 200)));
       }
     }
-    return Execution.select(chains.alpha.state(), next(), some, TestChains.VERIFIER)
+    return Execution.selectTransactions(chains.alpha.state(), next(), some, TestChains.VERIFIER)
         .transactions()
         .toArray(SignedTransaction[]::new);
   }
 
   private void compare(SignedTransaction one) {
     List<SignedTransaction> before =
-        pool.candidates().stream()
+        pool.selectCandidates().stream()
             .filter(t -> t.transaction().sender().equals(one.transaction().sender()))
             .toList();
     List<SignedTransaction> all = new ArrayList<>(before);
@@ -487,7 +489,8 @@ class TransactionPoolTest {
 
   private List<Rejection> refused(List<SignedTransaction> transactions) {
     return List.copyOf(
-        Execution.select(chains.alpha.state(), next(), transactions, TestChains.VERIFIER)
+        Execution.selectTransactions(
+                chains.alpha.state(), next(), transactions, TestChains.VERIFIER)
             .refused()
             .values());
   }

@@ -32,12 +32,12 @@ class TransactionTrackerTest {
     var signed =
         new SignedTransaction(
             new Transaction(model.chain(), key, sequence, model.payload()), MODEL.signature());
-    tracker.added(signed, PEER, 0);
+    tracker.onAdded(signed, PEER, 0);
     return signed;
   }
 
   private List<SignedTransaction> offered(long second) {
-    return tracker.offers(second * 1_000).stream()
+    return tracker.takeDueOffers(second * 1_000).stream()
         .flatMap(offer -> offer.transactions().stream())
         .toList();
   }
@@ -63,7 +63,7 @@ class TransactionTrackerTest {
     List<SignedTransaction> all = new ArrayList<>();
     for (long second = 3; second < 6; second++) {
       for (SignedTransaction eager : firsts.subList(0, 3)) {
-        tracker.submitted(eager, true, second * 1_000);
+        tracker.onSubmitted(eager, true, second * 1_000);
       }
       List<SignedTransaction> offered = offered(second);
       assertThat(offered).hasSize(TransactionTracker.MAX_OFFERED);
@@ -87,23 +87,24 @@ class TransactionTrackerTest {
   @Test
   void aLongQueueIsStuckOnlyIfBlocksTakeItTooSlowly() {
     List<SignedTransaction> queue = LongStream.range(0, 200).mapToObj(i -> add(1, i)).toList();
-    queue.subList(0, 100).forEach(tracker::included);
+    queue.subList(0, 100).forEach(tracker::onIncluded);
 
-    assertThat(tracker.stuck(4_999)).isEmpty();
-    assertThat(tracker.stuck(5_000)).containsExactly(queue.getFirst().transaction().sender());
+    assertThat(tracker.stuckSenders(4_999)).isEmpty();
+    assertThat(tracker.stuckSenders(5_000))
+        .containsExactly(queue.getFirst().transaction().sender());
   }
 
   @Test
   void gossipDoesNotPushOutTheRecordOfAClient() {
     SignedTransaction local = add(0, 0);
-    tracker.submitted(local, false, 0);
-    tracker.dropped(local, DropReasons.EXPIRED, 0);
+    tracker.onSubmitted(local, false, 0);
+    tracker.onDropped(local, DropReasons.EXPIRED, 0);
     List<SignedTransaction> gossip =
         LongStream.rangeClosed(0, TransactionTracker.MAX_DROPPED_OF_PEERS)
             .mapToObj(sequence -> add(1, sequence))
             .toList();
 
-    gossip.forEach(signed -> tracker.dropped(signed, DropReasons.EXPIRED, 0));
+    gossip.forEach(signed -> tracker.onDropped(signed, DropReasons.EXPIRED, 0));
 
     assertThat(tracker.fate(local.id(), 0)).isPresent();
     assertThat(tracker.fate(gossip.get(0).id(), 0)).isEmpty();
@@ -113,9 +114,9 @@ class TransactionTrackerTest {
   @Test
   void aDroppedTransactionThatAnotherNodeIncludesIsNoLongerDropped() {
     SignedTransaction signed = add(0, 0);
-    tracker.dropped(signed, DropReasons.EXPIRED, 0);
+    tracker.onDropped(signed, DropReasons.EXPIRED, 0);
 
-    tracker.included(signed);
+    tracker.onIncluded(signed);
 
     assertThat(tracker.fate(signed.id(), 0)).isEmpty();
   }

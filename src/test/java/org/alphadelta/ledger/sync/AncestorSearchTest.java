@@ -34,50 +34,55 @@ class AncestorSearchTest {
   }
 
   private AncestorQuery ask(String peer, long nowMillis) {
-    return search.due(List.of(peer), nowMillis).getFirst().query();
+    return search.takeDueRequests(List.of(peer), nowMillis).getFirst().query();
   }
 
   private List<String> asked(List<String> peers, long nowMillis) {
-    return search.due(peers, nowMillis).stream().map(AncestorSearch.Ask::peer).toList();
+    return search.takeDueRequests(peers, nowMillis).stream().map(AncestorSearch.Ask::peer).toList();
   }
 
   private void answers(String peer, long height) {
     AncestorQuery query = new AncestorQuery(CHAINS.alpha.chain(), height, TOP);
-    assertThat(search.take(peer, query, query.answer(STORE))).isEmpty();
+    assertThat(search.onResponse(peer, query, query.answer(STORE))).isEmpty();
   }
 
   @Test
   void refusesAFalseProofAndATrueProofOfAnotherHeight() {
-    search.hashAt(3, TOP);
+    search.findOrRequestHash(3, TOP);
     Optional<AncestorProof> forged =
-        STORE.prove(3, 9).map(proof -> Records.with(proof, "ancestor", new BlockId(3, hash(4))));
+        STORE
+            .proveAncestor(3, 9)
+            .map(proof -> Records.with(proof, "ancestor", new BlockId(3, hash(4))));
 
-    assertThat(search.take("forger", ask("forger", 0), forged).map(Rejection::code))
+    assertThat(search.onResponse("forger", ask("forger", 0), forged).map(Rejection::code))
         .hasValue(AncestorProof.WRONG);
-    assertThat(search.take("other", ask("other", 0), STORE.prove(4, 9)).map(Rejection::code))
+    assertThat(
+            search
+                .onResponse("other", ask("other", 0), STORE.proveAncestor(4, 9))
+                .map(Rejection::code))
         .hasValue(AncestorProof.WRONG);
-    assertThat(search.hashAt(3, TOP)).isEmpty();
+    assertThat(search.findOrRequestHash(3, TOP)).isEmpty();
   }
 
   @Test
   void aPeerWithAnotherCheckpointIsOnlyAskedLater() {
-    search.hashAt(1, new BlockId(8, TOP.hash()));
+    search.findOrRequestHash(1, new BlockId(8, TOP.hash()));
     AncestorQuery query = ask("honest", 0);
 
     assertThat(query.answer(STORE)).isEmpty();
-    assertThat(search.take("honest", query, Optional.empty())).isEmpty();
-    assertThat(search.due(List.of("honest"), AncestorSearch.REST_MILLIS - 1)).isEmpty();
+    assertThat(search.onResponse("honest", query, Optional.empty())).isEmpty();
+    assertThat(search.takeDueRequests(List.of("honest"), AncestorSearch.REST_MILLIS - 1)).isEmpty();
     assertThat(ask("honest", AncestorSearch.REST_MILLIS)).isEqualTo(query);
   }
 
   @Test
   void aLateProofForAFormerGoalProvesNothing() {
-    search.hashAt(3, TOP);
+    search.findOrRequestHash(3, TOP);
     ask("late", 0);
-    search.hashAt(4, TOP);
+    search.findOrRequestHash(4, TOP);
     answers("late", 3);
 
-    assertThat(search.hashAt(4, TOP)).isEmpty();
+    assertThat(search.findOrRequestHash(4, TOP)).isEmpty();
   }
 
   @Test
@@ -86,31 +91,31 @@ class AncestorSearchTest {
         new ArrayList<>(IntStream.range(0, 60).mapToObj(i -> "silent " + i).toList());
     peers.add("honest");
     long now = AncestorSearch.HEDGE_MILLIS;
-    search.hashAt(1, TOP);
+    search.findOrRequestHash(1, TOP);
     assertThat(asked(peers, 0)).hasSize(2);
     assertThat(asked(peers, now - 1)).isEmpty();
 
     for (long height = 1; height < TOP.height(); height++) {
       peers.addFirst("new " + height);
-      assertThat(search.hashAt(height, TOP)).isEmpty();
+      assertThat(search.findOrRequestHash(height, TOP)).isEmpty();
       assertThat(asked(peers, now)).contains("honest");
       answers("honest", height);
-      assertThat(search.hashAt(height, TOP)).hasValue(hash(height));
+      assertThat(search.findOrRequestHash(height, TOP)).hasValue(hash(height));
     }
   }
 
   @Test
   void theOtherPeersTakeTurnsToRaceTheLeader() {
     List<String> peers = List.of("slow", "slower", "fast");
-    search.hashAt(1, TOP);
+    search.findOrRequestHash(1, TOP);
     assertThat(asked(peers, 0)).containsExactly("slow", "slower");
     answers("slow", 1);
     answers("slower", 1);
-    search.hashAt(2, TOP);
+    search.findOrRequestHash(2, TOP);
     assertThat(asked(peers, 0)).containsExactly("slow", "fast");
     answers("fast", 2);
     answers("slow", 2);
-    search.hashAt(3, TOP);
+    search.findOrRequestHash(3, TOP);
     assertThat(asked(peers, 0)).containsExactly("fast", "slower");
   }
 }

@@ -28,15 +28,15 @@ class BlockSyncTest {
 
   @Test
   void asksOnlyPeersThatClaimToBeAhead() {
-    sync.joined("a");
+    sync.onPeerJoined("a");
     assertThat(due(genesis, START)).isEmpty();
-    sync.claimed("a", 1);
-    assertThat(sync.due(genesis, START)).contains(new BlockSync.Ask<>("a", 1, 50));
+    sync.onHeightClaimed("a", 1);
+    assertThat(sync.takeDueRequest(genesis, START)).contains(new BlockSync.Ask<>("a", 1, 50));
   }
 
   @Test
   void aClaimOfSomebodyWhoIsNotConnectedCountsForNothing() {
-    sync.claimed("a", 5);
+    sync.onHeightClaimed("a", 5);
     assertThat(due(genesis, START)).isEmpty();
   }
 
@@ -46,9 +46,9 @@ class BlockSyncTest {
         new BlockSync<>(key -> false, peer -> peer.startsWith("s"), peer -> peer, 0);
     List<Long> lags = new ArrayList<>();
     for (String peer : List.of("s1", "s2", "honest", "liar")) {
-      picky.joined(peer);
-      picky.claimed(peer, peer.equals("honest") ? 7 : FAR);
-      lags.add(picky.lag(genesis));
+      picky.onPeerJoined(peer);
+      picky.onHeightClaimed(peer, peer.equals("honest") ? 7 : FAR);
+      lags.add(picky.lagBlocks(genesis));
     }
 
     assertThat(lags).containsExactly(0L, 0L, 7L, 7L);
@@ -58,41 +58,42 @@ class BlockSyncTest {
   void findsTheOneArchiveAmongPrunedPeers() {
     BlockSync<String> picky = new BlockSync<>(key -> false, "archive"::equals, peer -> peer, 0);
     for (String peer : List.of("a", "b", "archive")) {
-      picky.joined(peer);
-      picky.claimed(peer, FAR);
+      picky.onPeerJoined(peer);
+      picky.onHeightClaimed(peer, FAR);
     }
     for (String pruned : List.of("a", "b")) {
-      assertThat(picky.due(genesis, START).map(BlockSync.Ask::peer)).contains(pruned);
-      picky.answered(pruned, List.of(), genesis, START);
-      picky.claimed(pruned, FAR);
+      assertThat(picky.takeDueRequest(genesis, START).map(BlockSync.Ask::peer)).contains(pruned);
+      picky.onResponse(pruned, List.of(), genesis, START);
+      picky.onHeightClaimed(pruned, FAR);
     }
-    assertThat(picky.gap(genesis)).isEqualTo(new BlockSync.Gap(2, 2));
+    assertThat(picky.pruningGap(genesis)).isEqualTo(new BlockSync.Gap(2, 2));
 
-    assertThat(picky.due(genesis, START).map(BlockSync.Ask::peer)).contains("archive");
+    assertThat(picky.takeDueRequest(genesis, START).map(BlockSync.Ask::peer)).contains("archive");
     chains.alphaTo(1);
-    picky.answered("archive", TestChains.committed(chains.alphaBlocks), genesis, START);
-    assertThat(picky.gap(genesis)).isEqualTo(BlockSync.Gap.NONE);
+    picky.onResponse("archive", TestChains.committed(chains.alphaBlocks), genesis, START);
+    assertThat(picky.pruningGap(genesis)).isEqualTo(BlockSync.Gap.NONE);
   }
 
   @Test
   void aStrangerCannotPassOffTheStallOfAMemberAsPrunedBlocks() {
     for (boolean isMember : List.of(false, true)) {
       BlockSync<String> alone = new BlockSync<>(key -> isMember, peer -> true, peer -> peer, 0);
-      alone.joined("liar");
-      alone.claimed("liar", FAR);
-      alone.answered(alone.due(genesis, START).orElseThrow().peer(), List.of(), genesis, START);
-      assertThat(alone.gap(genesis).isConfirmed()).isEqualTo(!isMember);
+      alone.onPeerJoined("liar");
+      alone.onHeightClaimed("liar", FAR);
+      alone.onResponse(
+          alone.takeDueRequest(genesis, START).orElseThrow().peer(), List.of(), genesis, START);
+      assertThat(alone.pruningGap(genesis).isConfirmed()).isEqualTo(!isMember);
     }
   }
 
   @Test
   void aPeerThatNoLongerClaimsABlockHasNotPrunedIt() {
     joined("a", FAR);
-    sync.answered(due(genesis, START).orElseThrow(), List.of(), genesis, START);
-    sync.claimed("a", 1);
-    assertThat(sync.gap(genesis).isConfirmed()).isTrue();
-    sync.claimed("a", 0);
-    assertThat(sync.gap(genesis)).isEqualTo(BlockSync.Gap.NONE);
+    sync.onResponse(due(genesis, START).orElseThrow(), List.of(), genesis, START);
+    sync.onHeightClaimed("a", 1);
+    assertThat(sync.pruningGap(genesis).isConfirmed()).isTrue();
+    sync.onHeightClaimed("a", 0);
+    assertThat(sync.pruningGap(genesis)).isEqualTo(BlockSync.Gap.NONE);
   }
 
   @Test
@@ -122,8 +123,8 @@ class BlockSyncTest {
     joined("a", 9);
     joined("b", 9);
     assertThat(due(genesis, START)).contains("a");
-    sync.answered("a", TestChains.committed(chains.alphaBlocks.subList(0, 1)), genesis, START);
-    sync.advanced(chains.alphaHeads.get(1), START);
+    sync.onResponse("a", TestChains.committed(chains.alphaBlocks.subList(0, 1)), genesis, START);
+    sync.onHeadAdvanced(chains.alphaHeads.get(1), START);
     assertThat(due(chains.alphaHeads.get(1), START)).contains("b");
   }
 
@@ -136,15 +137,15 @@ class BlockSyncTest {
     long late = START + BlockSync.ANSWER_MILLIS;
     assertThat(due(genesis, late - 1)).isEmpty();
     assertThat(due(genesis, late)).contains("b");
-    sync.answered("b", TestChains.committed(chains.alphaBlocks.subList(0, 1)), genesis, late);
-    sync.advanced(chains.alphaHeads.get(1), late);
+    sync.onResponse("b", TestChains.committed(chains.alphaBlocks.subList(0, 1)), genesis, late);
+    sync.onHeadAdvanced(chains.alphaHeads.get(1), late);
     assertThat(due(chains.alphaHeads.get(1), late)).contains("b");
-    sync.answered(
+    sync.onResponse(
         "b",
         TestChains.committed(chains.alphaBlocks.subList(1, 2)),
         chains.alphaHeads.get(1),
         late);
-    sync.advanced(chains.alphaHeads.get(2), late);
+    sync.onHeadAdvanced(chains.alphaHeads.get(2), late);
     assertThat(due(chains.alphaHeads.get(2), late + BlockSync.PATIENCE_MILLIS)).contains("b");
   }
 
@@ -153,7 +154,7 @@ class BlockSyncTest {
     joined("liar", FAR);
     joined("b", 9);
     assertThat(due(genesis, START)).contains("liar");
-    sync.left("liar");
+    sync.onPeerLeft("liar");
     joined("liar again", FAR);
     assertThat(due(genesis, START)).contains("b");
   }
@@ -163,8 +164,8 @@ class BlockSyncTest {
     joined("liar", FAR);
     joined("b", 9);
     assertThat(due(genesis, START)).contains("liar");
-    sync.answered("liar", List.of(), genesis, START);
-    sync.claimed("liar", FAR);
+    sync.onResponse("liar", List.of(), genesis, START);
+    sync.onHeightClaimed("liar", FAR);
     assertThat(due(genesis, START)).contains("b");
   }
 
@@ -174,8 +175,8 @@ class BlockSyncTest {
     joined("liar", FAR);
     joined("b", 9);
     due(genesis, START);
-    sync.answered("liar", TestChains.committed(chains.alphaBlocks.subList(1, 3)), genesis, START);
-    assertThat(sync.next(genesis)).isEmpty();
+    sync.onResponse("liar", TestChains.committed(chains.alphaBlocks.subList(1, 3)), genesis, START);
+    assertThat(sync.nextBatch(genesis)).isEmpty();
     assertThat(due(genesis, START)).contains("b");
   }
 
@@ -191,12 +192,12 @@ class BlockSyncTest {
     now += BlockSync.ANSWER_MILLIS;
     joined("b", 9);
     assertThat(due(genesis, now)).contains("b");
-    sync.left("b");
+    sync.onPeerLeft("b");
     joined("c", 0);
     now += 2 * BlockSync.REST_MILLIS - 1;
-    sync.claimed("c", 9);
+    sync.onHeightClaimed("c", 9);
     assertThat(due(genesis, now)).contains("c");
-    sync.left("c");
+    sync.onPeerLeft("c");
     joined("d", 9);
     assertThat(due(genesis, now + 1)).as("rested").contains("liar");
   }
@@ -208,10 +209,10 @@ class BlockSyncTest {
     due(genesis, START);
     long late = START + BlockSync.ANSWER_MILLIS;
     due(genesis, late);
-    sync.answered(
+    sync.onResponse(
         "slow", TestChains.committed(chains.alphaBlocks.subList(0, 1)), genesis, late + 1);
-    assertThat(sync.next(genesis)).contains(BlockBatch.of(chains.alphaBlocks.get(0)));
-    sync.advanced(chains.alphaHeads.get(1), late + 1);
+    assertThat(sync.nextBatch(genesis)).contains(BlockBatch.of(chains.alphaBlocks.get(0)));
+    sync.onHeadAdvanced(chains.alphaHeads.get(1), late + 1);
     joined("b", 9);
     assertThat(due(chains.alphaHeads.get(1), late + 1)).contains("slow");
   }
@@ -220,13 +221,13 @@ class BlockSyncTest {
   void unsolicitedBlocksAreDropped() {
     chains.alphaTo(2);
     joined("a", 9);
-    sync.answered("a", TestChains.committed(chains.alphaBlocks), genesis, START);
-    assertThat(sync.next(genesis)).isEmpty();
+    sync.onResponse("a", TestChains.committed(chains.alphaBlocks), genesis, START);
+    assertThat(sync.nextBatch(genesis)).isEmpty();
     due(genesis, START);
-    sync.answered("a", TestChains.committed(chains.alphaBlocks.subList(0, 1)), genesis, START);
-    sync.answered("a", TestChains.committed(chains.alphaBlocks), genesis, START);
-    sync.advanced(chains.alphaHeads.get(1), START);
-    assertThat(sync.next(chains.alphaHeads.get(1))).isEmpty();
+    sync.onResponse("a", TestChains.committed(chains.alphaBlocks.subList(0, 1)), genesis, START);
+    sync.onResponse("a", TestChains.committed(chains.alphaBlocks), genesis, START);
+    sync.onHeadAdvanced(chains.alphaHeads.get(1), START);
+    assertThat(sync.nextBatch(chains.alphaHeads.get(1))).isEmpty();
   }
 
   @Test
@@ -234,9 +235,9 @@ class BlockSyncTest {
     chains.alphaTo(3);
     joined("a", 9);
     due(genesis, START);
-    sync.answered("a", TestChains.committed(chains.alphaBlocks), genesis, START);
-    assertThat(sync.next(genesis)).contains(BlockBatch.of(chains.alphaBlocks.get(0)));
-    assertThat(sync.next(chains.alphaHeads.get(2)))
+    sync.onResponse("a", TestChains.committed(chains.alphaBlocks), genesis, START);
+    assertThat(sync.nextBatch(genesis)).contains(BlockBatch.of(chains.alphaBlocks.get(0)));
+    assertThat(sync.nextBatch(chains.alphaHeads.get(2)))
         .contains(BlockBatch.of(chains.alphaBlocks.get(2)));
   }
 
@@ -245,13 +246,14 @@ class BlockSyncTest {
     chains.alphaTo(4);
     joined("a", 9);
     due(genesis, START);
-    sync.answered("a", TestChains.committed(chains.alphaBlocks.subList(0, 2)), genesis, START);
-    assertThat(sync.due(genesis, START)).contains(new BlockSync.Ask<>("a", 3, 50));
-    sync.answered("a", TestChains.committed(chains.alphaBlocks.subList(2, 4)), genesis, START);
+    sync.onResponse("a", TestChains.committed(chains.alphaBlocks.subList(0, 2)), genesis, START);
+    assertThat(sync.takeDueRequest(genesis, START)).contains(new BlockSync.Ask<>("a", 3, 50));
+    sync.onResponse("a", TestChains.committed(chains.alphaBlocks.subList(2, 4)), genesis, START);
 
     assertThat(due(chains.alphaHeads.get(1), START + 60_000)).isEmpty();
-    assertThat(sync.due(chains.alphaHeads.get(2), START)).contains(new BlockSync.Ask<>("a", 5, 50));
-    assertThat(sync.next(chains.alphaHeads.get(2)))
+    assertThat(sync.takeDueRequest(chains.alphaHeads.get(2), START))
+        .contains(new BlockSync.Ask<>("a", 5, 50));
+    assertThat(sync.nextBatch(chains.alphaHeads.get(2)))
         .contains(BlockBatch.of(chains.alphaBlocks.get(2)));
   }
 
@@ -264,9 +266,10 @@ class BlockSyncTest {
     long late = START + BlockSync.ANSWER_MILLIS;
     for (int i = 0; i < 2; i++) {
       assertThat(due(genesis, late)).contains("b");
-      sync.answered("b", TestChains.committed(chains.alphaBlocks.subList(i, i + 1)), genesis, late);
+      sync.onResponse(
+          "b", TestChains.committed(chains.alphaBlocks.subList(i, i + 1)), genesis, late);
     }
-    assertThat(sync.answered("slow", TestChains.committed(chains.alphaBlocks), genesis, late))
+    assertThat(sync.onResponse("slow", TestChains.committed(chains.alphaBlocks), genesis, late))
         .isEmpty();
   }
 
@@ -274,11 +277,11 @@ class BlockSyncTest {
   void anUntrustedPeerIsNotAskedAhead() {
     chains.alphaTo(2);
     BlockSync<String> wary = new BlockSync<>(key -> false, peer -> true, peer -> peer, 0);
-    wary.joined("a");
-    wary.claimed("a", 9);
-    assertThat(wary.due(genesis, START)).isPresent();
-    wary.answered("a", TestChains.committed(chains.alphaBlocks), genesis, START);
-    assertThat(wary.due(genesis, START)).isEmpty();
+    wary.onPeerJoined("a");
+    wary.onHeightClaimed("a", 9);
+    assertThat(wary.takeDueRequest(genesis, START)).isPresent();
+    wary.onResponse("a", TestChains.committed(chains.alphaBlocks), genesis, START);
+    assertThat(wary.takeDueRequest(genesis, START)).isEmpty();
   }
 
   @Test
@@ -287,20 +290,20 @@ class BlockSyncTest {
     joined("liar", FAR);
     joined("b", 9);
     due(genesis, START);
-    sync.answered("liar", TestChains.committed(chains.alphaBlocks.subList(0, 1)), genesis, START);
+    sync.onResponse("liar", TestChains.committed(chains.alphaBlocks.subList(0, 1)), genesis, START);
     assertThat(due(genesis, START)).contains("b");
-    assertThat(sync.refused(START)).contains("liar");
+    assertThat(sync.onBatchRejected(START)).contains("liar");
     assertThat(
-            sync.answered(
+            sync.onResponse(
                 "b", TestChains.committed(chains.alphaBlocks.subList(1, 2)), genesis, START))
         .isEmpty();
-    assertThat(sync.due(genesis, START)).contains(new BlockSync.Ask<>("b", 1, 50));
+    assertThat(sync.takeDueRequest(genesis, START)).contains(new BlockSync.Ask<>("b", 1, 50));
   }
 
   @Test
   void nobodyIsAskedWhileADecidedBlockWaitsForItsAnchor() {
     joined("a", 9);
-    sync.keep(chains.alphaBlock());
+    sync.bufferDecidedBlock(chains.alphaBlock());
     assertThat(due(genesis, START + 60_000)).isEmpty();
   }
 
@@ -310,18 +313,18 @@ class BlockSyncTest {
     joined("liar", FAR);
     joined("b", 9);
     due(genesis, START);
-    sync.answered("liar", TestChains.committed(chains.alphaBlocks), genesis, START);
-    assertThat(sync.refused(START)).contains("liar");
-    assertThat(sync.next(genesis)).isEmpty();
+    sync.onResponse("liar", TestChains.committed(chains.alphaBlocks), genesis, START);
+    assertThat(sync.onBatchRejected(START)).contains("liar");
+    assertThat(sync.nextBatch(genesis)).isEmpty();
     assertThat(due(genesis, START)).contains("b");
   }
 
   @Test
   void aDecidedBlockThatWaitsIsNobodysFault() {
     CertifiedBlock decided = chains.alphaBlock();
-    sync.keep(decided);
-    assertThat(sync.next(genesis)).contains(BlockBatch.of(decided));
-    assertThat(sync.refused(START)).isEmpty();
+    sync.bufferDecidedBlock(decided);
+    assertThat(sync.nextBatch(genesis)).contains(BlockBatch.of(decided));
+    assertThat(sync.onBatchRejected(START)).isEmpty();
   }
 
   @Test
@@ -329,7 +332,7 @@ class BlockSyncTest {
     joined("a", 9);
     joined("b", 9);
     due(genesis, START);
-    sync.left("a");
+    sync.onPeerLeft("a");
     assertThat(due(genesis, START)).contains("b");
   }
 
@@ -344,18 +347,18 @@ class BlockSyncTest {
 
   private static boolean asks(PublicKey self, ChainHead head) {
     BlockSync<String> own = new BlockSync<>(self::equals, peer -> false, peer -> peer, 0);
-    own.joined("a");
-    own.claimed("a", FAR);
-    return own.due(head, START).isPresent();
+    own.onPeerJoined("a");
+    own.onHeightClaimed("a", FAR);
+    return own.takeDueRequest(head, START).isPresent();
   }
 
   private void joined(String peer, long claim) {
-    sync.joined(peer);
-    sync.claimed(peer, claim);
+    sync.onPeerJoined(peer);
+    sync.onHeightClaimed(peer, claim);
   }
 
   private Optional<String> due(ChainHead head, long now) {
-    return sync.due(head, now).map(BlockSync.Ask::peer);
+    return sync.takeDueRequest(head, now).map(BlockSync.Ask::peer);
   }
 
   @Test
@@ -363,28 +366,29 @@ class BlockSyncTest {
     BlockSync<String> owned =
         new BlockSync<>(key -> false, peer -> false, peer -> peer.charAt(0), 0);
     for (String peer : List.of("liar 1", "liar 2", "honest")) {
-      owned.joined(peer);
-      owned.claimed(peer, peer.equals("honest") ? 7 : FAR);
+      owned.onPeerJoined(peer);
+      owned.onHeightClaimed(peer, peer.equals("honest") ? 7 : FAR);
     }
-    assertThat(owned.lag(genesis)).isEqualTo(7);
-    owned.answered(owned.due(genesis, START).orElseThrow().peer(), List.of(), genesis, START);
-    assertThat(owned.gap(genesis)).isEqualTo(new BlockSync.Gap(1, 2));
+    assertThat(owned.lagBlocks(genesis)).isEqualTo(7);
+    owned.onResponse(
+        owned.takeDueRequest(genesis, START).orElseThrow().peer(), List.of(), genesis, START);
+    assertThat(owned.pruningGap(genesis)).isEqualTo(new BlockSync.Gap(1, 2));
   }
 
   @Test
   void takesTheRestOfABatchThatConsensusHasEnteredAndNoBlockAfterTheLastCertificate() {
     chains.alphaTo(5);
     List<CommittedBlock> blocks =
-        new ArrayList<>(TestChains.batch(chains.alphaBlocks.subList(1, 4)).committed());
-    blocks.add(CommittedBlock.linked(chains.alphaBlocks.get(4).block()));
-    sync.joined("a");
-    sync.claimed("a", FAR);
+        new ArrayList<>(TestChains.batch(chains.alphaBlocks.subList(1, 4)).toCommittedBlocks());
+    blocks.add(CommittedBlock.withoutCertificate(chains.alphaBlocks.get(4).block()));
+    sync.onPeerJoined("a");
+    sync.onHeightClaimed("a", FAR);
     assertThat(due(chains.alphaHeads.get(1), START)).contains("a");
-    sync.answered("a", blocks, chains.alphaHeads.get(1), START);
+    sync.onResponse("a", blocks, chains.alphaHeads.get(1), START);
 
-    assertThat(sync.next(chains.alphaHeads.get(2)))
+    assertThat(sync.nextBatch(chains.alphaHeads.get(2)))
         .contains(TestChains.batch(chains.alphaBlocks.subList(2, 4)));
-    assertThat(sync.next(chains.alphaHeads.get(4))).isEmpty();
+    assertThat(sync.nextBatch(chains.alphaHeads.get(4))).isEmpty();
   }
 
   /** The liar sends true blocks, but just before the timeout or in batches of one. */
@@ -392,19 +396,19 @@ class BlockSyncTest {
   @ValueSource(booleans = {true, false})
   void aSlowOrWastefulPeerIsRarelyAsked(boolean isSlow) {
     chains.alphaTo(20);
-    List<CommittedBlock> whole = TestChains.batch(chains.alphaBlocks).committed();
+    List<CommittedBlock> whole = TestChains.batch(chains.alphaBlocks).toCommittedBlocks();
     for (String peer : List.of("liar", "honest")) {
-      sync.joined(peer);
-      sync.claimed(peer, FAR);
+      sync.onPeerJoined(peer);
+      sync.onHeightClaimed(peer, FAR);
     }
     List<String> asked = new ArrayList<>();
     for (long now = START; asked.size() < 30; ) {
       String peer = due(genesis, now).orElseThrow();
       boolean lies = peer.equals("liar");
       now += lies && isSlow ? BlockSync.ANSWER_MILLIS - 1 : 1;
-      sync.answered(
+      sync.onResponse(
           peer, lies && !isSlow ? TestChains.committed(chains.alphaBlocks) : whole, genesis, now);
-      assertThat(sync.next(chains.alpha)).isEmpty(); // as if they were applied
+      assertThat(sync.nextBatch(chains.alpha)).isEmpty(); // as if they were applied
       asked.add(peer);
     }
     assertThat(asked).containsOnlyOnce("liar");

@@ -55,8 +55,8 @@ class StatePartitionerTest {
   void thePartsHaveTheRootAndTheEntriesOfTheTree(int count) {
     List<Leaf> leaves = leaves(count);
     StateOutline outline = divide(leaves);
-    assertThat(outline.isOf(root(leaves))).isTrue();
-    assertThat(outline.entries()).isEqualTo(count);
+    assertThat(outline.matches(root(leaves))).isTrue();
+    assertThat(outline.countEntries()).isEqualTo(count);
     List<Leaf> carried = new ArrayList<>();
     for (StatePart part : outline.parts()) {
       assertThat(part.check(chunks.get(part))).isInstanceOf(StatePart.Content.Right.class);
@@ -100,7 +100,7 @@ class StatePartitionerTest {
     List<Leaf> leaves = crowded.stream().map(leaf -> Leaf.of(leaf.key(), large)).toList();
     assertThat(leaves.size() * large.length()).isGreaterThan(StateChunk.MAX_BYTES);
     StateOutline outline = divide(leaves);
-    assertThat(outline.isOf(root(leaves))).isTrue();
+    assertThat(outline.matches(root(leaves))).isTrue();
     assertThat(chunks.values())
         .allMatch(chunk -> chunk.canonical().length() <= StateChunk.MAX_BYTES);
   }
@@ -165,7 +165,7 @@ class StatePartitionerTest {
         0, new StatePart(parts.get(1).prefix(), first.depth(), first.entries(), first.hash()));
     for (List<StatePart> wrong :
         List.of(twice, moved, parts.subList(1, parts.size()), List.<StatePart>of())) {
-      assertThat(new StateOutline(wrong).isOf(root)).isFalse();
+      assertThat(new StateOutline(wrong).matches(root)).isFalse();
     }
   }
 
@@ -173,13 +173,13 @@ class StatePartitionerTest {
   @Test
   void aBranchAboveASingleEntryIsNoOutline() {
     Leaf only = leaves(1).getFirst();
-    boolean one = StateTree.bit(only.path(), 0);
+    boolean one = StateTree.isBitSet(only.path(), 0);
     byte[] half = new byte[Hash.LENGTH];
     half[0] = (byte) 0x80;
     Hash nothing = Hash.of(new byte[Hash.LENGTH]);
     StatePart zero = new StatePart(nothing, 1, one ? 0 : 1, one ? nothing : only.hash());
     StatePart other = new StatePart(Hash.of(half), 1, one ? 1 : 0, one ? only.hash() : nothing);
     Hash root = StateNode.Branch.hash(zero.hash(), other.hash());
-    assertThat(new StateOutline(List.of(zero, other)).isOf(root)).isFalse();
+    assertThat(new StateOutline(List.of(zero, other)).matches(root)).isFalse();
   }
 }

@@ -40,7 +40,7 @@ class StateTreeTest {
     }
     Map<Boolean, List<StateNode.Leaf>> split =
         leaves.stream()
-            .collect(Collectors.partitioningBy(leaf -> StateTree.bit(leaf.path(), depth)));
+            .collect(Collectors.partitioningBy(leaf -> StateTree.isBitSet(leaf.path(), depth)));
     return Sha256.plain(
         Bytes.of((byte) 1),
         root(split.getOrDefault(false, List.of()), depth + 1).bytes(),
@@ -90,8 +90,8 @@ class StateTreeTest {
     private long last;
 
     StateTree keep(StateTree tree) {
-      tree.replaced().forEach(kept::remove);
-      return StateTree.stored(keep(tree.root()), this::read);
+      tree.replacedNodeIds().forEach(kept::remove);
+      return StateTree.ofStored(keep(tree.root()), this::read);
     }
 
     private StateNode keep(StateNode node) {
@@ -141,6 +141,6 @@ class StateTreeTest {
     StateTree tree = nodes.keep(StateTree.EMPTY.with(all));
     StateTree after = tree.with(new TreeMap<>(Map.of(key(1), Bytes.utf8("other"))));
     assertThat(nodes.reads).as("of 4096 leaves, so about 12 levels").isLessThan(30);
-    assertThat(after.replaced()).hasSize(nodes.reads);
+    assertThat(after.replacedNodeIds()).hasSize(nodes.reads);
   }
 }

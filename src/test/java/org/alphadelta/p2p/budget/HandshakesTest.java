@@ -22,7 +22,7 @@ class HandshakesTest {
   }
 
   private Optional<String> offer(int address, String name) {
-    return handshakes.offer(range(address), name);
+    return handshakes.enqueueOrEvict(range(address), name);
   }
 
   /** Advances time until this many untrusted handshakes have started. */
@@ -30,7 +30,7 @@ class HandshakesTest {
     List<String> begun = new ArrayList<>();
     while (begun.size() < count) {
       now += Handshakes.PACE_MILLIS;
-      begun.add(handshakes.next(now).orElseThrow());
+      begun.add(handshakes.dequeueIfAllowed(now).orElseThrow());
     }
     return begun;
   }
@@ -64,7 +64,7 @@ class HandshakesTest {
   @Test
   void manyAddressesOfOneNetworkDelayAnotherNetworkByOneTurn() {
     for (int i = 0; i < Handshakes.MAX_WAITING; i++) {
-      assertThat(handshakes.offer(host(1, i), "greedy " + i)).isEmpty();
+      assertThat(handshakes.enqueueOrEvict(host(1, i), "greedy " + i)).isEmpty();
     }
     assertThat(offer(2, "honest")).contains("greedy 255");
     assertThat(begun(3)).containsExactly("greedy 0", "honest", "greedy 1");
@@ -76,7 +76,7 @@ class HandshakesTest {
     int quiet = 60_000; // idle time earns no credit
     for (now = quiet; now < quiet + 1_000; now++) {
       offer((int) now, "" + now);
-      if (handshakes.next(now).isPresent()) {
+      if (handshakes.dequeueIfAllowed(now).isPresent()) {
         begun++;
       }
     }
@@ -85,40 +85,40 @@ class HandshakesTest {
 
   @Test
   void abortsSilentHandshakesOnlyWhenOthersWait() {
-    handshakes.begun("known", true, now);
+    handshakes.onHandshakeStarted("known", true, now);
     for (int i = 0; i < Handshakes.MAX_PER_KIND; i++) {
       offer(i, "silent " + i);
-      handshakes.begun(begun(1).getFirst(), false, now);
+      handshakes.onHandshakeStarted(begun(1).getFirst(), false, now);
     }
     long later = now + Handshakes.GRACE_MILLIS + 1;
-    assertThat(handshakes.late(later)).isEmpty();
+    assertThat(handshakes.findOverdue(later)).isEmpty();
     offer(1_000, "honest");
-    assertThat(handshakes.next(later)).isEmpty();
-    assertThat(handshakes.late(later)).hasSize(Handshakes.MAX_PER_KIND);
-    handshakes.ended("silent 0");
-    assertThat(handshakes.next(later)).contains("honest");
+    assertThat(handshakes.dequeueIfAllowed(later)).isEmpty();
+    assertThat(handshakes.findOverdue(later)).hasSize(Handshakes.MAX_PER_KIND);
+    handshakes.onHandshakeEnded("silent 0");
+    assertThat(handshakes.dequeueIfAllowed(later)).contains("honest");
   }
 
   @Test
   void knownHostsDoNotWaitForUntrustedHosts() {
     for (int i = 0; i < Handshakes.MAX_PER_KIND; i++) {
-      handshakes.begun("stranger " + i, false, now);
+      handshakes.onHandshakeStarted("stranger " + i, false, now);
     }
-    assertThat(handshakes.admitsKnown(range(1), now)).isTrue();
+    assertThat(handshakes.tryAdmitKnownHost(range(1), now)).isTrue();
     for (int i = 0; i < Handshakes.MAX_PER_KIND; i++) {
-      handshakes.begun("known " + i, true, now);
+      handshakes.onHandshakeStarted("known " + i, true, now);
     }
-    assertThat(handshakes.admitsKnown(range(1), now)).isFalse();
+    assertThat(handshakes.tryAdmitKnownHost(range(1), now)).isFalse();
   }
 
   @Test
   void floodFromAKnownHostIsRateLimitedAndDelaysNoOtherHost() {
     for (int i = 0; i < Handshakes.BURST_OF_KNOWN; i++) {
-      assertThat(handshakes.admitsKnown(range(1), now)).isTrue();
+      assertThat(handshakes.tryAdmitKnownHost(range(1), now)).isTrue();
     }
 
-    assertThat(handshakes.admitsKnown(range(1), now)).isFalse();
-    assertThat(handshakes.admitsKnown(range(2), now)).isTrue();
-    assertThat(handshakes.admitsKnown(range(1), now + Handshakes.PACE_MILLIS)).isTrue();
+    assertThat(handshakes.tryAdmitKnownHost(range(1), now)).isFalse();
+    assertThat(handshakes.tryAdmitKnownHost(range(2), now)).isTrue();
+    assertThat(handshakes.tryAdmitKnownHost(range(1), now + Handshakes.PACE_MILLIS)).isTrue();
   }
 }

@@ -22,7 +22,7 @@ class PeerMemoryTest {
   private static final int BLOCK = BlockLimits.MAX_BLOCK_BYTES;
 
   private final AtomicLong nowNanos = new AtomicLong();
-  private final PeerMemory memory = new HeapShare(168L * MIB, 40, 64).budget(nowNanos::get);
+  private final PeerMemory memory = new HeapShare(168L * MIB, 40, 64).createBudget(nowNanos::get);
 
   private static PublicKey key(int number) {
     return new PublicKey(Sha256.plain(Bytes.utf8("key " + number)).bytes());
@@ -30,20 +30,21 @@ class PeerMemoryTest {
 
   private PeerMemory.Holder member(int number) {
     PeerMemory.Holder holder =
-        memory.open(CostOwner.validator(key(number)), PeerMemory.Kind.CONNECTION, () -> {});
+        memory.registerHolder(
+            CostOwner.validator(key(number)), PeerMemory.Kind.CONNECTION, () -> {});
     holder.addBuffered(PeerMemory.CONNECTION_BYTES);
     return holder;
   }
 
   private PeerMemory.Holder outsider(String address) {
-    return memory.open(
+    return memory.registerHolder(
         new CostOwner(PeerClass.UNTRUSTED, CostAccount.single(address)),
         PeerMemory.Kind.CONNECTION,
         () -> {});
   }
 
   private static PeerMemory.Lease frame(PeerMemory.Holder from, long bytes) {
-    return from.forFrame(bytes / 2, bytes, () -> false, () -> {});
+    return from.requestFrameLease(bytes / 2, bytes, () -> false, () -> {});
   }
 
   private void pass(long millis) {
@@ -60,20 +61,20 @@ class PeerMemoryTest {
     honest.forEach(one -> one.addBuffered(PeerMemory.RESERVED_BYTES - PeerMemory.CONNECTION_BYTES));
     for (int i = 0; i < 30 * liars; i++) {
       PeerMemory.Holder liar = member(i % liars);
-      liar.queueBlock(new Object(), BLOCK);
+      liar.chargeQueuedBlock(new Object(), BLOCK);
       for (PeerMemory.Holder one : List.of(liar, outsider("host " + i))) {
         frame(one, 2 * BLOCK);
-        one.forAnswer(BLOCK, () -> {});
+        one.requestAnswerLease(BLOCK, () -> {});
         one.addBuffered(MIB);
       }
       PeerMemory.Lease proposal =
-          honest.getFirst().forFrame(BLOCK, 2 * BLOCK, () -> true, () -> {});
+          honest.getFirst().requestFrameLease(BLOCK, 2 * BLOCK, () -> true, () -> {});
       assertThat(proposal.isHeld()).isTrue();
       assertThat(memory.usedBytes()).isLessThan((long) mib * MIB);
       proposal.release();
     }
     assertThat(honest).noneMatch(PeerMemory.Holder::isClosed);
-    assertThat(memory.exhausted())
+    assertThat(memory.exhaustedValidators())
         .isNotEmpty()
         .isSubsetOf(IntStream.range(0, liars).mapToObj(PeerMemoryTest::key).toList());
   }
@@ -92,10 +93,11 @@ class PeerMemoryTest {
   void theOwnerThatHoldsTheMostMakesRoomForAProposal() {
     Object block = new Object();
     List<PeerMemory.Holder> honest = IntStream.range(1, 40).mapToObj(this::member).toList();
-    honest.forEach(one -> one.queueBlock(block, BLOCK));
+    honest.forEach(one -> one.chargeQueuedBlock(block, BLOCK));
     PeerMemory.Holder liar = member(0);
     assertThat(frame(liar, 16 * MIB).isHeld()).isTrue();
-    assertThat(member(0).forFrame(2 * BLOCK, 4 * BLOCK, () -> true, () -> {}).isHeld()).isTrue();
+    assertThat(member(0).requestFrameLease(2 * BLOCK, 4 * BLOCK, () -> true, () -> {}).isHeld())
+        .isTrue();
     assertThat(liar.isClosed()).isTrue();
     assertThat(honest).noneMatch(PeerMemory.Holder::isClosed);
   }
@@ -104,10 +106,10 @@ class PeerMemoryTest {
   void aMemberThatHoldsMoreCannotHaveASlowReaderEvicted() {
     PeerMemory.Holder slow = member(1);
     PeerMemory.Holder liar = member(0);
-    slow.queueAnswer(BLOCK);
+    slow.chargeQueuedAnswer(BLOCK);
     pass(5_000);
     frame(liar, 4 * BLOCK);
-    assertThat(liar.forAnswer(8 * MIB, () -> {}).isHeld()).isFalse();
+    assertThat(liar.requestAnswerLease(8 * MIB, () -> {}).isHeld()).isFalse();
     pass(1);
     pass(5_000);
     assertThat(liar.isClosed()).isTrue();
@@ -117,7 +119,8 @@ class PeerMemoryTest {
   @Test
   void aSentryDoesNotWaitForAFrameThatItCarries() {
     frame(
-        memory.open(CostOwner.validator(key(1)), PeerMemory.Kind.TUNNELED_CONNECTION, () -> {}),
+        memory.registerHolder(
+            CostOwner.validator(key(1)), PeerMemory.Kind.TUNNELED_CONNECTION, () -> {}),
         2 * BLOCK);
     assertThat(frame(member(1), 2 * BLOCK).isHeld()).isTrue();
   }
@@ -125,18 +128,18 @@ class PeerMemoryTest {
   @Test
   void aBlockCountsOnceForAllPeers() {
     Object block = new Object();
-    IntStream.range(0, 99).forEach(i -> member(i).queueBlock(block, BLOCK));
+    IntStream.range(0, 99).forEach(i -> member(i).chargeQueuedBlock(block, BLOCK));
     assertThat(memory.usedBytes()).isEqualTo(99L * PeerMemory.CONNECTION_BYTES + BLOCK);
   }
 
   @Test
   void aValidatorThatLeavesFiveBlocksUnreadIsEvictedAndReportedForAMinute() {
     PeerMemory.Holder deaf = member(1);
-    IntStream.range(0, 5).forEach(i -> deaf.queueBlock(new Object(), BLOCK));
+    IntStream.range(0, 5).forEach(i -> deaf.chargeQueuedBlock(new Object(), BLOCK));
     assertThat(memory.usedBytes()).isZero();
-    assertThat(memory.exhausted()).containsExactly(key(1));
+    assertThat(memory.exhaustedValidators()).containsExactly(key(1));
     pass(PeerMemory.REPORT_MILLIS + 1);
-    assertThat(memory.exhausted()).isEmpty();
+    assertThat(memory.exhaustedValidators()).isEmpty();
   }
 
   @Test
@@ -191,7 +194,7 @@ class PeerMemoryTest {
     PeerMemory.Holder slow = outsider("slow");
     PeerMemory.Holder busy = outsider("busy");
     frame(slow, 6 * MIB);
-    frame(busy, 10 * MIB).arrived();
+    frame(busy, 10 * MIB).markArrived();
     pass(PeerMemory.Use.FRAME.graceMillis() + 1);
     assertThat(slow.isClosed()).isFalse();
     frame(outsider("waits"), MIB);

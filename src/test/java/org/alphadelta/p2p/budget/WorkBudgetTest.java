@@ -28,7 +28,7 @@ class WorkBudgetTest {
     for (long now = 0; now < seconds * SECOND; now += WORK) {
       for (int i = 0; i < next.length; i++) {
         if (next[i] <= now) {
-          next[i] = now + budget.spend(peerClass, connections.get(i), WORK, now).toNanos();
+          next[i] = now + budget.chargeCpu(peerClass, connections.get(i), WORK, now).toNanos();
           done[i] += WORK;
         }
       }
@@ -66,9 +66,9 @@ class WorkBudgetTest {
   void connectingAgainRefillsNothing() {
     Duration pause = Duration.ZERO;
     for (int i = 0; i < 1_000; i++) {
-      pause = budget.spend(PeerClass.UNTRUSTED, CostAccount.single("a"), WORK, 0);
+      pause = budget.chargeCpu(PeerClass.UNTRUSTED, CostAccount.single("a"), WORK, 0);
     }
-    Duration after = budget.spend(PeerClass.UNTRUSTED, CostAccount.single("a"), WORK, 0);
+    Duration after = budget.chargeCpu(PeerClass.UNTRUSTED, CostAccount.single("a"), WORK, 0);
     assertThat(after).isGreaterThan(pause).isGreaterThan(Duration.ofMillis(500));
   }
 
@@ -76,11 +76,11 @@ class WorkBudgetTest {
   void eachMemberHasAnIndependentBudget() {
     run(budget, PeerClass.UNTRUSTED, holders(50), 2);
     for (int i = 0; i < 1_000; i++) {
-      budget.spend(PeerClass.MEMBER, CostAccount.single("hostile"), 10 * WORK, 2 * SECOND);
+      budget.chargeCpu(PeerClass.MEMBER, CostAccount.single("hostile"), 10 * WORK, 2 * SECOND);
     }
-    assertThat(budget.spend(PeerClass.MEMBER, CostAccount.single("honest"), WORK, 2 * SECOND))
+    assertThat(budget.chargeCpu(PeerClass.MEMBER, CostAccount.single("honest"), WORK, 2 * SECOND))
         .isZero();
-    assertThat(budget.spend(PeerClass.PINNED, CostAccount.single("pinned"), WORK, 2 * SECOND))
+    assertThat(budget.chargeCpu(PeerClass.PINNED, CostAccount.single("pinned"), WORK, 2 * SECOND))
         .isZero();
   }
 
@@ -119,14 +119,15 @@ class WorkBudgetTest {
   @Test
   @Tag("slow")
   void unusedBudgetAccumulatesOnlyBriefly() {
-    budget.spend(PeerClass.UNTRUSTED, CostAccount.single("first"), WORK, 0);
-    budget.spend(PeerClass.MEMBER, CostAccount.single("member"), WORK, 0);
+    budget.chargeCpu(PeerClass.UNTRUSTED, CostAccount.single("first"), WORK, 0);
+    budget.chargeCpu(PeerClass.MEMBER, CostAccount.single("member"), WORK, 0);
     Duration outsider = Duration.ZERO;
     Duration member = Duration.ZERO;
     for (int i = 0; i < 5_000; i++) {
       outsider =
-          budget.spend(PeerClass.UNTRUSTED, CostAccount.single("address " + i), WORK, 100 * SECOND);
-      member = budget.spend(PeerClass.MEMBER, CostAccount.single("member"), WORK, 100 * SECOND);
+          budget.chargeCpu(
+              PeerClass.UNTRUSTED, CostAccount.single("address " + i), WORK, 100 * SECOND);
+      member = budget.chargeCpu(PeerClass.MEMBER, CostAccount.single("member"), WORK, 100 * SECOND);
     }
     assertThat(outsider).isGreaterThan(Duration.ofSeconds(3));
     assertThat(member).isGreaterThan(Duration.ofMillis(200));
@@ -135,7 +136,7 @@ class WorkBudgetTest {
   @Test
   void untrustedPeersShareAWholeCoreOfAnIdleNode() {
     WorkBudget idle = new WorkBudget(new ProcessorDemand(() -> 0));
-    assertThat(idle.spend(PeerClass.UNTRUSTED, CostAccount.single("a"), SECOND, 0))
+    assertThat(idle.chargeCpu(PeerClass.UNTRUSTED, CostAccount.single("a"), SECOND, 0))
         .hasNanos(SECOND - WorkBudget.BURST_NANOS);
   }
 }

@@ -62,7 +62,7 @@ class AddressBookTest {
     ServedPairs served = new ServedPairs(NetworkId.TESTNET);
     GenesisPairId here = PAIR.id();
     for (NetworkId network : List.of(NetworkId.DEVNET, NetworkId.TESTNET)) {
-      served.serve(
+      served.registerPair(
           new Peers.Serve(
               new GenesisPairId(network, 0, here.alpha(), here.delta()),
               Scope.FULL,
@@ -83,23 +83,23 @@ class AddressBookTest {
     NodeEnvironment machine = Pairs.machine(home, Pairs.pins(PAIR), Optional.of(Actors.pair(1)));
     AddressBook own = new AddressBook(settings(Optional.empty()), machine, served);
     SignedEndpoint other = endpoint(Actors.pair(2), 2, 1);
-    own.learn(List.of(endpoint(Actors.pair(1), 1, 1), other), "the holder", 0);
-    assertThat(own.ofMembers(Set.copyOf(MEMBERS.keys()), 1)).hasSize(2);
+    own.storeNewEndpoints(List.of(endpoint(Actors.pair(1), 1, 1), other), "the holder", 0);
+    assertThat(own.dialAddressesFor(Set.copyOf(MEMBERS.keys()), 1)).hasSize(2);
 
-    served.signWith(machine.keys());
+    served.setSigningKeys(machine.keys());
     own.forgetUnwanted();
 
-    assertThat(own.ofMembers(Set.copyOf(MEMBERS.keys()), 1))
+    assertThat(own.dialAddressesFor(Set.copyOf(MEMBERS.keys()), 1))
         .containsExactly(other.endpoint().address().orElseThrow());
   }
 
   @Test
   void aValidatorPaysForTheHandshakesOfAHostThatOnlyItNames() {
     AddressRange host = AddressRange.ofLiteral("10.0.0.1").orElseThrow();
-    book.learn(List.of(endpoint(Actors.pair(1), 1, 1)), "peer", 0);
-    assertThat(new KnownHosts(book, 0).payer(host)).isEqualTo(Actors.v(1));
-    book.learn(List.of(endpoint(Actors.pair(2), 2, 1)), "peer", 0);
-    assertThat(new KnownHosts(book, 0).payer(host)).isEqualTo(host);
+    book.storeNewEndpoints(List.of(endpoint(Actors.pair(1), 1, 1)), "peer", 0);
+    assertThat(new KnownHosts(book, 0).handshakeQuotaOwner(host)).isEqualTo(Actors.v(1));
+    book.storeNewEndpoints(List.of(endpoint(Actors.pair(2), 2, 1)), "peer", 0);
+    assertThat(new KnownHosts(book, 0).handshakeQuotaOwner(host)).isEqualTo(host);
   }
 
   private static KeyPair key(int number) {
@@ -127,7 +127,7 @@ class AddressBookTest {
   }
 
   private boolean learns(SignedEndpoint endpoint, String sender, long now) {
-    return !book.learn(List.of(endpoint), sender, now).isEmpty();
+    return !book.storeNewEndpoints(List.of(endpoint), sender, now).isEmpty();
   }
 
   private static List<Integer> ports(List<ListenAddress> addresses) {
@@ -139,15 +139,22 @@ class AddressBookTest {
     for (int i = 0; i < 2 * AddressBook.MAX_OTHERS; i++) {
       learns(endpoint(key(100 + i), 1_000 + i, 1), "liar", 0);
     }
-    assertThat(book.gossiped(0)).hasSize(AddressBook.MAX_OTHERS);
+    assertThat(book.gossipedAddresses(0)).hasSize(AddressBook.MAX_OTHERS);
     for (int i = 0; i < 10; i++) {
       assertThat(learns(endpoint(key(2_000 + i), 5_000 + i, 1), "honest", 0)).isTrue();
     }
     assertThat(learns(endpoint(Actors.pair(1), 7, 1), "honest", 0)).isTrue();
-    assertThat(ports(book.gossiped(0))).contains(5_000, 5_009).hasSize(AddressBook.MAX_OTHERS);
-    assertThat(ports(book.trusted(0))).containsExactly(7);
+    assertThat(ports(book.gossipedAddresses(0)))
+        .contains(5_000, 5_009)
+        .hasSize(AddressBook.MAX_OTHERS);
+    assertThat(ports(book.trustedAddresses(0))).containsExactly(7);
     assertThat(
-            book.shared(NetworkId.TESTNET, 0).getFirst().endpoint().address().orElseThrow().port())
+            book.endpointsToShare(NetworkId.TESTNET, 0)
+                .getFirst()
+                .endpoint()
+                .address()
+                .orElseThrow()
+                .port())
         .isEqualTo(7);
   }
 
@@ -160,7 +167,7 @@ class AddressBookTest {
     assertThat(learns(endpoint(member, 2, 1_000), "a", 0)).isTrue();
     assertThat(learns(future, "b", 0)).isFalse();
     assertThat(learns(endpoint(member, 1, Long.MAX_VALUE), "b", 0)).isFalse();
-    assertThat(ports(book.trusted(0))).containsExactly(2);
+    assertThat(ports(book.trustedAddresses(0))).containsExactly(2);
     assertThat(learns(endpoint(member, 3, now + Duration.ofMinutes(9).toMillis()), "a", 0))
         .isTrue();
   }
@@ -173,10 +180,10 @@ class AddressBookTest {
     assertThat(learns(higher, "a", 0)).isTrue();
     assertThat(learns(lower, "a", LIFE - 1)).isFalse();
     assertThat(learns(higher, "b", LIFE)).isFalse();
-    assertThat(book.trusted(LIFE)).isEmpty();
+    assertThat(book.trustedAddresses(LIFE)).isEmpty();
     assertThat(learns(lower, "a", LIFE)).isTrue();
     assertThat(learns(higher, "b", LIFE + 1)).isFalse();
-    assertThat(ports(book.trusted(LIFE + 1))).containsExactly(2);
+    assertThat(ports(book.trustedAddresses(LIFE + 1))).containsExactly(2);
     assertThat(learns(endpoint(member, 3, 2_000), "a", LIFE + 2)).isTrue();
     assertThat(learns(higher, "b", LIFE + 3)).isFalse();
   }
@@ -185,30 +192,30 @@ class AddressBookTest {
   void expiredEndpointIsNotGossipedAndIsDialedOnlyForAMember() {
     learns(endpoint(Actors.pair(1), 1, 1), "a", 0);
     learns(endpoint(key(100), 2, 1), "a", 0);
-    assertThat(book.shared(NetworkId.TESTNET, LIFE - 1)).hasSize(2);
-    assertThat(book.shared(NetworkId.TESTNET, LIFE)).isEmpty();
-    assertThat(book.gossiped(LIFE)).isEmpty();
-    assertThat(ports(book.ofMembers(Set.copyOf(MEMBERS.keys()), LIFE))).containsExactly(1);
+    assertThat(book.endpointsToShare(NetworkId.TESTNET, LIFE - 1)).hasSize(2);
+    assertThat(book.endpointsToShare(NetworkId.TESTNET, LIFE)).isEmpty();
+    assertThat(book.gossipedAddresses(LIFE)).isEmpty();
+    assertThat(ports(book.dialAddressesFor(Set.copyOf(MEMBERS.keys()), LIFE))).containsExactly(1);
   }
 
   @Test
   void endpointThatWouldNotBeStoredIsNotNew() {
     SignedEndpoint member = endpoint(Actors.pair(1), 1, 5);
-    assertThat(book.newEndpoints(List.of(member), "a", 0)).containsExactly(member);
+    assertThat(book.selectNewEndpoints(List.of(member), "a", 0)).containsExactly(member);
     learns(member, "a", 0);
-    assertThat(book.newEndpoints(List.of(member, endpoint(Actors.pair(1), 1, 4)), "b", 0))
+    assertThat(book.selectNewEndpoints(List.of(member, endpoint(Actors.pair(1), 1, 4)), "b", 0))
         .isEmpty();
     for (int i = 0; i < AddressBook.MAX_OTHERS; i++) {
       learns(endpoint(key(100 + i), 1_000 + i, 1), "liar", 0);
     }
     SignedEndpoint other = endpoint(key(99), 1, 1);
-    assertThat(book.newEndpoints(List.of(other), "liar", 0)).isEmpty();
-    assertThat(book.newEndpoints(List.of(other), "honest", 0)).containsExactly(other);
+    assertThat(book.selectNewEndpoints(List.of(other), "liar", 0)).isEmpty();
+    assertThat(book.selectNewEndpoints(List.of(other), "honest", 0)).containsExactly(other);
     SignedEndpoint another = endpoint(Actors.pair(2), 2, 5);
-    assertThat(book.newEndpoints(List.of(another), "liar", 0))
+    assertThat(book.selectNewEndpoints(List.of(another), "liar", 0))
         .as("a member")
         .containsExactly(another);
-    assertThat(book.gossiped(0)).hasSize(AddressBook.MAX_OTHERS);
+    assertThat(book.gossipedAddresses(0)).hasSize(AddressBook.MAX_OTHERS);
   }
 
   @Test
@@ -218,23 +225,24 @@ class AddressBookTest {
         new OwnEndpoints(settings(Optional.of(new ListenAddress("10.0.0.1", 1))), served);
     List<Signer> keys = List.of(Actors.pair(1));
     assertThat(sign(own, keys, 0)).hasSize(1);
-    assertThat(own.of(NetworkId.TESTNET)).isEmpty();
+    assertThat(own.endpointsFor(NetworkId.TESTNET)).isEmpty();
     assertThat(sign(own, keys, 1)).isEmpty();
-    served.serve(new Peers.Serve(PAIR.id(), Scope.FULL, true, MEMBERS, List.of()));
+    served.registerPair(new Peers.Serve(PAIR.id(), Scope.FULL, true, MEMBERS, List.of()));
     assertThat(sign(own, keys, 2)).hasSize(2).allMatch(e -> e.verify(TestChains.VERIFIER));
-    assertThat(own.of(NetworkId.TESTNET)).hasSize(1);
+    assertThat(own.endpointsFor(NetworkId.TESTNET)).hasSize(1);
     assertThat(sign(own, keys, 3)).isEmpty();
     sign(own, List.of(Actors.pair(9)), 4);
-    assertThat(own.of(NetworkId.TESTNET))
+    assertThat(own.endpointsFor(NetworkId.TESTNET))
         .as("after a rotation")
         .map(signed -> signed.endpoint().validator())
         .containsExactly(Actors.v(9));
   }
 
   private static List<SignedEndpoint> sign(OwnEndpoints own, List<Signer> keys, long nowMillis) {
-    List<SignedEndpoint> signed = own.due(keys, nowMillis).stream().map(Supplier::get).toList();
+    List<SignedEndpoint> signed =
+        own.takeDueSigningTasks(keys, nowMillis).stream().map(Supplier::get).toList();
     if (!signed.isEmpty()) {
-      own.signed(new KeySigning.Signed<>(signed, Optional.empty()), nowMillis);
+      own.onSigned(new KeySigning.Signed<>(signed, Optional.empty()), nowMillis);
     }
     return signed;
   }
@@ -244,15 +252,15 @@ class AddressBookTest {
     ServedPairs served = served();
     AddressBook own =
         new AddressBook(settings(Optional.empty()), Pairs.observer(Path.of("home"), PAIR), served);
-    own.learn(List.of(endpoint(Actors.pair(1), 1, 1)), "a", 0);
+    own.storeNewEndpoints(List.of(endpoint(Actors.pair(1), 1, 1)), "a", 0);
     Committee rest = MEMBERS.without(Set.of(Actors.v(1)));
     GenesisPairId next =
         new GenesisPairId(NetworkId.TESTNET, 1, PAIR.id().alpha(), PAIR.id().delta());
-    served.follow(next, new Members(rest, rest.keys(), Set.of(Actors.v(1)), Map.of()));
+    served.setMembers(next, new Members(rest, rest.keys(), Set.of(Actors.v(1)), Map.of()));
     own.forgetUnwanted();
     assertThat(served.isMember(Actors.v(1))).isFalse();
     assertThat(own.knownHosts(0).keySet()).isEmpty();
-    assertThat(own.learn(List.of(endpoint(Actors.pair(1), 1, 2)), "a", 0)).isEmpty();
+    assertThat(own.storeNewEndpoints(List.of(endpoint(Actors.pair(1), 1, 2)), "a", 0)).isEmpty();
   }
 
   @Test
@@ -262,11 +270,11 @@ class AddressBookTest {
     assertThat(learns(endpoint(NetworkId.TESTNET, member, 2, 5), "a", 0)).isTrue();
     assertThat(learns(endpoint(NetworkId.MAINNET, member, 3, 5), "a", 0)).isFalse();
     for (NetworkId network : List.of(NetworkId.DEVNET, NetworkId.TESTNET)) {
-      assertThat(book.shared(network, 0))
+      assertThat(book.endpointsToShare(network, 0))
           .hasSize(1)
           .allMatch(signed -> signed.endpoint().network() == network);
     }
-    assertThat(ports(book.ofMembers(Set.copyOf(MEMBERS.keys()), 0)))
+    assertThat(ports(book.dialAddressesFor(Set.copyOf(MEMBERS.keys()), 0)))
         .containsExactlyInAnyOrder(1, 2);
   }
 
@@ -282,7 +290,7 @@ class AddressBookTest {
   @Test
   void anAddressThatHasPassedToAnotherValidatorIsDialedAgain() {
     SignedEndpoint moved = endpoint(Actors.pair(1), 1, 1);
-    book.found(moved.endpoint().address().orElseThrow(), key(77).publicKey());
+    book.recordNodeAt(moved.endpoint().address().orElseThrow(), key(77).publicKey());
     learns(moved, "a", 0);
     assertThat(book.nodeAt(moved.endpoint().address().orElseThrow())).isEmpty();
   }
@@ -291,17 +299,17 @@ class AddressBookTest {
   void remembersAFewUnadvertisedHostsPerMember() throws Exception {
     KnownHosts hosts = new KnownHosts(book, 0);
     PeerConnection member = from(1, 1, PeerClass.MEMBER);
-    assertThat(hosts.learn(from(9, 2, PeerClass.UNTRUSTED), 0)).isFalse();
-    assertThat(hosts.learn(member, 0)).isTrue();
-    assertThat(hosts.learn(member, 0)).as("a second connection").isFalse();
+    assertThat(hosts.tryAddHost(from(9, 2, PeerClass.UNTRUSTED), 0)).isFalse();
+    assertThat(hosts.tryAddHost(member, 0)).isTrue();
+    assertThat(hosts.tryAddHost(member, 0)).as("a second connection").isFalse();
     for (int host = 2; host <= KnownHosts.MAX_PER_VALIDATOR; host++) {
-      assertThat(hosts.learn(from(host, 1, PeerClass.MEMBER), 0)).isTrue();
+      assertThat(hosts.tryAddHost(from(host, 1, PeerClass.MEMBER), 0)).isTrue();
     }
-    assertThat(hosts.learn(from(8, 1, PeerClass.MEMBER), 0)).as("one too many").isFalse();
+    assertThat(hosts.tryAddHost(from(8, 1, PeerClass.MEMBER), 0)).as("one too many").isFalse();
     assertThat(hosts.isKnown(member.standing().range().orElseThrow())).isTrue();
-    assertThat(hosts.isNamed(member.standing().range().orElseThrow())).isFalse();
-    hosts.renew(KnownHosts.STAY_MILLIS + 1);
-    assertThat(hosts.learn(from(8, 1, PeerClass.MEMBER), 0)).isTrue();
+    assertThat(hosts.isConfiguredOrAdvertised(member.standing().range().orElseThrow())).isFalse();
+    hosts.refresh(KnownHosts.STAY_MILLIS + 1);
+    assertThat(hosts.tryAddHost(from(8, 1, PeerClass.MEMBER), 0)).isTrue();
   }
 
   private static PeerConnection from(int host, int validator, PeerClass peerClass)
@@ -326,11 +334,11 @@ class AddressBookTest {
               Records.with(endpoint(liar, 1, i).endpoint(), "address", Optional.of(address)), liar),
           "a",
           0);
-      book.handedOver(address);
+      book.addArchiveAddress(address);
     }
-    assertThat(book.ofMembers(Set.copyOf(MEMBERS.keys()), 0))
+    assertThat(book.dialAddressesFor(Set.copyOf(MEMBERS.keys()), 0))
         .hasSize(2)
-        .map(book::source)
+        .map(book::sourceAddressOf)
         .containsOnly(new ListenAddress("10.0.1.5", 1));
   }
 
@@ -350,7 +358,7 @@ class AddressBookTest {
     SignedEndpoint madeUp = endpoint(key(100), 200, 1);
     int host = 0;
     for (SignedEndpoint signed : Iterables.concat(flood, List.of(flood.get(15), madeUp, honest))) {
-      gossip.checked(
+      gossip.onEndpointsChecked(
           new AddressGossip.Checked(
               new PeerConnection.Received(
                   from(++host, 1, PeerClass.MEMBER),
@@ -359,14 +367,14 @@ class AddressBookTest {
                   0),
               new SignatureChecks.Checked<>(List.of(signed), Optional.empty())),
           0);
-      gossip.release(() -> listener, 0);
+      gossip.storeAndForwardDue(() -> listener, 0);
     }
     assertThat(passedOn(inbox))
         .hasSize(AddressGossip.BURST + 1)
         .endsWith(honest)
         .doesNotContain(madeUp);
-    assertThat(ports(book.trusted(0))).containsExactlyInAnyOrder(AddressGossip.BURST, 100);
-    gossip.release(() -> listener, AddressGossip.PACE.toMillis());
+    assertThat(ports(book.trustedAddresses(0))).containsExactlyInAnyOrder(AddressGossip.BURST, 100);
+    gossip.storeAndForwardDue(() -> listener, AddressGossip.PACE.toMillis());
     assertThat(passedOn(inbox)).containsExactly(flood.getLast());
   }
 

@@ -121,7 +121,7 @@ class ChangingMembersTest {
     assertThat(peer.read(Recognition.class).verdict()).isEqualTo(Verdict.NO_MEMBER);
     follow(1, 9);
     assertThat(peer.read(Recognition.class).verdict()).isEqualTo(Verdict.MEMBER);
-    assertThat(onlyConnection().member()).contains(Actors.v(9));
+    assertThat(onlyConnection().firstMemberKey()).contains(Actors.v(9));
   }
 
   @Test
@@ -221,7 +221,7 @@ class ChangingMembersTest {
         new Peers.Serve(
             ListeningNode.PAIR.id(), Scope.READ_ONLY, false, ListeningNode.MEMBERS, List.of()));
 
-    assertThat(onlyConnection().account()).isEmpty();
+    assertThat(onlyConnection().quotaKey()).isEmpty();
     assertThat(node.member(3).read(Recognition.class).verdict()).isEqualTo(Verdict.NO_MEMBER);
     assertThat(node.member(2).read(Recognition.class).verdict()).isEqualTo(Verdict.MEMBER);
   }

@@ -110,7 +110,7 @@ class ConnectionSlotsTest {
     for (ConnectionSlots.Slot newcomer : newcomers) {
       Optional<PeerConnection> duplicate =
           SLOTS
-              .duplicate(
+              .findDuplicateToEvict(
                   newcomer.connection(),
                   present.stream().map(ConnectionSlots.Slot::connection).toList())
               .map(ConnectionSlots.Eviction::connection);
@@ -424,7 +424,7 @@ class ConnectionSlotsTest {
   private static void changeOwner(PeerConnection peer, Random random) {
     List<PublicKey> proven = random.nextBoolean() ? someLiars(random) : List.of();
     peer.standing()
-        .become(
+        .set(
             new PeerClassification.Rank(
                 proven.isEmpty() ? PeerClass.UNTRUSTED : PeerClass.MEMBER, proven, proven));
     PeerRoles.name(peer, someLiars(random), someLiars(random));
@@ -435,9 +435,9 @@ class ConnectionSlotsTest {
     int untrusted = 0;
     for (ConnectionSlots.Slot slot : open) {
       PeerConnection peer = slot.connection();
-      if (peer.account().isPresent()) {
-        shares.add(List.of(peer.account(), peer.pair()));
-      } else if (peer.standing().role().namedBy().isEmpty()
+      if (peer.quotaKey().isPresent()) {
+        shares.add(List.of(peer.quotaKey(), peer.pair()));
+      } else if (peer.standing().sentryRole().namedBy().isEmpty()
           || now - slot.sinceMillis() >= ConnectionSlots.AGREEMENT_MILLIS) {
         untrusted++;
       }

@@ -59,7 +59,7 @@ class DialPlanTest {
     PeerSettings roomy = Records.with(none, "memory", new HeapShare(1 << 30, 40, PEERS));
     PeerSettings settings = Records.with(roomy, "peers", peers);
     NodeEnvironment environment = Pairs.observer(Path.of("home"), Pairs.testnet(4));
-    served.search(
+    served.setGenesisSearch(
         Optional.of(
             Recipient.of(
                 Destination.GENESIS_SEARCH,
@@ -74,16 +74,16 @@ class DialPlanTest {
     DialPlan plan = plan(PEERS).plan();
     Set<Dialing.Attempt> dialed = new HashSet<>();
     for (long now = 0; dialed.size() < PEERS; now += 10_000) {
-      List<Dialing.Attempt> due = plan.due(List.of(), now);
+      List<Dialing.Attempt> due = plan.selectNextAttempts(List.of(), now);
       assertThat(due).hasSizeLessThanOrEqualTo(16);
       if (dialed.size() + due.size() <= PEERS) {
         assertThat(dialed).doesNotContainAnyElementsOf(due);
       }
       for (Dialing.Attempt attempt : due) {
         ActorRef<Peer.Command> peer = TestInbox.<Peer.Command>create().getRef();
-        dialing.started(attempt, peer);
-        dialing.ended(peer);
-        dialing.failed(attempt, now);
+        dialing.onDialStarted(attempt, peer);
+        dialing.onConnectionEnded(peer);
+        dialing.recordFailure(attempt, now);
       }
       dialed.addAll(due);
     }
@@ -94,13 +94,13 @@ class DialPlanTest {
     DialPlan plan = plan(1).plan();
     GenesisPairId pinned = Pairs.testnet(4).id();
 
-    served.run(new GenesisPairId(NetworkId.DEVNET, 0, pinned.alpha(), pinned.delta()));
-    assertThat(plan.due(List.of(), 0))
+    served.setCurrentPair(new GenesisPairId(NetworkId.DEVNET, 0, pinned.alpha(), pinned.delta()));
+    assertThat(plan.selectNextAttempts(List.of(), 0))
         .map(a -> a.wanted().network())
         .containsExactly(NetworkId.TESTNET);
 
-    served.run(new GenesisPairId(NetworkId.MAINNET, 0, pinned.alpha(), pinned.delta()));
-    assertThat(plan.due(List.of(), 0))
+    served.setCurrentPair(new GenesisPairId(NetworkId.MAINNET, 0, pinned.alpha(), pinned.delta()));
+    assertThat(plan.selectNextAttempts(List.of(), 0))
         .map(a -> a.wanted().network())
         .containsExactly(NetworkId.MAINNET);
   }
@@ -109,24 +109,25 @@ class DialPlanTest {
   void aSentryWithoutChainsIsAlsoAskedForEarlierNetworks() {
     DialPlan plan = plan(1).plan();
     GenesisPairId pinned = Pairs.testnet(4).id();
-    served.run(new GenesisPairId(NetworkId.MAINNET, 0, pinned.alpha(), pinned.delta()));
+    served.setCurrentPair(new GenesisPairId(NetworkId.MAINNET, 0, pinned.alpha(), pinned.delta()));
     ListenAddress sentry = new ListenAddress("10.0.0.1", 1);
     ActorRef<Peer.Command> peer = TestInbox.<Peer.Command>create().getRef();
 
     for (NetworkId network : List.of(NetworkId.MAINNET, NetworkId.TESTNET)) {
-      List<Dialing.Attempt> due = plan.toSentry(sentry, Optional.empty(), List.of(), 0);
+      List<Dialing.Attempt> due =
+          plan.sentryFallbackAttempts(sentry, Optional.empty(), List.of(), 0);
       assertThat(due).map(a -> a.wanted().network()).containsExactly(network);
-      dialing.started(due.getFirst(), peer);
-      assertThat(plan.toSentry(sentry, Optional.empty(), List.of(), 0)).isEmpty();
-      dialing.ended(peer);
+      dialing.onDialStarted(due.getFirst(), peer);
+      assertThat(plan.sentryFallbackAttempts(sentry, Optional.empty(), List.of(), 0)).isEmpty();
+      dialing.onConnectionEnded(peer);
     }
   }
 
   @Test
   void aSearchAlsoDialsAPeerThatHasDialedForItsOwnSearch() {
     Planned planned = plan(1);
-    Dialing.Attempt attempt = planned.plan().due(List.of(), 0).getFirst();
-    planned.book().found(attempt.address(), Actors.v(9));
+    Dialing.Attempt attempt = planned.plan().selectNextAttempts(List.of(), 0).getFirst();
+    planned.book().recordNodeAt(attempt.address(), Actors.v(9));
     for (boolean inbound : List.of(true, false)) {
       PeerConnection search =
           new PeerConnection(
@@ -138,7 +139,10 @@ class DialPlanTest {
               "peer:1",
               new PeerClassification(PeerClass.PINNED, List.of(), Optional.empty()));
       assertThat(
-              planned.plan().due(List.of(new ConnectionSlots.Slot(search, Optional.empty(), 0)), 0))
+              planned
+                  .plan()
+                  .selectNextAttempts(
+                      List.of(new ConnectionSlots.Slot(search, Optional.empty(), 0)), 0))
           .hasSize(inbound ? 1 : 0);
     }
   }
@@ -147,25 +151,30 @@ class DialPlanTest {
   void aClosedPairIsDialedForUntilItsSuccessorRuns() {
     DialPlan plan = plan(1).plan();
     GenesisPair old = Pairs.testnet(4);
-    served.search(Optional.empty());
-    served.serve(new Peers.Serve(old.id(), Scope.READ_ONLY, false, old.committee(), List.of()));
+    served.setGenesisSearch(Optional.empty());
+    served.registerPair(
+        new Peers.Serve(old.id(), Scope.READ_ONLY, false, old.committee(), List.of()));
 
-    served.run(old.id());
-    assertThat(plan.due(List.of(), 0)).hasSize(1);
-    served.run(Pairs.testnet(3).id());
-    assertThat(plan.due(List.of(), 0)).isEmpty();
+    served.setCurrentPair(old.id());
+    assertThat(plan.selectNextAttempts(List.of(), 0)).hasSize(1);
+    served.setCurrentPair(Pairs.testnet(3).id());
+    assertThat(plan.selectNextAttempts(List.of(), 0)).isEmpty();
   }
 
   @Test
   void aNodeWhoseMembersHaveAllLeftDialsGossipedAddresses() {
     Planned planned = plan(0);
     GenesisPair old = Pairs.testnet(4);
-    served.search(Optional.empty());
-    served.serve(new Peers.Serve(old.id(), Scope.FULL, true, old.committee(), List.of()));
-    planned.book().learn(List.of(endpointOf(9)), "a", 0);
-    assertThat(planned.plan().due(List.of(), 0)).map(a -> a.address().port()).containsExactly(9);
-    planned.book().learn(List.of(endpointOf(1)), "a", 0);
-    assertThat(planned.plan().due(List.of(), 0)).map(a -> a.address().port()).containsExactly(1);
+    served.setGenesisSearch(Optional.empty());
+    served.registerPair(new Peers.Serve(old.id(), Scope.FULL, true, old.committee(), List.of()));
+    planned.book().storeNewEndpoints(List.of(endpointOf(9)), "a", 0);
+    assertThat(planned.plan().selectNextAttempts(List.of(), 0))
+        .map(a -> a.address().port())
+        .containsExactly(9);
+    planned.book().storeNewEndpoints(List.of(endpointOf(1)), "a", 0);
+    assertThat(planned.plan().selectNextAttempts(List.of(), 0))
+        .map(a -> a.address().port())
+        .containsExactly(1);
   }
 
   private static SignedEndpoint endpointOf(int validator) {
@@ -189,16 +198,18 @@ class DialPlanTest {
               Optional.of(new ListenAddress("10.0.0.2", i)),
               1,
               List.of());
-      planned.book().learn(List.of(SignedEndpoint.sign(gossiped, outsider)), "a peer", 0);
+      planned
+          .book()
+          .storeNewEndpoints(List.of(SignedEndpoint.sign(gossiped, outsider)), "a peer", 0);
     }
-    List<Dialing.Attempt> due = planned.plan().due(List.of(), 0);
+    List<Dialing.Attempt> due = planned.plan().selectNextAttempts(List.of(), 0);
     assertThat(due).hasSize(8);
     ActorRef<Peer.Command> first = TestInbox.<Peer.Command>create("first").getRef();
-    due.forEach(one -> dialing.started(one, TestInbox.<Peer.Command>create().getRef()));
-    dialing.started(due.getFirst(), first);
-    assertThat(planned.plan().due(List.of(), 0)).isEmpty();
-    dialing.ended(first);
-    assertThat(planned.plan().due(List.of(), 0)).hasSize(1);
+    due.forEach(one -> dialing.onDialStarted(one, TestInbox.<Peer.Command>create().getRef()));
+    dialing.onDialStarted(due.getFirst(), first);
+    assertThat(planned.plan().selectNextAttempts(List.of(), 0)).isEmpty();
+    dialing.onConnectionEnded(first);
+    assertThat(planned.plan().selectNextAttempts(List.of(), 0)).hasSize(1);
   }
 
   @Test
@@ -209,8 +220,8 @@ class DialPlanTest {
             Destination.GENESIS_SEARCH,
             TestInbox.<PeerConnection.Event>create().getRef(),
             event -> event);
-    pairs.search(Optional.of(search));
-    pairs.search(Optional.empty());
+    pairs.setGenesisSearch(Optional.of(search));
+    pairs.setGenesisSearch(Optional.empty());
 
     PeerConnection late =
         FakePeer.connection(TestInbox.<Peer.Command>create().getRef(), "late", PeerClass.PINNED);

@@ -115,7 +115,7 @@ class FullNodeTest {
       await("an untrusted peer has given way")
           .atMost(ListeningNode.PATIENCE)
           .until(() -> node.report().full().equals(Optional.of(new SlotUsage(3, 1, 1))));
-      assertThat(node.connections()).anyMatch(peer -> peer.sentryOf().contains(Actors.v(2)));
+      assertThat(node.connections()).anyMatch(peer -> peer.guardedMembers().contains(Actors.v(2)));
     }
   }
 

@@ -161,7 +161,7 @@ class IndirectPeersTest {
           await(from, member(number)).send(message);
           while (true) {
             if (to.chain.receiveMessage() instanceof PeerConnection.Received received) {
-              received.done();
+              received.acknowledge();
               assertThat(received.message()).isEqualTo(message);
               return received.connection();
             }
@@ -184,7 +184,7 @@ class IndirectPeersTest {
                 ChainKind.ALPHA, new ConsensusMessage.ValueResponse(7, Sha256.plain(body), body)));
 
     assertThat(sender.memberKeys()).containsExactly(v(1));
-    assertThat(sender.isDetour()).isTrue();
+    assertThat(sender.usesThirdPartyRelay()).isTrue();
     PeerConnection direct =
         with(
             sender,
@@ -194,9 +194,9 @@ class IndirectPeersTest {
     ConnectionSlots slots = new ConnectionSlots(last.nodeKey.publicKey(), 64);
     assertThat(
             List.of(
-                slots.duplicate(direct, List.of(sender)),
-                slots.duplicate(sender, List.of(direct)),
-                slots.duplicate(reopened, List.of(sender))))
+                slots.findDuplicateToEvict(direct, List.of(sender)),
+                slots.findDuplicateToEvict(sender, List.of(direct)),
+                slots.findDuplicateToEvict(reopened, List.of(sender))))
         .allMatch(closed -> closed.orElseThrow().connection().equals(sender));
   }
 
@@ -220,14 +220,17 @@ class IndirectPeersTest {
         second,
         member(1)
             .and(peer -> !peer.address().equals(before.address()))
-            .and(peer -> !peer.isDetour()));
+            .and(peer -> !peer.usesThirdPartyRelay()));
 
-    assertThat(delivers(second, 1, first, QUERY).standing().advertised()).isEmpty();
+    assertThat(delivers(second, 1, first, QUERY).standing().advertisedAddress()).isEmpty();
     assertThat(first.connections()).allMatch(peer -> peer.isTunnel() || peer.isOwnSentry());
     assertThat(seed.outsider("127.0.0.9").read(GenesisMessage.Endpoints.class).endpoints())
         .hasSize(2)
         .allSatisfy(
-            signed -> assertThat(signed.endpoint().nodes()).isNotEmpty().doesNotContainKey(SECRET));
+            signed ->
+                assertThat(signed.endpoint().nodeKeysByAddress())
+                    .isNotEmpty()
+                    .doesNotContainKey(SECRET));
   }
 
   /**
@@ -238,7 +241,7 @@ class IndirectPeersTest {
     private volatile boolean slow;
 
     @Override
-    public boolean takesOutgoing(PeerConnection to, PeerMessage message, Runnable written) {
+    public boolean interceptOutgoing(PeerConnection to, PeerMessage message, Runnable written) {
       if (slow && message instanceof TunnelData) {
         held.computeIfAbsent(to, first -> new ConcurrentLinkedQueue<>()).add(message);
         written.run();
@@ -263,7 +266,7 @@ class IndirectPeersTest {
     PeerInterceptor witness =
         new PeerInterceptor() {
           @Override
-          public void closed(PeerConnection connection, Departure why) {
+          public void onPeerDisconnected(PeerConnection connection, Departure why) {
             departures.add(why);
           }
         };
@@ -348,7 +351,7 @@ class IndirectPeersTest {
                         1,
                         List.of(new Endpoint.Sentry(named.nodeKey.publicKey(), SECRET))),
                     Actors.pair(2)))));
-    assertThat(await(node, peer -> !peer.standing().role().namedBy().isEmpty()).account())
+    assertThat(await(node, peer -> !peer.standing().sentryRole().namedBy().isEmpty()).quotaKey())
         .isEmpty();
     named.send(new TunnelOpen(1, v(1), false));
     assertThat(named.read(TunnelClose.class).cause()).isEqualTo(Cause.UNTRUSTED);
@@ -360,8 +363,8 @@ class IndirectPeersTest {
 
     PeerConnection.Received first = node.next(PeerConnection.Received.class);
     assertThat(first.message()).isEqualTo(request);
-    assertThat(first.connection().sentryOf()).containsExactly(v(2));
-    assertThat(first.connection().account()).contains(v(2));
+    assertThat(first.connection().guardedMembers()).containsExactly(v(2));
+    assertThat(first.connection().quotaKey()).contains(v(2));
   }
 
   @ParameterizedTest
@@ -373,7 +376,9 @@ class IndirectPeersTest {
     "2001:db8::1, false"
   })
   void aPrivateValidatorAcceptsOnlyPrivateHosts(String host, boolean accepted) {
-    assertThat(new SentrySettings(nodeKeys(5), Set.of()).accepts(InetAddresses.forString(host)))
+    assertThat(
+            new SentrySettings(nodeKeys(5), Set.of())
+                .allowsInboundFrom(InetAddresses.forString(host)))
         .isEqualTo(accepted);
   }
 
@@ -385,7 +390,7 @@ class IndirectPeersTest {
 
     await(machine, member(2)).send(QUERY);
     machine.peers.tell(new Peers.SignFor(Optional.empty()));
-    other.next(PeerConnection.Received.class).done();
+    other.next(PeerConnection.Received.class).acknowledge();
     PeerConnection tunnel = await(other, peer -> peer.isTunnel() && peer.keys().isEmpty());
 
     NodeEnvironment holder =

@@ -28,7 +28,7 @@ class MembersTest {
     Application next = Application.sign(chains.alpha.chain(), Actors.pair(9), Optional.of(v(4)));
     Payload rotate = new Payload.ProposeChange(new ValidatorChange.Rotate(v(4), next));
     chains.alphaBlock(TestChains.sign(chains.alpha, Actors.pair(4), rotate));
-    while (Members.incoming(chains.alpha).isEmpty()) {
+    while (Members.findIncomingKey(chains.alpha).isEmpty()) {
       chains.alphaBlock();
     }
     assertThat(members().keys()).hasSize(5).endsWith(v(9));
@@ -39,14 +39,17 @@ class MembersTest {
     assertThat(members().keys()).hasSize(5).endsWith(v(4));
     assertThat(members().aliases()).isEqualTo(Map.of(v(4), v(9)));
     assertThat(members().retired()).isEmpty();
-    assertThat(chains.alpha.committees().joinedAfter(v(9))).isEqualTo(chains.alpha.height());
-    assertThat(chains.alpha.committees().joinedAfter(v(1))).isZero();
+    assertThat(chains.alpha.committees().heightBeforeJoining(v(9)))
+        .isEqualTo(chains.alpha.height());
+    assertThat(chains.alpha.committees().heightBeforeJoining(v(1))).isZero();
     chains.deltaBlock();
     assertThat(members().keys()).containsExactlyInAnyOrder(v(1), v(2), v(3), v(9));
     assertThat(members().retired()).containsExactly(v(4));
     ValidatorNames names =
-        ValidatorNames.NONE.withOwn(List.of(v(4))).following(chains.alpha.committees().from(0));
-    assertThat(names.of(new Address(NetworkId.TESTNET, v(9))))
+        ValidatorNames.NONE
+            .withOwn(List.of(v(4)))
+            .withCommittees(chains.alpha.committees().committeesFrom(0));
+    assertThat(names.format(new Address(NetworkId.TESTNET, v(9))))
         .startsWith("dora (")
         .endsWith(", this node)");
   }

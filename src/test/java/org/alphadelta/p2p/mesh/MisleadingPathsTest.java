@@ -187,7 +187,7 @@ class MisleadingPathsTest {
         validator(1, MisleadingPathsTest::advertising, keep(Relay.to(behindNat.port)).port());
     assertThat(link(behindNat, 1, peer -> !peer.inbound()).address())
         .isEqualTo(at(node.port).toString());
-    assertThat(link(node, 2, PeerConnection::inbound).isUnclaimed()).isFalse();
+    assertThat(link(node, 2, PeerConnection::inbound).usesUnclaimedAddress()).isFalse();
   }
 
   private WireClient dial(ListeningNode node, KeyPair nodeKey, Signer validator)
@@ -265,7 +265,7 @@ class MisleadingPathsTest {
     ListeningNode node =
         validator(1, keep(Relay.delaying(other.port, Duration.ofMillis(1_100))).port());
     PeerConnection slow = link(node, 2, any -> true);
-    assertThat(link(node, 2, PeerConnection::seeksOtherPath)).isEqualTo(slow);
+    assertThat(link(node, 2, PeerConnection::needsFasterPath)).isEqualTo(slow);
     validator(3, node.port, other.port);
     assertThat(link(node, 2, PeerConnection::isTunnel).standing().isReplacement()).isTrue();
     link(other, 1, PeerConnection::isTunnel);

@@ -156,7 +156,7 @@ class PeersInTermsTest {
         .until(
             () ->
                 other.connections().stream()
-                    .anyMatch(peer -> !peer.equals(first) && peer.member().isPresent()));
+                    .anyMatch(peer -> !peer.equals(first) && peer.firstMemberKey().isPresent()));
     standBy();
     await().until(() -> other.connections().stream().anyMatch(peer -> peer.keys().isEmpty()));
   }

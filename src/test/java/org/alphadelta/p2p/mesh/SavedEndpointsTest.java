@@ -48,14 +48,14 @@ class SavedEndpointsTest {
 
     void learn(int validator, int port, long serial, long nowMillis) {
       assertThat(
-              book.learn(
+              book.storeNewEndpoints(
                   List.of(endpoint(Actors.pair(validator), port, serial)), "peer", nowMillis))
           .hasSize(1);
-      saved.update(nowMillis);
+      saved.saveIfDue(nowMillis);
     }
 
     List<Integer> dialedPorts() {
-      return book.ofMembers(Set.copyOf(MEMBERS.keys()), 0).stream()
+      return book.dialAddressesFor(Set.copyOf(MEMBERS.keys()), 0).stream()
           .map(ListenAddress::port)
           .toList();
     }
@@ -64,7 +64,7 @@ class SavedEndpointsTest {
   @Test
   void laterMemberSurvivesAStartThatHasNotOpenedItsChains() {
     Started first = new Started();
-    first.served.follow(PAIR.id(), Members.of(MEMBERS));
+    first.served.setMembers(PAIR.id(), Members.of(MEMBERS));
     first.learn(5, 50, 1, 0);
     new Started().learn(1, 10, 1, 0);
     assertThat(new Started().dialedPorts()).containsExactlyInAnyOrder(10, 50);
@@ -86,7 +86,7 @@ class SavedEndpointsTest {
     for (int i = 1; i <= 5; i++) {
       node.learn(1, i, i, 0);
     }
-    node.saved.update(SavedEndpoints.PAUSE_MILLIS);
+    node.saved.saveIfDue(SavedEndpoints.PAUSE_MILLIS);
     assertThat(node.writes).isEqualTo(2);
     assertThat(new Started().dialedPorts()).containsExactly(5);
   }

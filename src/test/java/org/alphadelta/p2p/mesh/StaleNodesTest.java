@@ -33,7 +33,7 @@ class StaleNodesTest {
   }
 
   private List<String> look(long nowMillis) {
-    return log.newWarnings(
+    return log.takeNewWarnings(
         new UpgradeAnnouncements(Optional.of(120L), PAIR.committee(), List.of(member, outsider)),
         nowMillis);
   }
@@ -50,9 +50,9 @@ class StaleNodesTest {
   @Test
   void aMemberThatLearnsOfTheUpgradeInTimeIsNotLogged() {
     assertThat(look(0)).isEmpty();
-    member.standing().announces(Optional.of(120L));
+    member.standing().setAnnouncedActivationHeight(Optional.of(120L));
     assertThat(look(LATER)).isEmpty();
-    member.standing().announces(Optional.empty());
+    member.standing().setAnnouncedActivationHeight(Optional.empty());
     assertThat(look(LATER + 1)).isEmpty();
   }
 }

@@ -20,8 +20,8 @@ class UnreachablePeersTest {
 
   private void failsForLong(ListenAddress address) {
     for (int i = 0; i < 5; i++) {
-      peers.failed(address, "the reason", i * PATIENCE_MILLIS);
-      peers.update();
+      peers.onDialFailed(address, "the reason", i * PATIENCE_MILLIS);
+      peers.reportReconnected();
     }
   }
 
@@ -32,8 +32,8 @@ class UnreachablePeersTest {
       failsForLong(PEER);
       assertThat(log).hasSize(2 * outages - 1).last().asString().contains("the reason");
       connected = true;
-      peers.update();
-      peers.update();
+      peers.reportReconnected();
+      peers.reportReconnected();
       assertThat(log).hasSize(2 * outages).allMatch(line -> line.contains(PEER.toString()));
     }
   }
@@ -42,21 +42,21 @@ class UnreachablePeersTest {
   void remembersTheOtherNetworkOfAConfiguredPeerUntilItIsReached() {
     ListenAddress gossiped = new ListenAddress("stranger.example", 4130);
     for (ListenAddress address : List.of(PEER, gossiped)) {
-      peers.failed(address, "refused", 0);
-      peers.runs(address, Optional.of("devnet"));
+      peers.onDialFailed(address, "refused", 0);
+      peers.recordForeignChain(address, Optional.of("devnet"));
     }
-    assertThat(peers.foreign()).containsExactly("devnet");
+    assertThat(peers.describeForeignChains()).containsExactly("devnet");
     connected = true;
-    peers.update();
-    assertThat(peers.foreign()).isEmpty();
+    peers.reportReconnected();
+    assertThat(peers.describeForeignChains()).isEmpty();
   }
 
   @Test
   void isSilentAboutAShortOutage() {
-    peers.failed(PEER, "the reason", 0);
-    peers.failed(PEER, "the reason", PATIENCE_MILLIS - 1);
+    peers.onDialFailed(PEER, "the reason", 0);
+    peers.onDialFailed(PEER, "the reason", PATIENCE_MILLIS - 1);
     connected = true;
-    peers.update();
+    peers.reportReconnected();
     assertThat(log).isEmpty();
   }
 
@@ -66,8 +66,8 @@ class UnreachablePeersTest {
     connected = true;
     failsForLong(PEER);
     connected = false;
-    assertThat(peers.isNewlyOwn(PEER)).isTrue();
-    assertThat(peers.isNewlyOwn(PEER)).isFalse();
+    assertThat(peers.tryRecordOwnAddress(PEER)).isTrue();
+    assertThat(peers.tryRecordOwnAddress(PEER)).isFalse();
     failsForLong(PEER);
     assertThat(log).isEmpty();
   }

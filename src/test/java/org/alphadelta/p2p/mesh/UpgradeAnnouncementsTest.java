@@ -74,7 +74,7 @@ class UpgradeAnnouncementsTest {
       assertThat(stale()).isEqualTo(2);
       knowing.send(new UpgradeScheduled(ACTIVATION));
       await(() -> stale() == 1);
-      assertThat(upgrade().isStale()).as("the node itself").isFalse();
+      assertThat(upgrade().isThisNodeStale()).as("the node itself").isFalse();
     }
     try (Dialer late = Dialer.encrypted(HERE, node.port)) {
       late.greet(new Wanted.Pair(ListeningNode.PAIR.id()));
@@ -95,17 +95,17 @@ class UpgradeAnnouncementsTest {
         one.send(new UpgradeScheduled(ACTIVATION));
       }
       await(() -> announcing() == 3);
-      assertThat(upgrade().activation()).isEmpty();
+      assertThat(upgrade().activationHeight()).isEmpty();
       honest.send(new UpgradeScheduled(ACTIVATION));
-      await(() -> upgrade().isStale());
-      assertThat(upgrade().activation()).contains(ACTIVATION);
+      await(() -> upgrade().isThisNodeStale());
+      assertThat(upgrade().activationHeight()).contains(ACTIVATION);
       assertThat(stale()).as("peers that announce it").isZero();
     }
   }
 
   private long announcing() {
     return connections().all().stream()
-        .filter(peer -> peer.standing().activation().isPresent())
+        .filter(peer -> peer.standing().announcedActivationHeight().isPresent())
         .count();
   }
 }

@@ -44,7 +44,7 @@ class AcceptPauseTest {
 
   private boolean allowsNext() {
     try {
-      return pause.allowsNext();
+      return pause.permitOrBackOff();
     } catch (InterruptedException e) {
       throw new AssertionError(e);
     }

@@ -9,18 +9,18 @@ class IdleDetectorTest {
 
   @Test
   void theSecondQuietIntervalInARowIsSilence() {
-    idle.heard();
-    assertThat(idle.ended()).isEqualTo(IdleDetector.Interval.HEARD);
-    assertThat(idle.ended()).isEqualTo(IdleDetector.Interval.QUIET);
-    assertThat(idle.ended()).isEqualTo(IdleDetector.Interval.SILENT);
+    idle.recordActivity();
+    assertThat(idle.endInterval()).isEqualTo(IdleDetector.Interval.HEARD);
+    assertThat(idle.endInterval()).isEqualTo(IdleDetector.Interval.QUIET);
+    assertThat(idle.endInterval()).isEqualTo(IdleDetector.Interval.SILENT);
   }
 
   @Test
   void anyMessageResetsTheIdleCount() {
-    assertThat(idle.ended()).isEqualTo(IdleDetector.Interval.QUIET);
-    idle.heard();
-    idle.heard();
-    assertThat(idle.ended()).isEqualTo(IdleDetector.Interval.HEARD);
-    assertThat(idle.ended()).isEqualTo(IdleDetector.Interval.QUIET);
+    assertThat(idle.endInterval()).isEqualTo(IdleDetector.Interval.QUIET);
+    idle.recordActivity();
+    idle.recordActivity();
+    assertThat(idle.endInterval()).isEqualTo(IdleDetector.Interval.HEARD);
+    assertThat(idle.endInterval()).isEqualTo(IdleDetector.Interval.QUIET);
   }
 }

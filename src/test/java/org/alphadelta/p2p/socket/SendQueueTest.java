@@ -32,7 +32,9 @@ class SendQueueTest {
 
   private Bytes drain() {
     ByteString all = ByteString.emptyByteString();
-    for (var piece = queue.take(); !piece.bytes().isEmpty(); piece = queue.take()) {
+    for (var piece = queue.takeNextPiece();
+        !piece.bytes().isEmpty();
+        piece = queue.takeNextPiece()) {
       assertThat(piece.bytes().length()).isLessThanOrEqualTo(SendQueue.PIECE_BYTES);
       all = all.concat(piece.bytes());
     }
@@ -59,7 +61,7 @@ class SendQueueTest {
   void finishesAPartlyWrittenFrameBeforeAnUrgentFrame() {
     put(BULK);
     put(BULK);
-    Bytes begun = Bytes.of(queue.take().bytes().toArray());
+    Bytes begun = Bytes.of(queue.takeNextPiece().bytes().toArray());
     put(URGENT);
     assertThat(Bytes.ofHex(begun.hex() + drain().hex()))
         .isEqualTo(frames(List.of(BULK, URGENT, BULK)));
@@ -71,12 +73,12 @@ class SendQueueTest {
     queue.put(new SharedFrame(BULK), () -> told.add("bulk"));
     queue.put(new SharedFrame(URGENT), () -> told.add("urgent"));
     while (told.size() < 2) {
-      SendQueue.Piece piece = queue.take();
+      SendQueue.Piece piece = queue.takeNextPiece();
       assertThat(piece.bytes().isEmpty()).isFalse();
       piece.then().forEach(Runnable::run);
     }
     assertThat(told).containsExactly("urgent", "bulk");
-    assertThat(queue.take().bytes().isEmpty()).isTrue();
+    assertThat(queue.takeNextPiece().bytes().isEmpty()).isTrue();
   }
 
   @Test

@@ -41,8 +41,8 @@ class TlsRecordsTest {
     long expected = 0;
     for (int i = 0; i < 100 * TlsRecords.PAID_TOGETHER; i++) {
       int length = random.nextInt(i % 10 == 0 ? 1 << 14 : 30);
-      assertThat(records.add(TlsRecords.HEADER_BYTES + length)).isZero();
-      expected += Cost.recordNanos(length);
+      assertThat(records.chargeRecord(TlsRecords.HEADER_BYTES + length)).isZero();
+      expected += Cost.tlsRecordNanos(length);
     }
 
     assertThat(work()).isEqualTo(expected);
@@ -52,7 +52,7 @@ class TlsRecordsTest {
   void doesNotThrottleAPeerWithFewRecords() {
     debt = Duration.ofHours(1);
     for (int i = 1; i < TlsRecords.PAID_TOGETHER; i++) {
-      assertThat(records.add(SHORT)).isZero();
+      assertThat(records.chargeRecord(SHORT)).isZero();
     }
   }
 
@@ -60,12 +60,12 @@ class TlsRecordsTest {
   void aSenderInDebtWaitsFirstAndIsChargedThen() {
     doesNotThrottleAPeerWithFewRecords();
 
-    assertThat(records.add(SHORT)).isEqualTo(debt);
+    assertThat(records.chargeRecord(SHORT)).isEqualTo(debt);
     assertThat(records.isPaused()).isTrue();
     assertThat(work()).isZero();
 
-    records.pauseOver();
-    assertThat(work()).isEqualTo(TlsRecords.PAID_TOGETHER * Cost.recordNanos(17));
+    records.onPauseOver();
+    assertThat(work()).isEqualTo(TlsRecords.PAID_TOGETHER * Cost.tlsRecordNanos(17));
   }
 
   @Tag("slow")
@@ -82,8 +82,8 @@ class TlsRecordsTest {
       for (int i = 0; i < pings; i++) {
         outsider.read(PeerMessage.Pong.class);
       }
-      long work = pings * ping.length * Cost.recordNanos(100);
-      long least = work * 1_000 / WorkBudget.share(PeerClass.UNTRUSTED);
+      long work = pings * ping.length * Cost.tlsRecordNanos(100);
+      long least = work * 1_000 / WorkBudget.cpuSharePermille(PeerClass.UNTRUSTED);
       assertThat(System.nanoTime() - start).isGreaterThan(least - 2 * WorkBudget.BURST_NANOS);
     }
   }

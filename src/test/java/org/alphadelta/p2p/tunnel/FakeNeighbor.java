@@ -57,7 +57,7 @@ final class FakeNeighbor implements Neighbor {
   }
 
   @Override
-  public void charge(long workNanos) {
+  public void chargeCpu(long workNanos) {
     chargedNanos += workNanos;
   }
 
@@ -77,17 +77,17 @@ final class FakeNeighbor implements Neighbor {
   }
 
   @Override
-  public boolean seeksOtherPath() {
+  public boolean needsFasterPath() {
     return seeksOtherPath;
   }
 
   @Override
-  public boolean isUnclaimed() {
+  public boolean usesUnclaimedAddress() {
     return isUnclaimed;
   }
 
   @Override
-  public boolean yieldsToVouched() {
+  public boolean isReplaceableByVouchedPath() {
     return isUnclaimed;
   }
 
@@ -102,7 +102,7 @@ final class FakeNeighbor implements Neighbor {
   }
 
   @Override
-  public List<PublicKey> sentryOf() {
+  public List<PublicKey> guardedMembers() {
     return sentryOf;
   }
 

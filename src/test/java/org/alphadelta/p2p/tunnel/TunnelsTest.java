@@ -32,22 +32,22 @@ class TunnelsTest {
   private final List<FakeNeighbor> all = new ArrayList<>(List.of(liar, honest, target));
   private final Neighbors neighbors = new Neighbors(all, Set.of(v(1)));
   private long nowMillis;
-  private final PeerMemory memory = new HeapShare(168L << 20, 40, 64).budget(() -> 0);
+  private final PeerMemory memory = new HeapShare(168L << 20, 40, 64).createBudget(() -> 0);
   private final Tunnels tunnels =
       new Tunnels(() -> nowMillis * 1_000_000, memory, (relay, channel) -> {});
   private final TunnelPlan plan = new TunnelPlan(tunnels);
 
   TunnelsTest() {
-    tunnels.update(neighbors);
+    tunnels.updateNeighbors(neighbors);
   }
 
   private void opens(FakeNeighbor from, long id, int validator) {
-    tunnels.receive(from, new TunnelOpen(id, v(validator), false));
+    tunnels.onMessage(from, new TunnelOpen(id, v(validator), false));
   }
 
   private void sends(FakeNeighbor from, long id, int frames) {
     for (int i = 0; i < frames; i++) {
-      tunnels.receive(from, new TunnelData(id, FULL));
+      tunnels.onMessage(from, new TunnelData(id, FULL));
     }
   }
 
@@ -57,7 +57,7 @@ class TunnelsTest {
 
   private List<TunnelPlan.Opened> advance(int validator) {
     nowMillis += 200;
-    return plan.advance(
+    return plan.openDueTunnels(
         neighbors, Set.of(new TunnelPlan.Target(FakeNeighbor.PAIR, v(validator))), nowMillis);
   }
 
@@ -108,7 +108,7 @@ class TunnelsTest {
     while (inFlight + TunnelData.weight(FULL) <= TunnelMessage.WINDOW_BYTES && ++frames < 1_000) {
       sends(honest, 1, 1);
       target.readsAll();
-      tunnels.receive(target, new TunnelCredit(onward, TunnelData.weight(FULL)));
+      tunnels.onMessage(target, new TunnelCredit(onward, TunnelData.weight(FULL)));
       inFlight = frames * TunnelData.weight(FULL);
       inFlight -= honest.got(TunnelCredit.class).stream().mapToInt(TunnelCredit::bytes).sum();
     }
@@ -118,7 +118,7 @@ class TunnelsTest {
 
     honest.sent.clear();
     nowMillis += 200;
-    tunnels.update(neighbors);
+    tunnels.updateNeighbors(neighbors);
     assertThat(honest.sent).containsExactly(new TunnelCredit(1, inFlight));
   }
 
@@ -130,7 +130,7 @@ class TunnelsTest {
     Bytes tiny = Bytes.of(new byte[1]);
     for (long id = 3; id <= 17; id += 2) {
       for (int i = 0; i < TunnelMessage.WINDOW_BYTES / TunnelData.weight(tiny); i++) {
-        tunnels.receive(honest, new TunnelData(id, tiny));
+        tunnels.onMessage(honest, new TunnelData(id, tiny));
         target.readsAll();
       }
     }
@@ -139,7 +139,7 @@ class TunnelsTest {
     sends(honest, 1, 2);
     target.readsAll();
     nowMillis += 200;
-    tunnels.update(neighbors);
+    tunnels.updateNeighbors(neighbors);
 
     assertThat(tunnels.isInDebt(honest)).isTrue();
     assertThat(honest.sent)
@@ -158,7 +158,7 @@ class TunnelsTest {
   void theTunnelsOfARemovedMemberEnd() {
     opens(liar, 1, 4);
     liar.memberKeys = List.of();
-    tunnels.update(neighbors);
+    tunnels.updateNeighbors(neighbors);
     assertThat(causes(target)).containsExactly(Cause.UNTRUSTED);
   }
 
@@ -199,7 +199,7 @@ class TunnelsTest {
   void closingTunnelsDoesNotLiftThePace() {
     for (int i = 0; i <= TunnelQuota.RELAYED.open(); i++) {
       opens(liar, 1, 4);
-      tunnels.receive(liar, new TunnelClose(1, Cause.ENDED));
+      tunnels.onMessage(liar, new TunnelClose(1, Cause.ENDED));
     }
     assertThat(causes(liar)).containsExactly(Cause.OVER_QUOTA);
   }
@@ -216,7 +216,7 @@ class TunnelsTest {
   @Test
   void creditForUnsentDataEndsTheTunnel() {
     opens(liar, 1, 4);
-    tunnels.receive(liar, new TunnelCredit(1, Integer.MAX_VALUE));
+    tunnels.onMessage(liar, new TunnelCredit(1, Integer.MAX_VALUE));
     assertThat(causes(liar)).containsExactly(Cause.VIOLATION);
   }
 
@@ -226,7 +226,7 @@ class TunnelsTest {
     opens(liar, 1, 4);
     opens(honest, 1, 4);
     sends(liar, 1, FRAMES_PER_WINDOW);
-    tunnels.receive(honest, new TunnelData(1, vote));
+    tunnels.onMessage(honest, new TunnelData(1, vote));
     target.readsAll();
     assertThat(target.got(TunnelData.class).subList(0, 4))
         .extracting(TunnelData::content)
@@ -351,10 +351,11 @@ class TunnelsTest {
   void aNewHolderOpensATunnelAsSoonAsTheRelayKnowsItsKey() {
     all.remove(target);
     honest.offering(4);
-    plan.takeOver(neighbors, Set.of(new TunnelPlan.Target(FakeNeighbor.PAIR, v(4))), nowMillis);
+    plan.onSigningStarted(
+        neighbors, Set.of(new TunnelPlan.Target(FakeNeighbor.PAIR, v(4))), nowMillis);
     assertThat(advance(4)).isEmpty();
 
-    assertThat(plan.recognizedBy(honest)).isTrue();
+    assertThat(plan.recordRecognition(honest)).isTrue();
     assertThat(advance(4)).hasSize(1);
   }
 

@@ -146,32 +146,32 @@ class SignerLinkTest {
     PublicKey next = newKey().publicKey();
     try (SignerConnection signer = hello(validator.publicKey())) {
       next(signer, SignerMessage.Ping.class);
-      assertThatThrownBy(link.keys().rotation()::prepare).isInstanceOf(SignerRefused.class);
+      assertThatThrownBy(link.keys().rotation()::prepareNextKey).isInstanceOf(SignerRefused.class);
     }
     try (SignerConnection signer = hello(validator.publicKey(), next)) {
       next(signer, SignerMessage.Ping.class);
-      assertThat(link.keys().rotation().prepare().publicKey()).isEqualTo(next);
+      assertThat(link.keys().rotation().prepareNextKey().publicKey()).isEqualTo(next);
     }
-    assertThat(PublicKeyFile.read(PublicKeyFile.of(home.validatorKey())))
+    assertThat(PublicKeyFile.read(PublicKeyFile.pathFor(home.validatorKey())))
         .containsExactly(validator.publicKey(), next);
   }
 
   @Test
   void aRebuiltHomeLearnsTheEarlierKeysAndKeepsItsIdentity() throws IOException {
-    Path list = PublicKeyFile.of(home.validatorKey());
-    Files.writeString(list, PublicKeyFile.text(List.of(validator.publicKey())));
+    Path list = PublicKeyFile.pathFor(home.validatorKey());
+    Files.writeString(list, PublicKeyFile.format(List.of(validator.publicKey())));
     PublicKey earlier = newKey().publicKey();
     ValidatorKeyFiles files = new ValidatorKeyFiles(home.validatorKey());
 
     try (SignerConnection signer = hello(earlier, validator.publicKey())) {
       next(signer, SignerMessage.Ping.class);
     }
-    assertThat(files.publicKeys()).containsExactly(earlier, validator.publicKey());
+    assertThat(files.readPublicKeys()).containsExactly(earlier, validator.publicKey());
     assertThat(home.validatorId()).contains(new ValidatorId(validator.publicKey()));
 
     PublicKey other = newKey().publicKey();
-    Files.writeString(list, PublicKeyFile.text(List.of(other)));
-    assertThat(files.publicKeys()).as("the home of another validator").containsExactly(other);
+    Files.writeString(list, PublicKeyFile.format(List.of(other)));
+    assertThat(files.readPublicKeys()).as("the home of another validator").containsExactly(other);
   }
 
   @Test
@@ -180,16 +180,18 @@ class SignerLinkTest {
         List.of(Committee.of(List.of(new Member(validator.publicKey(), Role.GOVERNOR))));
     var gone =
         new SignerMessage.UnusableKey(validator.publicKey(), SignerRefused.TOKEN_AWAY, "No token.");
-    assertThat(link.keys().obstacle(List.of())).as("not connected").isPresent();
+    assertThat(link.keys().findSigningObstacle(List.of())).as("not connected").isPresent();
 
     try (SignerConnection signer = hello(validator.publicKey())) {
       long ping = next(signer, SignerMessage.Ping.class).id();
-      assertThat(link.keys().obstacle(own)).isEmpty();
+      assertThat(link.keys().findSigningObstacle(own)).isEmpty();
       signer.write(new SignerFrame(ping, new SignerMessage.Pong(List.of(), List.of(gone), 0)));
 
-      assertThat(Waiting.until(PATIENCE, () -> link.keys().obstacle(own).isPresent())).isTrue();
-      assertThat(link.keys().obstacle(own).map(Rejection::code)).contains(SignerRefused.TOKEN_AWAY);
-      assertThat(link.keys().obstacle(List.of())).as("no member").isEmpty();
+      assertThat(Waiting.until(PATIENCE, () -> link.keys().findSigningObstacle(own).isPresent()))
+          .isTrue();
+      assertThat(link.keys().findSigningObstacle(own).map(Rejection::code))
+          .contains(SignerRefused.TOKEN_AWAY);
+      assertThat(link.keys().findSigningObstacle(List.of())).as("no member").isEmpty();
     }
   }
 }

@@ -63,7 +63,7 @@ class ApprovalCommandsTest {
 
     // The node has asked again, so the same command now refuses that request.
     assertThat(cli.type("signer withdraw %s --home %s", id, home).out()).startsWith("dismissed");
-    assertThat(new Approvals(signer.home).dismissed(Hash.ofHex(id))).isPresent();
+    assertThat(new Approvals(signer.home).findDismissed(Hash.ofHex(id))).isPresent();
   }
 
   @Test
@@ -78,7 +78,7 @@ class ApprovalCommandsTest {
             home)
         .exitsWith(3);
     cli.type(approve, "--certificate", file(CERTIFICATE), home).exitsWith(0);
-    signer.service.inventory();
+    signer.service.onPoll();
 
     assertThat(signer.mark()).contains((long) ACTIVATION);
     assertThat(signer.prevote(TARGET.alpha(), Optional.empty())).isEqualTo(DONE);

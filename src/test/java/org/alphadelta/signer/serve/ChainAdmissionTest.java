@@ -100,7 +100,7 @@ class ChainAdmissionTest {
   void aValidatorThatVotedBeforeItHadASignerReachesMainnetByTheCertificate() throws IOException {
     GenesisPair first = Pairs.first(NetworkId.MAINNET, SOURCE.committee());
     GenesisPair mainnet =
-        GenesisGenerator.pair(
+        GenesisGenerator.generatePair(
             first.alpha().parameters(), first.delta().parameters(), Optional.of(ALPHA.genesis()));
     UpgradeCertificate certificate = certificate(mainnet, 1, 2, 3, 4);
 
@@ -120,7 +120,7 @@ class ChainAdmissionTest {
     signer
         .home
         .origin()
-        .recover(
+        .applyRecovery(
             Recovery.beforeAnyUpgrade(Map.of(TARGET.id().chain(ChainKind.ALPHA), Position.NONE)));
     signer.restart();
     assertThat(signer.prevote(SOURCE.alpha(), Optional.empty())).isEqualTo("sign-barred");
@@ -142,11 +142,11 @@ class ChainAdmissionTest {
         Map.of(ALPHA, Position.NONE, SOURCE.id().chain(ChainKind.DELTA), Position.NONE);
     signer.vote(TARGET);
 
-    signer.home.origin().recover(new Recovery(source, activated + 1));
+    signer.home.origin().applyRecovery(new Recovery(source, activated + 1));
     assertThat(signer.send(CERTIFICATE)).isEqualTo(NO_STATE);
     assertThat(signer.prevote(TARGET.alpha(), Optional.empty())).isEqualTo(NO_STATE);
 
-    signer.home.origin().recover(new Recovery(source, activated));
+    signer.home.origin().applyRecovery(new Recovery(source, activated));
     assertThat(signer.send(CERTIFICATE)).isEqualTo(DONE);
     signer.restart();
     assertUpgraded(signer);
@@ -182,7 +182,7 @@ class ChainAdmissionTest {
     UpgradeCertificate others = certificate(TARGET, 2, 3, 4);
     assertThat(signer.send(others)).isEqualTo(ASKS);
 
-    signer.approve(Permission.certificate(others));
+    signer.approve(Permission.forCertificate(others));
 
     assertThat(signer.send(others)).isEqualTo(DONE);
     assertThat(signer.mark()).contains(others.activation().height());
@@ -213,7 +213,7 @@ class ChainAdmissionTest {
     assertThat(
             signer.send(Pairs.certificate(own, Pairs.successor(own, 1, 1), ACTIVATION, List.of(1))))
         .isEqualTo("signer-unknown-source");
-    assertThat(signer.approvals.awaiting()).isEmpty();
+    assertThat(signer.approvals.listPending()).isEmpty();
   }
 
   @Test
@@ -224,7 +224,7 @@ class ChainAdmissionTest {
     signer.mark(
         new CommitteeChange(CERTIFICATE.activation(), CERTIFICATE.commit(), CERTIFICATE.stayers()));
     signer.restart();
-    signer.service.inventory();
+    signer.service.onPoll();
 
     assertThat(signer.send(CERTIFICATE)).isEqualTo(DONE);
     assertUpgraded(signer);
@@ -238,11 +238,11 @@ class ChainAdmissionTest {
     assertThat(
             signer.prevote(SOURCE.alpha(), Optional.of(new CertifiedHeader(above.header(), alone))))
         .isEqualTo("signer-uncertified");
-    signer.service.inventory();
-    assertThat(signer.approvals.approved(yes)).isPresent();
+    signer.service.onPoll();
+    assertThat(signer.approvals.findApproved(yes)).isPresent();
 
     assertThat(signer.prevote(SOURCE.alpha(), Optional.of(above))).isEqualTo(DONE);
-    signer.service.inventory();
+    signer.service.onPoll();
     assertThat(signer.events(yes)).endsWith(SignerLog.Event.CLOSED);
     assertThat(signer.answer(yes(1, TARGET, TARGET))).isEqualTo(ASKS);
   }
@@ -254,7 +254,7 @@ class ChainAdmissionTest {
     Files.delete(
         signer.home.layout().signState(TARGET.id().chain(ChainKind.ALPHA), new ValidatorId(FIRST)));
     signer.restart();
-    signer.approve(Permission.certificate(CERTIFICATE));
+    signer.approve(Permission.forCertificate(CERTIFICATE));
 
     assertThat(signer.send(CERTIFICATE)).isEqualTo(NO_STATE);
     assertThat(signer.prevote(TARGET.alpha(), Optional.empty())).isEqualTo(NO_STATE);
@@ -266,7 +266,7 @@ class ChainAdmissionTest {
     signer.approve(yes(0, TARGET, TARGET));
     new FileTree(signer.home.disk(), signer.home.layout().signing()).delete();
     signer.restart();
-    signer.approve(Permission.genesis(SOURCE.id()));
+    signer.approve(Permission.forGenesis(SOURCE.id()));
 
     assertThat(signer.prevote(SOURCE.alpha(), Optional.empty())).isEqualTo(NO_STATE);
     assertThat(signer.answer(attestation(SOURCE, FIRST))).isEqualTo(NO_STATE);
@@ -287,7 +287,7 @@ class ChainAdmissionTest {
             Optional.of(
                 new OwnMessage.OfVote(
                     new SignedVote(lost, Actors.pair(FIRST).sign(lost.signingBytes(ALPHA))))));
-    assertThat(signer.service.recall(proof)).isInstanceOf(SignerMessage.Refused.class);
+    assertThat(signer.service.onRecall(proof)).isInstanceOf(SignerMessage.Refused.class);
 
     for (String refusal : List.of("signer-state-behind", NO_STATE)) {
       assertThat(signer.prevote(SOURCE.delta(), Optional.empty())).isEqualTo(refusal);
@@ -301,11 +301,11 @@ class ChainAdmissionTest {
     signer
         .home
         .origin()
-        .recover(
+        .applyRecovery(
             Recovery.beforeAnyUpgrade(
                 Map.of(ALPHA, start, SOURCE.id().chain(ChainKind.DELTA), start)));
     signer.restart();
-    assertThat(signer.service.recall(proof))
+    assertThat(signer.service.onRecall(proof))
         .isInstanceOfSatisfying(
             SignerMessage.State.class,
             state ->
@@ -324,7 +324,7 @@ class ChainAdmissionTest {
         TestChains.commit(
             target, 10, 0, header.hash(), List.of(Actors.v(2), Actors.v(3), Actors.v(4)));
     assertThat(
-            signer.service.recall(
+            signer.service.onRecall(
                 new SignerMessage.Recall(
                     TARGET.alpha().header(),
                     TARGET.committee(),
@@ -337,7 +337,7 @@ class ChainAdmissionTest {
     OwnMessage seen = new OwnMessage.OfVote(new SignedVote(vote, Actors.pair(FIRST).sign(stolen)));
 
     assertThat(
-            signer.service.recall(
+            signer.service.onRecall(
                 new SignerMessage.Recall(
                     SOURCE.delta().header(), SOURCE.committee(), List.of(), Optional.of(seen))))
         .isInstanceOf(SignerMessage.State.class);
@@ -348,9 +348,9 @@ class ChainAdmissionTest {
     assertThat(stage.send(TARGET)).isEqualTo(DONE);
     assertThat(stage.answer(attestation(TARGET, FIRST))).isEqualTo(DONE);
     assertThat(stage.prevote(TARGET.delta(), Optional.empty())).isEqualTo(DONE);
-    stage.service.inventory();
-    assertThat(stage.approvals.approved()).isEmpty();
-    assertThat(stage.approvals.awaiting()).isEmpty();
+    stage.service.onPoll();
+    assertThat(stage.approvals.listApproved()).isEmpty();
+    assertThat(stage.approvals.listPending()).isEmpty();
   }
 
   /** Returns a source Alpha block without an upgrade, certified by the founders. */

@@ -75,7 +75,7 @@ class ChainGuardTest {
     FileSignState state =
         new FileSignState(new FileDisk(), home, genesis.chain(), new ValidatorId(Actors.v(1)));
     if (!state.exists()) {
-      state.create(SignRecord.fresh(genesis.chain(), new ValidatorId(Actors.v(1))));
+      state.create(SignRecord.initial(genesis.chain(), new ValidatorId(Actors.v(1))));
     }
     guard =
         new ChainGuard(
@@ -124,12 +124,13 @@ class ChainGuardTest {
         .isEqualTo("signer-uncertified");
     assertThat(prevoteAt(7, block(6, 0, FOUNDERS))).isEqualTo(DONE);
     restart();
-    assertThat(guard.record().memory().commit()).contains(block(6, 0, FOUNDERS).certificate());
+    assertThat(guard.signingState().memory().commit())
+        .contains(block(6, 0, FOUNDERS).certificate());
   }
 
   @Test
   void theFoundersAreThoseOfTheGenesis() {
-    assertThat(guard.found(genesis, committee(1)).map(Rejection::code))
+    assertThat(guard.acceptFounders(genesis, committee(1)).map(Rejection::code))
         .contains("signer-malformed");
   }
 
@@ -153,7 +154,8 @@ class ChainGuardTest {
     assertThat(ask(PREVOTE, 9, A, Optional.empty(), votes(PREVOTE, 9, A, 2, 3))).isEqualTo(DONE);
     assertThat(ask(PREVOTE, 10, A, Optional.empty(), votes(PRECOMMIT, 9, A, 2, 3, 4)))
         .isEqualTo(DONE);
-    assertThat(guard.record().memory().roundVotes()).isEqualTo(votes(PRECOMMIT, 9, A, 2, 3, 4));
+    assertThat(guard.signingState().memory().roundVotes())
+        .isEqualTo(votes(PRECOMMIT, 9, A, 2, 3, 4));
   }
 
   @Test
@@ -177,7 +179,7 @@ class ChainGuardTest {
       ask(PREVOTE, round, A, Optional.empty(), votes(PREVOTE, round, A, 2, 3));
     }
     restart();
-    assertThat(guard.record().memory().messages()).hasSize(40);
+    assertThat(guard.signingState().memory().messages()).hasSize(40);
     assertThat(ask(PREVOTE, 40, B, polka(0, B, 2, 3, 4), votes(PREVOTE, 40, B, 2, 3)))
         .isEqualTo("signer-polka-missing");
     assertThat(ask(PREVOTE, 40, B, polka(2, B, 2, 3, 4), votes(PREVOTE, 40, B, 2, 3)))
@@ -199,7 +201,7 @@ class ChainGuardTest {
     assertThat(prevoteAt(6, block(5, 1, rotated))).isEqualTo("signer-height-unproven");
     assertThat(prevoteAt(1000, block(999, 0, FOUNDERS))).isEqualTo("signer-uncertified");
     assertThat(prevoteAt(7, change)).isEqualTo(DONE);
-    assertThat(guard.record().lastHeight()).isEmpty();
+    assertThat(guard.signingState().lastHeight()).isEmpty();
   }
 
   @ParameterizedTest
@@ -212,7 +214,7 @@ class ChainGuardTest {
     assertThat(prevoteAt(8, block(7, 1, committee(2, 3, 4)))).isEqualTo("signer-uncertified");
     assertThat(show(split)).isEqualTo(DONE);
     restart();
-    assertThat(guard.record().lastHeight()).contains(6L);
+    assertThat(guard.signingState().lastHeight()).contains(6L);
     assertThat(prevoteAt(7, split)).isEqualTo(ConsensusRejections.pastMark(7, 6).code());
   }
 
@@ -223,7 +225,7 @@ class ChainGuardTest {
     assertThat(show(certified(9, 0, FOUNDERS, committee(2), true)))
         .isEqualTo("signer-change-unproven");
     assertThat(prevoteAt(7, split)).isEqualTo(DONE);
-    assertThat(guard.record().lastHeight()).isEmpty();
+    assertThat(guard.signingState().lastHeight()).isEmpty();
   }
 
   @Test
@@ -264,7 +266,7 @@ class ChainGuardTest {
                 show(alsoSignedByItself(change))))
         .containsOnly(BEHIND);
     assertThat(rollbacks).hasSize(5);
-    assertThat(guard.record().watermark()).isEqualTo(Position.NONE);
+    assertThat(guard.signingState().watermark()).isEqualTo(Position.NONE);
   }
 
   @Test
@@ -282,7 +284,8 @@ class ChainGuardTest {
 
   @Test
   void aSignatureAtOrBelowARecoveredHeightProvesNothing() throws IOException {
-    FileSignState.overwrite(new FileDisk(), new HomeLayout(directory), guard.record().covering(6));
+    FileSignState.overwrite(
+        new FileDisk(), new HomeLayout(directory), guard.signingState().covering(6));
     restart();
     assertThat(meet(votes(PREVOTE, 999, A, 1).getFirst())).isEqualTo(DONE);
     assertThat(prevoteAt(7, alsoSignedByItself(block(6, 0, FOUNDERS)))).isEqualTo(DONE);
@@ -293,7 +296,7 @@ class ChainGuardTest {
     FileSignState.overwrite(
         new FileDisk(),
         new HomeLayout(directory),
-        guard.record().raisedTo(new Position(1, 0, SigningStep.NONE)));
+        guard.signingState().withRaisedWatermark(new Position(1, 0, SigningStep.NONE)));
     restart();
     assertThat(meet(votes(PREVOTE, 1, A, 1).getFirst())).isEqualTo(DONE);
     assertThat(ask(PRECOMMIT, 2, A, polka(2, A, 1, 2, 3), List.of())).isEqualTo(DONE);
@@ -302,10 +305,10 @@ class ChainGuardTest {
   private CommitteeChange alsoSignedByItself(CommitteeChange block) {
     CommitCertificate commit = block.certificate();
     List<SignedVote> precommits =
-        FOUNDERS.keys().stream().map(commit::vote).map(this::signed).toList();
+        FOUNDERS.keys().stream().map(commit::precommitOf).map(this::signed).toList();
     return new CommitteeChange(
         block.header(),
-        CommitCertificate.of(commit.height(), 0, commit.value(), Driver.signatures(precommits)),
+        CommitCertificate.of(commit.height(), 0, commit.value(), Driver.toSignatures(precommits)),
         block.next());
   }
 
@@ -318,14 +321,14 @@ class ChainGuardTest {
 
   private String meet(SignedVote seen) throws IOException {
     return code(
-        guard.recall(
+        guard.onRecall(
             new SignerMessage.Recall(
                 genesis, FOUNDERS, List.of(), Optional.of(new OwnMessage.OfVote(seen)))));
   }
 
   private String show(CommitteeChange... changes) throws IOException {
     return code(
-        guard.recall(
+        guard.onRecall(
             new SignerMessage.Recall(genesis, FOUNDERS, List.of(changes), Optional.empty())));
   }
 
@@ -379,7 +382,7 @@ class ChainGuardTest {
   private Optional<PolkaCertificate> polka(int round, Hash block, int... voters) {
     return Optional.of(
         PolkaCertificate.of(
-            1, round, block, Driver.signatures(votes(PREVOTE, round, block, voters))));
+            1, round, block, Driver.toSignatures(votes(PREVOTE, round, block, voters))));
   }
 
   private CommitteeChange block(long height, int epoch, Committee by) {
@@ -411,7 +414,7 @@ class ChainGuardTest {
             .toList();
     return new CommitteeChange(
         header,
-        CommitCertificate.of(height, 0, header.hash(), Driver.signatures(precommits)),
+        CommitCertificate.of(height, 0, header.hash(), Driver.toSignatures(precommits)),
         next);
   }
 }

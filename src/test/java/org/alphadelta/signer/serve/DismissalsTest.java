@@ -60,12 +60,12 @@ class DismissalsTest {
 
   private Permission requestYes(Subject subject) throws IOException {
     assertThat(stage.answer(subject.vote(0, Ballot.YES))).isEqualTo(ASKS);
-    return stage.approvals.awaiting().getFirst();
+    return stage.approvals.listPending().getFirst();
   }
 
   private String verdict(long created) {
     return ((SignerMessage.Refused)
-            stage.service.dismissal(new SignerMessage.AskDismissal(ALPHA, PROPOSAL, created)))
+            stage.service.onAskDismissal(new SignerMessage.AskDismissal(ALPHA, PROPOSAL, created)))
         .code();
   }
 
@@ -80,7 +80,7 @@ class DismissalsTest {
     stage.restart();
     assertThat(verdict(1)).isEqualTo(DISMISSED);
     assertThat(stage.answer(subject.vote(1, Ballot.YES))).isEqualTo(DISMISSED);
-    assertThat(stage.approvals.awaiting()).isEmpty();
+    assertThat(stage.approvals.listPending()).isEmpty();
     assertThat(stage.answer(subject.vote(1, Ballot.NO))).isEqualTo(ASKS);
 
     stage.approve(yes);
@@ -95,7 +95,7 @@ class DismissalsTest {
     stage.approve(yes);
     assertThat(stage.answer(subject.vote(0, Ballot.YES))).isEqualTo(DONE);
     stage.pass(SignerStage.LIFETIME.multipliedBy(2));
-    stage.service.inventory();
+    stage.service.onPoll();
 
     assertThatThrownBy(() -> stage.approvals.dismiss(yes)).isInstanceOf(OperatorError.class);
     assertThat(verdict(CREATED)).isEqualTo(FINAL);
@@ -121,7 +121,7 @@ class DismissalsTest {
     FileSignState.overwrite(
         stage.home.disk(),
         stage.home.layout(),
-        SignRecord.fresh(ALPHA, validator).covering(CREATED));
+        SignRecord.initial(ALPHA, validator).covering(CREATED));
     stage.service = SignerStage.open(stage.home);
     stage.approvals.dismiss(requestYes(subject));
 

@@ -57,8 +57,8 @@ class FileDeliveryTest {
   @Test
   void aRebuiltNodeBringsTheCertificateAndTheGenesisThatItHasNotStoredYet() throws IOException {
     HomeLayout home = new HomeLayout(directory.resolve("node"));
-    new ChainDirectory(disk, home, SOURCE.id()).ensure(SOURCE);
-    new CertificateStore(disk, home).keep(CERTIFICATE);
+    new ChainDirectory(disk, home, SOURCE.id()).createIfAbsent(SOURCE);
+    new CertificateStore(disk, home).save(CERTIFICATE);
     AttestationSlot slot = new AttestationSlot(disk, home, NetworkId.TESTNET, 1, FIRST);
     CompletableFuture<Exception> failure = new CompletableFuture<>();
     try (SignerLink link =
@@ -73,16 +73,16 @@ class FileDeliveryTest {
               failure::complete)) {
         dialer.start();
         Signer key = link.keys().all().getFirst();
-        await(() -> new GenesisCopies(signer.home).pair(SOURCE.id()).isPresent());
-        assertThat(signer.approvals.awaiting()).as("while the node stays").isEmpty();
+        await(() -> new GenesisCopies(signer.home).findPair(SOURCE.id()).isPresent());
+        assertThat(signer.approvals.listPending()).as("while the node stays").isEmpty();
 
-        await(() -> !attests(slot, key) && !signer.approvals.awaiting().isEmpty());
+        await(() -> !attests(slot, key) && !signer.approvals.listPending().isEmpty());
         signer.approveTheOnlyRequest();
         await(() -> attests(slot, key));
       }
     }
     assertThat(failure).isNotDone();
-    assertThat(new SignerLog(signer.home).entries())
+    assertThat(new SignerLog(signer.home).readEntries())
         .extracting(SignerLog.Entry::subject)
         .contains(ASKS, "signer-needs-certificate");
   }

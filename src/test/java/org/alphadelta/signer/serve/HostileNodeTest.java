@@ -68,9 +68,9 @@ class HostileNodeTest {
     home = SignerHome.of(directory);
     create();
     service = open();
-    approvals.approve(Permission.genesis(PAIR.id()), SignerStage.LIFETIME);
-    service.inventory();
-    service.recall(
+    approvals.approve(Permission.forGenesis(PAIR.id()), SignerStage.LIFETIME);
+    service.onPoll();
+    service.onRecall(
         new SignerMessage.Recall(PAIR.alpha().header(), FOUNDERS, List.of(), Optional.empty()));
   }
 
@@ -89,7 +89,7 @@ class HostileNodeTest {
 
   private SigningService open() throws IOException {
     SigningService opened = new SigningService(home);
-    opened.hold(KEY);
+    opened.addKey(KEY);
     return opened;
   }
 
@@ -114,8 +114,8 @@ class HostileNodeTest {
       assertThat(outcome(vote(chain, 1, "a"), service.sign(prevote(chain, "a"))))
           .isEqualTo("signer-no-state");
     }
-    assertThat(approvals.awaiting()).isEmpty();
-    assertThat(new SigningFolder(home.layout()).entries()).hasSize(2);
+    assertThat(approvals.listPending()).isEmpty();
+    assertThat(new SigningFolder(home.layout()).readEntries()).hasSize(2);
   }
 
   @Test
@@ -136,10 +136,10 @@ class HostileNodeTest {
                   outcome(vote(ALPHA, 1, "a"), one.read().message()),
                   outcome(vote(ALPHA, 1, "b"), two.read().message())))
           .containsOnlyOnce(SIGNED);
-      assertThat(new SignerLog(home).entries())
+      assertThat(new SignerLog(home).readEntries())
           .extracting(SignerLog.Entry::event)
           .containsOnlyOnce(SignerLog.Event.REFUSED);
-      service.hold(NEXT);
+      service.addKey(NEXT);
       assertThat(one.read().message())
           .isEqualTo(
               new SignerMessage.Hello(
@@ -179,7 +179,7 @@ class HostileNodeTest {
             List.of());
     SignerMessage.Sign flood = sign(endpoint.signingBytes());
     CompletableFuture<Boolean> released = new CompletableFuture<>();
-    service.hold(
+    service.addKey(
         new Signer() {
           @Override
           public PublicKey publicKey() {

@@ -28,35 +28,35 @@ class SignerLogTest {
     refusals.add(Rejection.of("rare", "once"));
     refusals.flush();
 
-    assertThat(log().entries())
+    assertThat(log().readEntries())
         .hasSize(RefusalLog.MAX_TEXTS + 3)
         .anyMatch(entry -> entry.text().equals("once"));
-    assertThat(log().entries().stream().mapToLong(SignerLog.Entry::count).sum()).isEqualTo(501);
+    assertThat(log().readEntries().stream().mapToLong(SignerLog.Entry::count).sum()).isEqualTo(501);
   }
 
   @Test
   void refusalsTakeLimitedSpaceAndPushNoApprovalOut() throws IOException {
-    log().decided(SignerLog.Event.APPROVED, Permission.exactly(Bytes.EMPTY, "kept"));
+    log().appendDecision(SignerLog.Event.APPROVED, Permission.forExactBytes(Bytes.EMPTY, "kept"));
     for (String text : List.of("first", "second")) {
       try (RandomAccessFile full =
           new RandomAccessFile(directory.resolve("log/refusals").toFile(), "rw")) {
         full.setLength(SignerLog.MAX_REFUSAL_BYTES);
       }
-      log().refused("code", text, 1);
+      log().appendRefusal("code", text, 1);
     }
     assertThat(directory.resolve("log").toFile().list()).hasSize(3);
     Files.delete(directory.resolve("log/refusals.old"));
-    assertThat(log().entries())
+    assertThat(log().readEntries())
         .extracting(SignerLog.Entry::text)
         .containsExactlyInAnyOrder("kept", "second");
   }
 
   @Test
   void aQuotedTextCannotForgeALine() throws IOException {
-    log().refused("code", "x\n@1\tAPPROVED\t1\tid\tforged\u001b[2J", 1);
-    assertThat(log().entries())
+    log().appendRefusal("code", "x\n@1\tAPPROVED\t1\tid\tforged\u001b[2J", 1);
+    assertThat(log().readEntries())
         .extracting(SignerLog.Entry::event)
         .containsExactly(SignerLog.Event.REFUSED);
-    assertThat(log().entries().getFirst().text()).contains("forged?");
+    assertThat(log().readEntries().getFirst().text()).contains("forged?");
   }
 }

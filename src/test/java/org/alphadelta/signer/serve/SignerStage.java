@@ -80,13 +80,13 @@ final class SignerStage implements AutoCloseable {
 
   static SignerStage onSource(Path directory) throws IOException {
     SignerStage stage = new SignerStage(directory);
-    stage.approve(Permission.genesis(SOURCE.id()));
+    stage.approve(Permission.forGenesis(SOURCE.id()));
     return stage;
   }
 
   static SigningService open(SignerHome home) throws IOException {
     SigningService opened = new SigningService(home);
-    Stream.of(FIRST, SECOND).forEach(key -> opened.hold(Actors.pair(key)));
+    Stream.of(FIRST, SECOND).forEach(key -> opened.addKey(Actors.pair(key)));
     return opened;
   }
 
@@ -101,7 +101,7 @@ final class SignerStage implements AutoCloseable {
 
   Hash approve(Permission permission) throws IOException {
     approvals.approve(permission, LIFETIME);
-    service.inventory();
+    service.onPoll();
     return permission.id();
   }
 
@@ -111,8 +111,8 @@ final class SignerStage implements AutoCloseable {
   }
 
   Hash approveTheOnlyRequest() throws IOException {
-    assertThat(approvals.awaiting()).hasSize(1);
-    return approve(approvals.awaiting().getFirst());
+    assertThat(approvals.listPending()).hasSize(1);
+    return approve(approvals.listPending().getFirst());
   }
 
   /** Approves and signs a Yes, and returns the approval's id. */
@@ -155,7 +155,7 @@ final class SignerStage implements AutoCloseable {
   /** Shows changes of the source Alpha's committee, and returns its terminal mark. */
   Optional<Long> mark(CommitteeChange... changes) throws IOException {
     SignerMessage answer =
-        service.recall(
+        service.onRecall(
             new SignerMessage.Recall(
                 SOURCE.alpha().header(), SOURCE.committee(), List.of(changes), Optional.empty()));
     assertThat(code(answer)).isEqualTo(DONE);
@@ -164,7 +164,7 @@ final class SignerStage implements AutoCloseable {
 
   /** Asks for a prevote at height 1, or after a parent. */
   String prevote(Genesis chain, Optional<CertifiedHeader> parent) throws IOException {
-    service.recall(
+    service.onRecall(
         new SignerMessage.Recall(
             chain.header(), chain.parameters().committee(), List.of(), Optional.empty()));
     Vote vote =
@@ -184,7 +184,7 @@ final class SignerStage implements AutoCloseable {
 
   List<SignerLog.Event> events(Hash id) throws IOException {
     return new SignerLog(home)
-        .entries().stream()
+        .readEntries().stream()
             .filter(entry -> entry.subject().equals(id.hex()))
             .map(SignerLog.Entry::event)
             .toList();

@@ -91,11 +91,11 @@ class SigningServiceTest {
     Hash id = signer.approve(application);
 
     assertThat(signer.answer(application)).isEqualTo(DONE);
-    assertThat(signer.approvals.approved(id).orElseThrow().isUsed()).isFalse();
+    assertThat(signer.approvals.findApproved(id).orElseThrow().isUsed()).isFalse();
     assertThat(signer.answer(rotation(SECOND))).isEqualTo(DONE);
-    assertThat(signer.approvals.approved(id).orElseThrow().isUsed()).isTrue();
+    assertThat(signer.approvals.findApproved(id).orElseThrow().isUsed()).isTrue();
     assertThat(signer.answer(rotation(Actors.v(7)))).isEqualTo(SignerRefused.UNKNOWN_KEY);
-    signer.service.hold(Actors.pair(7));
+    signer.service.addKey(Actors.pair(7));
     assertThat(signer.answer(rotation(Actors.v(7)))).isEqualTo(ASKS);
   }
 
@@ -146,7 +146,7 @@ class SigningServiceTest {
                     FIRST,
                     Application.signingBytes(mainnet, FIRST, Optional.empty(), Optional.empty()))))
         .isEqualTo("signer-other-network");
-    assertThat(signer.approvals.awaiting()).isEmpty();
+    assertThat(signer.approvals.listPending()).isEmpty();
   }
 
   @Test
@@ -188,7 +188,7 @@ class SigningServiceTest {
         Records.with(SignerStage.terms(RIVAL), "alphaHeader", TARGET.alpha().header());
     assertThat(signer.answer(yes(0, RIVAL, TARGET))).isEqualTo("signer-unexplained");
     assertThat(signer.answer(yes(0, disguised, disguised))).isEqualTo("signer-unexplained");
-    assertThat(signer.approvals.awaiting()).isEmpty();
+    assertThat(signer.approvals.listPending()).isEmpty();
   }
 
   static Stream<Sign> attended() {
@@ -201,7 +201,7 @@ class SigningServiceTest {
     Hash id = signer.approve(request);
     signer.pass(SignerStage.LIFETIME);
     assertThat(signer.answer(request)).isEqualTo(ASKS);
-    signer.service.inventory();
+    signer.service.onPoll();
 
     signer.approvals.withdraw(signer.approve(request));
     assertThat(signer.answer(request)).isEqualTo(ASKS);
@@ -216,7 +216,7 @@ class SigningServiceTest {
   @Test
   void aWithdrawalDuringTheSignatureKeepsItFromTheNode() throws IOException {
     Hash id = signer.approve(yes(0, TARGET, TARGET));
-    signer.service.hold(
+    signer.service.addKey(
         new Signer() {
           @Override
           public PublicKey publicKey() {
@@ -247,7 +247,7 @@ class SigningServiceTest {
   @Test
   void aSecondGenesisIsNotAttestedEvenIfItIsApproved() throws IOException {
     GenesisPair second = Pairs.testnet(3);
-    signer.approve(Permission.genesis(second.id()));
+    signer.approve(Permission.forGenesis(second.id()));
     assertThat(List.of(signer.send(SOURCE), signer.send(second))).containsOnly(DONE);
     assertThat(signer.answer(attestation(new GenesisPair(SOURCE.alpha(), second.delta()), FIRST)))
         .isEqualTo("signer-needs-genesis");
@@ -273,7 +273,7 @@ class SigningServiceTest {
       assertThat(signer.answer(transaction(sequence, new Payload.CastVote(A, Ballot.NO))))
           .isEqualTo(ASKS);
     }
-    assertThat(signer.approvals.awaiting()).hasSize(SignerMessage.MAX_AWAITING);
+    assertThat(signer.approvals.listPending()).hasSize(SignerMessage.MAX_AWAITING);
   }
 
   @Test

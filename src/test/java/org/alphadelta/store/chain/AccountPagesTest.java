@@ -78,27 +78,31 @@ class AccountPagesTest {
     ChainState before = height == 0 ? ChainState.empty(DEVNET, DELTA) : expected.getLast();
     expected.add(before.with(changes, GovernanceState.EMPTY));
     ChainState after =
-        (height == 0 ? before : before.in(open.level.trees(height - 1)))
+        (height == 0 ? before : before.withStoredTrees(open.level.readTrees(height - 1)))
             .with(changes, GovernanceState.EMPTY);
     open.database.commit(
         batch -> {
           open.level.put(batch, height - 1, height, after, isSmall);
-          return batch.put(BlockKeys.HEAD, BlockKeys.number(height));
+          return batch.put(BlockKeys.HEAD, BlockKeys.encodeNumber(height));
         });
   }
 
   private void assertIntact(StoreFiles store) {
     assertThat(store.audit(file -> false).damages()).isEmpty();
     try (OpenState open = new OpenState(store.directory(), KEPT)) {
-      long head = open.database.get(BlockKeys.HEAD).map(BlockKeys::number).orElse(-1L);
+      long head = open.database.get(BlockKeys.HEAD).map(BlockKeys::decodeNumber).orElse(-1L);
       for (long height = Math.max(0, head - KEPT.states()); height <= head; height++) {
-        assertThat(ImmutableList.copyOf(open.level.trees(height).getFirst().leaves()))
+        assertThat(ImmutableList.copyOf(open.level.readTrees(height).getFirst().leaves()))
             .isEqualTo(
                 ImmutableList.copyOf(expected.get((int) height).trees().getFirst().leaves()));
       }
       assertThat(REAL.list(store.pages())).hasSameSizeAs(open.list().files());
       // New pages must not collide with anything that the cut has left.
-      long next = 1 + (head < 0 ? 0 : LevelState.number(open.level.trees(head).getFirst().root()));
+      long next =
+          1
+              + (head < 0
+                  ? 0
+                  : LevelState.recordNumberOf(open.level.readTrees(head).getFirst().root()));
       open.database.commit(batch -> open.pages.add(batch, pages(next, 1, 9), false));
       assertThat(open.pages.get(next).orElseThrow()).hasSize(9);
     }
@@ -194,7 +198,7 @@ class AccountPagesTest {
       Path path = files.path(file);
       byte[] intact = Files.readAllBytes(path);
       TreeSet<Integer> starts = new TreeSet<>(List.of(0, shorter.length()));
-      files.slots(file).forEach(slot -> starts.add(slot.offset()));
+      files.readSlots(file).forEach(slot -> starts.add(slot.offset()));
       for (int bit = 0; bit < 8 * intact.length; bit++) {
         byte[] flipped = intact.clone();
         flipped[bit / 8] ^= (byte) (1 << (bit % 8));
@@ -215,7 +219,7 @@ class AccountPagesTest {
   }
 
   private static void assertDamage(PageFiles files, PageFile file, long offset) {
-    files.release();
+    files.releaseOpenFiles();
     for (Runnable reading :
         List.<Runnable>of(
             () -> files.verify(file),
@@ -237,9 +241,9 @@ class AccountPagesTest {
     }
     Path file = store().pages().resolve("000001.pages");
     byte[] bytes = Files.readAllBytes(file);
-    assertThat(StoreFiles.digest(file))
+    assertThat(StoreFiles.readDigest(file))
         .isPresent()
-        .isNotEqualTo(StoreFiles.digest(file.resolveSibling("000002.pages")));
+        .isNotEqualTo(StoreFiles.readDigest(file.resolveSibling("000002.pages")));
     bytes[bytes.length - 1] ^= 1;
     Files.write(file, bytes);
     assertThat(store().audit(any -> false).damages())
@@ -248,7 +252,7 @@ class AccountPagesTest {
     assertThat(store().audit(file::equals).damages()).isEmpty();
 
     Files.write(file, Arrays.copyOf(bytes, bytes.length - 1));
-    assertThat(StoreFiles.digest(file)).isEmpty();
+    assertThat(StoreFiles.readDigest(file)).isEmpty();
     assertThat(store().check(LevelFiles::checkBeforeOpening).damages()).hasSize(1);
     assertThatThrownBy(() -> open(REAL)).isInstanceOf(StoreDamage.class);
   }
@@ -306,7 +310,7 @@ class AccountPagesTest {
             });
     try (OpenState open = open(disk)) {
       IntStream.range(0, 12).forEach(height -> grow(open, false));
-      open.pages.release();
+      open.pages.releaseOpenFiles();
       beforeOpen.add(open::collect);
 
       assertThat(open.pages.get(open.list().lastPage())).isPresent();
@@ -360,7 +364,7 @@ class AccountPagesTest {
       for (int run = 0; run < 2; run++) {
         new PageCollector(open.pages, page -> new StateNode.Empty(), roots, pause -> {}).run();
         List<PageFiles.Slot> kept =
-            open.pages.readFiles(files -> files.slots(open.list().files().getFirst()));
+            open.pages.readFiles(files -> files.readSlots(open.list().files().getFirst()));
         assertThat(kept).extracting(PageFiles.Slot::number).isEqualTo(live);
       }
     }

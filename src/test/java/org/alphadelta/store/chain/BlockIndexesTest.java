@@ -79,7 +79,7 @@ class BlockIndexesTest {
         throw new StoreDamage(STORE, at, "a block is damaged");
       }
       return at > pruned && at <= height
-          ? Optional.of(CommittedBlock.linked(blocks.get((int) at - 1)))
+          ? Optional.of(CommittedBlock.withoutCertificate(blocks.get((int) at - 1)))
           : Optional.empty();
     }
 
@@ -89,7 +89,7 @@ class BlockIndexesTest {
 
     Optional<byte[]> record(byte[] key) {
       return Arrays.equals(key, BlockKeys.INDEXABLE)
-          ? Optional.of(BlockKeys.number(0))
+          ? Optional.of(BlockKeys.encodeNumber(0))
           : Arrays.equals(key, BlockKeys.ORIGIN)
               ? Optional.of(GENESIS.bytes().toArray())
               : Optional.empty();
@@ -168,7 +168,7 @@ class BlockIndexesTest {
   }
 
   private void prune(int height) {
-    indexes.rememberUpTo(height);
+    indexes.saveTransactionIdsUpTo(height);
     chain.pruned = height;
   }
 
@@ -180,36 +180,38 @@ class BlockIndexesTest {
 
   /** Asks everything. No answer may be wrong. Returns the number that were unavailable. */
   private int compare() {
-    int unavailable = countUnavailable(() -> indexes.transaction(UNKNOWN), Optional.empty());
+    int unavailable = countUnavailable(() -> indexes.findTransaction(UNKNOWN), Optional.empty());
     for (Block block : chain.blocks.subList(0, chain.height + 2)) {
       boolean isStored = block.height() <= chain.height;
       if (block.height() > chain.pruned) {
         unavailable +=
             countUnavailable(
-                () -> indexes.heightOf(block.hash()),
+                () -> indexes.findHeight(block.hash()),
                 isStored ? Optional.of(block.height()) : Optional.empty());
-        unavailable += countUnavailable(() -> indexes.transaction(block.hash()), Optional.empty());
+        unavailable +=
+            countUnavailable(() -> indexes.findTransaction(block.hash()), Optional.empty());
       }
       for (int i = 0; i < block.transactions().size(); i++) {
         Hash id = block.transactions().get(i).id();
         unavailable +=
             countUnavailable(
-                () -> indexes.transaction(id),
+                () -> indexes.findTransaction(id),
                 isStored
                     ? Optional.of(new TransactionLocation(block.height(), i))
                     : Optional.empty());
         unavailable +=
             countUnavailable(
-                () -> indexes.completions(id.bytes().slice(0, 4), 2),
+                () -> indexes.findByPrefix(id.bytes().slice(0, 4), 2),
                 isStored ? List.of(id) : List.of());
       }
     }
     for (PublicKey owner : OWNERS) {
       unavailable +=
-          countUnavailable(() -> accounts().upFrom(owner, 1).boxed().toList(), heightsOf(owner));
+          countUnavailable(
+              () -> accounts().heightsUpFrom(owner, 1).boxed().toList(), heightsOf(owner));
       unavailable +=
           countUnavailable(
-              () -> accounts().downFrom(owner, Long.MAX_VALUE).boxed().toList(),
+              () -> accounts().heightsDownFrom(owner, Long.MAX_VALUE).boxed().toList(),
               heightsOf(owner).reversed());
     }
     return unavailable;
@@ -263,7 +265,7 @@ class BlockIndexesTest {
 
   private List<Path> runs(String folder) {
     return new RunFolder(disk, STORE.resolve(folder), damage -> {})
-        .names().stream().map(name -> name.in(STORE.resolve(folder))).toList();
+        .listFileNames().stream().map(name -> name.pathIn(STORE.resolve(folder))).toList();
   }
 
   @ParameterizedTest
@@ -303,7 +305,7 @@ class BlockIndexesTest {
     for (int fault = 0; fault <= 2 * size; fault++) {
       restart(intact.copy());
       if (fault < size) {
-        disk.flip(file, fault, fault % 8);
+        disk.flipBit(file, fault, fault % 8);
       } else if (fault < 2 * size) {
         disk.open(file).truncate((long) fault - size);
       } else {
@@ -328,8 +330,8 @@ class BlockIndexesTest {
     assertThat(checkOffline()).as("like an unfinished rebuild").isEmpty();
     restart(disk);
     assertThat(compare()).isPositive();
-    assertThat(indexes.transaction(firstId(1))).as("a hit needs no other run").isPresent();
-    assertThat(accounts().upFrom(OWNERS.getFirst(), 16).count()).isZero();
+    assertThat(indexes.findTransaction(firstId(1))).as("a hit needs no other run").isPresent();
+    assertThat(accounts().heightsUpFrom(OWNERS.getFirst(), 16).count()).isZero();
     assertHeals();
   }
 
@@ -347,14 +349,14 @@ class BlockIndexesTest {
     restart(disk);
     append(5);
     assertHeals();
-    assertThat(indexes.transaction(firstId(13))).isEmpty();
+    assertThat(indexes.findTransaction(firstId(13))).isEmpty();
   }
 
   @Test
   void aMergeGivesDamageNoNewChecksum() {
     append(15);
     work();
-    disk.flip(runs(BlockIndexes.HASHES).get(1), 3, 0);
+    disk.flipBit(runs(BlockIndexes.HASHES).get(1), 3, 0);
     append(3);
     work();
     assertThat(runs(BlockIndexes.HASHES)).hasSize(1);
@@ -372,12 +374,13 @@ class BlockIndexesTest {
     prune(7);
     indexes.catchUp();
     assertThat(checkOffline()).containsExactly(STORE.resolve(PrunedIds.FOLDER));
-    assertThatThrownBy(() -> indexes.transaction(firstId(1))).isInstanceOf(IndexUnavailable.class);
+    assertThatThrownBy(() -> indexes.findTransaction(firstId(1)))
+        .isInstanceOf(IndexUnavailable.class);
     Path forget = STORE.resolve(PrunedIds.FOLDER).resolve(PrunedIds.FORGET);
     disk.create(forget).close();
     restart(disk);
-    assertThat(indexes.transaction(firstId(1))).isEmpty();
-    assertThat(indexes.transaction(firstId(4))).isPresent();
+    assertThat(indexes.findTransaction(firstId(1))).isEmpty();
+    assertThat(indexes.findTransaction(firstId(4))).isPresent();
     assertThat(checkOffline()).isEmpty();
     assertThat(disk.exists(forget)).isFalse();
   }
@@ -387,7 +390,7 @@ class BlockIndexesTest {
     chain.height = 90;
     PrunedIds ids = new PrunedIds(disk, STORE, 6, damage -> {});
     for (; chain.pruned < 60; chain.pruned += 3) {
-      ids.remember(chain.asStore(), GENESIS, chain.pruned + 3);
+      ids.saveIdsUpTo(chain.asStore(), GENESIS, chain.pruned + 3);
     }
     assertThat(ids.find(firstId(55).bytes(), 60)).isPresent();
     assertThat(ids.find(firstId(53).bytes(), 60)).isEmpty();
@@ -403,20 +406,22 @@ class BlockIndexesTest {
                 switch (key[0]) {
                   case 'p' -> Arrays.copyOfRange(key, 1, 1 + Hash.LENGTH);
                   case 't' ->
-                      BlockKeys.place(
+                      BlockKeys.encodeLocation(
                           new TransactionLocation(1 + ByteBuffer.wrap(key).getLong(1) / 7, 0));
-                  default -> chain.record(key).orElse(BlockKeys.number(count));
+                  default -> chain.record(key).orElse(BlockKeys.encodeNumber(count));
                 });
-    PrunedIds.convert(disk, STORE, old);
-    PrunedIds.convert(disk, STORE, old);
+    PrunedIds.convertFromLevelDb(disk, STORE, old);
+    PrunedIds.convertFromLevelDb(disk, STORE, old);
     chain.pruned = count;
     chain.height = count;
     restart(disk.afterPowerLoss(new Random(1)));
     for (long slot = count - 200; slot < count; slot++) {
-      assertThat(indexes.transaction(Hash.of(Arrays.copyOf(BlockKeys.number(slot), Hash.LENGTH))))
+      assertThat(
+              indexes.findTransaction(
+                  Hash.of(Arrays.copyOf(BlockKeys.encodeNumber(slot), Hash.LENGTH))))
           .contains(new TransactionLocation(1 + slot / 7, 0));
     }
-    assertThat(indexes.transaction(UNKNOWN)).isEmpty();
+    assertThat(indexes.findTransaction(UNKNOWN)).isEmpty();
   }
 
   @Test
@@ -449,7 +454,7 @@ class BlockIndexesTest {
 
   @Test
   void aFullDiskStopsOnlyPruning() {
-    disk.fill(0);
+    disk.limitFreeSpace(0);
     append(9);
     work();
     assertThatThrownBy(() -> prune(3)).isInstanceOf(DiskFailure.class);
@@ -463,10 +468,10 @@ class BlockIndexesTest {
     append(15);
     work();
     PublicKey sender = Actors.v(1);
-    PrimitiveIterator.OfLong pruned = accounts().upFrom(sender, 1).iterator();
-    PrimitiveIterator.OfLong damaged = accounts().upFrom(sender, 8).iterator();
+    PrimitiveIterator.OfLong pruned = accounts().heightsUpFrom(sender, 1).iterator();
+    PrimitiveIterator.OfLong damaged = accounts().heightsUpFrom(sender, 8).iterator();
     assertThat(List.of(pruned.nextLong(), damaged.nextLong())).containsExactly(1L, 8L);
-    disk.flip(runs(BlockIndexes.ACCOUNTS).get(3), 0, 0);
+    disk.flipBit(runs(BlockIndexes.ACCOUNTS).get(3), 0, 0);
     assertThatThrownBy(damaged::nextLong).isInstanceOf(IndexUnavailable.class);
     prune(3);
     work();
@@ -486,13 +491,13 @@ class BlockIndexesTest {
               }
             });
     for (Random random = new Random(1); !writer.isDone(); ) {
-      assertThat(indexes.transaction(firstId(1 + 3 * random.nextInt(chain.height / 3))))
+      assertThat(indexes.findTransaction(firstId(1 + 3 * random.nextInt(chain.height / 3))))
           .isPresent();
-      assertThat(indexes.transaction(UNKNOWN)).isEmpty();
+      assertThat(indexes.findTransaction(UNKNOWN)).isEmpty();
     }
     writer.join();
     Thread.currentThread().interrupt();
-    assertThat(indexes.transaction(UNKNOWN)).isEmpty();
+    assertThat(indexes.findTransaction(UNKNOWN)).isEmpty();
     assertThat(Thread.interrupted()).isTrue();
     indexes.close();
   }
@@ -519,8 +524,10 @@ class BlockIndexesTest {
     List<Path> all = runs(BlockIndexes.ACCOUNTS);
     all.stream().filter(run -> !all.subList(20, 22).contains(run)).forEach(disk::delete);
 
-    assertThat(accounts().upFrom(Actors.v(1), 61).limit(4)).containsExactly(61L, 62L, 64L, 65L);
-    assertThat(accounts().downFrom(Actors.v(1), 66).limit(4)).containsExactly(65L, 64L, 62L, 61L);
+    assertThat(accounts().heightsUpFrom(Actors.v(1), 61).limit(4))
+        .containsExactly(61L, 62L, 64L, 65L);
+    assertThat(accounts().heightsDownFrom(Actors.v(1), 66).limit(4))
+        .containsExactly(65L, 64L, 62L, 61L);
     assertThat(tasks).isEmpty();
   }
 }

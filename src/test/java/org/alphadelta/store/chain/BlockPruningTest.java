@@ -51,7 +51,7 @@ class BlockPruningTest {
       assertThat(store.block(135)).isEmpty();
       assertThat(store.block(136)).isPresent();
       assertThat(store.header(128)).isEmpty();
-      assertThat(store.certified(SPLIT)).contains(block(SPLIT));
+      assertThat(store.certifiedBlock(SPLIT)).contains(block(SPLIT));
     }
     assertThat(new FileTree(new FileDisk(), segments()).bytes()).isLessThan(before / 5);
     assertThat(new StoreFiles(directory).audit(file -> false).damages()).isEmpty();
@@ -88,7 +88,7 @@ class BlockPruningTest {
     try (LevelBlockStore store =
         LevelBlockStore.open(new FileDisk(), directory, FIVE, found::add)) {
       assertThatThrownBy(store::prune).isInstanceOf(StoreDamage.class);
-      assertThat(store.pruned()).isZero();
+      assertThat(store.prunedHeight()).isZero();
     }
     assertThat(found).map(StoreDamage::file).containsExactly(oldest);
     assertThat(new StoreFiles(directory).audit(file -> false).damages())
@@ -109,7 +109,7 @@ class BlockPruningTest {
             });
     try (LevelBlockStore store = LevelBlockStore.open(disk, directory, FIVE, damage -> {})) {
       meanwhile.add(store::prune);
-      assertThat(store.certified(SPLIT)).contains(block(SPLIT));
+      assertThat(store.certifiedBlock(SPLIT)).contains(block(SPLIT));
       assertThat(meanwhile).isEmpty();
     }
   }

@@ -35,7 +35,7 @@ class BlockRecordsTest {
   private final BlockRecords records =
       new BlockRecords(
           key -> Optional.ofNullable(database.get(Bytes.of(key))),
-          (key, what) -> CheckedRecords.damage(Path.of("blocks"), key, what));
+          (key, what) -> CheckedRecords.damageError(Path.of("blocks"), key, what));
 
   @Test
   void restoresTheCanonicalBytesAcrossCommittees() {

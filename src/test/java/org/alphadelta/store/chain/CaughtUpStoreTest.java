@@ -48,7 +48,9 @@ class CaughtUpStoreTest {
   }
 
   private static List<CommittedBlock> answer(BlockStore server, long from, int count) {
-    return new BlocksResponse(ChainKind.ALPHA, server.answer(from, count)).decode().orThrow();
+    return new BlocksResponse(ChainKind.ALPHA, server.readSyncResponse(from, count))
+        .decode()
+        .orThrow();
   }
 
   /** Fetches all blocks, and reads the head back from the store before each batch. */
@@ -68,7 +70,7 @@ class CaughtUpStoreTest {
 
   private static List<Long> certified(BlockStore store) {
     return LongStream.rangeClosed(1, store.height() - BlockStore.RECENT_BLOCKS)
-        .filter(height -> store.certified(height).isPresent())
+        .filter(height -> store.certifiedBlock(height).isPresent())
         .boxed()
         .toList();
   }
@@ -88,12 +90,13 @@ class CaughtUpStoreTest {
       assertThat(first.split()).isPresent().isEqualTo(full.split());
       for (long at = 1; at <= HEIGHT; at++) {
         assertThat(answer(first, at, 1).getLast().certificate()).isPresent();
-        assertThat(first.state(at).isPresent()).isEqualTo(first.certified(at).isPresent());
-        assertThat(first.prove(at, HEIGHT)).isEqualTo(full.prove(at, HEIGHT));
+        assertThat(first.state(at).isPresent()).isEqualTo(first.certifiedBlock(at).isPresent());
+        assertThat(first.proveAncestor(at, HEIGHT)).isEqualTo(full.proveAncestor(at, HEIGHT));
         assertThat(first.accountIndex().orElseThrow().newAccounts(at))
             .isEqualTo(full.accountIndex().orElseThrow().newAccounts(at));
       }
-      assertThat(first.accountIndex().orElseThrow().upFrom(v(12), 1)).containsExactly(40L, 50L);
+      assertThat(first.accountIndex().orElseThrow().heightsUpFrom(v(12), 1))
+          .containsExactly(40L, 50L);
       assertThat(answer(first, HEIGHT - BlockStore.RECENT_BLOCKS + 1, BlockBatch.MAX_BLOCKS))
           .isEqualTo(TestChains.committed(CHAINS.alphaBlocks.subList(140, HEIGHT)));
     }
@@ -105,13 +108,13 @@ class CaughtUpStoreTest {
       catchUp(store, CHAINS.inMemory(ChainKind.ALPHA), BlockBatch.MAX_BLOCKS);
 
       store.prune();
-      assertThat(store.pruned()).isEqualTo(HEIGHT - 10);
+      assertThat(store.prunedHeight()).isEqualTo(HEIGHT - 10);
       assertThat(LongStream.rangeClosed(1, HEIGHT - 10).filter(at -> store.block(at).isPresent()))
           .containsExactly(6L, (long) SPLIT); // the votes
-      assertThat(store.answer(6, 1)).isEmpty();
+      assertThat(store.readSyncResponse(6, 1)).isEmpty();
       assertThat(LongStream.range(1, HEIGHT - 10).filter(at -> store.state(at).isPresent()))
           .containsExactly((long) SPLIT);
-      assertThat(store.accountIndex().orElseThrow().upFrom(v(4), 1)).containsExactly(190L);
+      assertThat(store.accountIndex().orElseThrow().heightsUpFrom(v(4), 1)).containsExactly(190L);
     }
     assertThat(RecordAudit.check(directory.resolve("pruned")).damages()).isEmpty();
   }

@@ -33,7 +33,7 @@ class CertificateWindowTest {
 
   private static List<Long> certifiedUpTo(BlockStore store, long last) {
     return LongStream.rangeClosed(1, last)
-        .filter(at -> store.certified(at).isPresent())
+        .filter(at -> store.certifiedBlock(at).isPresent())
         .boxed()
         .toList();
   }
@@ -46,26 +46,26 @@ class CertificateWindowTest {
       assertThat(certifiedUpTo(store, HEIGHT - 51))
           .containsExactly(1L, (long) SPLIT, 50L, 100L, 150L);
       for (int age = 0; age < BlockStore.RECENT_BLOCKS; age++) {
-        assertThat(store.certified(HEIGHT - age)).contains(block(HEIGHT - age));
+        assertThat(store.certifiedBlock(HEIGHT - age)).contains(block(HEIGHT - age));
       }
       LongStream.rangeClosed(1, HEIGHT)
           .forEach(at -> blocks.put(at, store.block(at).orElseThrow()));
     }
     assertThat(StoredBlocks.read(directory, blocks.keySet()).blocks()).isEqualTo(blocks);
-    assertThat(StoredBlocks.newest(directory, BlockKeys.certificate(HEIGHT - 51))).isEmpty();
+    assertThat(StoredBlocks.readValue(directory, BlockKeys.certificate(HEIGHT - 51))).isEmpty();
   }
 
   @Test
   void aHeldStateKeepsItsCertificate() {
     try (LevelBlockStore store = LevelBlockStore.open(directory, FEW_STATES)) {
       grow(store, 5, 1);
-      BlockStore.Hold hold = store.hold(4).orElseThrow();
+      BlockStore.Hold hold = store.holdState(4).orElseThrow();
       grow(store, 150, 50);
-      assertThat(store.certified(3)).isEmpty();
-      assertThat(store.certified(4)).contains(block(4));
+      assertThat(store.certifiedBlock(3)).isEmpty();
+      assertThat(store.certifiedBlock(4)).contains(block(4));
       hold.release();
       grow(store, 152, 1);
-      assertThat(store.certified(4)).isEmpty();
+      assertThat(store.certifiedBlock(4)).isEmpty();
     }
   }
 
@@ -106,13 +106,14 @@ class CertificateWindowTest {
       assertThat(certifiedUpTo(store, 110)).containsExactly(1L, 32L, 40L, 90L, 92L, 93L, 95L, 98L);
       for (long at = 1; at <= store.height(); at++) {
         for (int count : List.of(1, BlockBatch.MAX_BLOCKS)) {
-          List<Bytes> answer = store.answer(at, count);
+          List<Bytes> answer = store.readSyncResponse(at, count);
           assertThat(answer).as("from %s", at).isNotEmpty();
           assertThat(answer.getLast().length())
-              .isGreaterThan(store.encodedAsLinked(at + answer.size() - 1).orElseThrow().length());
+              .isGreaterThan(
+                  store.encodedWithoutCertificate(at + answer.size() - 1).orElseThrow().length());
         }
         store
-            .certified(at)
+            .certifiedBlock(at)
             .ifPresent(
                 own ->
                     assertThat(own.certificate())

@@ -59,7 +59,7 @@ class ChainPointerTest {
   @Test
   void refusesAMalformedPointer() {
     var disk = new org.alphadelta.chaos.engine.FaultyDisk();
-    new AtomicFile(disk, Faults.HOME.current()).replace(Bytes.utf8("testnet 0 abc def\n"));
+    new AtomicFile(disk, Faults.HOME.currentPairFile()).replace(Bytes.utf8("testnet 0 abc def\n"));
     assertThatThrownBy(() -> new ChainPointer(disk, Faults.HOME).read())
         .isInstanceOf(StoreDamage.class)
         .hasMessageContaining("testnet 0 abc def");

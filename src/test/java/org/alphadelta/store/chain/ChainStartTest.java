@@ -83,16 +83,16 @@ class ChainStartTest {
 
   private static Genesis genesis(StateOutline accounts) {
     GenesisPair small = Pairs.testnet(4);
-    return GenesisGenerator.alpha(
-        small.alpha().parameters().with(new AccountsRoot(accounts.root(), accounts.entries())),
+    return GenesisGenerator.generateAlpha(
+        small.alpha().parameters().with(new AccountsRoot(accounts.root(), accounts.countEntries())),
         Optional.empty());
   }
 
   private ChainOrigin open(Genesis genesis) {
     try (LevelBlockStore store = LevelBlockStore.open(directory.resolve("blocks"))) {
-      ChainOrigin origin = new ChainStart(store, snapshots()).open(PAIR, genesis);
+      ChainOrigin origin = new ChainStart(store, snapshots()).openOrInitialize(PAIR, genesis);
       assertThat(origin.state().account(owner(ACCOUNTS - 1)).balance()).isEqualTo(ACCOUNTS - 1);
-      assertThat(origin.state().existing(owner(ACCOUNTS))).isEmpty();
+      assertThat(origin.state().findAccount(owner(ACCOUNTS))).isEmpty();
       return origin;
     }
   }
@@ -102,7 +102,7 @@ class ChainStartTest {
     StateOutline accounts = accounts();
     Genesis genesis = genesis(accounts);
     assertThat(open(genesis).state().root()).isEqualTo(genesis.header().stateRoot());
-    accounts.parts().forEach(files()::remove);
+    accounts.parts().forEach(files()::deleteChunk);
     assertThat(open(genesis).state().root()).isEqualTo(genesis.header().stateRoot());
   }
 
@@ -132,10 +132,11 @@ class ChainStartTest {
     GenesisPair listed = Pairs.testnet(4);
     StateTree tree = GenesisGenerator.origin(listed.alpha()).state().trees().getFirst();
     files().write(tree, () -> {});
-    GenesisPair pair = pair(files().outline(tree.root().hash()).orElseThrow());
+    GenesisPair pair = pair(files().readOutline(tree.root().hash()).orElseThrow());
     try (LevelBlockStore store =
         LevelBlockStore.open(directory.resolve("blocks"), new Retention(1, 0, 0))) {
-      ChainOrigin origin = new ChainStart(store, snapshots()).open(pair.id(), pair.alpha());
+      ChainOrigin origin =
+          new ChainStart(store, snapshots()).openOrInitialize(pair.id(), pair.alpha());
       TestChains chains = new TestChains(List.of(origin, GenesisGenerator.origin(listed.delta())));
       for (int i = 0; i < 5; i++) {
         CertifiedBlock block =
@@ -164,18 +165,19 @@ class ChainStartTest {
     head.state().trees().forEach(tree -> files().write(tree, () -> {}));
     StateSnapshot snapshot =
         StateSnapshot.of(
-            executed.certified(head.height()).orElseThrow(),
+            executed.certifiedBlock(head.height()).orElseThrow(),
             head.state(),
             Optional.empty(),
             head.ancestors());
     GenesisPair pair = ChangedUpgrade.SOURCE;
-    snapshots().beginWith(pair.id(), new PairSnapshot(snapshot, snapshot));
+    snapshots().saveDownloaded(pair.id(), new PairSnapshot(snapshot, snapshot));
 
     try (LevelBlockStore store = LevelBlockStore.open(directory.resolve("blocks"))) {
       ChainStart start = new ChainStart(store, snapshots());
-      assertThatThrownBy(() -> start.open(pair.id(), pair.alpha())).isInstanceOf(StoreDamage.class);
+      assertThatThrownBy(() -> start.openOrInitialize(pair.id(), pair.alpha()))
+          .isInstanceOf(StoreDamage.class);
       snapshots().changes().write(head.chain(), executed.changes(), executed.split());
-      ChainOrigin origin = start.open(pair.id(), pair.alpha());
+      ChainOrigin origin = start.openOrInitialize(pair.id(), pair.alpha());
 
       assertThat(ChainHead.restore(origin, store).committees()).isEqualTo(head.committees());
       assertThat(store.changes(3, 9)).hasSize(2).isEqualTo(executed.changes(3, 9));
@@ -185,8 +187,8 @@ class ChainStartTest {
 
   private static GenesisPair pair(StateOutline accounts) {
     GenesisPair small = Pairs.testnet(4);
-    AccountsRoot root = new AccountsRoot(accounts.root(), accounts.entries());
-    return GenesisGenerator.pair(
+    AccountsRoot root = new AccountsRoot(accounts.root(), accounts.countEntries());
+    return GenesisGenerator.generatePair(
         small.alpha().parameters().with(root),
         small.delta().parameters().with(root),
         Optional.empty());
@@ -198,13 +200,15 @@ class ChainStartTest {
     GenesisPair pair = pair(accounts);
     HomeLayout home = new HomeLayout(directory);
     try (LevelBlockStore alpha = LevelBlockStore.open(home.blocks(pair.id(), ChainKind.ALPHA))) {
-      new ChainStart(alpha, snapshots()).open(pair.id(), pair.alpha());
-      accounts.parts().forEach(files()::remove);
-      new InheritedStores(new FileDisk(), home).prepare(pair, ChainKind.DELTA, Optional.of(alpha));
+      new ChainStart(alpha, snapshots()).openOrInitialize(pair.id(), pair.alpha());
+      accounts.parts().forEach(files()::deleteChunk);
+      new InheritedStores(new FileDisk(), home)
+          .prepareDirectory(pair, ChainKind.DELTA, Optional.of(alpha));
     }
 
     try (LevelBlockStore delta = LevelBlockStore.open(home.blocks(pair.id(), ChainKind.DELTA))) {
-      ChainOrigin origin = new ChainStart(delta, snapshots()).open(pair.id(), pair.delta());
+      ChainOrigin origin =
+          new ChainStart(delta, snapshots()).openOrInitialize(pair.id(), pair.delta());
       assertThat(origin.state().root()).isEqualTo(pair.delta().header().stateRoot());
       assertThat(origin.state().account(owner(7)).balance()).isEqualTo(7);
       assertThat(delta.keepsGenesisState()).isTrue();
@@ -216,16 +220,16 @@ class ChainStartTest {
   void accountsCountOnlyForTheValidatedCount() {
     StateOutline accounts = accounts();
     AccountsRoot right = new AccountsRoot(accounts.root(), ACCOUNTS);
-    files().checked(right);
-    assertThat(files().has(right)).isTrue();
-    assertThat(files().has(new AccountsRoot(accounts.root(), 7))).isFalse();
+    files().markValidated(right);
+    assertThat(files().hasValidatedAccounts(right)).isTrue();
+    assertThat(files().hasValidatedAccounts(new AccountsRoot(accounts.root(), 7))).isFalse();
   }
 
   @Test
   void aStartThatWasInterruptedBeginsAgain() {
     StateOutline accounts = accounts();
     Genesis genesis = genesis(accounts);
-    files().remove(accounts.parts().getLast());
+    files().deleteChunk(accounts.parts().getLast());
     assertThatThrownBy(() -> open(genesis))
         .isInstanceOf(StoreDamage.class)
         .hasMessageContaining("state chunk is missing");
@@ -244,10 +248,10 @@ class ChainStartTest {
     Files.copy(
         state.resolve(accounts.root().hex() + ".outline"), state.resolve(last.hex() + ".outline"));
 
-    assertThat(files().encodedChunk(first)).isPresent();
-    assertThat(files().encodedChunk(last)).isEmpty();
-    assertThat(files().encodedOutline(last)).isEmpty();
-    assertThat(files().unreadable(accounts)).containsExactly(accounts.parts().getLast());
+    assertThat(files().readEncodedChunk(first)).isPresent();
+    assertThat(files().readEncodedChunk(last)).isEmpty();
+    assertThat(files().readEncodedOutline(last)).isEmpty();
+    assertThat(files().findUnreadableParts(accounts)).containsExactly(accounts.parts().getLast());
   }
 
   /** A snapshot's chunks are served while the next one deletes them. */
@@ -262,6 +266,6 @@ class ChainStartTest {
                     method.getName().equals("exists")
                         ? (Object) true
                         : new FileDisk().open((Path) arguments[0]));
-    assertThat(new StateFiles(late, directory).encodedChunk(PAIR.alpha())).isEmpty();
+    assertThat(new StateFiles(late, directory).readEncodedChunk(PAIR.alpha())).isEmpty();
   }
 }

@@ -91,8 +91,8 @@ class DamagedRecordsTest {
     assertThat(LevelFiles.checkTables(store).damages()).as("LevelDB's checksums").isEmpty();
     try (LevelBlockStore opened = open(store)) {
       assertThatThrownBy(() -> opened.block(3)).isInstanceOf(StoreDamage.class);
-      assertThatThrownBy(() -> opened.answer(3, 1)).isInstanceOf(StoreDamage.class);
-      assertThat(opened.certified(4)).contains(chains.alphaBlocks.get(3));
+      assertThatThrownBy(() -> opened.readSyncResponse(3, 1)).isInstanceOf(StoreDamage.class);
+      assertThat(opened.certifiedBlock(4)).contains(chains.alphaBlocks.get(3));
     }
     assertThat(reported).hasSize(2);
     assertThat(RecordAudit.check(store).damages()).hasSize(1);
@@ -156,7 +156,7 @@ class DamagedRecordsTest {
   void findsAWaitingPageThatIsChangedOrLost() throws IOException {
     Path store = grow(HEIGHT);
     SortedMap<Bytes, byte[]> pages =
-        records(store).headMap(Bytes.of(AccountPages.key(Long.MAX_VALUE)));
+        records(store).headMap(Bytes.of(AccountPages.waitingPageKey(Long.MAX_VALUE)));
     byte[] key = pages.lastKey().toArray();
     List<Consumer<DB>> damages =
         List.of(db -> db.put(key, flipped(pages.get(pages.lastKey()), 0)), db -> db.delete(key));
@@ -191,7 +191,7 @@ class DamagedRecordsTest {
           }
           copied.add(from);
         },
-        LevelCopy::link);
+        LevelCopy::linkOrCopy);
 
     assertThat(copied).hasSize(2);
     assertThat(copy.audit(file -> false).damages()).isEmpty();
@@ -255,7 +255,7 @@ class DamagedRecordsTest {
           };
 
       List<Optional<Bytes>> read =
-          database.read(
+          database.readConsistently(
               get -> {
                 Optional<Bytes> before = get.apply(one).map(Bytes::of);
                 if (first.getAndSet(false)) {
@@ -276,12 +276,14 @@ class DamagedRecordsTest {
       byte[] uncached = BlockKeys.header(1);
       records.commit(
           batch ->
-              batch.put(BlockKeys.HEAD, BlockKeys.number(0)).put(uncached, BlockKeys.number(0)));
+              batch
+                  .put(BlockKeys.HEAD, BlockKeys.encodeNumber(0))
+                  .put(uncached, BlockKeys.encodeNumber(0)));
       CompletableFuture<Void> writer =
           CompletableFuture.runAsync(
               () -> {
                 for (long i = 1; i <= 40; i++) {
-                  byte[] height = BlockKeys.number(i);
+                  byte[] height = BlockKeys.encodeNumber(i);
                   byte[] block = BlockKeys.block(i % 3);
                   records.commit(
                       batch ->
@@ -293,10 +295,10 @@ class DamagedRecordsTest {
               });
       long seen = 0;
       while (!writer.isDone()) {
-        long height = BlockKeys.number(records.get(BlockKeys.HEAD).orElseThrow());
+        long height = BlockKeys.decodeNumber(records.get(BlockKeys.HEAD).orElseThrow());
         assertThat(height).isGreaterThanOrEqualTo(seen);
         assertThat(records.get(BlockKeys.transaction(UNKNOWN))).isEmpty();
-        seen = BlockKeys.number(records.get(uncached).orElseThrow());
+        seen = BlockKeys.decodeNumber(records.get(uncached).orElseThrow());
         assertThat(seen).isGreaterThanOrEqualTo(height);
       }
       writer.join();
@@ -332,7 +334,7 @@ class DamagedRecordsTest {
         answers.add(store.block(height));
         answers.add(store.header(height));
         answers.add(store.subtrees(height));
-        answers.add(store.prove(height, HEIGHT));
+        answers.add(store.proveAncestor(height, HEIGHT));
         answers.add(store.block(block.block().hash()));
         answers.add(store.transaction(block.block().transactions().getFirst().id()));
         store
@@ -342,7 +344,7 @@ class DamagedRecordsTest {
       }
       answers.addAll(List.of(store.split(), store.committee(COMMITTEE.hash())));
       answers.addAll(List.of(store.block(UNKNOWN), store.transaction(UNKNOWN)));
-      answers.addAll(List.of(store.committee(UNKNOWN), store.answer(Long.MAX_VALUE, 1)));
+      answers.addAll(List.of(store.committee(UNKNOWN), store.readSyncResponse(Long.MAX_VALUE, 1)));
       grow(store, HEIGHT + 1);
       return answers;
     }

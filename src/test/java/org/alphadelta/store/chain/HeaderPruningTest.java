@@ -80,7 +80,7 @@ class HeaderPruningTest {
   private static void assertProves(BlockStore store, List<Long> heights) {
     for (long under : heights) {
       for (long height : heights.subList(0, heights.indexOf(under))) {
-        AncestorProof proof = store.prove(height, under).orElseThrow();
+        AncestorProof proof = store.proveAncestor(height, under).orElseThrow();
         assertThat(proof.ancestor()).isEqualTo(block(height));
         assertThat(proof.check(block(under))).isEmpty();
       }
@@ -95,8 +95,8 @@ class HeaderPruningTest {
       assertThat(kept).filteredOn(height -> height <= PRUNED).hasSize(2).isEqualTo(CHANGES);
       assertProves(store, kept);
       assertThat(store.block(CHANGES.getFirst())).isPresent();
-      assertThat(store.prove(1, HEIGHT)).isEmpty();
-      assertThat(store.prove(CHANGES.getFirst(), PRUNED)).isEmpty();
+      assertThat(store.proveAncestor(1, HEIGHT)).isEmpty();
+      assertThat(store.proveAncestor(CHANGES.getFirst(), PRUNED)).isEmpty();
       assertThat(ChainHead.restore(CHAINS.alpha.origin(), store)).isEqualTo(CHAINS.alpha);
     }
     assertThat(RecordAudit.check(alpha).damages()).isEmpty();
@@ -127,7 +127,7 @@ class HeaderPruningTest {
                   .map(Rejection::code))
           .hasValue(BlockPin.CONTRADICTED);
     }
-    assertThat(StoredBlocks.hashes(alpha, Set.of(7L))).containsEntry(7L, block(7).hash());
+    assertThat(StoredBlocks.readHashes(alpha, Set.of(7L))).containsEntry(7L, block(7).hash());
   }
 
   @Test
@@ -163,7 +163,7 @@ class HeaderPruningTest {
     try (LevelBlockStore store = LevelBlockStore.open(directory.resolve("blocks"), SHORT)) {
       begin(store, chains, 50);
       assertThat(store.header(40)).isPresent();
-      assertThat(store.prove(40, 50)).isEmpty();
+      assertThat(store.proveAncestor(40, 50)).isEmpty();
     }
   }
 
@@ -178,8 +178,8 @@ class HeaderPruningTest {
         StateSnapshot.of(
             chains.alphaBlocks.get(height - 1), head.state(), whole.split(), head.ancestors());
     files.changes().write(head.chain(), whole.changes(), whole.split());
-    files.beginWith(PAIR.id(), new PairSnapshot(snapshot, snapshot));
-    return new ChainStart(store, files).open(PAIR.id(), PAIR.alpha());
+    files.saveDownloaded(PAIR.id(), new PairSnapshot(snapshot, snapshot));
+    return new ChainStart(store, files).openOrInitialize(PAIR.id(), PAIR.alpha());
   }
 
   @Test
@@ -198,7 +198,7 @@ class HeaderPruningTest {
       // Tree records, hashes, headers, and the index by hash
       assertThat(
               Stream.of("e", "g", "h", "i")
-                  .map(kind -> records.keys(Bytes.utf8(kind), Bytes.utf8(kind), HEIGHT).size()))
+                  .map(kind -> records.listKeys(Bytes.utf8(kind), Bytes.utf8(kind), HEIGHT).size()))
           .containsExactly(1, 0, 0, 0);
     }
   }

@@ -81,8 +81,8 @@ class HomeConversionTest {
       answers = readAnswers(store, 1);
     }
     SampleStores.makeBlocksOld(blocks());
-    OpenState.makePagesOld(blocks(), StoredBlocks.height(blocks()));
-    Files.writeString(home().format(), "5\n");
+    OpenState.makePagesOld(blocks(), StoredBlocks.readHeight(blocks()));
+    Files.writeString(home().formatFile(), "5\n");
     return answers;
   }
 
@@ -114,7 +114,9 @@ class HomeConversionTest {
     try (CheckedRecords records = CheckedRecords.open(blocks(), damage -> {})) {
       // Pruning has spared the votes and the split.
       assertThat(
-              Stream.of("b", "i").map(Bytes::utf8).map(kind -> records.keys(kind, kind, 9).size()))
+              Stream.of("b", "i")
+                  .map(Bytes::utf8)
+                  .map(kind -> records.listKeys(kind, kind, 9).size()))
           .containsOnly(origin == Origin.PRUNED ? 2 : 0);
     }
     try (LevelBlockStore store = LevelBlockStore.open(blocks(), new Retention(1, 0, 0))) {
@@ -151,8 +153,8 @@ class HomeConversionTest {
             BlockKeys.header(100),
             BlockKeys.subtrees(OLD_HEIGHT),
             BlockKeys.prunedTransaction(0))) {
-      byte[] value = StoredBlocks.newest(blocks(), key).orElseThrow();
-      edit(batch -> batch.delete(key).put(BlockKeys.HEAD, BlockKeys.number(OLD_HEIGHT)));
+      byte[] value = StoredBlocks.readValue(blocks(), key).orElseThrow();
+      edit(batch -> batch.delete(key).put(BlockKeys.HEAD, BlockKeys.encodeNumber(OLD_HEIGHT)));
       assertThat(new StoreFiles(blocks()).audit(file -> false).damages()).hasSize(1);
       assertRefused(
           Long.MAX_VALUE, error -> assertThat(error).hasMessageContaining(BlockKeys.describe(key)));

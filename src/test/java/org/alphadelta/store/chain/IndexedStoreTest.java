@@ -76,8 +76,9 @@ class IndexedStoreTest {
 
   private void append(LevelBlockStore store, int until) {
     ChainHead head =
-        ChainHead.restore(new ChainStart(store, snapshots()).open(PAIR.id(), PAIR.alpha()), store);
-    store.indexBacklog();
+        ChainHead.restore(
+            new ChainStart(store, snapshots()).openOrInitialize(PAIR.id(), PAIR.alpha()), store);
+    store.startIndexing();
     for (CertifiedBlock block : CHAINS.alphaBlocks.subList((int) head.height(), until)) {
       head =
           ((LedgerStep.Applied) Ledger.apply(head, block, CHAINS.view, TestChains.VERIFIER))
@@ -120,8 +121,8 @@ class IndexedStoreTest {
             .filter(at -> at % 2 == 1)
             .boxed()
             .toList();
-    assertThat(index.upFrom(OWNER, 1)).containsExactlyElementsOf(expected);
-    assertThat(index.downFrom(OWNER, store.height()))
+    assertThat(index.heightsUpFrom(OWNER, 1)).containsExactlyElementsOf(expected);
+    assertThat(index.heightsDownFrom(OWNER, store.height()))
         .containsExactlyElementsOf(expected.reversed());
   }
 
@@ -164,7 +165,7 @@ class IndexedStoreTest {
             state,
             Optional.empty(),
             CHAINS.alphaHeads.get(7).ancestors());
-    snapshots().beginWith(PAIR.id(), new PairSnapshot(snapshot, snapshot));
+    snapshots().saveDownloaded(PAIR.id(), new PairSnapshot(snapshot, snapshot));
     run(PRUNING, 10);
     assertThat(assertComplete(10)).isEqualTo(7);
     run(PRUNING, 12);
@@ -227,9 +228,9 @@ class IndexedStoreTest {
                 while (file.toString().endsWith(".run") && store.height() < 30) {
                   append(store, (int) store.height() + 1);
                 }
-                LevelCopy.link(file, to);
+                LevelCopy.linkOrCopy(file, to);
               });
-      assertThat(store.pruned()).isEqualTo(26);
+      assertThat(store.prunedHeight()).isEqualTo(26);
     }
     assertThat(copy.directory().resolve("index")).doesNotExist();
     assertThat(findDamage(copy)).isEmpty();

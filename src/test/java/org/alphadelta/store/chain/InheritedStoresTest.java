@@ -72,9 +72,9 @@ class InheritedStoresTest {
   @TempDir private Path directory;
 
   private static GenesisPair inheriting(GenesisPair listed) {
-    return GenesisGenerator.pair(
-        listed.alpha().parameters().inheriting(),
-        listed.delta().parameters().inheriting(),
+    return GenesisGenerator.generatePair(
+        listed.alpha().parameters().withInheritedAccounts(),
+        listed.delta().parameters().withInheritedAccounts(),
         listed.alpha().header().predecessor());
   }
 
@@ -126,7 +126,7 @@ class InheritedStoresTest {
   }
 
   private ChainOrigin origin(LevelBlockStore store) {
-    return new ChainStart(store, snapshots()).open(TARGET.id(), TARGET.alpha());
+    return new ChainStart(store, snapshots()).openOrInitialize(TARGET.id(), TARGET.alpha());
   }
 
   /** Executes blocks on the stored state, as a node does, so that records are really replaced. */
@@ -147,7 +147,7 @@ class InheritedStoresTest {
     assertThat(stores().isReady(TARGET.id(), ALPHA)).isTrue();
     assertThat(new StoreFiles(blocks()).audit(file -> false).damages()).isEmpty();
     try (LevelBlockStore store = LevelBlockStore.open(blocks())) {
-      assertThat(origin(store).inherited()).contains(PROOF.root());
+      assertThat(origin(store).inheritedRoot()).contains(PROOF.root());
       assertThat(store.inheritance()).contains(PROOF);
       assertInvoiceIsPaid(ChainHead.restore(origin(store), store));
       assertInherited(store.inheritedAccounts().orElseThrow());
@@ -157,7 +157,11 @@ class InheritedStoresTest {
   private static void assertInvoiceIsPaid(ChainHead head) {
     var again = List.of(TestChains.sign(head, Actors.pair(4), INVOICE));
     assertThat(
-            Execution.select(head.state(), head.next(Optional.empty()), again, TestChains.VERIFIER)
+            Execution.selectTransactions(
+                    head.state(),
+                    head.nextBlockContext(Optional.empty()),
+                    again,
+                    TestChains.VERIFIER)
                 .refused()
                 .values())
         .extracting(Rejection::code)
@@ -192,7 +196,7 @@ class InheritedStoresTest {
   }
 
   private void inherit() {
-    withSource(source -> stores().fromSource(TARGET, source));
+    withSource(source -> stores().createFromSource(TARGET, source));
   }
 
   @Test
@@ -230,7 +234,7 @@ class InheritedStoresTest {
     inherit();
 
     assertReady();
-    assertThat(StoredBlocks.height(blocks())).isEqualTo(NEW.alpha.height());
+    assertThat(StoredBlocks.readHeight(blocks())).isEqualTo(NEW.alpha.height());
   }
 
   @Test
@@ -285,11 +289,12 @@ class InheritedStoresTest {
                     });
             crashed =
                 catchThrowable(
-                        () -> new InheritedStores(crashing, home()).fromSource(TARGET, source))
+                        () ->
+                            new InheritedStores(crashing, home()).createFromSource(TARGET, source))
                     instanceof CancellationException;
 
             assertThat(new StoreFiles(blocks()).audit(file -> false).damages()).isEmpty();
-            stores().fromSource(TARGET, source);
+            stores().createFromSource(TARGET, source);
             assertReady();
             new FileTree(disk, blocks()).delete();
           }
@@ -310,7 +315,7 @@ class InheritedStoresTest {
     withSource(
         source -> {
           SourceAccounts later = Records.with(source, "tree", OLD.alpha.state().trees().getFirst());
-          assertThatThrownBy(() -> stores().fromSource(TARGET, later))
+          assertThatThrownBy(() -> stores().createFromSource(TARGET, later))
               .isInstanceOf(IllegalArgumentException.class);
         });
     assertThat(blocks()).doesNotExist();
@@ -318,13 +323,14 @@ class InheritedStoresTest {
 
   @Test
   void aMissingChunkLeavesNoReadyStore() {
-    writeChunks(ACCOUNTS).parts().forEach(snapshots().trees()::remove);
+    writeChunks(ACCOUNTS).parts().forEach(snapshots().trees()::deleteChunk);
 
-    assertThatThrownBy(() -> stores().fromChunks(TARGET, PROOF)).isInstanceOf(StoreDamage.class);
+    assertThatThrownBy(() -> stores().createFromChunks(TARGET, PROOF))
+        .isInstanceOf(StoreDamage.class);
     assertThat(stores().isReady(TARGET.id(), ALPHA)).isFalse();
 
     writeChunks(ACCOUNTS);
-    stores().fromChunks(TARGET, PROOF);
+    stores().createFromChunks(TARGET, PROOF);
     assertReady();
   }
 
@@ -332,7 +338,7 @@ class InheritedStoresTest {
   void noStoreIsBuiltOnANearlyFullDisk() {
     InheritedStores cramped = new InheritedStores(disk, home(), Integer.MAX_VALUE);
 
-    assertThatThrownBy(() -> withSource(source -> cramped.fromSource(TARGET, source)))
+    assertThatThrownBy(() -> withSource(source -> cramped.createFromSource(TARGET, source)))
         .isInstanceOfSatisfying(
             DiskFailure.class,
             full -> assertThat(full.operation()).isEqualTo(InheritedStores.FINDING_ROOM));
@@ -344,20 +350,20 @@ class InheritedStoresTest {
   void aStoreCanBeginFromALaterSnapshotInsteadOfAnUnfinishedOne() throws IOException {
     inherit();
     Files.createFile(blocks().resolve(StoreFiles.UNFINISHED));
-    stores().prepare(TARGET, ALPHA, Optional.empty());
+    stores().prepareDirectory(TARGET, ALPHA, Optional.empty());
     ChainState state = NEW.alphaHeads.get(2).state();
     state.trees().forEach(this::writeChunks);
     StateSnapshot snapshot =
         StateSnapshot.of(
             NEW.alphaBlocks.get(1), state, Optional.empty(), NEW.alphaHeads.get(2).ancestors());
-    snapshots().beginWith(TARGET.id(), new PairSnapshot(snapshot, snapshot));
+    snapshots().saveDownloaded(TARGET.id(), new PairSnapshot(snapshot, snapshot));
     try (LevelBlockStore store = LevelBlockStore.open(blocks(), SHORT)) {
       execute(origin(store), store, NEW);
     }
     assertThat(new StoreFiles(blocks()).audit(file -> false).damages()).isEmpty();
     try (LevelBlockStore store = LevelBlockStore.open(blocks(), SHORT)) {
       assertThat(ChainHead.restore(origin(store), store).hash()).isEqualTo(NEW.alpha.hash());
-      assertThat(origin(store).inherited()).isEmpty();
+      assertThat(origin(store).inheritedRoot()).isEmpty();
       assertThat(store.inheritedAccounts()).isEmpty();
       assertThat(store.firstBlockProof()).isEmpty();
     }

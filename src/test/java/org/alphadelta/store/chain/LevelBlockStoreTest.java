@@ -284,12 +284,12 @@ class LevelBlockStoreTest {
     for (int at = 1; at <= height; at++) {
       CertifiedBlock block = chains.alphaBlocks.get(at - 1);
       Hash id = block.block().transactions().get(0).id();
-      assertThat(store.certified(at)).contains(block);
+      assertThat(store.certifiedBlock(at)).contains(block);
       assertThat(store.header(at)).contains(block.block().header());
       assertThat(store.block(block.block().hash())).contains(CommittedBlock.of(block));
       assertThat(store.transaction(id)).contains(new TransactionLocation(at, 0));
       for (Hash hash : List.of(id, block.block().hash())) {
-        assertThat(store.completions(hash.bytes().slice(0, 4), 2)).containsExactly(hash);
+        assertThat(store.findHashesByPrefix(hash.bytes().slice(0, 4), 2)).containsExactly(hash);
       }
     }
     assertThat(store.transaction(Hash.of(new byte[32]))).isEmpty();

@@ -62,7 +62,7 @@ class LevelStateTest {
           open.level.put(batch, height - 1, height, state, false);
           return batch;
         });
-    return state.in(open.level.trees(height));
+    return state.withStoredTrees(open.level.readTrees(height));
   }
 
   private static void addPages(StateTree tree, StateNode node, Set<Long> numbers) {
@@ -101,7 +101,7 @@ class LevelStateTest {
     try (OpenState cold = open()) {
       Set<Long> needed = new HashSet<>();
       for (int height = HEIGHTS; height >= HEIGHTS - KEPT.states(); height--) {
-        StateTree tree = cold.level.trees(height).getFirst();
+        StateTree tree = cold.level.readTrees(height).getFirst();
         assertThat(leaves(tree)).isEqualTo(leaves(inMemory.get(height).trees().getFirst()));
         addPages(tree, tree.root(), needed);
       }
@@ -118,7 +118,7 @@ class LevelStateTest {
           open.numbers().stream()
               .map(number -> new Page(number, open.pages.get(Math.max(2, number)).orElseThrow()))
               .toList();
-      open.pages.replace(open.list().files(), pages);
+      open.pages.replaceFiles(open.list().files(), pages);
       open.level.clearCache();
 
       assertThatThrownBy(() -> all.keySet().stream().map(state::account).toList())
@@ -162,7 +162,7 @@ class LevelStateTest {
 
   private static void assertSame(ChainState found, ChainState expected, int accounts) {
     for (int i = 0; i < accounts; i++) {
-      assertThat(found.existing(owner(i))).isEqualTo(expected.existing(owner(i)));
+      assertThat(found.findAccount(owner(i))).isEqualTo(expected.findAccount(owner(i)));
     }
   }
 

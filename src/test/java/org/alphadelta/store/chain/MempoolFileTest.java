@@ -41,9 +41,10 @@ class MempoolFileTest {
     Files.write(directory.resolve("log"), Arrays.copyOf(bytes, bytes.length - 1));
 
     try (MempoolFile file = open()) {
-      assertThat(file.read(warnings::add)).containsExactly(dropped("whole"));
+      assertThat(file.readAndRepair(warnings::add)).containsExactly(dropped("whole"));
       file.append(List.of(dropped("later")));
-      assertThat(file.read(warnings::add)).containsExactly(dropped("whole"), dropped("later"));
+      assertThat(file.readAndRepair(warnings::add))
+          .containsExactly(dropped("whole"), dropped("later"));
     }
     assertThat(warnings).hasSize(1);
   }
@@ -59,7 +60,8 @@ class MempoolFileTest {
       file.append(List.of(dropped("later")));
 
       assertThat(file.needsCompaction()).isFalse();
-      assertThat(file.read(warnings::add)).containsExactly(dropped("kept"), dropped("later"));
+      assertThat(file.readAndRepair(warnings::add))
+          .containsExactly(dropped("kept"), dropped("later"));
     }
   }
 }

@@ -30,7 +30,7 @@ final class OpenState implements AutoCloseable {
       database.close();
       throw e;
     }
-    level = new LevelState(database::get, database::damaged, pages, retention);
+    level = new LevelState(database::get, database::reportDamagedRecord, pages, retention);
   }
 
   /** Collects the garbage of a closed store, and returns the numbers of the pages that remain. */
@@ -46,7 +46,7 @@ final class OpenState implements AutoCloseable {
     Path folder = new StoreFiles(directory).pages();
     Map<Long, byte[]> kept = new TreeMap<>();
     try (OpenState state = new OpenState(directory, Retention.STANDARD)) {
-      long root = LevelState.number(state.level.trees(saved).getFirst().root());
+      long root = LevelState.recordNumberOf(state.level.readTrees(saved).getFirst().root());
       List<Long> numbers = state.numbers();
       numbers.stream()
           .filter(number -> number <= root)
@@ -54,7 +54,7 @@ final class OpenState implements AutoCloseable {
       byte[] head = state.database.get(BlockKeys.HEAD).orElseThrow();
       state.database.commit(
           batch -> {
-            numbers.forEach(number -> batch.delete(AccountPages.key(number)));
+            numbers.forEach(number -> batch.delete(AccountPages.waitingPageKey(number)));
             return batch
                 .delete(BlockKeys.PAGE_FILES)
                 .delete(BlockKeys.GROWN_PAGE_FILE)
@@ -65,14 +65,14 @@ final class OpenState implements AutoCloseable {
     try (CheckedRecords old = CheckedRecords.open(folder, damage -> {})) {
       old.commit(
           batch -> {
-            kept.forEach((number, page) -> batch.put(AccountPages.key(number), page));
+            kept.forEach((number, page) -> batch.put(AccountPages.waitingPageKey(number), page));
             return batch;
           });
     }
   }
 
   void collect() {
-    level.collector(1).orElseThrow().run();
+    level.createCollectorIfDue(1).orElseThrow().run();
   }
 
   List<Long> numbers() {

@@ -41,7 +41,7 @@ class PageCacheTest {
   }
 
   private StateNode cached(int mapping, long number) {
-    return Objects.requireNonNull(cache.get(mapping, number)).node();
+    return Objects.requireNonNull(cache.get(mapping, number)).topNode();
   }
 
   @Test
@@ -68,18 +68,18 @@ class PageCacheTest {
 
   @Test
   void aPageOfFoldedNodesEqualsOneOfPlainNodes() {
-    Branch old = (Branch) packed(PAGE).node();
+    Branch old = (Branch) packed(PAGE).topNode();
     Branch folded = Branch.of(old.one(), old.zero());
     Branch plain = Branch.of(PAGE.one(), PAGE.zero());
 
     assertThat(StateNodes.encode(folded)).isEqualTo(StateNodes.encode(plain));
-    assertThat(unfolded(packed(folded).node())).isEqualTo(plain);
+    assertThat(unfolded(packed(folded).topNode())).isEqualTo(plain);
   }
 
   @Test
   void aPackedPageReturnsItsNodes() {
     for (StateNode node : List.of(LEAF, SMALL, PAGE)) {
-      assertThat(unfolded(packed(node).node())).isEqualTo(node);
+      assertThat(unfolded(packed(node).topNode())).isEqualTo(node);
     }
   }
 
@@ -93,8 +93,8 @@ class PageCacheTest {
     long kept =
         IntStream.range(0, MANY).mapToObj(n -> cache.get(0, n)).filter(Objects::nonNull).count();
     assertThat(kept).isEqualTo(PageCache.MAX_LOWER_BYTES / lower.size());
-    assertThat(cached(0, MANY - 1)).isEqualTo(lower.node());
-    assertThat(cached(1, 0)).isEqualTo(upper.node());
+    assertThat(cached(0, MANY - 1)).isEqualTo(lower.topNode());
+    assertThat(cached(1, 0)).isEqualTo(upper.topNode());
   }
 
   @Test
@@ -105,6 +105,6 @@ class PageCacheTest {
       cache.put(0, number, page);
       cache.remove(0, number);
     }
-    assertThat(cached(0, 0)).isEqualTo(page.node());
+    assertThat(cached(0, 0)).isEqualTo(page.topNode());
   }
 }

@@ -118,7 +118,7 @@ class PageRecoveryTest {
     try (LevelBlockStore store = open(Retention.STANDARD)) {
       grow(store, 20, 1);
       grow(store, 40, 10);
-      assertThat(LevelState.number(store.state().trees().getFirst().root())).isEqualTo(96);
+      assertThat(LevelState.recordNumberOf(store.state().trees().getFirst().root())).isEqualTo(96);
     }
   }
 
@@ -192,7 +192,7 @@ class PageRecoveryTest {
       grow(store, 2, 1);
       assertThat(operations).containsExactly("sync");
     }
-    assertThat(StoredBlocks.newest(directory, AccountPages.key(2))).isEmpty();
+    assertThat(StoredBlocks.readValue(directory, AccountPages.waitingPageKey(2))).isEmpty();
   }
 
   /** The faulty release has let a sender spend more than it had. */
@@ -230,7 +230,8 @@ class PageRecoveryTest {
       throws IOException {
     StoreFiles copy = cut(store);
     OpenState.makePagesOld(copy.directory(), saved);
-    byte[] mark = Bytes.join(List.of(Bytes.of(BlockKeys.number(saved)), parameters)).toArray();
+    byte[] mark =
+        Bytes.join(List.of(Bytes.of(BlockKeys.encodeNumber(saved)), parameters)).toArray();
     try (CheckedRecords records = CheckedRecords.open(copy.directory(), damage -> {})) {
       records.commit(batch -> batch.put(BlockKeys.UNSAVED, mark));
     }
@@ -249,7 +250,7 @@ class PageRecoveryTest {
       assertRecovers(old, HEIGHT);
 
       assertThat(new FileDisk().list(old.pages())).containsExactly("000001.pages");
-      assertThat(StoredBlocks.newest(old.directory(), BlockKeys.UNSAVED)).isEmpty();
+      assertThat(StoredBlocks.readValue(old.directory(), BlockKeys.UNSAVED)).isEmpty();
     }
   }
 

@@ -18,7 +18,7 @@ class RecordCacheTest {
   @Test
   void aWriteIsVisibleAsSoonAsTheDatabaseHasIt() {
     assertThat(head(OLD)).isEqualTo(OLD);
-    cache.beforeWrite(Set.of(HEAD));
+    cache.invalidateForWrite(Set.of(HEAD));
 
     assertThat(head(OLD)).isEqualTo(OLD);
     assertThat(head(NEW)).isEqualTo(NEW);
@@ -26,9 +26,9 @@ class RecordCacheTest {
 
   @Test
   void anOvertakenWriterLeavesNoOldValue() {
-    long overtaken = cache.beforeWrite(Set.of(HEAD));
-    cache.remember(cache.beforeWrite(Set.of(HEAD)), Map.of(HEAD, NEW));
-    cache.remember(overtaken, Map.of(HEAD, OLD));
+    long overtaken = cache.invalidateForWrite(Set.of(HEAD));
+    cache.putIfCurrent(cache.invalidateForWrite(Set.of(HEAD)), Map.of(HEAD, NEW));
+    cache.putIfCurrent(overtaken, Map.of(HEAD, OLD));
 
     assertThat(head(Optional.empty())).isEqualTo(NEW);
   }

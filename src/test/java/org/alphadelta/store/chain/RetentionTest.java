@@ -59,7 +59,7 @@ class RetentionTest {
     Retention hundred = new Retention(3, 100, 0);
     LongPredicate lateAfterAMinute =
         gate ->
-            hundred.isLate(
+            hundred.mayPeersHavePruned(
                 60_000,
                 new Genesis(Records.with(alpha.header(), "deltaMinAlphaBlocks", gate), parameters));
 
@@ -91,10 +91,10 @@ class RetentionTest {
       chains.storeAlpha(store);
       assertThat(kept(store)).hasSizeLessThan((int) store.height() / 2).contains((long) ACTIVATION);
       assertThat(store.block(20)).isEmpty();
-      assertThat(StoredBlocks.hashes(directory.resolve("blocks"), Set.of(20L)))
+      assertThat(StoredBlocks.readHashes(directory.resolve("blocks"), Set.of(20L)))
           .containsEntry(20L, chains.alphaBlocks.get(19).block().hash());
       UpgradeCertificate certificate =
-          UpgradeCertificates.ofChain(
+          UpgradeCertificates.assembleFromChain(
                   chains.alpha, store, proposal, Pairs.attestations(SOURCE, 1, 4))
               .orElseThrow();
       assertThat(UpgradeCertificates.verify(certificate, Pairs.pins(SOURCE), TestChains.VERIFIER))
@@ -110,14 +110,14 @@ class RetentionTest {
       TestChains paying =
           new TestChains(List.of(store.initialize(chains.alpha.origin()), chains.delta.origin()));
       pay(paying, store, 2);
-      BlockStore.Hold hold = store.hold(2).orElseThrow();
+      BlockStore.Hold hold = store.holdState(2).orElseThrow();
       pay(paying, store, 10);
       assertThat(store.state(2).orElseThrow().account(Actors.v(2)).balance()).isEqualTo(1_002);
 
       hold.release();
       pay(paying, store, 1);
       assertThat(store.state(2)).isEmpty();
-      assertThat(store.hold(2)).isEmpty();
+      assertThat(store.holdState(2)).isEmpty();
     }
   }
 
@@ -192,7 +192,7 @@ class RetentionTest {
     }
     try (LevelBlockStore store = LevelBlockStore.open(directory, SHORT)) {
       CompletableFuture<Boolean> done = new CompletableFuture<>();
-      store.pruneBacklog(() -> done.complete(true), done::completeExceptionally);
+      store.startPruning(() -> done.complete(true), done::completeExceptionally);
       done.join();
       assertThat(kept(store)).hasSizeLessThan((int) store.height() / 2).contains((long) ACTIVATION);
     }

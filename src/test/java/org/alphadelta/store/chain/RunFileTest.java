@@ -108,9 +108,9 @@ class RunFileTest {
     try (DiskFile file = disk.open(run.path())) {
       int size = (int) file.size();
       for (int bit = 0; bit < 8 * size; bit++) {
-        disk.flip(run.path(), bit / 8, bit % 8);
+        disk.flipBit(run.path(), bit / 8, bit % 8);
         assertPlaced(run, bit / 8);
-        disk.flip(run.path(), bit / 8, bit % 8);
+        disk.flipBit(run.path(), bit / 8, bit % 8);
       }
       run.verify(true);
       file.append(Bytes.of((byte) 0));

@@ -78,23 +78,24 @@ final class SampleStores {
     StateSnapshot snapshot =
         StateSnapshot.of(block(height), head.state(), whole.split(), head.ancestors());
     files.changes().write(head.chain(), whole.changes(), whole.split());
-    files.beginWith(PAIR.id(), new PairSnapshot(snapshot, snapshot));
-    new ChainStart(store, files).open(PAIR.id(), PAIR.alpha());
+    files.saveDownloaded(PAIR.id(), new PairSnapshot(snapshot, snapshot));
+    new ChainStart(store, files).openOrInitialize(PAIR.id(), PAIR.alpha());
   }
 
   /** Returns what a store says about every {@code step}th height. */
   static List<Object> readAnswers(LevelBlockStore store, int step) {
-    List<Object> answers = new ArrayList<>(List.of(store.height(), store.pruned(), store.split()));
+    List<Object> answers =
+        new ArrayList<>(List.of(store.height(), store.prunedHeight(), store.split()));
     for (long at = store.height(); at > 0; at -= step) {
       long height = at;
       Block block = block(at).block();
       answers.add(
           List.of(
               at,
-              store.encoded(at),
+              store.encodedBlock(at),
               store.header(at),
               store.hash(at),
-              store.prove(at, store.height()),
+              store.proveAncestor(at, store.height()),
               store.block(block.hash()).isPresent(),
               block.transactions().stream().map(one -> store.transaction(one.id())).toList(),
               store.accountIndex().map(index -> index.newAccounts(height))));
@@ -107,8 +108,10 @@ final class SampleStores {
     Map<Bytes, byte[]> old = new TreeMap<>();
     BiConsumer<byte[], byte[]> put = (key, value) -> old.put(Bytes.of(key), value);
     long base =
-        StoredBlocks.newest(directory, BlockKeys.PRUNED_HEADERS).map(BlockKeys::number).orElse(0L);
-    long height = StoredBlocks.height(directory);
+        StoredBlocks.readValue(directory, BlockKeys.PRUNED_HEADERS)
+            .map(BlockKeys::decodeNumber)
+            .orElse(0L);
+    long height = StoredBlocks.readHeight(directory);
     try (LevelBlockStore store =
         LevelBlockStore.open(directory, Retention.STANDARD.withAccountIndex(true))) {
       for (long at = base + 1; at <= height; at++) {
@@ -124,7 +127,7 @@ final class SampleStores {
             WaitingBlocks.keys().forEach(batch::delete);
             batch.delete(BlockKeys.SEGMENTS).delete(BlockKeys.WINDOW);
             old.forEach((key, value) -> batch.put(key.toArray(), value));
-            return batch.put(BlockKeys.HEAD, BlockKeys.number(height));
+            return batch.put(BlockKeys.HEAD, BlockKeys.encodeNumber(height));
           });
     }
     for (String folder : List.of("segments", "index", PrunedIds.FOLDER)) {
@@ -137,13 +140,13 @@ final class SampleStores {
     long at = block.height();
     put.accept(BlockKeys.header(at), block.header().canonical().toArray());
     put.accept(BlockKeys.subtrees(at), TreeRecords.pack(store.subtrees(at)));
-    put.accept(BlockKeys.heightOf(block.hash()), BlockKeys.number(at));
-    if (at > store.pruned()) {
+    put.accept(BlockKeys.heightOf(block.hash()), BlockKeys.encodeNumber(at));
+    if (at > store.prunedHeight()) {
       List<PublicKey> members = store.committee(block.header().committee()).orElseThrow().keys();
       put.accept(
           BlockKeys.block(at),
           store
-              .certified(at)
+              .certifiedBlock(at)
               .map(own -> BlockRecords.pack(own, members))
               .orElse(BlockRecords.pack(block)));
       BitSet created = store.accountIndex().orElseThrow().newAccounts(at);
@@ -159,10 +162,10 @@ final class SampleStores {
       for (SignedTransaction one : block(at).block().transactions()) {
         Optional<TransactionLocation> place = store.transaction(one.id());
         place.ifPresent(
-            known -> put.accept(BlockKeys.transaction(one.id()), BlockKeys.place(known)));
+            known -> put.accept(BlockKeys.transaction(one.id()), BlockKeys.encodeLocation(known)));
         if (place.isPresent() && store.block(at).isEmpty()) {
           put.accept(BlockKeys.prunedTransaction(slots++), one.id().bytes().toArray());
-          put.accept(BlockKeys.PRUNED_TRANSACTIONS, BlockKeys.number(slots));
+          put.accept(BlockKeys.PRUNED_TRANSACTIONS, BlockKeys.encodeNumber(slots));
         }
       }
     }

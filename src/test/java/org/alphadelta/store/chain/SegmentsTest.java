@@ -33,7 +33,7 @@ class SegmentsTest {
   private FaultyDisk disk = new FaultyDisk();
 
   /** Stands for the record in LevelDB. */
-  private Segments.End committed = Segments.End.after(GENESIS, 0);
+  private Segments.End committed = Segments.End.emptyAfter(GENESIS, 0);
 
   private List<SegmentRecord> waiting = List.of();
 
@@ -52,7 +52,7 @@ class SegmentsTest {
   private Segments open() {
     Segments segments = load();
     segments.requireNoLaterCommit();
-    segments.cutUnfinished();
+    segments.truncateUncommitted();
     return segments;
   }
 
@@ -86,7 +86,7 @@ class SegmentsTest {
   }
 
   private List<Path> findDamagedFiles() {
-    return load().check(0, any -> false).stream().map(StoreDamage::file).toList();
+    return load().findDamage(0, any -> false).stream().map(StoreDamage::file).toList();
   }
 
   /** Returns the offset that a check names, and asserts that no read gives a wrong block. */
@@ -99,7 +99,7 @@ class SegmentsTest {
         assertThat(damage.file()).isEqualTo(file);
       }
     }
-    StoreDamage damage = Iterables.getOnlyElement(segments.check(0, any -> isWhole));
+    StoreDamage damage = Iterables.getOnlyElement(segments.findDamage(0, any -> isWhole));
     assertThat(damage.file()).isEqualTo(file);
     return damage.offset();
   }
@@ -114,9 +114,9 @@ class SegmentsTest {
     for (String length : Splitter.on(' ').split(pieces)) {
       int end = start + Integer.parseInt(length);
       for (int bit = 8 * start; bit < 8 * end; bit++) {
-        disk.flip(file, bit / 8, bit % 8);
+        disk.flipBit(file, bit / 8, bit % 8);
         assertThat(findDamage(file, true)).isEqualTo(start);
-        disk.flip(file, bit / 8, bit % 8);
+        disk.flipBit(file, bit / 8, bit % 8);
       }
       start = end;
     }
@@ -184,7 +184,7 @@ class SegmentsTest {
   @EnumSource(FaultyDisk.Fault.class)
   void aFaultAtAnyDiskCallLosesNoCommittedBlock(FaultyDisk.Fault fault) {
     Segments.End empty = grow().getFirst();
-    long calls = disk.operations();
+    long calls = disk.countOperations();
     List<Bytes> expected = disk.files().stream().map(this::read).toList();
     Random random = new Random(1);
     for (long call = 1; call <= calls; call++) {
@@ -192,10 +192,10 @@ class SegmentsTest {
         committed = empty;
         disk = new FaultyDisk();
         for (long at : List.of(call, 1L + trial % 2)) {
-          disk.strike(at, fault);
+          disk.scheduleFault(at, fault);
           assertThatThrownBy(this::grow).isInstanceOfAny(FaultyDisk.Crash.class, DiskFailure.class);
           disk = trial < 2 ? disk.afterKill() : disk.afterPowerLoss(random);
-          assertThat(load().check(0, any -> true)).isEmpty();
+          assertThat(load().findDamage(0, any -> true)).isEmpty();
         }
         grow();
         assertThat(disk.files()).map(this::read).isEqualTo(expected);
@@ -208,7 +208,7 @@ class SegmentsTest {
     List<Segments.Tail> tails = new ArrayList<>();
     Segments segments = open();
     while (segments.height() < last) {
-      tails.add(segments.add(List.of(record(segments.height() + 1)), 5));
+      tails.add(segments.writeOrDefer(List.of(record(segments.height() + 1)), 5));
       commit(tails.getLast());
       segments.publish(tails.getLast());
     }
@@ -230,11 +230,11 @@ class SegmentsTest {
     disk = new FaultyDisk();
     addUpTo(10);
     Random random = new Random(1);
-    for (long call = disk.operations(); call > 0; call--) {
+    for (long call = disk.countOperations(); call > 0; call--) {
       for (int trial = 0; trial < 8; trial++) {
-        committed = Segments.End.after(GENESIS, 0);
+        committed = Segments.End.emptyAfter(GENESIS, 0);
         disk = new FaultyDisk();
-        disk.strike(call, fault);
+        disk.scheduleFault(call, fault);
         assertThatThrownBy(() -> addUpTo(10))
             .isInstanceOfAny(FaultyDisk.Crash.class, DiskFailure.class);
         disk = trial == 0 ? disk.afterKill() : disk.afterPowerLoss(random);
@@ -258,7 +258,8 @@ class SegmentsTest {
   void aLargeBlockDoesNotWait() {
     addUpTo(2);
     SegmentRecord large =
-        SegmentRecord.of(record(3).summary(), Bytes.of(new byte[WaitingBlocks.MAX_BYTES]));
-    assertThat(open().add(List.of(large), 5).end().height()).isEqualTo(3);
+        SegmentRecord.decode(
+            record(3).encodeSummary(), Bytes.of(new byte[WaitingBlocks.MAX_BYTES]));
+    assertThat(open().writeOrDefer(List.of(large), 5).end().height()).isEqualTo(3);
   }
 }

@@ -97,9 +97,9 @@ class StoreCrashTest {
     Directories.copy(original, copy);
     FaultyDisk whole = files.copy();
     List<Object> expected = run.apply(whole);
-    assertThat(whole.operations()).isPositive();
+    assertThat(whole.countOperations()).isPositive();
     Random random = new Random(1);
-    for (long calls = 0; calls <= whole.operations(); calls++) {
+    for (long calls = 0; calls <= whole.countOperations(); calls++) {
       Directories.delete(copy);
       Directories.copy(original, copy);
       FaultyDisk disk = files.copy();
@@ -119,7 +119,7 @@ class StoreCrashTest {
     return InterceptedDisk.of(
         disk,
         (operation, path) -> {
-          if (disk.operations() >= calls && !reads.contains(operation)) {
+          if (disk.countOperations() >= calls && !reads.contains(operation)) {
             throw new DiskFailure(operation, path, "no power");
           }
         });

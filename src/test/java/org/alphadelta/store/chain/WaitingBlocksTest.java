@@ -41,7 +41,7 @@ class WaitingBlocksTest {
       SampleStores.grow(store, 41, 1);
       answers = SampleStores.readAnswers(store, 1);
       assertThat(StoredBlocks.read(directory, Set.of(40L)).blocks().values())
-          .map(stored -> stored.certified().orElseThrow())
+          .map(stored -> stored.toCertified().orElseThrow())
           .containsExactly(SampleStores.block(40));
     }
     assertThat(synced).as("for blocks 1 and 32").hasSize(2);
@@ -85,7 +85,8 @@ class WaitingBlocksTest {
             IntStream.range(0, stored.length).mapToObj(length -> Arrays.copyOf(stored, length)))
         .forEach(
             damaged ->
-                assertThatThrownBy(() -> CheckedRecords.content(directory, key, damaged))
+                assertThatThrownBy(
+                        () -> CheckedRecords.verifyAndStripChecksum(directory, key, damaged))
                     .isInstanceOf(StoreDamage.class));
   }
 

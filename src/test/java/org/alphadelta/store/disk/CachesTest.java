@@ -43,11 +43,12 @@ class CachesTest {
   void genesisCacheGivesBackWhatWasCached(@TempDir Path home) {
     HomeLayout layout = new HomeLayout(home);
     GenesisCache cache = new GenesisCache(new FileDisk(), layout, CachesTest::check);
-    assertThat(cache.read()).isEqualTo(new GenesisCache.Absent());
+    assertThat(cache.readOrQuarantine()).isEqualTo(new GenesisCache.Absent());
     cache.write(CACHED);
-    assertThat(cache.read()).isEqualTo(new GenesisCache.Valid(CACHED));
+    assertThat(cache.readOrQuarantine()).isEqualTo(new GenesisCache.Valid(CACHED));
     cache.write(new CachedGenesis(PAIR, List.of()));
-    assertThat(cache.read()).isEqualTo(new GenesisCache.Valid(new CachedGenesis(PAIR, List.of())));
+    assertThat(cache.readOrQuarantine())
+        .isEqualTo(new GenesisCache.Valid(new CachedGenesis(PAIR, List.of())));
   }
 
   @Test
@@ -58,13 +59,13 @@ class CachesTest {
     int size = (int) written.open(file).size();
     for (int bit = 0; bit < size * 8; bit++) {
       FaultyDisk disk = written.copy();
-      disk.flip(file, bit / 8, bit % 8);
-      GenesisCache.Reading reading = cache(disk).read();
+      disk.flipBit(file, bit / 8, bit % 8);
+      GenesisCache.Reading reading = cache(disk).readOrQuarantine();
       assertThat(reading).as("bit " + bit).isInstanceOf(GenesisCache.Damaged.class);
       Path aside = ((GenesisCache.Damaged) reading).quarantined();
       assertThat(aside).isEqualTo(Faults.HOME.quarantine().resolve("genesis.cache.1"));
       assertThat(disk.exists(aside)).isTrue();
-      assertThat(cache(disk).read()).isEqualTo(new GenesisCache.Absent());
+      assertThat(cache(disk).readOrQuarantine()).isEqualTo(new GenesisCache.Absent());
     }
   }
 
@@ -73,7 +74,7 @@ class CachesTest {
     SignedAttestation forged = Pairs.forged(PAIR, 1);
     for (int i = 1; i <= 3; i++) {
       cache(disk).write(new CachedGenesis(PAIR, List.of(forged)));
-      GenesisCache.Reading reading = cache(disk).read();
+      GenesisCache.Reading reading = cache(disk).readOrQuarantine();
       assertThat(reading).isInstanceOf(GenesisCache.Damaged.class);
       assertThat(((GenesisCache.Damaged) reading).reason()).contains("bad-signature");
       assertThat(disk.list(Faults.HOME.quarantine())).hasSize(i);
@@ -87,7 +88,7 @@ class CachesTest {
         disk -> cache(disk).write(old),
         disk -> cache(disk).write(CACHED),
         (how, disk) ->
-            assertThat(cache(disk).read())
+            assertThat(cache(disk).readOrQuarantine())
                 .as(how)
                 .isIn(new GenesisCache.Valid(old), new GenesisCache.Valid(CACHED)));
   }
@@ -103,7 +104,7 @@ class CachesTest {
     assertThat(store.list()).containsExactly(cid);
     assertThat(store.read(Cid.ofContent(Bytes.utf8("other"))))
         .isEqualTo(new ParameterStore.Absent());
-    disk.flip(Faults.HOME.parameters(cid), 5, 3);
+    disk.flipBit(Faults.HOME.parameters(cid), 5, 3);
     ParameterStore.Reading damaged = store.read(cid);
     assertThat(damaged).isInstanceOf(ParameterStore.Damaged.class);
     assertThat(((ParameterStore.Damaged) damaged).reason()).contains("expected " + cid);
@@ -134,9 +135,9 @@ class CachesTest {
     SignedAttestation first = attestation(PAIR, 1);
     SignedAttestation other = attestation(pair(1_000), 1);
     assertThat(slot(disk).read()).isEmpty();
-    assertThat(slot(disk).record(first)).isEqualTo(new AttestationSlot.Recorded(first));
-    assertThat(slot(disk).record(first)).isEqualTo(new AttestationSlot.Recorded(first));
-    assertThat(slot(disk).record(other)).isEqualTo(new AttestationSlot.Refused(first));
+    assertThat(slot(disk).saveIfAbsent(first)).isEqualTo(new AttestationSlot.Recorded(first));
+    assertThat(slot(disk).saveIfAbsent(first)).isEqualTo(new AttestationSlot.Recorded(first));
+    assertThat(slot(disk).saveIfAbsent(other)).isEqualTo(new AttestationSlot.Refused(first));
     assertThat(slot(disk).read()).contains(first);
     assertThat(new AttestationSlot(disk, Faults.HOME, NetworkId.TESTNET, 1, Actors.v(1)).read())
         .isEmpty();
@@ -150,7 +151,7 @@ class CachesTest {
         disk -> {},
         disk -> {
           released[0] = false;
-          slot(disk).record(first);
+          slot(disk).saveIfAbsent(first);
           released[0] = true;
         },
         (how, disk) -> {
@@ -162,9 +163,9 @@ class CachesTest {
 
   @Test
   void aDamagedAttestationSlotStops() {
-    slot(disk).record(attestation(PAIR, 1));
+    slot(disk).saveIfAbsent(attestation(PAIR, 1));
     Path file = Faults.HOME.attestation(1, 0, Actors.v(1));
-    disk.flip(file, 100, 0);
+    disk.flipBit(file, 100, 0);
     assertThatThrownBy(() -> slot(disk).read())
         .isInstanceOf(StoreDamage.class)
         .hasMessageContaining(file.toString());
@@ -177,16 +178,16 @@ class CachesTest {
     UpgradeCertificate one = samples.of(UpgradeCertificate.class);
     UpgradeCertificate unrelated = samples.of(UpgradeCertificate.class);
     UpgradeCertificate contradiction = Records.with(one, "activation", unrelated.activation());
-    store.keep(one);
-    store.keep(one);
-    store.keep(unrelated);
-    assertThat(store.all()).containsOnlyOnce(one).doesNotContain(contradiction);
-    store.keep(contradiction);
-    assertThat(store.all()).contains(one, contradiction);
-    assertThat(store.all()).hasSize(3);
+    store.save(one);
+    store.save(one);
+    store.save(unrelated);
+    assertThat(store.readAll()).containsOnlyOnce(one).doesNotContain(contradiction);
+    store.save(contradiction);
+    assertThat(store.readAll()).contains(one, contradiction);
+    assertThat(store.readAll()).hasSize(3);
     String name = disk.list(Faults.HOME.certificates()).get(0);
-    disk.flip(Faults.HOME.certificates().resolve(name), 50, 1);
-    assertThatThrownBy(store::all).isInstanceOf(StoreDamage.class);
+    disk.flipBit(Faults.HOME.certificates().resolve(name), 50, 1);
+    assertThatThrownBy(store::readAll).isInstanceOf(StoreDamage.class);
   }
 
   @Test
@@ -196,18 +197,20 @@ class CachesTest {
         disk -> {},
         disk -> {
           said[0] = false;
-          new ChainDirectory(disk, Faults.HOME, PAIR.id()).ensure(PAIR);
+          new ChainDirectory(disk, Faults.HOME, PAIR.id()).createIfAbsent(PAIR);
           said[0] = true;
         },
         (how, disk) -> {
           ChainDirectory directory = new ChainDirectory(disk, Faults.HOME, PAIR.id());
           assertThat(said[0] && !directory.exists()).as(how).isFalse();
-          directory.ensure(PAIR);
-          assertThat(directory.genesis()).as(how).contains(PAIR);
+          directory.createIfAbsent(PAIR);
+          assertThat(directory.readGenesis()).as(how).contains(PAIR);
           assertThat(disk.exists(Faults.HOME.chain(PAIR.id(), ChainKind.DELTA))).as(how).isTrue();
         });
     assertThatThrownBy(
-            () -> new ChainDirectory(new FaultyDisk(), Faults.HOME, PAIR.id()).ensure(pair(1_000)))
+            () ->
+                new ChainDirectory(new FaultyDisk(), Faults.HOME, PAIR.id())
+                    .createIfAbsent(pair(1_000)))
         .isInstanceOf(IllegalArgumentException.class);
   }
 

@@ -39,9 +39,9 @@ public final class Faults {
   public static int everywhere(Work prepare, Work work, Check check) throws IOException {
     FaultyDisk whole = new FaultyDisk();
     prepare.run(whole);
-    long first = whole.operations() + 1;
+    long first = whole.countOperations() + 1;
     work.run(whole);
-    long last = whole.operations();
+    long last = whole.countOperations();
     assertThat(last).as("operations of the work").isGreaterThanOrEqualTo(first);
     int checks = 0;
     for (long at = first; at <= last; at++) {
@@ -49,7 +49,7 @@ public final class Faults {
         for (int seed = -1; seed < POWER_LOSSES; seed++) {
           FaultyDisk disk = new FaultyDisk();
           prepare.run(disk);
-          disk.strike(at, crash);
+          disk.scheduleFault(at, crash);
           String how =
               crash
                   + " at operation "

@@ -16,13 +16,13 @@ class HomeLockTest {
   @Test
   void isRefusedASecondTimeWithTheHoldersProcess() {
     HomeLayout home = new HomeLayout(directory);
-    HomeLock.Outcome first = HomeLock.take(home);
+    HomeLock.Outcome first = HomeLock.tryAcquire(home);
     assertThat(first).isInstanceOf(HomeLock.Taken.class);
     OptionalLong self = OptionalLong.of(ProcessHandle.current().pid());
-    assertThat(HomeLock.take(home)).isEqualTo(new HomeLock.InUse(home.root(), self));
-    assertThat(HomeLock.heldBy(home)).contains(new HomeLock.InUse(home.root(), self));
+    assertThat(HomeLock.tryAcquire(home)).isEqualTo(new HomeLock.InUse(home.root(), self));
+    assertThat(HomeLock.findHolder(home)).contains(new HomeLock.InUse(home.root(), self));
     ((HomeLock.Taken) first).lock().close();
-    assertThat(HomeLock.heldBy(home)).isEmpty();
+    assertThat(HomeLock.findHolder(home)).isEmpty();
   }
 
   @Test
@@ -34,28 +34,28 @@ class HomeLockTest {
     try (BufferedReader says = holder.inputReader(StandardCharsets.UTF_8)) {
       assertThat(says.readLine()).isEqualTo("taken");
       HomeLock.InUse inUse = new HomeLock.InUse(home.root(), OptionalLong.of(holder.pid()));
-      assertThat(HomeLock.take(home)).isEqualTo(inUse);
-      assertThat(HomeLock.heldBy(home)).contains(inUse);
+      assertThat(HomeLock.tryAcquire(home)).isEqualTo(inUse);
+      assertThat(HomeLock.findHolder(home)).contains(inUse);
       assertThat(inUse.sentence()).contains("process " + holder.pid());
     } finally {
       holder.destroyForcibly().waitFor();
     }
-    assertThat(HomeLock.heldBy(home)).isEmpty();
-    HomeLock.Outcome taken = HomeLock.take(home);
+    assertThat(HomeLock.findHolder(home)).isEmpty();
+    HomeLock.Outcome taken = HomeLock.tryAcquire(home);
     assertThat(taken).isInstanceOf(HomeLock.Taken.class);
     ((HomeLock.Taken) taken).lock().close();
   }
 
   @Test
   void isNotHeldWhereItWasNeverTaken() {
-    assertThat(HomeLock.heldBy(new HomeLayout(directory))).isEmpty();
+    assertThat(HomeLock.findHolder(new HomeLayout(directory))).isEmpty();
     assertThat(directory).isEmptyDirectory();
   }
 
   /** Takes the lock in a process of its own and waits to be killed. */
   static final class Holder {
     public static void main(String[] arguments) throws Exception {
-      HomeLock.Outcome outcome = HomeLock.take(new HomeLayout(Path.of(arguments[0])));
+      HomeLock.Outcome outcome = HomeLock.tryAcquire(new HomeLayout(Path.of(arguments[0])));
       System.out.println(outcome instanceof HomeLock.Taken ? "taken" : "refused");
       System.in.read();
     }

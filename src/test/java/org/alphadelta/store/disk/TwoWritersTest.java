@@ -43,11 +43,12 @@ class TwoWritersTest {
   @Test
   void aCertificateIsWrittenOnce() throws Exception {
     HomeLayout home = new HomeLayout(directory);
-    Consumer<Disk> keep = disk -> new CertificateStore(disk, home).keep(Generations.ONE);
+    Consumer<Disk> keep = disk -> new CertificateStore(disk, home).save(Generations.ONE);
 
     meet(keep, keep);
 
-    assertThat(new CertificateStore(new FileDisk(), home).all()).containsExactly(Generations.ONE);
+    assertThat(new CertificateStore(new FileDisk(), home).readAll())
+        .containsExactly(Generations.ONE);
   }
 
   @Test
@@ -70,7 +71,8 @@ class TwoWritersTest {
 
     meet(write, write);
 
-    assertThat(new StateFiles(new FileDisk(), directory).outline(outline.root())).contains(outline);
+    assertThat(new StateFiles(new FileDisk(), directory).readOutline(outline.root()))
+        .contains(outline);
   }
 
   private static void meet(Consumer<Disk> first, Consumer<Disk> second) throws Exception {

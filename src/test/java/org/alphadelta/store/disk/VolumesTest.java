@@ -59,7 +59,7 @@ class VolumesTest {
       } catch (DiskFailure ended) {
         FileTree rest = new FileTree(disk, from);
         rest.finishMove();
-        assertComplete(rest.holdsFile() ? from : to);
+        assertComplete(rest.containsAnyFile() ? from : to);
         rest.moveTo(to);
       }
       assertComplete(to);
@@ -97,9 +97,9 @@ class VolumesTest {
     Path bound = volumes.bind(tree(directory.resolve("with blank")).resolve("inner"), "rw");
     Quarantine quarantine = new Quarantine(disk, home);
 
-    assertComplete(quarantine.take(home.journal()));
-    assertComplete(quarantine.take(home.chains().resolve("pair")));
-    assertComplete(quarantine.take(bound.getParent()));
+    assertComplete(quarantine.moveIn(home.journal()));
+    assertComplete(quarantine.moveIn(home.chains().resolve("pair")));
+    assertComplete(quarantine.moveIn(bound.getParent()));
 
     assertThat(home.journal().toFile().list()).containsExactly("lost+found");
     assertThat(disk.list(home.chains())).isEmpty();
@@ -132,8 +132,9 @@ class VolumesTest {
 
     assertThat(check.folders()).containsExactly(home.root(), blocks, mempool, home.journal());
     assertThat(check.freeBytes()).isLessThanOrEqualTo(1 << 20);
-    assertThat(check.warning().orElseThrow()).contains(blocks + " ", home.journal() + " ");
-    assertThat(check.shortage().orElseThrow())
+    assertThat(check.findLowSpaceWarning().orElseThrow())
+        .contains(blocks + " ", home.journal() + " ");
+    assertThat(check.findShortage().orElseThrow())
         .contains(blocks + " ")
         .doesNotContain(home.journal() + " ");
   }
@@ -143,7 +144,7 @@ class VolumesTest {
     HomeLayout home = new HomeLayout(directory);
     Files.createSymbolicLink(home.signing(), directory.resolve("unmounted/signing"));
 
-    assertThatThrownBy(() -> HomeLock.require(home).close())
+    assertThatThrownBy(() -> HomeLock.acquire(home).close())
         .isInstanceOfSatisfying(
             OperatorError.class,
             error -> assertThat(error.exitCode()).isEqualTo(ExitCode.NOT_READY));

@@ -46,7 +46,7 @@ class AttestationFileTest {
   @Test
   void damageOnlyLosesAttestationsThatPeersCanResend() {
     file.replace(ALL.subList(0, 5));
-    disk.flip(Faults.HOME.attestations(PAIR), 0, 7);
+    disk.flipBit(Faults.HOME.attestations(PAIR), 0, 7);
     assertThat(file.read()).isEmpty();
   }
 }

@@ -32,7 +32,7 @@ class LevelCopyTest {
           long before = written.get();
           copy.updateWithLinks();
           AtomicLong newest = new AtomicLong();
-          LevelFiles.look(
+          LevelFiles.checkAll(
                   copy.to(),
                   (file, offset, sequence, key, value) ->
                       newest.accumulateAndGet(sequence, Math::max))

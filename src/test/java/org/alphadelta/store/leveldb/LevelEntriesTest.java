@@ -81,7 +81,7 @@ class LevelEntriesTest {
             delegate().forEach(action);
           }
         };
-    return LevelEntries.values(directory, LevelLog.Content.OWN, keys).values().stream()
+    return LevelEntries.readValues(directory, LevelLog.Content.OWN, keys).values().stream()
         .map(Bytes::of)
         .toList();
   }

@@ -39,13 +39,13 @@ class LevelFilesTest {
   @ParameterizedTest
   @EnumSource(LevelEngine.class)
   void findsNothingInADatabaseThatIsAsWritten(LevelEngine engine) throws IOException {
-    assertThat(LevelFiles.look(directory)).isEqualTo(SOUND);
+    assertThat(LevelFiles.checkAll(directory)).isEqualTo(SOUND);
     write(engine, directory, 0, 400);
-    assertThat(LevelFiles.look(directory)).isEqualTo(SOUND);
+    assertThat(LevelFiles.checkAll(directory)).isEqualTo(SOUND);
     write(engine, directory, 400, 800);
     assertThat(names(".sst")).isNotEmpty();
     assertThat(LevelFiles.checkBlocks(directory, entry -> {})).isEqualTo(SOUND);
-    assertThat(LevelFiles.look(directory)).isEqualTo(SOUND);
+    assertThat(LevelFiles.checkAll(directory)).isEqualTo(SOUND);
   }
 
   @ParameterizedTest
@@ -62,7 +62,7 @@ class LevelFilesTest {
           byte[] changed = sound.clone();
           changed[bit / 8] ^= (byte) (1 << (bit % 8));
           TestFiles.overwrite(file, changed);
-          LevelFiles.Report report = LevelFiles.look(directory);
+          LevelFiles.Report report = LevelFiles.checkAll(directory);
           assertThat(report.damages()).as(file + " bit " + bit).isNotEmpty();
           assertThat(LevelFiles.checkBlocks(directory, entry -> {}).damages())
               .as("in key order")
@@ -75,7 +75,7 @@ class LevelFilesTest {
       }
     }
     assertThat(flips).isGreaterThanOrEqualTo(480);
-    assertThat(LevelFiles.look(directory)).isEqualTo(SOUND);
+    assertThat(LevelFiles.checkAll(directory)).isEqualTo(SOUND);
   }
 
   @ParameterizedTest
@@ -129,12 +129,12 @@ class LevelFilesTest {
     assertThat(last).isPositive();
     for (int cut = last + 1; cut < whole.length; cut += 3) {
       TestFiles.overwrite(log, Arrays.copyOf(whole, cut));
-      assertThat(LevelFiles.look(directory))
+      assertThat(LevelFiles.checkAll(directory))
           .as("cut at " + cut)
           .isEqualTo(new LevelFiles.Report(List.of(), List.of(new LevelFiles.Torn(log, last))));
     }
     Files.write(log, Arrays.copyOf(whole, last));
-    assertThat(LevelFiles.look(directory)).isEqualTo(SOUND);
+    assertThat(LevelFiles.checkAll(directory)).isEqualTo(SOUND);
   }
 
   @ParameterizedTest
@@ -143,7 +143,7 @@ class LevelFilesTest {
     write(engine, directory, 0, 20);
     Path log = names(".log").get(0);
     Files.write(log, new byte[70_000], StandardOpenOption.APPEND);
-    assertThat(LevelFiles.look(directory)).isEqualTo(SOUND);
+    assertThat(LevelFiles.checkAll(directory)).isEqualTo(SOUND);
     byte[] bytes = Files.readAllBytes(log);
     bytes[bytes.length - 12_345] = 8;
     Files.write(log, bytes);
@@ -198,7 +198,7 @@ class LevelFilesTest {
         }
       }
       TestFiles.overwrite(log, changed);
-      LevelFiles.Report report = LevelFiles.look(directory);
+      LevelFiles.Report report = LevelFiles.checkAll(directory);
       assertThat(report.damages()).as(what + " at " + at).isNotEmpty();
       assertThat(report.damages().get(0).file()).isEqualTo(log);
     }
@@ -216,7 +216,7 @@ class LevelFilesTest {
         .as("the log begins where the tables end")
         .contains("number 603, expected 601");
     Files.write(log, new byte[0]);
-    assertThat(LevelFiles.look(directory))
+    assertThat(LevelFiles.checkAll(directory))
         .as("as a database that was just opened")
         .isEqualTo(SOUND);
     Files.delete(log);
@@ -247,7 +247,7 @@ class LevelFilesTest {
     Files.write(current(), olderCurrent);
     assertThat(damages()).as("an older CURRENT").isNotEmpty();
     Files.write(current(), current);
-    assertThat(LevelFiles.look(directory)).isEqualTo(SOUND);
+    assertThat(LevelFiles.checkAll(directory)).isEqualTo(SOUND);
   }
 
   /** Writes until it is killed, each value synced, and prints how many are stored. */
@@ -287,7 +287,7 @@ class LevelFilesTest {
       } finally {
         writer.destroyForcibly().waitFor();
       }
-      LevelFiles.Report found = LevelFiles.look(directory);
+      LevelFiles.Report found = LevelFiles.checkAll(directory);
       assertThat(found.damages()).as("round " + round).isEmpty();
       assertThat(LevelFiles.checkBeforeOpening(directory).damages()).isEmpty();
       assertThat(LevelFiles.checkTables(directory)).isEqualTo(SOUND);
@@ -312,7 +312,7 @@ class LevelFilesTest {
       try (DB db = engine.open(directory)) {
         db.put(key("key 0"), newest);
       }
-      assertThat(LevelFiles.look(directory)).as(ahead + " ahead").isEqualTo(SOUND);
+      assertThat(LevelFiles.checkAll(directory)).as(ahead + " ahead").isEqualTo(SOUND);
       try (DB db = engine.open(directory)) {
         assertThat(db.get(key("key 0"))).as(ahead + " ahead").isEqualTo(newest);
       }
@@ -345,7 +345,7 @@ class LevelFilesTest {
         }
       }
       TestFiles.overwrite(log, torn);
-      LevelFiles.Report report = LevelFiles.look(directory);
+      LevelFiles.Report report = LevelFiles.checkAll(directory);
       assertThat(report.damages()).as(lost + " sectors lost in round " + i).isEmpty();
       boolean nothingCame =
           last == whole.length || IntStream.range(last, torn.length).allMatch(at -> torn[at] == 0);
@@ -457,7 +457,7 @@ class LevelFilesTest {
   }
 
   private List<LevelFiles.Damage> damages() {
-    return LevelFiles.look(directory).damages();
+    return LevelFiles.checkAll(directory).damages();
   }
 
   private static byte[] key(String text) {

@@ -31,7 +31,7 @@ class TableSizesTest {
     for (int turn = 0; turn < 2; turn++) {
       for (LevelEngine engine : List.of(LevelEngine.JAVA, LevelEngine.NATIVE)) {
         writeAndCompact(engine);
-        assertThat(LevelFiles.look(directory).damages()).isEmpty();
+        assertThat(LevelFiles.checkAll(directory).damages()).isEmpty();
       }
     }
   }
@@ -43,9 +43,9 @@ class TableSizesTest {
     Files.write(manifest(), new byte[] {1, 2, 3}, StandardOpenOption.APPEND);
     Object wrong = manifestInode();
 
-    LevelEngine.NATIVE.prepare(directory);
+    LevelEngine.NATIVE.loadAndRepair(directory);
     Object repaired = manifestInode();
-    LevelEngine.NATIVE.prepare(directory);
+    LevelEngine.NATIVE.loadAndRepair(directory);
 
     assertThat(manifestInode()).isEqualTo(repaired).isNotEqualTo(wrong);
     writeAndCompact(LevelEngine.JAVA);
@@ -55,16 +55,16 @@ class TableSizesTest {
   void keepsTheSizeOfATableThatHasLostFourBytes() throws IOException {
     writeAndCompact(LevelEngine.NATIVE);
     Path table =
-        LevelDirectory.live(directory)
+        LevelDirectory.readLiveManifest(directory)
             .orElseThrow()
             .tables()
             .sequencedValues()
             .getFirst()
-            .in(directory);
+            .pathIn(directory);
     Files.write(table, Arrays.copyOf(Files.readAllBytes(table), (int) Files.size(table) - 4));
     Object before = manifestInode();
 
-    LevelEngine.NATIVE.prepare(directory);
+    LevelEngine.NATIVE.loadAndRepair(directory);
 
     assertThat(manifestInode()).isEqualTo(before);
   }

@@ -57,7 +57,7 @@ class FileConsensusLogTest {
     FileConsensusLog again = FileConsensusLog.open(new FileDisk(), path);
     assertThat(again.height()).isEqualTo(5);
     assertThat(entries(again)).isEqualTo(entries);
-    assertThat(again.torn()).isEmpty();
+    assertThat(again.tornTail()).isEmpty();
     again.startHeight(6);
     assertThat(entries(again)).isEmpty();
     again.close();
@@ -143,11 +143,11 @@ class FileConsensusLogTest {
   void writesEntriesTogetherWithTheNextOwnMessage() throws IOException {
     FileConsensusLog log = withOneEntry(disk);
     LogEntry own = naturalHeight().getLast();
-    long before = disk.operations();
+    long before = disk.countOperations();
     log.append(entry(1, 1));
     log.append(entry(1, 2));
     log.append(own);
-    assertThat(disk.operations() - before).isEqualTo(1);
+    assertThat(disk.countOperations() - before).isEqualTo(1);
     assertThat(entries(open(disk))).containsExactly(entry(1, 0), entry(1, 1), entry(1, 2), own);
   }
 
@@ -163,7 +163,7 @@ class FileConsensusLogTest {
   void closesAlsoIfTheLastWriteFails() throws IOException {
     FileConsensusLog log = withOneEntry(disk);
     log.append(entry(1, 1));
-    disk.strike(disk.operations() + 1, FaultyDisk.Fault.IO_ERROR);
+    disk.scheduleFault(disk.countOperations() + 1, FaultyDisk.Fault.IO_ERROR);
     log.close();
     assertThat(entries(open(disk))).startsWith(entry(1, 0));
   }
@@ -189,10 +189,10 @@ class FileConsensusLogTest {
     }
     FileConsensusLog again = open(disk);
     assertThat(entries(again)).containsExactly(entry(1, 0));
-    assertThat(again.torn()).isPresent();
-    assertThat(again.torn().get().offset()).isEqualTo(end);
+    assertThat(again.tornTail()).isPresent();
+    assertThat(again.tornTail().get().offset()).isEqualTo(end);
     assertThat(disk.open(LOG).size()).isEqualTo(end);
-    assertThat(open(disk).torn()).isEmpty();
+    assertThat(open(disk).tornTail()).isEmpty();
   }
 
   @Test
@@ -210,7 +210,7 @@ class FileConsensusLogTest {
     int refused = 0;
     for (int bit = 0; bit < size * 8; bit++) {
       FaultyDisk disk = written.copy();
-      disk.flip(LOG, bit / 8, bit % 8);
+      disk.flipBit(LOG, bit / 8, bit % 8);
       FileConsensusLog read;
       try {
         read = open(disk);
@@ -234,9 +234,9 @@ class FileConsensusLogTest {
       LogRecords records = LogRecords.unsalted(LOG, file);
       long start = 512 - lost;
       file.write(0, Bytes.of(filled(512, 1)));
-      file.write(start, records.form(start, (byte) 2, Bytes.utf8("vote")));
+      file.write(start, records.encodeRecord(start, (byte) 2, Bytes.utf8("vote")));
       file.write(start, Bytes.of(new byte[lost]));
-      records.cutTorn(start);
+      records.truncateTornWrite(start);
       assertThat(file.size()).isEqualTo(start);
     }
   }
@@ -262,8 +262,8 @@ class FileConsensusLogTest {
     FileConsensusLog log = withOneEntry(disk);
     long end = disk.open(LOG).size();
     LogRecords plain = LogRecords.unsalted(LOG, disk.open(LOG));
-    LogRecords forger = salted ? plain.salted(LogRecords.newSalt()) : plain;
-    Bytes forged = forger.form(end + 900, (byte) 2, Bytes.utf8("forged"));
+    LogRecords forger = salted ? plain.withSalt(LogRecords.newSalt()) : plain;
+    Bytes forged = forger.encodeRecord(end + 900, (byte) 2, Bytes.utf8("forged"));
     byte[] sent = filled(2_000, 0);
     System.arraycopy(forged.toArray(), 0, sent, 1_000, forged.length());
     log.append(body(Bytes.of(sent)));
@@ -279,8 +279,9 @@ class FileConsensusLogTest {
     try (DiskFile file = disk.open(LOG)) {
       LogRecords plain = LogRecords.unsalted(LOG, file);
       for (byte height = 1; height <= 3; height++) {
-        file.append(plain.form(0, (byte) 1, Bytes.of(new byte[] {0, 0, 0, 0, 0, 0, 0, height})));
-        file.append(plain.form(0, (byte) 2, entry(height, 0).canonical()));
+        file.append(
+            plain.encodeRecord(0, (byte) 1, Bytes.of(new byte[] {0, 0, 0, 0, 0, 0, 0, height})));
+        file.append(plain.encodeRecord(0, (byte) 2, entry(height, 0).canonical()));
       }
     }
     FileConsensusLog log = open(disk);
@@ -292,7 +293,7 @@ class FileConsensusLogTest {
     log.append(entry(4, 0));
     log.sync();
     assertThat(entries(open(disk))).containsExactly(entry(4, 0));
-    assertThat(LogRecords.unsalted(LOG, disk.open(LOG)).at(0).orElseThrow().content().length())
+    assertThat(LogRecords.unsalted(LOG, disk.open(LOG)).readAt(0).orElseThrow().content().length())
         .isEqualTo(Long.BYTES + LogRecords.SALT_BYTES);
   }
 
@@ -301,7 +302,7 @@ class FileConsensusLogTest {
     assertThat(LogRecords.MAX_CONTENT)
         .isEqualTo(LogEntry.MAX_BYTES)
         .isGreaterThan(ConsensusMessage.MAX_PROPOSAL_BYTES)
-        .isGreaterThan(Codec.forType(RecentRounds.class).cap());
+        .isGreaterThan(Codec.forType(RecentRounds.class).maxBytes());
   }
 
   @Test
@@ -394,7 +395,7 @@ class FileConsensusLogTest {
     log.startHeight(1);
     log.append(entry(1, 0));
     log.flush();
-    disk.strike(disk.operations() + 1, FaultyDisk.Fault.IO_ERROR);
+    disk.scheduleFault(disk.countOperations() + 1, FaultyDisk.Fault.IO_ERROR);
     assertThatThrownBy(log::sync).isInstanceOf(IOException.class);
     assertThatThrownBy(log::sync)
         .isInstanceOf(IOException.class)
@@ -427,7 +428,7 @@ class FileConsensusLogTest {
   private static void tornAfterTheFirstEntry(FaultyDisk disk, long end) throws IOException {
     FileConsensusLog log = open(disk);
     assertThat(entries(log)).containsExactly(entry(1, 0));
-    assertThat(log.torn().orElseThrow().offset()).isEqualTo(end);
+    assertThat(log.tornTail().orElseThrow().offset()).isEqualTo(end);
   }
 
   private static FileConsensusLog withOneEntry(FaultyDisk disk) throws IOException {

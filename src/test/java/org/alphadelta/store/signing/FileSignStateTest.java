@@ -49,7 +49,7 @@ class FileSignStateTest {
     assertThat(state.exists()).isFalse();
     assertThat(state.load()).isEmpty();
     state.create();
-    SignRecord last = SignRecord.fresh(CHAIN, KEY);
+    SignRecord last = SignRecord.initial(CHAIN, KEY);
     for (SignRecord record : signed(7)) {
       state.store(record);
       last = record;
@@ -70,8 +70,8 @@ class FileSignStateTest {
         .hasMessageContaining("is missing");
     state(disk).create();
     assertThatThrownBy(() -> state(disk).create()).isInstanceOf(IOException.class);
-    state(disk).ensure();
-    assertThat(state(disk).load()).contains(SignRecord.fresh(CHAIN, KEY));
+    state(disk).createIfAbsent();
+    assertThat(state(disk).load()).contains(SignRecord.initial(CHAIN, KEY));
   }
 
   @Test
@@ -93,7 +93,7 @@ class FileSignStateTest {
               SignRecord found = state(disk).load().orElseThrow();
               int told = released.size();
               List<SignRecord> allowed = new ArrayList<>();
-              allowed.add(told == 0 ? SignRecord.fresh(CHAIN, KEY) : released.get(told - 1));
+              allowed.add(told == 0 ? SignRecord.initial(CHAIN, KEY) : released.get(told - 1));
               if (told < records.size()) {
                 allowed.add(records.get(told));
               }
@@ -108,8 +108,8 @@ class FileSignStateTest {
         disk -> {},
         disk -> state(disk).create(),
         (how, disk) -> {
-          state(disk).ensure();
-          assertThat(state(disk).load()).as(how).contains(SignRecord.fresh(CHAIN, KEY));
+          state(disk).createIfAbsent();
+          assertThat(state(disk).load()).as(how).contains(SignRecord.initial(CHAIN, KEY));
         });
   }
 
@@ -126,7 +126,7 @@ class FileSignStateTest {
     int refused = 0;
     for (int bit = 0; bit < size * 8; bit += bit < 8 * 600 ? 1 : 61) {
       FaultyDisk flipped = written.copy();
-      flipped.flip(state.path(), bit / 8, bit % 8);
+      flipped.flipBit(state.path(), bit / 8, bit % 8);
       try {
         assertThat(state(flipped).load()).as("bit " + bit).contains(records.get(3));
       } catch (IOException damage) {
@@ -141,7 +141,7 @@ class FileSignStateTest {
     state(disk).create();
     FileSignState state = state(disk);
     state.store(signed(1).get(0));
-    disk.strike(disk.operations() + 2, FaultyDisk.Fault.IO_ERROR);
+    disk.scheduleFault(disk.countOperations() + 2, FaultyDisk.Fault.IO_ERROR);
     assertThatThrownBy(() -> state.store(signed(2).get(1)))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("Input/output error");
@@ -155,7 +155,7 @@ class FileSignStateTest {
   void refusesAccessAfterAFullDisk() throws IOException {
     state(disk).create();
     FileSignState state = state(disk);
-    disk.fill(10);
+    disk.limitFreeSpace(10);
     assertThatThrownBy(() -> state.store(signed(1).get(0)))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("No space left");
@@ -169,7 +169,7 @@ class FileSignStateTest {
     List<SignRecord> records = signed(3);
     state.store(records.get(2));
     assertThatThrownBy(() -> state.store(records.get(1))).isInstanceOf(IllegalStateException.class);
-    SignRecord marked = records.get(2).stoppedAfter(9);
+    SignRecord marked = records.get(2).withTerminalMark(9);
     state.store(marked);
     assertThatThrownBy(() -> state.store(records.get(2))).isInstanceOf(IllegalStateException.class);
     assertThat(state(disk).load()).contains(marked);
@@ -179,10 +179,12 @@ class FileSignStateTest {
   void raisesTheWatermarkAndNeverLowersIt() throws IOException {
     state(disk).create();
     SignRecord raised =
-        state(disk).change(r -> r.raisedTo(new Position(100, 0, SigningStep.PROPOSAL)));
+        state(disk).update(r -> r.withRaisedWatermark(new Position(100, 0, SigningStep.PROPOSAL)));
     assertThat(state(disk).load()).contains(raised);
     assertThatThrownBy(
-            () -> state(disk).change(r -> r.raisedTo(new Position(99, 0, SigningStep.PROPOSAL))))
+            () ->
+                state(disk)
+                    .update(r -> r.withRaisedWatermark(new Position(99, 0, SigningStep.PROPOSAL))))
         .isInstanceOf(IllegalArgumentException.class);
     assertThat(state(disk).load()).contains(raised);
   }
@@ -204,9 +206,9 @@ class FileSignStateTest {
    */
   private static List<SignRecord> signed(int count) {
     List<SignRecord> records = new ArrayList<>();
-    SignRecord record = SignRecord.fresh(CHAIN, KEY);
+    SignRecord record = SignRecord.initial(CHAIN, KEY);
     for (int i = 0; i < count; i++) {
-      record = record.signed(message(1 + i / 3, i % 3));
+      record = record.withSigned(message(1 + i / 3, i % 3));
       records.add(record);
     }
     return records;
@@ -284,7 +286,7 @@ class FileSignStateTest {
     Path path = state(disk).path();
     for (int at : sectorsChangedSince(storeLargeRecords())) {
       List<FaultyDisk> damaged = List.of(disk.copy(), disk.copy(), disk.copy());
-      damaged.get(0).flip(path, at + 1, 0);
+      damaged.get(0).flipBit(path, at + 1, 0);
       damaged.get(1).open(path).write(at, Bytes.of(new byte[SECTOR]));
       damaged.get(2).open(path).write(at, Bytes.of(new byte[8 * SECTOR]));
       damaged.forEach(one -> assertThatThrownBy(state(one)::load).isInstanceOf(IOException.class));

@@ -216,15 +216,15 @@ class SignerOnAFailingDiskTest {
   @Tag("slow")
   void stopsAtEveryFailureAndSignsNothingAfterIt(Fault fault) throws IOException {
     FaultyDisk whole = prepared();
-    long first = whole.operations() + 1;
+    long first = whole.countOperations() + 1;
     lives(whole, "first");
-    long last = whole.operations();
+    long last = whole.countOperations();
     assertThat(last - first).isGreaterThan(3 * LAST_HEIGHT);
     for (long at = first; at <= last; at++) {
       for (int seed = -1; seed < POWER_LOSSES; seed++) {
         said.clear();
         decided = 0;
-        FaultyDisk disk = prepared().strike(at, fault);
+        FaultyDisk disk = prepared().scheduleFault(at, fault);
         Optional<Life> life = lives(disk, "first");
         String where = fault + " at operation " + at + ", seed " + seed;
         if (life.isPresent()) {
@@ -245,13 +245,13 @@ class SignerOnAFailingDiskTest {
     for (long free = 0; free < 4_000; free += 37) {
       said.clear();
       decided = 0;
-      FaultyDisk disk = prepared().fill(free);
+      FaultyDisk disk = prepared().limitFreeSpace(free);
       Optional<Life> life = lives(disk, "first");
       if (life.isPresent() && decided < LAST_HEIGHT) {
         assertThat(life.get().stopped.orElse("")).contains("No space left");
         life.get().staysSilent();
       }
-      Life second = lives(disk.afterKill().fill(Long.MAX_VALUE), "second").orElseThrow();
+      Life second = lives(disk.afterKill().limitFreeSpace(Long.MAX_VALUE), "second").orElseThrow();
       assertThat(second.stopped).isEmpty();
       assertThat(decided).isEqualTo(LAST_HEIGHT);
     }

@@ -67,7 +67,7 @@ class SigningCheckTest {
     Files.createDirectories(home.validatorKey().getParent());
     Files.write(home.validatorKey(), new byte[1]);
     new AttestationSlot(disk, home, NetworkId.DEVNET, 0, KEY).attest(PAIR, VALIDATOR);
-    new ChainDirectory(disk, home, PAIR.id()).ensure(PAIR);
+    new ChainDirectory(disk, home, PAIR.id()).createIfAbsent(PAIR);
     new ChainPointer(disk, home).pointAt(PAIR.id());
     for (ChainKind kind : ChainKind.values()) {
       try (LevelBlockStore store = LevelBlockStore.open(home.blocks(PAIR.id(), kind))) {
@@ -98,9 +98,9 @@ class SigningCheckTest {
 
   /** Writes the signing state that results from these messages. */
   private void hasSigned(OwnMessage... messages) throws IOException {
-    SignRecord record = SignRecord.fresh(ALPHA, new ValidatorId(KEY));
+    SignRecord record = SignRecord.initial(ALPHA, new ValidatorId(KEY));
     for (OwnMessage message : messages) {
-      record = record.signed(message);
+      record = record.withSigned(message);
     }
     signState(ChainKind.ALPHA).store(record);
   }
@@ -119,7 +119,7 @@ class SigningCheckTest {
 
   private List<Path> damagedInTerm() {
     List<Path> found = new ArrayList<>();
-    SigningCheck.ofTerm(home, damage -> found.add(damage.file()));
+    SigningCheck.runForTerm(home, damage -> found.add(damage.file()));
     return found;
   }
 
@@ -142,13 +142,13 @@ class SigningCheckTest {
     new FileTree(disk, home.signing()).delete();
     SigningOrigin origin = new SigningOrigin(disk, home, new ValidatorId(KEY));
     origin.declareNew();
-    assertThat(origin.startNode(PAIR.id(), false)).isFalse();
+    assertThat(origin.tryInitializeNodeStates(PAIR.id(), false)).isFalse();
     Files.write(home.clusterKey(), new byte[1]);
     assertThat(damages()).isEmpty();
     assertThat(damagedInTerm()).isEmpty();
-    assertThat(origin.startNode(PAIR.id(), false)).isTrue();
+    assertThat(origin.tryInitializeNodeStates(PAIR.id(), false)).isTrue();
     Files.delete(home.signState(ALPHA, new ValidatorId(KEY)));
-    assertThat(origin.startNode(PAIR.id(), false)).isFalse();
+    assertThat(origin.tryInitializeNodeStates(PAIR.id(), false)).isFalse();
     assertThat(damages()).hasSize(1);
   }
 
@@ -266,7 +266,8 @@ class SigningCheckTest {
     assertThat(missesAttestation()).as("a single machine").isTrue();
 
     Files.delete(home.validatorKey());
-    Files.writeString(PublicKeyFile.of(home.validatorKey()), PublicKeyFile.text(List.of(KEY)));
+    Files.writeString(
+        PublicKeyFile.pathFor(home.validatorKey()), PublicKeyFile.format(List.of(KEY)));
     assertThat(missesAttestation()).as("with a signer").isFalse();
   }
 
@@ -311,7 +312,7 @@ class SigningCheckTest {
     QuickKeys.write(home.validatorKey(), next, Passphrase.of("a passphrase"));
     OwnMessage vote = prevoteOf(next, 5);
     new FileSignState(disk, home, ALPHA, new ValidatorId(next.publicKey()))
-        .create(SignRecord.fresh(ALPHA, new ValidatorId(next.publicKey())).signed(vote));
+        .create(SignRecord.initial(ALPHA, new ValidatorId(next.publicKey())).withSigned(vote));
     new FileSignState(
             disk, home, PAIR.id().chain(ChainKind.DELTA), new ValidatorId(next.publicKey()))
         .create();

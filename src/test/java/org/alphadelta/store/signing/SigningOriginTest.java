@@ -46,34 +46,35 @@ class SigningOriginTest {
 
   @Test
   void aKeyFromElsewhereStartsNoChain() {
-    assertThat(origin.start(FIRST)).isFalse();
+    assertThat(origin.tryInitializeState(FIRST)).isFalse();
     new SigningOrigin(disk, Faults.HOME, new ValidatorId(Actors.pair(2).publicKey())).declareNew();
-    assertThat(origin.start(FIRST)).isFalse();
+    assertThat(origin.tryInitializeState(FIRST)).isFalse();
     assertThat(disk.exists(Faults.HOME.signState(FIRST, OWN))).isFalse();
   }
 
   @Test
   void aNewKeyStartsEachChainOnce() throws IOException {
     origin.declareNew();
-    assertThat(origin.start(FIRST)).isTrue();
-    SignRecord used = SignRecord.fresh(FIRST, OWN).covering(7);
+    assertThat(origin.tryInitializeState(FIRST)).isTrue();
+    SignRecord used = SignRecord.initial(FIRST, OWN).covering(7);
     FileSignState.overwrite(disk, Faults.HOME, used);
-    assertThat(origin.start(FIRST)).isTrue();
+    assertThat(origin.tryInitializeState(FIRST)).isTrue();
     assertThat(new FileSignState(disk, Faults.HOME, FIRST, OWN).load()).contains(used);
 
     disk.delete(Faults.HOME.signState(FIRST, OWN));
-    assertThat(origin.start(FIRST)).isFalse();
+    assertThat(origin.tryInitializeState(FIRST)).isFalse();
   }
 
   @Test
   void aRecoveredKeyStartsOnlyLaterGenerations() {
-    origin.recover(Recovery.beforeAnyUpgrade(Map.of(alpha(NetworkId.TESTNET, 1, "own"), AT_NINE)));
+    origin.applyRecovery(
+        Recovery.beforeAnyUpgrade(Map.of(alpha(NetworkId.TESTNET, 1, "own"), AT_NINE)));
 
-    assertThat(origin.start(FIRST)).isFalse();
-    assertThat(origin.start(alpha(NetworkId.TESTNET, 1, "rival"))).isFalse();
-    assertThat(origin.start(alpha(NetworkId.DEVNET, 5, "earlier"))).isFalse();
-    assertThat(origin.start(alpha(NetworkId.TESTNET, 2, "next"))).isTrue();
-    assertThat(origin.start(alpha(NetworkId.MAINNET, 0, "last"))).isTrue();
+    assertThat(origin.tryInitializeState(FIRST)).isFalse();
+    assertThat(origin.tryInitializeState(alpha(NetworkId.TESTNET, 1, "rival"))).isFalse();
+    assertThat(origin.tryInitializeState(alpha(NetworkId.DEVNET, 5, "earlier"))).isFalse();
+    assertThat(origin.tryInitializeState(alpha(NetworkId.TESTNET, 2, "next"))).isTrue();
+    assertThat(origin.tryInitializeState(alpha(NetworkId.MAINNET, 0, "last"))).isTrue();
   }
 
   @Test
@@ -81,27 +82,27 @@ class SigningOriginTest {
     UpgradeCertificate upgrade = Generations.ONE;
     ChainId target = UpgradeCertificates.successor(upgrade.terms()).chain(ChainKind.ALPHA);
     Map<ChainId, Position> source = Map.of(upgrade.source().chain(), AT_NINE);
-    FileSignState.overwrite(disk, Faults.HOME, SignRecord.fresh(target, OWN));
+    FileSignState.overwrite(disk, Faults.HOME, SignRecord.initial(target, OWN));
 
-    origin.recover(new Recovery(source, upgrade.activation().timeMillis() + 1));
-    assertThat(origin.start(target)).as("without a certificate").isFalse();
-    assertThat(origin.start(target, () -> List.of(upgrade))).isFalse();
+    origin.applyRecovery(new Recovery(source, upgrade.activation().timeMillis() + 1));
+    assertThat(origin.tryInitializeState(target)).as("without a certificate").isFalse();
+    assertThat(origin.tryInitializeState(target, () -> List.of(upgrade))).isFalse();
 
-    origin.recover(new Recovery(Map.of(target, AT_NINE), Long.MAX_VALUE));
-    assertThat(origin.start(target)).isTrue();
+    origin.applyRecovery(new Recovery(Map.of(target, AT_NINE), Long.MAX_VALUE));
+    assertThat(origin.tryInitializeState(target)).isTrue();
   }
 
   @Test
   void anUpgradeThatActivatesAfterARecoveryStartsFromNothing() {
     UpgradeCertificate upgrade = Generations.ONE;
     ChainId target = UpgradeCertificates.successor(upgrade.terms()).chain(ChainKind.ALPHA);
-    origin.recover(
+    origin.applyRecovery(
         new Recovery(Map.of(upgrade.source().chain(), AT_NINE), upgrade.activation().timeMillis()));
-    assertThat(origin.start(target)).isFalse();
+    assertThat(origin.tryInitializeState(target)).isFalse();
 
-    new CertificateStore(disk, Faults.HOME).keep(upgrade);
-    assertThat(origin.start(target)).isTrue();
-    assertThat(origin.start(target, List::of)).as("once it has started").isTrue();
+    new CertificateStore(disk, Faults.HOME).save(upgrade);
+    assertThat(origin.tryInitializeState(target)).isTrue();
+    assertThat(origin.tryInitializeState(target, List::of)).as("once it has started").isTrue();
   }
 
   @Test
@@ -109,24 +110,24 @@ class SigningOriginTest {
     GenesisPair alone = Pairs.testnet(1);
     UpgradeCertificate upgrade =
         Pairs.certificate(alone, Pairs.successor(alone, 1, 1000), 40, List.of(1));
-    origin.recover(
+    origin.applyRecovery(
         new Recovery(Map.of(upgrade.source().chain(), AT_NINE), upgrade.activation().timeMillis()));
 
-    assertThat(origin.allows(UpgradeCertificates.successor(upgrade.terms()), List.of(upgrade)))
+    assertThat(origin.canSignOn(UpgradeCertificates.successor(upgrade.terms()), List.of(upgrade)))
         .isFalse();
   }
 
   @Test
   void recoveryBarsEarlierChainsAndLowersNothing() throws IOException {
     ChainId next = alpha(NetworkId.TESTNET, 1, "next");
-    SignRecord ahead = SignRecord.fresh(next, OWN).covering(20);
+    SignRecord ahead = SignRecord.initial(next, OWN).covering(20);
     FileSignState.overwrite(disk, Faults.HOME, ahead);
-    FileSignState.overwrite(disk, Faults.HOME, SignRecord.fresh(FIRST, OWN).stoppedAfter(5));
+    FileSignState.overwrite(disk, Faults.HOME, SignRecord.initial(FIRST, OWN).withTerminalMark(5));
 
-    origin.recover(Recovery.beforeAnyUpgrade(Map.of(next, AT_NINE)));
+    origin.applyRecovery(Recovery.beforeAnyUpgrade(Map.of(next, AT_NINE)));
 
     assertThat(new FileSignState(disk, Faults.HOME, next, OWN).load()).contains(ahead);
     assertThat(new FileSignState(disk, Faults.HOME, FIRST, OWN).load())
-        .contains(SignRecord.fresh(FIRST, OWN).stoppedAfter(5).covering(Long.MAX_VALUE - 1));
+        .contains(SignRecord.initial(FIRST, OWN).withTerminalMark(5).covering(Long.MAX_VALUE - 1));
   }
 }

@@ -40,7 +40,7 @@ final class AttackerStatePoll implements AttackerState.Source {
     if (context.host() instanceof ProcessHost host && reading.compareAndSet(false, true)) {
       HomeLayout home = new HomeLayout(host.home());
       PublicKey key = host.signer().publicKey();
-      Thread.ofVirtual().name("standing-poll").start(() -> read(home, key));
+      Thread.ofVirtual().name("standing-poll").start(() -> pollOnce(home, key));
     }
   }
 
@@ -56,14 +56,14 @@ final class AttackerStatePoll implements AttackerState.Source {
         : 0;
   }
 
-  private void read(HomeLayout home, PublicKey key) {
+  private void pollOnce(HomeLayout home, PublicKey key) {
     try {
       if (client.isEmpty()) {
-        client = AdminFile.ofRunning(home).flatMap(AdminFile::publicPort);
+        client = AdminFile.readIfRunning(home).flatMap(AdminFile::publicClient);
       }
       client.ifPresent(
           node -> {
-            latest = Optional.of(read(node, key));
+            latest = Optional.of(readState(node, key));
             first.countDown();
           });
     } catch (IOException | OperatorError notReady) {
@@ -73,7 +73,7 @@ final class AttackerStatePoll implements AttackerState.Source {
     }
   }
 
-  private static AttackerState read(NodeHttpClient node, PublicKey key) {
+  private static AttackerState readState(NodeHttpClient node, PublicKey key) {
     List<AttackerState.OpenProposal> open =
         node.get("/v1/proposals", GovernanceApi.ProposalsJson.class).proposals().stream()
             .filter(proposal -> proposal.status() == ProposalStatus.OPEN)
@@ -85,7 +85,7 @@ final class AttackerStatePoll implements AttackerState.Source {
                         p.proposer().key(),
                         p.votingEndsHeight(),
                         p.terms().alphaExpectedHash(),
-                        ballot(node, p.proposalId(), key)))
+                        readBallot(node, p.proposalId(), key)))
             .toList();
     String account =
         node.get("/network/program/credits.alpha/mapping/" + Mappings.ACCOUNT + "/" + key.hex())
@@ -98,7 +98,7 @@ final class AttackerStatePoll implements AttackerState.Source {
         open);
   }
 
-  private static Optional<Ballot> ballot(NodeHttpClient node, Hash proposal, PublicKey key) {
+  private static Optional<Ballot> readBallot(NodeHttpClient node, Hash proposal, PublicKey key) {
     return node
         .get("/v1/proposals/" + proposal.hex() + "/votes", GovernanceApi.VotesJson.class)
         .votes()

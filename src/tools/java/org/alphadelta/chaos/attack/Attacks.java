@@ -64,7 +64,7 @@ public final class Attacks {
             .and(RivalTransfers::new)
             .and(BadRelay::new)
             .and(() -> new RetiredKeys(new HashMap<>()))
-            .and(Behaviors.changes())
+            .and(Behaviors.keyAttacks())
             .and(RotateAgain::new);
     for (FloodKind kind : FloodKind.values()) {
       Optional<FloodEntry> entry = FloodEntry.of(kind);

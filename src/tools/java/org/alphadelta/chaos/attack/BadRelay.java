@@ -61,7 +61,7 @@ final class BadRelay extends Attack {
     offered.retainAll(peers);
     for (String peer : peers) {
       if (offered.add(peer)) {
-        lie(context, peer, context.pair(), everyRoute(context), "offers every route");
+        sendLie(context, peer, context.pair(), routesToAllNodes(context), "offers every route");
       }
     }
   }
@@ -69,7 +69,7 @@ final class BadRelay extends Attack {
   @Override
   public void sending(Message message, Context context) {
     if (message.content() instanceof Routes) {
-      message.replace(everyRoute(context));
+      message.replace(routesToAllNodes(context));
     } else if (message.content() instanceof TunnelMessage) {
       switch (context
           .arguments()
@@ -78,7 +78,7 @@ final class BadRelay extends Attack {
           .orElse(How.SWALLOW)) {
         case SWALLOW -> message.drop();
         case DELAY -> message.delay(DELAY);
-        case CORRUPT -> replaceData(message, BadRelay::corrupted);
+        case CORRUPT -> replaceData(message, BadRelay::withFlippedBit);
         case OVERCREDIT ->
             replaceData(
                 message, data -> new TunnelCredit(data.id(), TunnelMessage.WINDOW_BYTES + 1));
@@ -92,13 +92,13 @@ final class BadRelay extends Attack {
     }
   }
 
-  private static TunnelData corrupted(TunnelData data) {
+  private static TunnelData withFlippedBit(TunnelData data) {
     byte[] content = data.content().toArray();
     content[content.length - 1] ^= 1;
     return new TunnelData(data.id(), Bytes.of(content));
   }
 
-  private static Routes everyRoute(Context context) {
+  private static Routes routesToAllNodes(Context context) {
     List<PublicKey> keys =
         context.roster().nodes().stream()
             .flatMap(node -> node.keys().stream())

@@ -66,10 +66,11 @@ final class CostlyProposal extends GovernanceAttack {
     for (String peer : List.copyOf(served.keySet())) {
       if (turn.height() > served.getOrDefault(peer, 0L) + PATIENCE_HEIGHTS) {
         served.remove(peer);
-        defence(turn.context(), peer, true, "did not ask for the accounts of a huge proposal");
+        recordDefence(
+            turn.context(), peer, true, "did not ask for the accounts of a huge proposal");
       }
     }
-    if (own(turn).isEmpty()) {
+    if (findOwnProposal(turn).isEmpty()) {
       GenesisPair source = turn.genesis();
       Committee committee =
           turn.context()
@@ -89,7 +90,7 @@ final class CostlyProposal extends GovernanceAttack {
     }
   }
 
-  private Optional<Hash> own(Turn turn) {
+  private Optional<Hash> findOwnProposal(Turn turn) {
     return turn.state().open().stream()
         .filter(open -> open.proposer().equals(turn.context().host().signer().publicKey()))
         .filter(open -> target.map(pair -> pair.alpha().hash()).equals(Optional.of(open.alpha())))
@@ -119,18 +120,18 @@ final class CostlyProposal extends GovernanceAttack {
     if (message.content() instanceof StateMessage.OutlineRequest(Hash tree)
         && tree.equals(ACCOUNTS.root())) {
       served.remove(message.peer());
-      defence(context, message.peer(), false, "began to download a trillion accounts");
+      recordDefence(context, message.peer(), false, "began to download a trillion accounts");
     }
   }
 
   @Override
   public void end(Context context) {
-    last.ifPresent(turn -> own(turn).ifPresent(id -> withdraw(turn, id)));
+    last.ifPresent(turn -> findOwnProposal(turn).ifPresent(id -> gossipWithdrawal(turn, id)));
   }
 
-  private static void withdraw(Turn turn, Hash proposal) {
+  private static void gossipWithdrawal(Turn turn, Hash proposal) {
     Host host = turn.context().host();
-    PeerMessage withdrawal = turn.signed(List.of(new Payload.WithdrawProposal(proposal)));
+    PeerMessage withdrawal = turn.signGossip(List.of(new Payload.WithdrawProposal(proposal)));
     host.peers(turn.pair())
         .forEach(
             peer -> host.transmit(new Transmission(host.name(), peer, turn.pair(), withdrawal)));

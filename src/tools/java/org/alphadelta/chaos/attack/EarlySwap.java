@@ -50,43 +50,45 @@ final class EarlySwap extends Attack {
   public void sending(Message message, Context context) {
     PairName pair = context.pair();
     long height = context.chain(ChainName.of(pair, ChainKind.ALPHA)).map(Chain::height).orElse(0L);
-    if (height == 0 || message.transmission().pair() != pair || !isPending(context)) {
+    if (height == 0 || message.transmission().pair() != pair || !isUpgradePending(context)) {
       return;
     }
     if (message.content() instanceof GenesisMessage.Certificates
         && shown.add(pair + message.peer())) {
       GenesisPair source = context.host().genesis(pair).orElseThrow();
       List<Signer> alone = List.of(context.host().signer());
-      UpgradeCertificate forged = Forgeries.upgrade(source, target(context), height, alone);
+      UpgradeCertificate forged =
+          Forgeries.upgradeCertificate(source, targetGenesis(context), height, alone);
       message.replace(new GenesisMessage.Certificates(List.of(forged)));
     } else if (message.vote().isPresent()
         && Math.abs(height - lastHeight) >= HEIGHTS_BETWEEN_LIES) {
       List<String> peers = context.host().peers(context.pair());
       if (!peers.isEmpty()) {
         lastHeight = height;
-        startEarly(context, peers.get(lies++ % peers.size()), height);
+        sendEarlyUpgrade(context, peers.get(lies++ % peers.size()), height);
       }
     }
   }
 
   /** An upgrade is pending from the creation of its genesis until this node moves. */
-  private static boolean isPending(Context context) {
+  private static boolean isUpgradePending(Context context) {
     return context.pair().next().flatMap(context.host()::genesis).isPresent();
   }
 
-  private static void startEarly(Context context, String peer, long height) {
+  private static void sendEarlyUpgrade(Context context, String peer, long height) {
     Signer signer = context.host().signer();
-    Genesis genesis = target(context).alpha();
+    Genesis genesis = targetGenesis(context).alpha();
     Block first =
         Forgeries.block(
             genesis, 1, genesis.header().stateRoot(), signer.publicKey(), Optional.empty());
     Forger forger = new Forger(genesis.header().chain(), signer);
     PeerMessage announcement = new PeerMessage.UpgradeScheduled(height);
-    lie(context, peer, context.pair(), announcement, "announces the upgrade for height " + height);
+    sendLie(
+        context, peer, context.pair(), announcement, "announces the upgrade for height " + height);
     for (long at : List.of(1L, height)) {
       ConsensusMessage vote = forger.vote(VoteType.PRECOMMIT, at, 0, Optional.of(first.hash()));
       PeerMessage frame = new PeerMessage.ConsensusFrame(ChainKind.ALPHA, vote);
-      lie(
+      sendLie(
           context,
           peer,
           context.pair(),
@@ -95,7 +97,7 @@ final class EarlySwap extends Attack {
     }
   }
 
-  private static GenesisPair target(Context context) {
+  private static GenesisPair targetGenesis(Context context) {
     return context.pair().next().flatMap(context.host()::genesis).orElseThrow();
   }
 }

@@ -27,12 +27,12 @@ final class FalseReadiness extends GovernanceAttack {
 
   @Override
   void act(Turn turn) {
-    turn.proposal()
-        .map(proposal -> report(proposal.id(), proposal.alpha()))
+    turn.findFirstProposal()
+        .map(proposal -> forgeReadiness(proposal.id(), proposal.alpha()))
         .ifPresent(report -> turn.gossip("reports a false readiness", List.of(report)));
   }
 
-  private static Payload report(Hash proposal, Hash alpha) {
+  private static Payload forgeReadiness(Hash proposal, Hash alpha) {
     return new Payload.AttestReadiness(proposal, alpha, Forger.wrongHash());
   }
 
@@ -41,27 +41,31 @@ final class FalseReadiness extends GovernanceAttack {
     super.sending(message, context);
     Signer signer = context.host().signer();
     if (message.content() instanceof PeerMessage.TransactionGossip(var transactions)) {
-      message.replace(new PeerMessage.TransactionGossip(falsified(transactions, signer)));
+      message.replace(new PeerMessage.TransactionGossip(falsifyOwnReadiness(transactions, signer)));
     } else if (message
         .block()
         .map(Block::transactions)
-        .filter(all -> !falsified(all, signer).equals(all))
+        .filter(all -> !falsifyOwnReadiness(all, signer).equals(all))
         .isPresent()) {
       message.drop();
     }
   }
 
-  private static List<SignedTransaction> falsified(List<SignedTransaction> all, Signer signer) {
-    return all.stream().map(one -> falsified(one, signer)).toList();
+  private static List<SignedTransaction> falsifyOwnReadiness(
+      List<SignedTransaction> all, Signer signer) {
+    return all.stream().map(one -> falsifyOwnReadiness(one, signer)).toList();
   }
 
-  private static SignedTransaction falsified(SignedTransaction signed, Signer signer) {
+  private static SignedTransaction falsifyOwnReadiness(SignedTransaction signed, Signer signer) {
     Transaction t = signed.transaction();
     return t.payload() instanceof Payload.AttestReadiness ready
             && t.sender().equals(signer.publicKey())
         ? SignedTransaction.sign(
             new Transaction(
-                t.chain(), t.sender(), t.sequence(), report(ready.proposal(), ready.alpha())),
+                t.chain(),
+                t.sender(),
+                t.sequence(),
+                forgeReadiness(ready.proposal(), ready.alpha())),
             signer)
         : signed;
   }

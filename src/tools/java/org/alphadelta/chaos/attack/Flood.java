@@ -80,12 +80,13 @@ final class Flood extends Attack {
       state.refresh(context);
     }
     if (running.isEmpty()) {
-      running = Optional.of(new Running(pair, begin(context, host, pair)));
+      running = Optional.of(new Running(pair, startBurst(context, host, pair)));
     }
-    report(context);
+    recordResults(context);
   }
 
-  private CompletableFuture<FloodBurst> begin(Context context, ProcessHost host, PairName pair) {
+  private CompletableFuture<FloodBurst> startBurst(
+      Context context, ProcessHost host, PairName pair) {
     GenesisPair genesis = host.genesis(pair).orElseThrow();
     PublicKey self = host.signer().publicKey();
     PublicKey other =
@@ -103,7 +104,7 @@ final class Flood extends Attack {
             FloodBurst.start(
                 kind,
                 target,
-                aimedAt.stream().map(Flood::victim).toList(),
+                aimedAt.stream().map(Flood::resolveVictim).toList(),
                 chain -> heights.getOrDefault(chain, 1L)),
         signing -> Thread.ofPlatform().daemon().name("flood-start").start(signing));
   }
@@ -121,7 +122,7 @@ final class Flood extends Attack {
   }
 
   /** Blocks while it resolves a host name. */
-  private static Victim victim(ProcessHost.Contact contact) {
+  private static Victim resolveVictim(ProcessHost.Contact contact) {
     return new Victim(
         contact.name(),
         new InetSocketAddress(contact.p2p().host(), contact.p2p().port()),
@@ -129,10 +130,10 @@ final class Flood extends Attack {
         Optional.empty());
   }
 
-  private void report(Context context) {
+  private void recordResults(Context context) {
     Optional<FloodBurst> burst =
         running.map(Running::burst).filter(CompletableFuture::isDone).map(CompletableFuture::join);
-    long now = burst.map(FloodBurst::handled).orElse(handled);
+    long now = burst.map(FloodBurst::countHandled).orElse(handled);
     if (now > handled) {
       context.fired("floods with " + (now - handled) + " more messages or connections");
       handled = now;
@@ -140,7 +141,7 @@ final class Flood extends Attack {
     burst.stream()
         .flatMap(flood -> flood.defences().stream())
         .filter(recorded::add)
-        .forEach(seen -> defence(context, seen.node(), seen.held(), seen.detail()));
+        .forEach(seen -> recordDefence(context, seen.node(), seen.held(), seen.detail()));
   }
 
   @Override
@@ -149,7 +150,7 @@ final class Flood extends Attack {
         flood -> {
           CompletableFuture<Void> unused = flood.burst().thenAccept(FloodBurst::close);
         });
-    report(context);
+    recordResults(context);
     running = Optional.empty();
     handled = 0;
   }

@@ -39,7 +39,7 @@ final class ForgedSnapshot extends Attack {
   @Override
   public void receiving(Message message, Context context) {
     if (message.content() instanceof StateMessage.SnapshotRequest(GenesisPairId pair)) {
-      asked = Forgeries.known(context, pair::equals);
+      asked = Forgeries.findKnownGenesis(context, pair::equals);
     }
   }
 
@@ -47,15 +47,16 @@ final class ForgedSnapshot extends Attack {
   public void sending(Message message, Context context) {
     if (message.content() instanceof StateMessage.SnapshotResponse && asked.isPresent()) {
       Signer signer = context.host().signer();
-      StateSnapshot alpha = snapshot(asked.get().alpha(), Optional.empty(), signer);
+      StateSnapshot alpha = forgeSnapshot(asked.get().alpha(), Optional.empty(), signer);
       BlockId anchor = new BlockId(HEIGHT, alpha.header().hash());
-      StateSnapshot delta = snapshot(asked.get().delta(), Optional.of(anchor), signer);
+      StateSnapshot delta = forgeSnapshot(asked.get().delta(), Optional.of(anchor), signer);
       message.replace(
           new StateMessage.SnapshotResponse(new PairSnapshot(alpha, delta).canonical()));
     }
   }
 
-  private static StateSnapshot snapshot(Genesis genesis, Optional<BlockId> anchor, Signer signer) {
+  private static StateSnapshot forgeSnapshot(
+      Genesis genesis, Optional<BlockId> anchor, Signer signer) {
     ChainId chain = genesis.header().chain();
     ChainState state = ChainState.empty(chain.network(), chain.kind());
     Block block = Forgeries.block(genesis, HEIGHT, state.root(), signer.publicKey(), anchor);

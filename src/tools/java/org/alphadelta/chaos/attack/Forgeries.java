@@ -49,7 +49,7 @@ final class Forgeries {
    * use the same {@code variant} forge the same pair.
    */
   static GenesisPair genesis(GenesisPair real, int variant) {
-    return GenesisGenerator.pair(
+    return GenesisGenerator.generatePair(
         parameters(real.alpha().parameters(), variant),
         parameters(real.delta().parameters(), variant),
         real.alpha().header().predecessor());
@@ -58,7 +58,7 @@ final class Forgeries {
   /** Returns the parameters with another transfer fee. The variant must not be negative. */
   static GenesisParameters parameters(GenesisParameters real, int variant) {
     ChainParameters c = real.chain();
-    return with(
+    return copyParameters(
         real,
         real.generation(),
         real.committee(),
@@ -77,7 +77,7 @@ final class Forgeries {
             c.maxBlockBytes()));
   }
 
-  private static GenesisParameters with(
+  private static GenesisParameters copyParameters(
       GenesisParameters real, int generation, Committee committee, ChainParameters chain) {
     return new GenesisParameters(
         real.network(),
@@ -95,8 +95,8 @@ final class Forgeries {
   static GenesisPair successor(
       GenesisPair source, Committee committee, UnaryOperator<GenesisParameters> change) {
     UnaryOperator<GenesisParameters> next =
-        old -> change.apply(with(old, old.generation() + 1, committee, old.chain()));
-    return GenesisGenerator.pair(
+        old -> change.apply(copyParameters(old, old.generation() + 1, committee, old.chain()));
+    return GenesisGenerator.generatePair(
         next.apply(source.alpha().parameters()),
         next.apply(source.delta().parameters()),
         Optional.of(source.alpha().hash()));
@@ -173,7 +173,7 @@ final class Forgeries {
     return CommitCertificate.of(header.height(), 0, header.hash(), signatures);
   }
 
-  static SignedTransaction transaction(
+  static SignedTransaction signTransaction(
       GenesisPair pair, Signer signer, long sequence, Payload payload) {
     return SignedTransaction.sign(
         new Transaction(pair.id().chain(ChainKind.ALPHA), signer.publicKey(), sequence, payload),
@@ -181,7 +181,7 @@ final class Forgeries {
   }
 
   /** Returns the genesis pair that the node knows and that fits a message, the source first. */
-  static Optional<GenesisPair> known(Context context, Predicate<GenesisPairId> fits) {
+  static Optional<GenesisPair> findKnownGenesis(Context context, Predicate<GenesisPairId> fits) {
     return Stream.of(PairName.values())
         .flatMap(name -> context.host().genesis(name).stream())
         .filter(pair -> fits.test(pair.id()))
@@ -189,7 +189,7 @@ final class Forgeries {
   }
 
   /** Returns an upgrade that is valid if the signers, sorted by key, are enough of the founders. */
-  static UpgradeCertificate upgrade(
+  static UpgradeCertificate upgradeCertificate(
       GenesisPair source, GenesisPair target, long height, List<Signer> signers) {
     PublicKey self = signers.getFirst().publicKey();
     Set<PublicKey> governors = source.committee().keys(Role.GOVERNOR);
@@ -226,7 +226,7 @@ final class Forgeries {
         terms,
         self,
         0,
-        signers.stream().map(one -> transaction(source, one, 1, yes)).toList(),
+        signers.stream().map(one -> signTransaction(source, one, 1, yes)).toList(),
         stayers,
         activation,
         certificate(activation, signers),

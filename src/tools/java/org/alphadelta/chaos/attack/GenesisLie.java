@@ -40,12 +40,12 @@ abstract class GenesisLie extends Attack {
   }
 
   /** Returns the pair that this joiner is shown instead of the real one. */
-  GenesisPair forge(GenesisPair real, String joiner) {
+  GenesisPair forgeGenesis(GenesisPair real, String joiner) {
     return Forgeries.genesis(real, 0);
   }
 
   /** Returns the message to send instead of the honest attestations and headers. */
-  Attestations attest(GenesisPair forged, Attestations honest, Context context) {
+  Attestations attestationsToSend(GenesisPair forged, Attestations honest, Context context) {
     return withHeaders(List.of(Forgeries.attest(forged, context.host().signer())), forged);
   }
 
@@ -53,7 +53,7 @@ abstract class GenesisLie extends Attack {
     return new Attestations(lies, List.of(forged.alpha().header(), forged.delta().header()));
   }
 
-  Bytes file(Genesis forged) {
+  Bytes parameterFile(Genesis forged) {
     return forged.parameters().canonical();
   }
 
@@ -65,21 +65,25 @@ abstract class GenesisLie extends Attack {
     }
     if (message.content() instanceof Attestations honest && !honest.attestations().isEmpty()) {
       GenesisPairId attested = honest.attestations().getFirst().attestation().pair();
-      Forgeries.known(context, pair -> DoubleAttestation.sameSlot(pair, attested))
-          .ifPresent(real -> message.replace(attest(forged(real, peer), honest, context)));
+      Forgeries.findKnownGenesis(
+              context, pair -> DoubleAttestation.isSameGeneration(pair, attested))
+          .ifPresent(
+              real ->
+                  message.replace(attestationsToSend(cachedForgery(real, peer), honest, context)));
     } else if (message.content() instanceof ParametersResponse response) {
       Stream.of(PairName.values())
           .flatMap(name -> context.host().genesis(name).stream())
-          .flatMap(real -> counterpart(response.cid(), real, peer).stream())
+          .flatMap(real -> findForgeryFor(response.cid(), real, peer).stream())
           .findFirst()
           .ifPresent(
-              forged -> message.replace(new ParametersResponse(response.cid(), file(forged))));
+              forged ->
+                  message.replace(new ParametersResponse(response.cid(), parameterFile(forged))));
     }
   }
 
   /** Returns the forgery to serve, if a file belongs to this real pair or to its forgery. */
-  private Optional<Genesis> counterpart(Cid file, GenesisPair real, String joiner) {
-    GenesisPair forged = forged(real, joiner);
+  private Optional<Genesis> findForgeryFor(Cid file, GenesisPair real, String joiner) {
+    GenesisPair forged = cachedForgery(real, joiner);
     return Stream.of(real.alpha(), real.delta(), forged.alpha(), forged.delta())
         .map(Genesis::header)
         .filter(header -> header.parameters().equals(file.digest()))
@@ -87,9 +91,9 @@ abstract class GenesisLie extends Attack {
         .map(header -> forged.of(header.kind()));
   }
 
-  private GenesisPair forged(GenesisPair real, String joiner) {
+  private GenesisPair cachedForgery(GenesisPair real, String joiner) {
     if (last.filter(one -> one.real().equals(real.id()) && one.joiner().equals(joiner)).isEmpty()) {
-      last = Optional.of(new Forgery(real.id(), joiner, forge(real, joiner)));
+      last = Optional.of(new Forgery(real.id(), joiner, forgeGenesis(real, joiner)));
     }
     return last.orElseThrow().pair();
   }
@@ -111,7 +115,7 @@ abstract class GenesisLie extends Attack {
     }
 
     @Override
-    Attestations attest(GenesisPair forged, Attestations honest, Context context) {
+    Attestations attestationsToSend(GenesisPair forged, Attestations honest, Context context) {
       return honest;
     }
   }
@@ -124,7 +128,7 @@ abstract class GenesisLie extends Attack {
     }
 
     @Override
-    GenesisPair forge(GenesisPair real, String joiner) {
+    GenesisPair forgeGenesis(GenesisPair real, String joiner) {
       return Forgeries.genesis(real, joiner.hashCode() & 0xFFFF);
     }
   }
@@ -137,12 +141,12 @@ abstract class GenesisLie extends Attack {
     }
 
     @Override
-    Attestations attest(GenesisPair forged, Attestations honest, Context context) {
+    Attestations attestationsToSend(GenesisPair forged, Attestations honest, Context context) {
       return honest;
     }
 
     @Override
-    Bytes file(Genesis forged) {
+    Bytes parameterFile(Genesis forged) {
       return Bytes.of(new byte[GenesisParameters.MAX_FILE_BYTES]);
     }
   }
@@ -156,7 +160,7 @@ abstract class GenesisLie extends Attack {
 
     /** The invalid signatures come last, because a joiner stops reading at the first. */
     @Override
-    Attestations attest(GenesisPair forged, Attestations honest, Context context) {
+    Attestations attestationsToSend(GenesisPair forged, Attestations honest, Context context) {
       Signer own = context.host().signer();
 
       List<SignedAttestation> lies = new ArrayList<>(List.of(Forgeries.attest(forged, own)));
@@ -181,8 +185,8 @@ abstract class GenesisLie extends Attack {
     }
 
     @Override
-    GenesisPair forge(GenesisPair real, String joiner) {
-      return new GenesisPair(real.alpha(), super.forge(real, joiner).delta());
+    GenesisPair forgeGenesis(GenesisPair real, String joiner) {
+      return new GenesisPair(real.alpha(), super.forgeGenesis(real, joiner).delta());
     }
   }
 }

@@ -46,20 +46,20 @@ abstract class GovernanceAttack extends Attack {
     }
 
     /** Returns the open proposal that activates first. */
-    Optional<AttackerState.OpenProposal> proposal() {
+    Optional<AttackerState.OpenProposal> findFirstProposal() {
       return state.open().stream().findFirst();
     }
 
     void gossip(String action, List<? extends Payload> payloads) {
-      PeerMessage message = signed(payloads);
-      context.host().peers(pair).forEach(peer -> lie(context, peer, pair, message, action));
+      PeerMessage message = signGossip(payloads);
+      context.host().peers(pair).forEach(peer -> sendLie(context, peer, pair, message, action));
     }
 
-    PeerMessage signed(List<? extends Payload> payloads) {
+    PeerMessage signGossip(List<? extends Payload> payloads) {
       List<SignedTransaction> signed = new ArrayList<>();
       for (Payload payload : payloads) {
         signed.add(
-            Forgeries.transaction(
+            Forgeries.signTransaction(
                 genesis(), context.host().signer(), state.nextSequence() + signed.size(), payload));
       }
       return new PeerMessage.TransactionGossip(signed);

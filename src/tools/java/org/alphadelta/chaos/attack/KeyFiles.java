@@ -24,7 +24,7 @@ public final class KeyFiles {
     for (String folder : FOLDERS) {
       try (Stream<Path> files = Files.list(Path.of(home + folder))) {
         for (Path file : files.filter(one -> one.toString().endsWith(".key")).toList()) {
-          if (KeyFile.publicKey(file).equals(Optional.of(key))) {
+          if (KeyFile.readPublicKey(file).equals(Optional.of(key))) {
             return Optional.of(
                 KeyFile.read(file, Passphrase.read(file.resolveSibling("passphrase"))));
           }

@@ -45,11 +45,12 @@ final class LateStop extends Attack {
 
   @Override
   public void sending(Message message, Context context) {
-    Optional<Long> activation = activation(message);
+    Optional<Long> activation = findActivationHeight(message);
     if (activation.isPresent() && warned.add(message.chain().name() + message.peer())) {
       signed.merge(message.chain().name(), activation.get() + 1, Math::max);
       Chain old = message.chain();
-      sign(old, old.forger(), List.of(message.peer()), activation.get() + 1, Forger.wrongHash());
+      sendVotesAndProposal(
+          old, old.forger(), List.of(message.peer()), activation.get() + 1, Forger.wrongHash());
     } else if (message.hasChain() && message.chain().name().kind() == ChainKind.DELTA) {
       // The old Delta closes a little later than the old Alpha.
       for (ChainKind kind : ChainKind.values()) {
@@ -62,7 +63,7 @@ final class LateStop extends Attack {
   }
 
   /** Returns the activation height if the node precommits or announces the activation block. */
-  private static Optional<Long> activation(Message message) {
+  private static Optional<Long> findActivationHeight(Message message) {
     if (!message.hasChain() || message.chain().name().kind() != ChainKind.ALPHA) {
       return Optional.empty();
     }
@@ -91,11 +92,12 @@ final class LateStop extends Attack {
     if (height > signed.getOrDefault(chain.name(), 0L)) {
       signed.put(chain.name(), height);
       Hash value = message.proposal().map(BlockProposal::value).orElse(Forger.wrongHash());
-      sign(chain, chain.forger(), chain.peers(), height, value);
+      sendVotesAndProposal(chain, chain.forger(), chain.peers(), height, value);
     }
   }
 
-  static void sign(Chain chain, Forger forger, List<String> peers, long height, Hash value) {
+  static void sendVotesAndProposal(
+      Chain chain, Forger forger, List<String> peers, long height, Hash value) {
     BlockProposal proposal = new BlockProposal(height, 0, value, Optional.empty(), forger.key());
     for (ConsensusMessage late :
         List.of(

@@ -19,7 +19,7 @@ final class LateVote extends GovernanceAttack {
 
   @Override
   void act(Turn turn) {
-    turn.proposal()
+    turn.findFirstProposal()
         .filter(proposal -> turn.height() > proposal.votingEndsHeight())
         .map(late -> new Payload.CastVote(late.id(), late.hasYes() ? Ballot.NO : Ballot.YES))
         .ifPresent(vote -> turn.gossip("votes after the end of voting", List.of(vote)));

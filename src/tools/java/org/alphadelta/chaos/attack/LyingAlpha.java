@@ -48,7 +48,10 @@ final class LyingAlpha extends Attack {
     } else if (message.block().filter(block -> block.header().anchor().isPresent()).isPresent()) {
       int round = message.proposal().orElseThrow().round();
       message.replace(
-          message.chain().forger().proposal(round, ahead(message.block().orElseThrow())));
+          message
+              .chain()
+              .forger()
+              .proposal(round, withFutureAnchor(message.block().orElseThrow())));
     }
   }
 
@@ -57,7 +60,7 @@ final class LyingAlpha extends Attack {
    */
   private void proposeEarly(Context context, Chain delta, String peer, BlockId alpha) {
     Genesis genesis = context.host().genesis(delta.name().pair()).orElseThrow().delta();
-    OptionalInt round = turnOf(delta, context.self()::equals, 1, 0);
+    OptionalInt round = findProposerRound(delta, context.self()::equals, 1, 0);
     if (round.isPresent()
         && alpha.height() < genesis.header().deltaMinAlphaBlocks()
         && proposed.add(Map.entry(delta.name().pair(), peer))) {
@@ -69,7 +72,7 @@ final class LyingAlpha extends Attack {
     }
   }
 
-  private static Block ahead(Block block) {
+  private static Block withFutureAnchor(Block block) {
     long height = block.header().anchor().orElseThrow().height();
     return Forger.withAnchor(block, new BlockId(height + AHEAD, Forger.wrongHash()));
   }

@@ -62,9 +62,10 @@ final class RetiredKeys extends Attack {
         long height = Math.max(status.height(), left.getValue()) + 1;
         List<String> to = List.of(message.peer());
         if (voted.add(List.of(chain.name(), to, left.getKey(), period))) {
-          steal(context, left.getKey())
+          stealKey(context, left.getKey())
               .map(key -> new Forger(chain.forger().chain(), key))
-              .ifPresent(key -> LateStop.sign(chain, key, to, height, Forger.THIEF_MARK));
+              .ifPresent(
+                  key -> LateStop.sendVotesAndProposal(chain, key, to, height, Forger.THIEF_MARK));
         }
       }
     }
@@ -80,25 +81,28 @@ final class RetiredKeys extends Attack {
       return;
     }
     for (ChainName chain : ChainName.values()) {
-      context.host().genesis(chain.pair()).ifPresent(pair -> forge(message, context, chain, pair));
+      context
+          .host()
+          .genesis(chain.pair())
+          .ifPresent(pair -> forgeResponse(message, context, chain, pair));
     }
   }
 
-  private void forge(Message message, Context context, ChainName chain, GenesisPair pair) {
+  private void forgeResponse(Message message, Context context, ChainName chain, GenesisPair pair) {
     if (message.content()
             instanceof StateMessage.ChangesResponse(ChainId id, Bytes content, long from)
         && id.equals(pair.id().chain(chain.kind()))) {
       ChangePage.CODEC
           .decode(content)
           .toOptional()
-          .flatMap(page -> fork(context, chain, page.changes()))
+          .flatMap(page -> forkChangeHistory(context, chain, page.changes()))
           .ifPresent(
               page ->
                   message.replace(new StateMessage.ChangesResponse(id, page.canonical(), from)));
     } else if (message.content() instanceof GenesisMessage.Certificates
         && chain.kind() == ChainKind.ALPHA) {
-      quorum(context, chain, 1)
-          .map(keys -> Forgeries.upgrade(pair, rivalSuccessor(pair), 1, keys))
+      stealQuorum(context, chain, 1)
+          .map(keys -> Forgeries.upgradeCertificate(pair, rivalSuccessor(pair), 1, keys))
           .ifPresent(upgrade -> message.replace(new GenesisMessage.Certificates(List.of(upgrade))));
     }
   }
@@ -108,12 +112,13 @@ final class RetiredKeys extends Attack {
   }
 
   /** Puts another block in the place of the newest change whose signers have left. */
-  private Optional<ChangePage> fork(Context context, ChainName chain, List<CommitteeChange> real) {
+  private Optional<ChangePage> forkChangeHistory(
+      Context context, ChainName chain, List<CommitteeChange> real) {
     List<CommitteeChange> changes = new ArrayList<>(real);
     while (!changes.isEmpty()) {
       CommitteeChange last = changes.removeLast();
       Header rival = Forger.another(new Block(last.header(), List.of())).header();
-      Optional<List<Signer>> keys = quorum(context, chain, rival.height());
+      Optional<List<Signer>> keys = stealQuorum(context, chain, rival.height());
       if (keys.isPresent()) {
         changes.add(
             new CommitteeChange(rival, Forgeries.certificate(rival, keys.get()), last.next()));
@@ -124,12 +129,12 @@ final class RetiredKeys extends Attack {
   }
 
   /** Returns the keys of a height's committee that have left, if they can certify a block. */
-  private Optional<List<Signer>> quorum(Context context, ChainName chain, long height) {
+  private Optional<List<Signer>> stealQuorum(Context context, ChainName chain, long height) {
     CommitteeHistory all = committees(context, chain);
     List<Signer> keys =
         all.at(height).keys().stream()
             .filter(all.departed()::containsKey)
-            .flatMap(key -> steal(context, key).stream())
+            .flatMap(key -> stealKey(context, key).stream())
             .toList();
     return keys.size() >= Quorum.agreementNeeded(all.at(height).size())
         ? Optional.of(keys)
@@ -140,7 +145,7 @@ final class RetiredKeys extends Attack {
     return context.host().committees(chain).orElseThrow();
   }
 
-  private Optional<Signer> steal(Context context, PublicKey key) {
+  private Optional<Signer> stealKey(Context context, PublicKey key) {
     if (!stolen.containsKey(key) && context.host() instanceof ProcessHost host) {
       KeyFiles.find(host.home().resolveSibling(context.roster().nameOf(key)), key)
           .ifPresent(found -> stolen.put(key, found));

@@ -100,8 +100,8 @@ public final class RivalSender implements AutoCloseable {
     this.observer = victims.observer();
     this.how = how;
     this.queue = queue;
-    this.accounts = IntStream.range(0, ACCOUNTS).mapToObj(i -> derive("account " + i)).toList();
-    this.bystander = derive("bystander");
+    this.accounts = IntStream.range(0, ACCOUNTS).mapToObj(i -> deriveKey("account " + i)).toList();
+    this.bystander = deriveKey("bystander");
     ChainId alpha = genesis.id().chain(ChainKind.ALPHA);
     this.atRelays =
         relays.stream()
@@ -110,21 +110,21 @@ public final class RivalSender implements AutoCloseable {
     this.atObserver = new ChainProbe(NodeHttpClient.at(observer.rest()), alpha);
   }
 
-  private KeyPair derive(String name) {
+  private KeyPair deriveKey(String name) {
     return KeyPair.ofSeed(Sha256.plain(validator.publicKey().bytes(), Bytes.utf8(name)).bytes());
   }
 
   /** Funds the accounts from the validator's own, and connects as that validator. Call it first. */
-  public void prepare() throws IOException {
-    long sequence = nextPending(validator);
+  public void fundAndConnect() throws IOException {
+    long sequence = readNextSequence(validator);
     List<SignedTransaction> funding = new ArrayList<>();
     for (KeyPair account : Iterables.concat(accounts, List.of(bystander))) {
       funding.add(
-          Forgeries.transaction(
+          Forgeries.signTransaction(
               genesis, validator, sequence++, new TransferPublic(account.publicKey(), FUNDS)));
     }
-    submit(funding);
-    if (!Waiting.until(PATIENCE, () -> has(atObserver, funding.getLast(), "included"))) {
+    submitToObserver(funding);
+    if (!Waiting.until(PATIENCE, () -> hasStatus(atObserver, funding.getLast(), "included"))) {
       throw new IOException("no block has funded the attacker's accounts");
     }
     for (Target relay : relays) {
@@ -134,7 +134,7 @@ public final class RivalSender implements AutoCloseable {
       connect(observer);
     }
     if (how != How.LASTING) {
-      inBackground(this::renewRivals);
+      repeatInBackground(this::renewRivals);
     }
   }
 
@@ -144,17 +144,17 @@ public final class RivalSender implements AutoCloseable {
             new Socket(),
             node.p2p(),
             new Wanted.Pair(genesis.id()),
-            derive("node"),
+            deriveKey("node"),
             Optional.of(validator));
     links.add(link);
-    inBackground(link::next); // answers the pings
+    repeatInBackground(link::next); // answers the pings
   }
 
   private interface Step {
     void run() throws IOException, InterruptedException;
   }
 
-  private void inBackground(Step step) {
+  private void repeatInBackground(Step step) {
     Thread.ofPlatform()
         .daemon()
         .name("rival-sender")
@@ -176,24 +176,24 @@ public final class RivalSender implements AutoCloseable {
     List<SignedTransaction> rivals = new ArrayList<>();
     blocked.forEach(
         (account, sequence) -> {
-          rivals.add(rival(account, sequence, height + 1));
-          rivals.add(rival(account, sequence, height + 2));
+          rivals.add(signRival(account, sequence, height + 1));
+          rivals.add(signRival(account, sequence, height + 2));
         });
     gossipToRelays(rivals);
     Thread.sleep(RENEWAL);
   }
 
   /** Blocks each account's next transfer, and fills its queue at the observer. */
-  public void strike() throws IOException {
+  public void sendRivalsAndTwins() throws IOException {
     for (KeyPair account : accounts) {
       long first = atObserver.account(account.publicKey()).value().orElseThrow().nextSequence();
       blocked.put(account, first);
       if (how == How.LASTING) {
-        gossipToRelays(List.of(rival(account, first, 0)));
+        gossipToRelays(List.of(signRival(account, first, 0)));
       }
       if (Waiting.until(
           Duration.ofSeconds(1),
-          () -> atRelays.stream().allMatch(relay -> nextPending(relay, account) > first))) {
+          () -> atRelays.stream().allMatch(relay -> readNextSequence(relay, account) > first))) {
         fillQueue(account, first + queue);
       }
     }
@@ -203,21 +203,23 @@ public final class RivalSender implements AutoCloseable {
   public long countStuckTwins() {
     return accounts.stream()
         .filter(blocked::containsKey)
-        .map(account -> transfer(account, blocked.getOrDefault(account, 0L)))
-        .filter(twin -> has(atObserver, twin, "pending"))
-        .filter(twin -> atRelays.stream().noneMatch(relay -> has(relay, twin, "pending")))
+        .map(account -> signTransfer(account, blocked.getOrDefault(account, 0L)))
+        .filter(twin -> hasStatus(atObserver, twin, "pending"))
+        .filter(twin -> atRelays.stream().noneMatch(relay -> hasStatus(relay, twin, "pending")))
         .count();
   }
 
   private void fillQueue(KeyPair account, long end) throws IOException {
     List<SignedTransaction> missing =
-        LongStream.range(nextPending(account), end).mapToObj(i -> transfer(account, i)).toList();
+        LongStream.range(readNextSequence(account), end)
+            .mapToObj(i -> signTransfer(account, i))
+            .toList();
     if (how == How.CLAIMING && !missing.isEmpty()) {
       gossip(links.getLast(), missing);
-      Waiting.until(Duration.ofSeconds(1), () -> nextPending(account) >= end);
-      submit(List.of(missing.getLast()));
+      Waiting.until(Duration.ofSeconds(1), () -> readNextSequence(account) >= end);
+      submitToObserver(List.of(missing.getLast()));
     } else {
-      submit(missing);
+      submitToObserver(missing);
     }
   }
 
@@ -229,20 +231,20 @@ public final class RivalSender implements AutoCloseable {
    */
   public Optional<Duration> payAsBystander() throws IOException {
     long start = System.nanoTime();
-    SignedTransaction payment = transfer(bystander, nextPending(bystander));
-    return post("broadcast", payment.canonical())
-            && Waiting.until(PATIENCE, () -> has(atObserver, payment, "included"))
+    SignedTransaction payment = signTransfer(bystander, readNextSequence(bystander));
+    return tryPost("broadcast", payment.canonical())
+            && Waiting.until(PATIENCE, () -> hasStatus(atObserver, payment, "included"))
         ? Optional.of(Duration.ofNanos(System.nanoTime() - start))
         : Optional.empty();
   }
 
-  private SignedTransaction transfer(KeyPair from, long sequence) {
-    return Forgeries.transaction(
+  private SignedTransaction signTransfer(KeyPair from, long sequence) {
+    return Forgeries.signTransaction(
         genesis, from, sequence, new TransferPublic(validator.publicKey(), 1));
   }
 
-  private SignedTransaction rival(KeyPair from, long sequence, long lastValidHeight) {
-    return Forgeries.transaction(
+  private SignedTransaction signRival(KeyPair from, long sequence, long lastValidHeight) {
+    return Forgeries.signTransaction(
         genesis,
         from,
         sequence,
@@ -256,11 +258,11 @@ public final class RivalSender implements AutoCloseable {
             Long.MAX_VALUE));
   }
 
-  private long nextPending(Signer account) {
-    return nextPending(atObserver, account);
+  private long readNextSequence(Signer account) {
+    return readNextSequence(atObserver, account);
   }
 
-  private static long nextPending(ChainProbe node, Signer account) {
+  private static long readNextSequence(ChainProbe node, Signer account) {
     return node.node()
         .get(
             "/network/alpha/mempool/account/"
@@ -269,7 +271,7 @@ public final class RivalSender implements AutoCloseable {
         .asLong();
   }
 
-  private static boolean has(ChainProbe node, SignedTransaction signed, String status) {
+  private static boolean hasStatus(ChainProbe node, SignedTransaction signed, String status) {
     return node.node()
         .find("/network/alpha/transaction/" + signed.id().hex())
         .filter(answer -> answer.path("status").asText().equals(status))
@@ -289,14 +291,14 @@ public final class RivalSender implements AutoCloseable {
     }
   }
 
-  private void submit(List<SignedTransaction> transfers) throws IOException {
+  private void submitToObserver(List<SignedTransaction> transfers) throws IOException {
     for (List<SignedTransaction> batch : Lists.partition(transfers, BatchBody.MAX_TRANSACTIONS)) {
-      post("batch", BatchBody.encode(batch));
+      tryPost("batch", BatchBody.encode(batch));
     }
   }
 
   /** Returns whether the request succeeded. A forwarded one gets the quota of remote clients. */
-  private boolean post(String route, Bytes body) throws IOException {
+  private boolean tryPost(String route, Bytes body) throws IOException {
     HttpRequest request =
         HttpRequest.newBuilder(observer.rest().resolve("/network/transaction/" + route))
             .timeout(PATIENCE)

@@ -64,10 +64,10 @@ final class RivalTransfers extends Attack {
     }
     List<RivalSender.Target> relays =
         context.arguments().list(RELAYS).stream()
-            .flatMap(name -> target(host, name).stream())
+            .flatMap(name -> findTarget(host, name).stream())
             .toList();
     String victim = context.arguments().text(OBSERVER).orElseThrow();
-    Optional<RivalSender.Target> observer = target(host, victim);
+    Optional<RivalSender.Target> observer = findTarget(host, victim);
     if (relays.isEmpty() || observer.isEmpty()) {
       return;
     }
@@ -89,10 +89,10 @@ final class RivalTransfers extends Attack {
             Thread.ofPlatform()
                 .daemon()
                 .name(name())
-                .start(() -> attack(sender, host, context, victim)));
+                .start(() -> attackUntilInterrupted(sender, host, context, victim)));
   }
 
-  private static Optional<RivalSender.Target> target(ProcessHost host, String name) {
+  private static Optional<RivalSender.Target> findTarget(ProcessHost host, String name) {
     return host.contacts().stream()
         .filter(contact -> contact.name().equals(name))
         .findFirst()
@@ -107,12 +107,13 @@ final class RivalTransfers extends Attack {
                                 url)));
   }
 
-  private static void attack(RivalSender sender, ProcessHost host, Context context, String victim) {
+  private static void attackUntilInterrupted(
+      RivalSender sender, ProcessHost host, Context context, String victim) {
     try (sender) {
       Thread.sleep(Duration.ofSeconds(1)); // paces the attempts while a node is down
-      sender.prepare();
+      sender.fundAndConnect();
       while (true) {
-        sender.strike();
+        sender.sendRivalsAndTwins();
         Thread.sleep(Duration.ofSeconds(1));
         long stuck = sender.countStuckTwins();
         if (stuck > 0) {
@@ -126,7 +127,7 @@ final class RivalTransfers extends Attack {
                       time ->
                           "had a bystander's transfer in a block after " + time.toMillis() + " ms")
                   .orElse("refused a bystander's transfer, or had it in no block after 30 s");
-          host.execute(() -> defence(context, victim, paid.isPresent(), detail));
+          host.execute(() -> recordDefence(context, victim, paid.isPresent(), detail));
         }
       }
     } catch (IOException | InterruptedException | OperatorError ended) {

@@ -32,14 +32,14 @@ final class RotateAgain extends Attack {
   @Override
   public void tick(Context context) {
     if (context.host() instanceof ProcessHost host && asking.compareAndSet(false, true)) {
-      Thread.ofVirtual().name(name()).start(() -> ask(host, context));
+      Thread.ofVirtual().name(name()).start(() -> requestRotation(host, context));
     }
   }
 
-  private void ask(ProcessHost host, Context context) {
+  private void requestRotation(ProcessHost host, Context context) {
     try {
       if (admin.isEmpty()) {
-        admin = Optional.of(AdminFile.node(new HomeLayout(host.home())));
+        admin = Optional.of(AdminFile.adminClient(new HomeLayout(host.home())));
       }
       admin.orElseThrow().post("/v1/admin/validators/rotation", "application/json", Bytes.EMPTY);
       host.execute(() -> context.fired("asks for a new key"));

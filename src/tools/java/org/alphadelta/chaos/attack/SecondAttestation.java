@@ -57,7 +57,7 @@ final class SecondAttestation extends Attack {
       // Only the key that the genesis names can attest it.
       Signer signer =
           new ValidatorKeys(context.host().keys())
-              .in(real.get().committee())
+              .findSignerIn(real.get().committee())
               .orElse(context.host().signer());
       both =
           List.of(
@@ -70,7 +70,7 @@ final class SecondAttestation extends Attack {
     for (String peer : context.host().peers(context.pair())) {
       if (!judged.contains(peer)) {
         PeerMessage lie = new GenesisMessage.Attestations(both);
-        lie(context, peer, context.pair(), lie, "attests two different genesis pairs");
+        sendLie(context, peer, context.pair(), lie, "attests two different genesis pairs");
         context.host().transmit(new Transmission(context.self(), peer, context.pair(), question));
       }
     }
@@ -84,21 +84,22 @@ final class SecondAttestation extends Attack {
         || !(message.content() instanceof GenesisMessage.Attestations(var served, var headers))) {
       return;
     }
-    if (served.stream().map(SignedAttestation::attestation).anyMatch(this::isSecond)) {
+    if (served.stream().map(SignedAttestation::attestation).anyMatch(this::conflictsWithFirst)) {
       judged.add(peer);
-      defence(context, peer, true, "passed on the evidence of a double attestation");
+      recordDefence(context, peer, true, "passed on the evidence of a double attestation");
     } else if (served.contains(both.getFirst())
         && answers.merge(peer, 1, Integer::sum) > MAX_ANSWERS) {
       judged.add(peer);
-      defence(context, peer, false, "still serves the first of two conflicting attestations alone");
+      recordDefence(
+          context, peer, false, "still serves the first of two conflicting attestations alone");
     }
   }
 
   /** A node keeps one proof against each governor, which may come from an earlier lie. */
-  private boolean isSecond(Attestation served) {
+  private boolean conflictsWithFirst(Attestation served) {
     Attestation first = both.getFirst().attestation();
     return served.governor().equals(first.governor())
-        && DoubleAttestation.sameSlot(served.pair(), first.pair())
+        && DoubleAttestation.isSameGeneration(served.pair(), first.pair())
         && !served.equals(first);
   }
 }

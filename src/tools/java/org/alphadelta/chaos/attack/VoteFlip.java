@@ -22,10 +22,10 @@ final class VoteFlip extends GovernanceAttack {
 
   @Override
   void act(Turn turn) {
-    turn.proposal().ifPresent(proposal -> flip(turn, proposal));
+    turn.findFirstProposal().ifPresent(proposal -> gossipChangedVotes(turn, proposal));
   }
 
-  private static void flip(Turn turn, AttackerState.OpenProposal proposal) {
+  private static void gossipChangedVotes(Turn turn, AttackerState.OpenProposal proposal) {
     if (proposal.hasYes()) {
       turn.gossip(
           "votes No after its Yes", List.of(new Payload.CastVote(proposal.id(), Ballot.NO)));

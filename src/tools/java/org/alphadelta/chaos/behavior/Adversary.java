@@ -69,69 +69,71 @@ public final class Adversary implements Interceptor {
 
   /** Starts the ticks. */
   public void start() {
-    host.scheduler().after(0, this::tick);
+    host.scheduler().schedule(0, this::tick);
   }
 
   /** Ends all behaviours and their timers, because the node stops. */
   public void stop() {
     stopped = true;
-    switchRules();
+    startAndEndRules();
   }
 
   private void tick() {
     if (stopped) {
       return;
     }
-    switchRules();
+    startAndEndRules();
     Draws occasion = new Draws(ticks++).of("tick");
     for (Context rule : rules) {
-      if (started.contains(rule) && rule.isLucky(occasion)) {
-        rule.call("tick()", () -> rule.behavior().tick(rule));
+      if (started.contains(rule) && rule.passesChance(occasion)) {
+        rule.runBehaviorCode("tick()", () -> rule.behavior().tick(rule));
       }
     }
-    if (!isRetired()) {
-      host.scheduler().after(TICK_MILLIS, this::tick);
+    if (!isEndedByCalm()) {
+      host.scheduler().schedule(TICK_MILLIS, this::tick);
     }
   }
 
-  private void switchRules() {
+  private void startAndEndRules() {
     for (Context rule : rules) {
       boolean on = !stopped && schedule.isOn(rule.rule());
       if (on && started.add(rule)) {
-        rule.call("start()", () -> rule.behavior().start(rule));
+        rule.runBehaviorCode("start()", () -> rule.behavior().start(rule));
       } else if (!on && started.remove(rule)) {
-        rule.call("end()", () -> rule.behavior().end(rule));
+        rule.runBehaviorCode("end()", () -> rule.behavior().end(rule));
       }
     }
   }
 
   @Override
-  public void sending(Transmission outgoing) {
-    Optional<ChainMemory> memory = outgoing.chain().flatMap(this::memory);
-    memory.ifPresent(known -> follow(known, outgoing));
+  public void onOutgoing(Transmission outgoing) {
+    Optional<ChainMemory> memory = outgoing.chain().flatMap(this::refreshMemory);
+    memory.ifPresent(known -> recordOwnMessage(known, outgoing));
     markWithheld(outgoing, true);
     if (secondCopy && outgoing.position().isPresent() && !isTwinAt(outgoing)) {
       return; // Outside its rule, the second copy only follows the chain.
     }
     memory
-        .filter(known -> secondCopy || !isRetired())
+        .filter(known -> secondCopy || !isEndedByCalm())
         .map(
             known ->
-                filtered(outgoing, m -> known.filter().outgoing(m, outgoing.to(), quorum(known))))
+                filterConsensus(
+                    outgoing, m -> known.filter().filterOutgoing(m, outgoing.to(), quorum(known))))
         .orElse(Optional.of(outgoing))
-        .ifPresent(message -> handle(message, true, passed -> leave(outgoing, passed)));
+        .ifPresent(
+            message -> intercept(message, true, passed -> transmitAfterRules(outgoing, passed)));
   }
 
   /** Sends what the rules have made of a message. It counts as withheld unless it is unchanged. */
-  private void leave(Transmission original, Transmission passed) {
+  private void transmitAfterRules(Transmission original, Transmission passed) {
     markWithheld(original, !passed.equals(original));
     transmit(passed);
   }
 
   @Override
-  public void receiving(Transmission incoming) {
-    see(incoming);
-    handle(incoming, false, this::deliver);
+  public void onIncoming(Transmission incoming) {
+    recordSighting(incoming);
+    intercept(incoming, false, this::deliver);
   }
 
   private boolean isTwinAt(Transmission message) {
@@ -142,38 +144,43 @@ public final class Adversary implements Interceptor {
   private void markWithheld(Transmission own, boolean withheld) {
     if (own.position().isPresent()) {
       own.chain()
-          .flatMap(this::memory)
+          .flatMap(this::refreshMemory)
           .ifPresent(
-              memory -> memory.filter().sent(own.consensus().orElseThrow(), own.to(), withheld));
+              memory ->
+                  memory
+                      .filter()
+                      .recordOwnSignature(own.consensus().orElseThrow(), own.to(), withheld));
     }
   }
 
   /** Learns the height from what the honest node sends. */
-  private void follow(ChainMemory memory, Transmission own) {
+  private void recordOwnMessage(ChainMemory memory, Transmission own) {
     if (own.message() instanceof PeerMessage.ChainStatus status && status.height() > 0) {
-      memory.reached(status.height() + 1);
+      memory.raiseHeight(status.height() + 1);
     }
-    own.position().ifPresent(position -> memory.reached(position.height()));
-    see(own);
+    own.position().ifPresent(position -> memory.raiseHeight(position.height()));
+    recordSighting(own);
   }
 
-  private void see(Transmission transmission) {
+  private void recordSighting(Transmission transmission) {
     Optional<ConsensusMessage> message = transmission.consensus();
     Optional<Roster.Node> sender = host.roster().find(transmission.from());
     if (message.isPresent() && sender.isPresent()) {
       transmission
           .chain()
-          .flatMap(this::memory)
-          .ifPresent(memory -> sender.get().keys().forEach(key -> memory.saw(message.get(), key)));
+          .flatMap(this::refreshMemory)
+          .ifPresent(
+              memory ->
+                  sender.get().keys().forEach(key -> memory.recordSighting(message.get(), key)));
     }
   }
 
-  private void handle(Transmission message, boolean outgoing, Consumer<Transmission> end) {
-    switchRules();
+  private void intercept(Transmission message, boolean outgoing, Consumer<Transmission> end) {
+    startAndEndRules();
     boolean outermost = !handling;
     handling = true;
     try {
-      pass(message, outgoing, end);
+      applyRules(message, outgoing, end);
       while (outermost && !added.isEmpty()) {
         transmit(added.remove());
       }
@@ -183,12 +190,12 @@ public final class Adversary implements Interceptor {
   }
 
   /** Gives a message to each rule that applies, and what is left of it to {@code end}. */
-  private void pass(Transmission original, boolean outgoing, Consumer<Transmission> end) {
+  private void applyRules(Transmission original, boolean outgoing, Consumer<Transmission> end) {
     Transmission current = original;
     long delayMillis = 0;
     for (Context rule : rules) {
       if (applies(rule, original)) {
-        Message message = offer(rule, current, outgoing);
+        Message message = callBehavior(rule, current, outgoing);
         if (message.isDropped()) {
           return;
         }
@@ -201,7 +208,7 @@ public final class Adversary implements Interceptor {
       end.accept(result);
     } else {
       host.scheduler()
-          .after(
+          .schedule(
               delayMillis,
               () -> {
                 if (!stopped) {
@@ -222,39 +229,42 @@ public final class Adversary implements Interceptor {
     ChainName chain = message.chain().orElse(ChainName.ALPHA);
     long height = message.consensus().map(ConsensusMessage::height).orElse(schedule.height(chain));
     Draws kind = new Draws(message.kind().ordinal());
-    return rule.isLucky(kind.of(chain.ordinal()).of(height).of(message.round().orElse(-1)));
+    return rule.passesChance(kind.of(chain.ordinal()).of(height).of(message.round().orElse(-1)));
   }
 
-  private static Message offer(Context rule, Transmission before, boolean outgoing) {
+  private static Message callBehavior(Context rule, Transmission before, boolean outgoing) {
     Message message =
         new Message(
             before, outgoing ? before.to() : before.from(), before.chain().flatMap(rule::chain));
     if (outgoing) {
-      rule.call("sending()", () -> rule.behavior().sending(message, rule));
+      rule.runBehaviorCode("sending()", () -> rule.behavior().sending(message, rule));
     } else {
-      rule.call("receiving()", () -> rule.behavior().receiving(message, rule));
+      rule.runBehaviorCode("receiving()", () -> rule.behavior().receiving(message, rule));
     }
     Transmission after = message.transmission();
     if (message.isDropped()) {
-      rule.fired((outgoing ? "withholds " : "ignores ") + Wording.of(before), before);
+      rule.fired((outgoing ? "withholds " : "ignores ") + Wording.describe(before), before);
     } else if (message.isReplaced()) {
-      rule.fired((outgoing ? "forges " : "pretends to receive ") + Wording.of(after), after);
+      rule.fired((outgoing ? "forges " : "pretends to receive ") + Wording.describe(after), after);
     } else if (message.delayMillis() > 0) {
-      rule.fired("delays " + Wording.of(after) + " by " + message.delayMillis() + " ms", after);
+      rule.fired(
+          "delays " + Wording.describe(after) + " by " + message.delayMillis() + " ms", after);
     }
     return message;
   }
 
   private void transmit(Transmission outgoing) {
-    see(outgoing);
+    recordSighting(outgoing);
     host.transmit(outgoing);
   }
 
   private void deliver(Transmission incoming) {
     incoming
         .chain()
-        .flatMap(this::memory)
-        .map(memory -> filtered(incoming, m -> memory.filter().incoming(m, quorum(memory))))
+        .flatMap(this::refreshMemory)
+        .map(
+            memory ->
+                filterConsensus(incoming, m -> memory.filter().filterIncoming(m, quorum(memory))))
         .orElse(Optional.of(incoming))
         .ifPresent(host::deliver);
   }
@@ -263,7 +273,7 @@ public final class Adversary implements Interceptor {
     return (int) Quorum.agreementNeeded(memory.committee().size());
   }
 
-  private static Optional<Transmission> filtered(
+  private static Optional<Transmission> filterConsensus(
       Transmission transmission, Function<ConsensusMessage, Optional<ConsensusMessage>> filter) {
     return transmission.message() instanceof PeerMessage.ConsensusFrame frame
         ? filter
@@ -272,12 +282,12 @@ public final class Adversary implements Interceptor {
                 kept ->
                     kept.equals(frame.message())
                         ? transmission
-                        : transmission.carrying(
+                        : transmission.withMessage(
                             new PeerMessage.ConsensusFrame(frame.chain(), kept)))
         : Optional.of(transmission);
   }
 
-  void add(Transmission message) {
+  void sendAdditional(Transmission message) {
     if (handling) {
       added.add(message);
     } else {
@@ -285,7 +295,7 @@ public final class Adversary implements Interceptor {
     }
   }
 
-  Optional<ChainMemory> memory(ChainName chain) {
+  Optional<ChainMemory> refreshMemory(ChainName chain) {
     if (!memories.containsKey(chain)) {
       host.genesis(chain.pair())
           .map(
@@ -296,10 +306,11 @@ public final class Adversary implements Interceptor {
           .ifPresent(memory -> memories.put(chain, memory));
     }
     Optional<ChainMemory> memory = Optional.ofNullable(memories.get(chain));
-    memory.ifPresent(known -> known.reached(schedule.height(chain)));
+    memory.ifPresent(known -> known.raiseHeight(schedule.height(chain)));
     if (scenario.isLife() && memory.isPresent()) {
-      host.keys().forEach(memory.get()::hold);
-      host.committees(chain).ifPresent(all -> memory.get().follow(all.at(memory.get().height())));
+      host.keys().forEach(memory.get()::addKey);
+      host.committees(chain)
+          .ifPresent(all -> memory.get().updateCommittee(all.at(memory.get().height())));
     }
     return memory;
   }
@@ -309,7 +320,7 @@ public final class Adversary implements Interceptor {
   }
 
   /** Returns whether the calm period has ended all behaviours of this node. */
-  private boolean isRetired() {
+  private boolean isEndedByCalm() {
     return schedule.isCalm() && rules.stream().noneMatch(rule -> rule.rule().outlastsCalm());
   }
 

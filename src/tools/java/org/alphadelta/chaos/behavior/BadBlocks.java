@@ -25,24 +25,25 @@ abstract class BadBlocks extends BuiltIn {
   @Override
   public final void sending(Message message, Context context) {
     if (message.content() instanceof PeerMessage.BlocksResponse response && message.hasChain()) {
-      certify(response, message, context);
+      serveCertifiedBadBlock(response, message, context);
     }
     Optional<Block> bad = message.block().map(block -> spoil(block, context));
     if (bad.isPresent()) {
       int round = message.proposal().orElseThrow().round();
-      spoiled.first(message.chain(), bad.get().height(), round);
-      substitute(message, round, bad.get());
+      spoiled.tryMark(message.chain(), bad.get().height(), round);
+      replaceProposalAndVote(message, round, bad.get());
     }
     message
         .vote()
-        .filter(vote -> spoiled.has(message.chain(), vote.height(), vote.round()))
+        .filter(vote -> spoiled.isMarked(message.chain(), vote.height(), vote.round()))
         .ifPresent(vote -> message.drop());
   }
 
   /**
    * A validator that is the whole committee needs no prevotes, and serves the bad block as final.
    */
-  private void certify(PeerMessage.BlocksResponse response, Message message, Context context) {
+  private void serveCertifiedBadBlock(
+      PeerMessage.BlocksResponse response, Message message, Context context) {
     Forger forger = message.chain().forger();
     List<PublicKey> alone = List.of(forger.key());
     if (message.chain().committee().keys().equals(alone)) {

@@ -30,7 +30,8 @@ final class BadCompact extends BuiltIn {
           .ifPresent(
               block -> {
                 message.replace(
-                    new CompactMessage.CompactBody(message.chain().name().kind(), wrong(block)));
+                    new CompactMessage.CompactBody(
+                        message.chain().name().kind(), withUnknownShortId(block)));
                 message.chain().send(message.peer(), whole.withoutBody());
               });
     }
@@ -52,7 +53,7 @@ final class BadCompact extends BuiltIn {
             });
   }
 
-  private static CompactBlock wrong(Block block) {
+  private static CompactBlock withUnknownShortId(Block block) {
     return new CompactBlock(
         block.header(),
         Bytes.of(new byte[CompactBlock.SALT_BYTES]),

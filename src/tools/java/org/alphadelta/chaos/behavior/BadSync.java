@@ -46,7 +46,7 @@ final class BadSync extends BuiltIn {
               ? chain.height() + 2 + draws.of("near").below(1_000)
               : Long.MAX_VALUE - draws.of("far").below(9);
       var lie = new PeerMessage.ChainStatus(chain.name().kind(), claim, Forger.wrongHash(), 0);
-      Targets.forRefused(context, chain)
+      Targets.findPeerForInvalidMessage(context, chain)
           .ifPresent(peer -> context.send(peer, chain.name().pair(), lie));
     }
   }
@@ -62,7 +62,7 @@ final class BadSync extends BuiltIn {
       message.drop();
     } else {
       List<CommittedBlock> lie =
-          truth.isEmpty() ? invented(message.chain(), draws) : spoiled(truth, draws);
+          truth.isEmpty() ? forgeNextBlock(message.chain(), draws) : corruptBlocks(truth, draws);
       message.replace(
           new PeerMessage.BlocksResponse(
               response.chain(), lie.stream().map(CommittedBlock::canonical).toList()));
@@ -73,13 +73,13 @@ final class BadSync extends BuiltIn {
    * Returns nothing, or the blocks with a gap, with one that nothing proves, or with too few
    * certificates. The last lie is harmless unless it hides a certificate that a block needs.
    */
-  private static List<CommittedBlock> spoiled(List<CommittedBlock> truth, Draws draws) {
+  private static List<CommittedBlock> corruptBlocks(List<CommittedBlock> truth, Draws draws) {
     List<CommittedBlock> blocks = new ArrayList<>(truth);
     int lie = draws.below(8);
     if (lie >= 5) {
       blocks
           .subList(0, Math.max(1, truth.size() - 1))
-          .replaceAll(one -> CommittedBlock.linked(one.block()));
+          .replaceAll(one -> CommittedBlock.withoutCertificate(one.block()));
     }
     int at = draws.of("at").below(truth.size());
     Block block = truth.get(at).block();
@@ -97,8 +97,9 @@ final class BadSync extends BuiltIn {
       case 0 -> blocks.clear();
       case 1 -> blocks.remove(at);
       case 2 ->
-          blocks.set(at, certified(block, round, signatures.subList(0, signatures.size() / 2)));
-      case 3 -> blocks.set(at, certified(rival, round, signatures));
+          blocks.set(
+              at, withCertificate(block, round, signatures.subList(0, signatures.size() / 2)));
+      case 3 -> blocks.set(at, withCertificate(rival, round, signatures));
       case 4 -> blocks.set(at, new CommittedBlock(at == truth.size() - 1 ? rival : block, last));
       case 5 -> blocks.set(at, new CommittedBlock(rival, blocks.get(at).certificate()));
       case 6 ->
@@ -112,14 +113,14 @@ final class BadSync extends BuiltIn {
   }
 
   /** Returns a block for the undecided height, which only this node has precommitted. */
-  private static List<CommittedBlock> invented(Chain chain, Draws draws) {
+  private static List<CommittedBlock> forgeNextBlock(Chain chain, Draws draws) {
     Optional<Block> block =
-        proposed(chain, chain.height())
+        findProposedBlock(chain, chain.height())
             .map(Forger::another)
             .or(
                 () ->
-                    proposed(chain, chain.height() - 1)
-                        .map(last -> chain.successor(last, last.header().proposer())));
+                    findProposedBlock(chain, chain.height() - 1)
+                        .map(last -> chain.forgeSuccessor(last, last.header().proposer())));
     if (block.isEmpty()) {
       return List.of();
     }
@@ -131,13 +132,14 @@ final class BadSync extends BuiltIn {
             block.get(), Optional.of(chain.forger().forgedCommit(block.get().header(), names))));
   }
 
-  private static Optional<Block> proposed(Chain chain, long height) {
+  private static Optional<Block> findProposedBlock(Chain chain, long height) {
     return chain.seen().proposals(height).reversed().stream()
         .flatMap(proposal -> chain.seen().block(height, proposal.value()).stream())
         .findFirst();
   }
 
-  private static CommittedBlock certified(Block block, int round, List<VoteSignature> signatures) {
+  private static CommittedBlock withCertificate(
+      Block block, int round, List<VoteSignature> signatures) {
     return new CommittedBlock(
         block, Optional.of(CommitCertificate.of(block.height(), round, block.hash(), signatures)));
   }

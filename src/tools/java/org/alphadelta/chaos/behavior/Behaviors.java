@@ -56,7 +56,7 @@ public final class Behaviors {
   }
 
   /** Returns the attacks on changes of the committee. They run only in the simulator. */
-  public static Behaviors changes() {
+  public static Behaviors keyAttacks() {
     return NONE.and(KeyAttacks.DepartedKey::new).and(KeyAttacks.BothKeys::new);
   }
 
@@ -86,7 +86,7 @@ public final class Behaviors {
    */
   public Behaviors and(Supplier<? extends Behavior> factory) {
     Behavior sample = factory.get();
-    Kind kind = new Kind(entry(sample), sample.getClass().getName(), factory);
+    Kind kind = new Kind(toCatalogEntry(sample), sample.getClass().getName(), factory);
     if (!NAME.matcher(kind.entry().name()).matches()) {
       throw OperatorError.usage(
           "The behaviour %s has the name '%s'. Let name() return lower-case words with hyphens, such as 'late-precommits'."
@@ -132,7 +132,7 @@ public final class Behaviors {
     return kind.factory().get();
   }
 
-  private static CatalogEntry entry(Behavior behavior) {
+  private static CatalogEntry toCatalogEntry(Behavior behavior) {
     try {
       return new CatalogEntry(
           Objects.requireNonNull(behavior.name(), "name() returned null"),

@@ -49,7 +49,7 @@ public abstract class BuiltIn implements Behavior {
   }
 
   /** Sends a prevote and a precommit for a block at once, without a polka and whatever the lock. */
-  static void support(Chain chain, String peer, long height, int round, Hash value) {
+  static void sendVotesFor(Chain chain, String peer, long height, int round, Hash value) {
     for (VoteType type : VoteType.values()) {
       chain.send(peer, chain.forger().vote(type, height, round, Optional.of(value)));
     }
@@ -58,13 +58,13 @@ public abstract class BuiltIn implements Behavior {
   /**
    * Proposes another block in the place of the node's own, and supports it towards the same peer.
    */
-  static void substitute(Message message, int round, Block block) {
+  static void replaceProposalAndVote(Message message, int round, Block block) {
     message.replace(message.chain().forger().proposal(round, block));
-    support(message.chain(), message.peer(), block.height(), round, block.hash());
+    sendVotesFor(message.chain(), message.peer(), block.height(), round, block.hash());
   }
 
   /** Returns a value that conflicts with a vote: nil for a block, and a block for nil. */
-  static Optional<Hash> opposite(Chain chain, Vote vote) {
+  static Optional<Hash> conflictingValue(Chain chain, Vote vote) {
     return vote.value().isPresent()
         ? Optional.empty()
         : Optional.of(
@@ -75,14 +75,15 @@ public abstract class BuiltIn implements Behavior {
   }
 
   /** Empties an answer to a peer's query, so that it helps nobody to learn of a polka. */
-  static void forgetAnswer(Message message) {
+  static void clearHeightAnswer(Message message) {
     if (message.consensus().orElse(null) instanceof HeightAnswer answer) {
       message.replace(new HeightAnswer(answer.height(), List.of(), List.of(), List.of()));
     }
   }
 
   /** Returns the first round from {@code round} on in which a node proposes, if it ever does. */
-  protected static OptionalInt turnOf(Chain chain, Predicate<String> node, long height, int round) {
+  protected static OptionalInt findProposerRound(
+      Chain chain, Predicate<String> node, long height, int round) {
     return IntStream.range(0, chain.committee().size())
         .map(later -> round + later)
         .filter(turn -> turn >= 0 && node.test(chain.proposer(height, turn)))

@@ -106,7 +106,7 @@ public final class Chain {
   /**
    * Returns an empty block that could follow this one. It is invalid if the node is too far behind.
    */
-  Block successor(Block parent, PublicKey proposer) {
+  Block forgeSuccessor(Block parent, PublicKey proposer) {
     BlockTree ancestors =
         context
             .host()

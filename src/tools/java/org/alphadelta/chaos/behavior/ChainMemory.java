@@ -35,13 +35,13 @@ final class ChainMemory {
   }
 
   /** Adds a key of the node, unless it is known. */
-  void hold(Signer key) {
+  void addKey(Signer key) {
     if (forgers.stream().noneMatch(one -> one.key().equals(key.publicKey()))) {
       forgers.add(new Forger(forger.chain(), key));
     }
   }
 
-  void follow(Committee next) {
+  void updateCommittee(Committee next) {
     committee = next;
     forger = forgers.stream().filter(one -> next.contains(one.key())).findFirst().orElse(forger);
   }
@@ -62,11 +62,11 @@ final class ChainMemory {
     return height;
   }
 
-  void reached(long other) {
+  void raiseHeight(long other) {
     height = Math.max(height, other);
   }
 
-  void saw(ConsensusMessage message, PublicKey sender) {
+  void recordSighting(ConsensusMessage message, PublicKey sender) {
     sightings.add(message, sender, height);
   }
 }

@@ -94,7 +94,7 @@ public final class Context {
   /** Returns any chain, or empty if the node does not know its genesis yet. */
   public Optional<Chain> chain(ChainName name) {
     return adversary
-        .memory(name)
+        .refreshMemory(name)
         .map(memory -> chains.computeIfAbsent(name, any -> new Chain(this, name, memory)));
   }
 
@@ -102,8 +102,8 @@ public final class Context {
   public void send(String peer, PairName pair, PeerMessage message) {
     if (host().peers(pair).contains(peer)) {
       Transmission added = new Transmission(self(), peer, pair, message);
-      fired("adds " + Wording.of(added), added);
-      adversary.add(added);
+      fired("adds " + Wording.describe(added), added);
+      adversary.sendAdditional(added);
     }
   }
 
@@ -111,12 +111,12 @@ public final class Context {
   public void after(Duration time, Runnable action) {
     host()
         .scheduler()
-        .after(
+        .schedule(
             Math.max(inTimer ? 1 : 0, time.toMillis()),
             () -> {
               if (adversary.mayAttack(rule())) {
                 inTimer = true;
-                call("a timer", action);
+                runBehaviorCode("a timer", action);
                 inTimer = false;
               }
             });
@@ -141,12 +141,12 @@ public final class Context {
   }
 
   /** Returns whether the rule's chance lets it act on the occasion that the draws stand for. */
-  boolean isLucky(Draws occasion) {
+  boolean passesChance(Draws occasion) {
     return draws.of(occasion.state()).chance(rule.chance());
   }
 
   /** Runs the behaviour's code, and turns its failure into one clear message. */
-  void call(String place, Runnable code) {
+  void runBehaviorCode(String place, Runnable code) {
     try {
       code.run();
     } catch (OperatorError e) {

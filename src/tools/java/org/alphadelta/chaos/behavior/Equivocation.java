@@ -46,11 +46,12 @@ abstract class Equivocation extends BuiltIn {
     }
     BlockProposal proposal = message.proposal().get();
     Chain chain = message.chain();
-    Optional<Block> block = original(chain, proposal.height(), proposal.round());
-    if (block.isPresent() && supported.first(chain, proposal.height(), proposal.round())) {
+    Optional<Block> block = findOriginalBlock(chain, proposal.height(), proposal.round());
+    if (block.isPresent() && supported.tryMark(chain, proposal.height(), proposal.round())) {
       for (String peer : chain.peers()) {
-        Hash value = version(block.get(), Targets.sideOf(sides(context, chain), peer)).hash();
-        support(chain, peer, proposal.height(), proposal.round(), value);
+        Hash value =
+            blockForSide(block.get(), Targets.sideOf(honestSides(context, chain), peer)).hash();
+        sendVotesFor(chain, peer, proposal.height(), proposal.round(), value);
       }
     }
   }
@@ -58,7 +59,7 @@ abstract class Equivocation extends BuiltIn {
   /**
    * Returns the honest members of the sides. The largest side comes first and gets the original.
    */
-  private static List<List<String>> sides(Context context, Chain chain) {
+  private static List<List<String>> honestSides(Context context, Chain chain) {
     return Targets.sides(context, chain).stream()
         .map(side -> side.stream().filter(context.roster()::isHonest).sorted().toList())
         .filter(side -> !side.isEmpty())
@@ -69,7 +70,7 @@ abstract class Equivocation extends BuiltIn {
   }
 
   /** Returns the original block of a round for which the proposer has signed several. */
-  private static Optional<Block> original(Chain chain, long height, int round) {
+  private static Optional<Block> findOriginalBlock(Chain chain, long height, int round) {
     if (chain.committee().isEmpty()) {
       return Optional.empty(); // An upgrade has ended the chain, but keys that left may propose.
     }
@@ -84,7 +85,7 @@ abstract class Equivocation extends BuiltIn {
         : versions.stream().min(Comparator.comparingLong(block -> block.header().timeMillis()));
   }
 
-  private static Block version(Block original, int side) {
+  private static Block blockForSide(Block original, int side) {
     return Forger.withTime(original, original.header().timeMillis() + side);
   }
 
@@ -107,34 +108,37 @@ abstract class Equivocation extends BuiltIn {
 
     @Override
     public void sending(Message message, Context context) {
-      message.block().ifPresent(block -> propose(message, context, block));
+      message.block().ifPresent(block -> equivocateProposal(message, context, block));
       if (message.vote().isPresent()) {
         Vote vote = message.vote().get();
         Chain chain = message.chain();
-        original(chain, vote.height(), vote.round())
-            .map(block -> version(block, Targets.sideOf(sides(context, chain), message.peer())))
+        findOriginalBlock(chain, vote.height(), vote.round())
+            .map(
+                block ->
+                    blockForSide(
+                        block, Targets.sideOf(honestSides(context, chain), message.peer())))
             .ifPresent(own -> message.replace(chain.forger().vote(vote, Optional.of(own.hash()))));
       }
     }
 
-    private static void propose(Message message, Context context, Block block) {
+    private static void equivocateProposal(Message message, Context context, Block block) {
       Chain chain = message.chain();
       String peer = message.peer();
       int round = message.proposal().orElseThrow().round();
-      List<List<String>> sides = sides(context, chain);
+      List<List<String>> sides = honestSides(context, chain);
       int side = Targets.sideOf(sides, peer);
       if (side > 0) {
-        message.replace(chain.forger().proposal(round, version(block, side)));
+        message.replace(chain.forger().proposal(round, blockForSide(block, side)));
       }
       if (chain.accomplices().contains(peer)) {
-        chain.send(peer, chain.forger().proposal(round, version(block, 1)));
+        chain.send(peer, chain.forger().proposal(round, blockForSide(block, 1)));
       } else if (isWitness(context, message, sides, block.height())) {
         // Without its block, this proposal proves the offence but cannot win the witness's prevote.
         SignedProposal other =
-            chain.forger().proposal(round, version(block, side == 0 ? 1 : 0)).proposal();
+            chain.forger().proposal(round, blockForSide(block, side == 0 ? 1 : 0)).proposal();
         chain.send(peer, new ProposalMessage(other, Optional.empty()));
       }
-      support(chain, peer, block.height(), round, version(block, side).hash());
+      sendVotesFor(chain, peer, block.height(), round, blockForSide(block, side).hash());
     }
   }
 
@@ -154,26 +158,26 @@ abstract class Equivocation extends BuiltIn {
 
     @Override
     public void sending(Message message, Context context) {
-      message.vote().ifPresent(vote -> vote(message, context, vote));
-      message.block().ifPresent(block -> fork(message, context, block));
+      message.vote().ifPresent(vote -> equivocateVote(message, context, vote));
+      message.block().ifPresent(block -> attemptFork(message, context, block));
     }
 
     @Override
     public void receiving(Message message, Context context) {
       super.receiving(message, context);
-      message.block().ifPresent(block -> fork(message, context, block));
+      message.block().ifPresent(block -> attemptFork(message, context, block));
     }
 
-    private static void vote(Message message, Context context, Vote vote) {
+    private static void equivocateVote(Message message, Context context, Vote vote) {
       Chain chain = message.chain();
-      List<List<String>> sides = sides(context, chain);
+      List<List<String>> sides = honestSides(context, chain);
       int side = Targets.sideOf(sides, message.peer());
-      Optional<Block> original = original(chain, vote.height(), vote.round());
+      Optional<Block> original = findOriginalBlock(chain, vote.height(), vote.round());
       Optional<Hash> first = vote.value();
-      Optional<Hash> second = opposite(chain, vote);
+      Optional<Hash> second = conflictingValue(chain, vote);
       if (original.isPresent()) {
-        first = Optional.of(version(original.get(), side).hash());
-        second = Optional.of(version(original.get(), side == 0 ? 1 : 0).hash());
+        first = Optional.of(blockForSide(original.get(), side).hash());
+        second = Optional.of(blockForSide(original.get(), side == 0 ? 1 : 0).hash());
       } else if (context.roster().isHonest(message.peer())
           && isLiedTo(context, chain, vote, side)) {
         first = second;
@@ -198,7 +202,7 @@ abstract class Equivocation extends BuiltIn {
 
     private static boolean canFork(Chain chain) {
       int size = chain.committee().size();
-      return Quorum.oneHonest(size - chain.honestValidators().size(), size);
+      return Quorum.exceedsOneThird(size - chain.honestValidators().size(), size);
     }
 
     /**
@@ -206,7 +210,7 @@ abstract class Equivocation extends BuiltIn {
      * round's block, the equivocators lead the other sides into a later round of their own, and
      * decide a rival block there.
      */
-    private void fork(Message message, Context context, Block block) {
+    private void attemptFork(Message message, Context context, Block block) {
       Chain chain = message.chain();
       int round = message.proposal().orElseThrow().round();
       List<String> plotters =
@@ -216,23 +220,23 @@ abstract class Equivocation extends BuiltIn {
               .distinct()
               .toList();
       if (round > 0
-          || !Quorum.oneHonest(plotters.size(), chain.committee().size())
+          || !Quorum.exceedsOneThird(plotters.size(), chain.committee().size())
           || context.scenario().rules().stream()
               .anyMatch(rule -> rule.does().equals("equivocate-proposals"))
-          || !forked.first(chain, block.height(), round)) {
+          || !forked.tryMark(chain, block.height(), round)) {
         return;
       }
-      int turn = turnOf(chain, plotters::contains, block.height(), 1).orElse(1);
+      int turn = findProposerRound(chain, plotters::contains, block.height(), 1).orElse(1);
       Block rival = Forger.another(block);
       for (String peer : chain.honestValidators()) {
-        if (Targets.sideOf(sides(context, chain), peer) == 0) {
-          support(chain, peer, block.height(), 0, block.hash());
+        if (Targets.sideOf(honestSides(context, chain), peer) == 0) {
+          sendVotesFor(chain, peer, block.height(), 0, block.hash());
           continue;
         }
         for (VoteType type : VoteType.values()) {
           chain.send(peer, chain.forger().vote(type, block.height(), 0, Optional.empty()));
         }
-        support(chain, peer, block.height(), turn, rival.hash());
+        sendVotesFor(chain, peer, block.height(), turn, rival.hash());
         if (chain.proposer(block.height(), turn).equals(context.self())) {
           for (Duration delay : PROPOSAL_DELAYS) {
             context.after(delay, () -> chain.send(peer, chain.forger().proposal(turn, rival)));

@@ -26,38 +26,41 @@ final class FakePolka extends BuiltIn {
   /** Attacks a new block at once, before the honest validators have counted its prevotes. */
   @Override
   public void receiving(Message message, Context context) {
-    message.proposal().ifPresent(proposal -> attack(message, context, proposal));
+    message.proposal().ifPresent(proposal -> sendForgedPolka(message, context, proposal));
   }
 
   @Override
   public void sending(Message message, Context context) {
     Optional<BlockProposal> own = message.proposal();
     if (own.isPresent() && own.get().round() == 0) {
-      attack(message, context, own.get());
+      sendForgedPolka(message, context, own.get());
     } else if (message.block().isPresent()) {
-      pretend(message, context, own.orElseThrow().round(), Forger.another(message.block().get()));
+      forgeReproposal(
+          message, context, own.orElseThrow().round(), Forger.another(message.block().get()));
     }
     message
         .vote()
         .filter(
             vote ->
-                pretended.has(message.chain(), vote.height(), vote.round())
-                    || LockAttacks.helpsReproposal(message.chain(), vote))
+                pretended.isMarked(message.chain(), vote.height(), vote.round())
+                    || LockAttacks.isForReproposal(message.chain(), vote))
         .ifPresent(vote -> message.drop());
   }
 
-  private void attack(Message message, Context context, BlockProposal proposal) {
+  private void sendForgedPolka(Message message, Context context, BlockProposal proposal) {
     Chain chain = message.chain();
-    Optional<String> target = Targets.forRefused(context, chain);
+    Optional<String> target = Targets.findPeerForInvalidMessage(context, chain);
     long height = proposal.height();
-    if (target.isEmpty() || !attacked.first(chain, height, proposal.round())) {
+    if (target.isEmpty() || !attacked.tryMark(chain, height, proposal.round())) {
       return;
     }
     Draws draws = context.draws().of(height).of(proposal.round());
-    OptionalInt turn = turnOf(chain, context.self()::equals, height, proposal.round() + 1);
+    OptionalInt turn =
+        findProposerRound(chain, context.self()::equals, height, proposal.round() + 1);
     Optional<Block> rival = message.block().map(Forger::another);
     if (turn.isPresent() && rival.isPresent() && draws.of("proposes").below(3) == 0) {
-      PolkaCertificate polka = forged(chain, draws, height, proposal.round(), rival.get().hash());
+      PolkaCertificate polka =
+          forgePolka(chain, draws, height, proposal.round(), rival.get().hash());
       chain.send(
           target.get(),
           chain
@@ -66,25 +69,25 @@ final class FakePolka extends BuiltIn {
     } else {
       chain.send(
           target.get(),
-          new PolkaMessage(forged(chain, draws, height, proposal.round(), proposal.value())));
+          new PolkaMessage(forgePolka(chain, draws, height, proposal.round(), proposal.value())));
     }
   }
 
   /** Proposes a new block as if it had had a polka. The polka is forged or missing. */
-  private void pretend(Message message, Context context, int round, Block fresh) {
+  private void forgeReproposal(Message message, Context context, int round, Block fresh) {
     Chain chain = message.chain();
     Draws draws = context.draws().of(fresh.height()).of(round);
     int validRound = draws.of("valid round").below(round);
     Optional<PolkaCertificate> polka =
         draws.of("shown").chance(0.5)
-            ? Optional.of(forged(chain, draws, fresh.height(), validRound, fresh.hash()))
+            ? Optional.of(forgePolka(chain, draws, fresh.height(), validRound, fresh.hash()))
             : Optional.empty();
-    pretended.first(chain, fresh.height(), round);
+    pretended.tryMark(chain, fresh.height(), round);
     message.replace(chain.forger().reproposal(round, fresh, validRound, polka));
-    support(chain, message.peer(), fresh.height(), round, fresh.hash());
+    sendVotesFor(chain, message.peer(), fresh.height(), round, fresh.hash());
   }
 
-  private static PolkaCertificate forged(
+  private static PolkaCertificate forgePolka(
       Chain chain, Draws draws, long height, int round, Hash value) {
     List<PublicKey> names = new ArrayList<>(chain.committee().keys());
     switch (names.isEmpty() ? 0 : draws.of("flaw").below(3)) {

@@ -115,7 +115,7 @@ public final class Forger {
   /** Returns an invalid polka, which repeats this node's prevote under each of the given keys. */
   public PolkaCertificate forgedPolka(long height, int round, Hash value, List<PublicKey> names) {
     VoteMessage own = vote(VoteType.PREVOTE, height, round, Optional.of(value));
-    return PolkaCertificate.of(height, round, value, repeated(own, names));
+    return PolkaCertificate.of(height, round, value, repeatSignature(own, names));
   }
 
   /**
@@ -124,10 +124,10 @@ public final class Forger {
    */
   public CommitCertificate forgedCommit(Header header, List<PublicKey> names) {
     VoteMessage own = vote(VoteType.PRECOMMIT, header.height(), 0, Optional.of(header.hash()));
-    return CommitCertificate.of(header.height(), 0, header.hash(), repeated(own, names));
+    return CommitCertificate.of(header.height(), 0, header.hash(), repeatSignature(own, names));
   }
 
-  private static List<VoteSignature> repeated(VoteMessage own, List<PublicKey> names) {
+  private static List<VoteSignature> repeatSignature(VoteMessage own, List<PublicKey> names) {
     Signature signature = own.vote().signature();
     return names.stream().distinct().map(name -> new VoteSignature(name, signature)).toList();
   }
@@ -139,13 +139,13 @@ public final class Forger {
 
   /** Returns the block with another timestamp, in milliseconds since the Unix epoch. */
   public static Block withTime(Block block, long timeMillis) {
-    return with(block, timeMillis, block.header().anchor());
+    return withTimeAndAnchor(block, timeMillis, block.header().anchor());
   }
 
   /** Returns copies of a valid block that each break one rule. */
   static List<Block> invalidCopies(Block block) {
     return Stream.of(Flaw.values())
-        .map(flaw -> new Block(flaw.in(block.header()), block.transactions()))
+        .map(flaw -> new Block(flaw.applyTo(block.header()), block.transactions()))
         .filter(copy -> !copy.equals(block))
         .toList();
   }
@@ -162,7 +162,7 @@ public final class Forger {
     EPOCH,
     ANCESTORS;
 
-    Header in(Header h) {
+    Header applyTo(Header h) {
       return new Header(
           h.chain(),
           h.height(),
@@ -183,12 +183,12 @@ public final class Forger {
 
   /** Returns the block with a wrong state root, which makes it invalid. */
   public static Block withWrongState(Block block) {
-    return new Block(Flaw.STATE.in(block.header()), block.transactions());
+    return new Block(Flaw.STATE.applyTo(block.header()), block.transactions());
   }
 
   /** Returns a Delta block that refers to another Alpha block. */
   public static Block withAnchor(Block block, BlockId anchor) {
-    return with(block, block.header().timeMillis(), Optional.of(anchor));
+    return withTimeAndAnchor(block, block.header().timeMillis(), Optional.of(anchor));
   }
 
   /**
@@ -217,7 +217,7 @@ public final class Forger {
         List.of());
   }
 
-  private static Block with(Block block, long timeMillis, Optional<BlockId> anchor) {
+  private static Block withTimeAndAnchor(Block block, long timeMillis, Optional<BlockId> anchor) {
     Header h = block.header();
     return new Block(
         new Header(

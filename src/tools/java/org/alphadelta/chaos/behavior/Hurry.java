@@ -19,7 +19,7 @@ final class Hurry extends BuiltIn {
     message
         .transmission()
         .position()
-        .filter(at -> at.round() == 0 && hurried.has(message.chain(), at.height(), 0))
+        .filter(at -> at.round() == 0 && hurried.isMarked(message.chain(), at.height(), 0))
         .ifPresent(at -> message.drop());
     message
         .vote()
@@ -32,13 +32,13 @@ final class Hurry extends BuiltIn {
         .flatMap(
             vote ->
                 vote.value().flatMap(value -> message.chain().seen().block(vote.height(), value)))
-        .filter(parent -> hurried.first(message.chain(), parent.height() + 1, 0))
-        .ifPresent(parent -> propose(message.chain(), parent));
+        .filter(parent -> hurried.tryMark(message.chain(), parent.height() + 1, 0))
+        .ifPresent(parent -> proposeSuccessor(message.chain(), parent));
   }
 
-  private static void propose(Chain chain, Block parent) {
-    Block block = chain.successor(parent, chain.forger().key());
+  private static void proposeSuccessor(Chain chain, Block parent) {
+    Block block = chain.forgeSuccessor(parent, chain.forger().key());
     chain.broadcast(chain.forger().proposal(0, block));
-    chain.peers().forEach(peer -> support(chain, peer, block.height(), 0, block.hash()));
+    chain.peers().forEach(peer -> sendVotesFor(chain, peer, block.height(), 0, block.hash()));
   }
 }

@@ -48,21 +48,22 @@ abstract class Injection extends BuiltIn {
    *
    * @return false to be called again with the round's next vote
    */
-  abstract boolean attack(Chain chain, Vote seen, Context context);
+  abstract boolean tryAttackRound(Chain chain, Vote seen, Context context);
 
   @Override
   public void receiving(Message message, Context context) {
     Optional<Vote> vote = message.vote().filter(any -> context.roster().isHonest(message.peer()));
     if (vote.isPresent()
-        && !attacked.has(message.chain(), vote.get().height(), vote.get().round())
-        && attack(message.chain(), vote.get(), context)) {
-      attacked.first(message.chain(), vote.get().height(), vote.get().round());
+        && !attacked.isMarked(message.chain(), vote.get().height(), vote.get().round())
+        && tryAttackRound(message.chain(), vote.get(), context)) {
+      attacked.tryMark(message.chain(), vote.get().height(), vote.get().round());
     }
   }
 
   /** Sends a message that will be refused. Returns false if the peer whose turn it is, is away. */
-  private static boolean provoke(Chain chain, Context context, Supplier<ConsensusMessage> message) {
-    Optional<String> target = Targets.forRefused(context, chain);
+  private static boolean trySendInvalid(
+      Chain chain, Context context, Supplier<ConsensusMessage> message) {
+    Optional<String> target = Targets.findPeerForInvalidMessage(context, chain);
     target.ifPresent(peer -> chain.send(peer, message.get()));
     return target.isPresent();
   }
@@ -75,12 +76,12 @@ abstract class Injection extends BuiltIn {
     }
 
     @Override
-    boolean attack(Chain chain, Vote seen, Context context) {
+    boolean tryAttackRound(Chain chain, Vote seen, Context context) {
       Draws draws = context.draws().of(seen.height()).of(seen.round());
-      return provoke(chain, context, () -> forged(chain, seen, draws));
+      return trySendInvalid(chain, context, () -> forgeMessage(chain, seen, draws));
     }
 
-    private static ConsensusMessage forged(Chain chain, Vote seen, Draws draws) {
+    private static ConsensusMessage forgeMessage(Chain chain, Vote seen, Draws draws) {
       Forger forger = chain.forger();
       PublicKey proposer =
           Proposers.ROTATING.proposer(seen.height(), seen.round(), chain.committee());
@@ -102,7 +103,7 @@ abstract class Injection extends BuiltIn {
               draws.of("type").among(List.of(VoteType.values())),
               seen.height(),
               seen.round(),
-              opposite(chain, seen),
+              conflictingValue(chain, seen),
               name.equals(forger.key()) ? seen.validator() : name));
     }
   }
@@ -136,16 +137,16 @@ abstract class Injection extends BuiltIn {
     }
 
     @Override
-    boolean attack(Chain chain, Vote seen, Context context) {
-      return replay(chain, context, 1);
+    boolean tryAttackRound(Chain chain, Vote seen, Context context) {
+      return tryReplayMessages(chain, context, 1);
     }
 
     @Override
     public void tick(Context context) {
-      context.chains().forEach(chain -> replay(chain, context, AT_ONCE));
+      context.chains().forEach(chain -> tryReplayMessages(chain, context, AT_ONCE));
     }
 
-    private boolean replay(Chain chain, Context context, int messages) {
+    private boolean tryReplayMessages(Chain chain, Context context, int messages) {
       List<ConsensusMessage> kept = old.getOrDefault(chain.name(), List.of());
       for (int i = 0; i < messages && !kept.isEmpty(); i++) {
         chain.broadcast(context.draws().of(count++).among(kept));
@@ -194,25 +195,26 @@ abstract class Injection extends BuiltIn {
     }
 
     @Override
-    boolean attack(Chain chain, Vote seen, Context context) {
+    boolean tryAttackRound(Chain chain, Vote seen, Context context) {
       Draws draws = context.draws().of(seen.height()).of(seen.round());
       List<Recorded> foreign =
           recorded.getOrDefault(seen.height(), List.of()).stream()
               .filter(one -> one.chain() != chain.name())
               .toList();
-      return provoke(
+      return trySendInvalid(
           chain,
           context,
           () ->
               foreign.isEmpty() || draws.of("own").below(4) == 0
                   ? new Forger(
-                          draws.among(siblings(chain.forger().chain())), context.host().signer())
-                      .vote(seen, opposite(chain, seen))
+                          draws.among(similarChainIds(chain.forger().chain())),
+                          context.host().signer())
+                      .vote(seen, conflictingValue(chain, seen))
                   : draws.among(foreign).message());
     }
 
     /** Returns the identities that differ from a chain's in one part. */
-    private static List<ChainId> siblings(ChainId id) {
+    private static List<ChainId> similarChainIds(ChainId id) {
       List<ChainId> all = new ArrayList<>();
       for (NetworkId network : NetworkId.values()) {
         all.add(new ChainId(network, id.generation(), id.kind(), id.genesis()));
@@ -238,8 +240,8 @@ abstract class Injection extends BuiltIn {
     }
 
     @Override
-    boolean attack(Chain chain, Vote seen, Context context) {
-      storm(chain, context, seen.height());
+    boolean tryAttackRound(Chain chain, Vote seen, Context context) {
+      broadcastFutureRoundVotes(chain, context, seen.height());
       return true;
     }
 
@@ -247,14 +249,14 @@ abstract class Injection extends BuiltIn {
     public void tick(Context context) {
       for (Chain chain : context.chains()) {
         Draws draws = context.draws().of(count++);
-        storm(
+        broadcastFutureRoundVotes(
             chain,
             context,
             draws.below(3) == 0 ? Long.MAX_VALUE - draws.of("far").below(9) : chain.height());
       }
     }
 
-    private void storm(Chain chain, Context context, long height) {
+    private void broadcastFutureRoundVotes(Chain chain, Context context, long height) {
       Draws draws = context.draws().of(count++);
       int round =
           draws.chance(0.5)
@@ -283,8 +285,8 @@ abstract class Injection extends BuiltIn {
     }
 
     @Override
-    boolean attack(Chain chain, Vote seen, Context context) {
-      Optional<String> target = Targets.forRefused(context, chain);
+    boolean tryAttackRound(Chain chain, Vote seen, Context context) {
+      Optional<String> target = Targets.findPeerForInvalidMessage(context, chain);
       long votes = Math.min(MAX_VOTES, context.arguments().number("votes").orElse(VOTES));
       for (int i = 0; i < votes && target.isPresent(); i++) {
         long height = seen.height() + (i % 8 == 7 ? 1L << (1 + i / 8 % 60) : 1);

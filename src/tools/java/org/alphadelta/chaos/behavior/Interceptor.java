@@ -8,8 +8,8 @@ import org.alphadelta.chaos.history.Transmission;
  */
 public interface Interceptor {
   /** The honest node wants to send a message. A broadcast is one call for each peer. */
-  void sending(Transmission outgoing);
+  void onOutgoing(Transmission outgoing);
 
   /** A peer's message has arrived. */
-  void receiving(Transmission incoming);
+  void onIncoming(Transmission incoming);
 }

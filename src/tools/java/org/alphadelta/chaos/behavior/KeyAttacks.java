@@ -47,26 +47,29 @@ abstract class KeyAttacks extends BuiltIn {
     }
 
     /** Returns the node's newest key that may not sign this height any more. */
-    private static Optional<Forger> departed(Context context, Chain chain, long height) {
+    private static Optional<Forger> findDepartedKey(Context context, Chain chain, long height) {
       Optional<CommitteeHistory> all = context.host().committees(chain.name());
       return all.isEmpty()
           ? Optional.empty()
           : chain.forgers().reversed().stream()
-              .filter(old -> all.get().leftAfter(old.key()).orElse(Long.MAX_VALUE) < height)
+              .filter(old -> all.get().lastHeightOf(old.key()).orElse(Long.MAX_VALUE) < height)
               .findFirst();
     }
 
     @Override
     public void receiving(Message message, Context context) {
-      message.proposal().ifPresent(proposal -> vote(context, message.chain(), proposal));
+      message
+          .proposal()
+          .ifPresent(proposal -> voteWithDepartedKey(context, message.chain(), proposal));
     }
 
-    private void vote(Context context, Chain chain, BlockProposal p) {
-      Optional<Forger> old = departed(context, chain, p.height());
-      if (old.isPresent() && voted.first(chain, p.height(), p.round())) {
+    private void voteWithDepartedKey(Context context, Chain chain, BlockProposal p) {
+      Optional<Forger> old = findDepartedKey(context, chain, p.height());
+      if (old.isPresent() && voted.tryMark(chain, p.height(), p.round())) {
         for (VoteType type : VoteType.values()) {
           var vote = old.get().vote(type, p.height(), p.round(), Optional.of(p.value()));
-          Targets.forRefused(context, chain).ifPresent(peer -> chain.send(peer, vote));
+          Targets.findPeerForInvalidMessage(context, chain)
+              .ifPresent(peer -> chain.send(peer, vote));
         }
       }
     }
@@ -78,8 +81,9 @@ abstract class KeyAttacks extends BuiltIn {
             response.decode().toOptional().orElse(List.of()).stream()
                 .map(
                     block ->
-                        departed(context, message.chain(), block.block().height())
-                            .flatMap(old -> block.certified().map(real -> signedBy(old, real)))
+                        findDepartedKey(context, message.chain(), block.block().height())
+                            .flatMap(
+                                old -> block.toCertified().map(real -> withSignatureOf(old, real)))
                             .map(CommittedBlock::of)
                             .orElse(block))
                 .map(CommittedBlock::canonical)
@@ -89,13 +93,13 @@ abstract class KeyAttacks extends BuiltIn {
     }
 
     /** Puts a key's valid precommit in the place of one member's. */
-    private static CertifiedBlock signedBy(Forger old, CertifiedBlock block) {
+    private static CertifiedBlock withSignatureOf(Forger old, CertifiedBlock block) {
       CommitCertificate real = block.certificate();
       // Another rule may have emptied the certificate, or swapped in one that has this key.
       List<VoteSignature> signatures = new ArrayList<>(real.signatures().stream().skip(1).toList());
       signatures.removeIf(one -> one.validator().equals(old.key()));
       signatures.add(
-          new VoteSignature(old.key(), old.sign(real.vote(old.key())).vote().signature()));
+          new VoteSignature(old.key(), old.sign(real.precommitOf(old.key())).vote().signature()));
       return new CertifiedBlock(
           block.block(),
           CommitCertificate.of(real.height(), real.round(), real.value(), signatures));
@@ -113,7 +117,8 @@ abstract class KeyAttacks extends BuiltIn {
     @Override
     public void sending(Message message, Context context) {
       if (message.vote().isEmpty()
-          || !Targets.forRefused(context, message.chain()).equals(Optional.of(message.peer()))) {
+          || !Targets.findPeerForInvalidMessage(context, message.chain())
+              .equals(Optional.of(message.peer()))) {
         return;
       }
       Vote vote = message.vote().get();

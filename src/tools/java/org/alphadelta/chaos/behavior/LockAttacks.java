@@ -42,7 +42,7 @@ final class LockAttacks {
   /**
    * Returns whether a vote is for a block that was proposed again, which honest locks depend on.
    */
-  static boolean helpsReproposal(Chain chain, Vote vote) {
+  static boolean isForReproposal(Chain chain, Vote vote) {
     return vote.value().isPresent()
         && chain.seen().proposals(vote.height(), vote.round()).stream()
             .anyMatch(p -> p.validRound().isPresent());
@@ -82,22 +82,22 @@ final class LockAttacks {
       Chain chain = message.chain();
       if (p.round() > 0
           && p.validRound().isEmpty()
-          && supported.first(chain, p.height(), p.round())) {
-        chain.peers().forEach(peer -> support(chain, peer, p.height(), p.round(), p.value()));
+          && supported.tryMark(chain, p.height(), p.round())) {
+        chain.peers().forEach(peer -> sendVotesFor(chain, peer, p.height(), p.round(), p.value()));
       }
     }
 
     @Override
     public void sending(Message message, Context context) {
-      forgetAnswer(message);
-      message.proposal().ifPresent(proposal -> propose(message, context, proposal));
+      clearHeightAnswer(message);
+      message.proposal().ifPresent(proposal -> onOwnProposal(message, context, proposal));
       message
           .vote()
-          .filter(vote -> withholds(message, context, vote))
+          .filter(vote -> shouldWithhold(message, context, vote))
           .ifPresent(vote -> message.drop());
     }
 
-    private boolean withholds(Message message, Context context, Vote vote) {
+    private boolean shouldWithhold(Message message, Context context, Vote vote) {
       Chain chain = message.chain();
       boolean hidden =
           vote.round() == 0
@@ -105,16 +105,16 @@ final class LockAttacks {
               && isPrevoteForBlock(vote)
               && !Targets.isVictim(context, chain, vote, message.peer());
       return hidden
-          || supported.has(chain, vote.height(), vote.round())
-          || helpsReproposal(chain, vote);
+          || supported.isMarked(chain, vote.height(), vote.round())
+          || isForReproposal(chain, vote);
     }
 
-    private void propose(Message message, Context context, BlockProposal proposal) {
+    private void onOwnProposal(Message message, Context context, BlockProposal proposal) {
       if (proposal.round() == 0) {
-        Targets.narrow(context, message, proposal);
+        Targets.restrictProposal(context, message, proposal);
       } else if (proposal.validRound().isPresent() && message.block().isPresent()) {
-        supported.first(message.chain(), proposal.height(), proposal.round());
-        substitute(message, proposal.round(), Forger.another(message.block().get()));
+        supported.tryMark(message.chain(), proposal.height(), proposal.round());
+        replaceProposalAndVote(message, proposal.round(), Forger.another(message.block().get()));
       }
     }
   }
@@ -131,7 +131,7 @@ final class LockAttacks {
       message
           .proposal()
           .filter(p -> p.round() == 0)
-          .ifPresent(p -> Targets.narrow(context, message, p));
+          .ifPresent(p -> Targets.restrictProposal(context, message, p));
       message
           .vote()
           .ifPresent(
@@ -139,7 +139,7 @@ final class LockAttacks {
                 Chain chain = message.chain();
                 if (isPrevoteForBlock(vote)
                     && Targets.isVictim(context, chain, vote, message.peer())) {
-                  message.delay(Targets.lastMoment(chain));
+                  message.delay(Targets.delayBeforePrevoteTimeout(chain));
                 } else if (vote.type() == VoteType.PRECOMMIT
                     || !chain.accomplices().contains(message.peer())) {
                   message.replace(chain.forger().nil(vote));
@@ -165,21 +165,21 @@ final class LockAttacks {
     public void sending(Message message, Context context) {
       Optional<BlockProposal> proposal = message.proposal();
       Optional<Vote> prevote = message.vote().filter(LockAttacks::isPrevoteForBlock);
-      if (proposal.isPresent() && helps(message)) {
-        Targets.narrow(context, message, proposal.get());
+      if (proposal.isPresent() && tryClaimFirstRound(message)) {
+        Targets.restrictProposal(context, message, proposal.get());
       } else if (prevote.isPresent()
-          && helps(message)
+          && tryClaimFirstRound(message)
           && Targets.isVictim(context, message.chain(), prevote.get(), message.peer())
-          && shown.first(message.chain(), prevote.get().height(), prevote.get().round())) {
-        message.delay(Targets.lastMoment(message.chain()));
-      } else if (Withholding.speaks(message)
+          && shown.tryMark(message.chain(), prevote.get().height(), prevote.get().round())) {
+        message.delay(Targets.delayBeforePrevoteTimeout(message.chain()));
+      } else if (Withholding.isMutedKind(message)
           && message.kind() != MessageKind.TRANSACTIONS
           && !(message.consensus().orElse(null) instanceof HeightQuery)) {
         message.drop();
       }
     }
 
-    private boolean helps(Message message) {
+    private boolean tryClaimFirstRound(Message message) {
       Position at = message.transmission().position().orElseThrow();
       ChainName chain = message.chain().name();
       Position first =
@@ -199,26 +199,26 @@ final class LockAttacks {
 
     @Override
     public void sending(Message message, Context context) {
-      forgetAnswer(message);
-      message.vote().ifPresent(vote -> vote(message, context, vote));
-      message.proposal().ifPresent(proposal -> propose(message, context, proposal));
+      clearHeightAnswer(message);
+      message.vote().ifPresent(vote -> onOwnVote(message, context, vote));
+      message.proposal().ifPresent(proposal -> onOwnProposal(message, context, proposal));
     }
 
-    private static void propose(Message message, Context context, BlockProposal own) {
+    private static void onOwnProposal(Message message, Context context, BlockProposal own) {
       Chain chain = message.chain();
-      if (oldest(chain, own.height(), own.round()).orElse(null)
+      if (findOldestPolka(chain, own.height(), own.round()).orElse(null)
           instanceof Stale(Block block, PolkaCertificate polka)) {
         message.replace(
             chain.forger().reproposal(own.round(), block, polka.round(), Optional.of(polka)));
       } else {
-        Targets.narrow(context, message, own);
+        Targets.restrictProposal(context, message, own);
       }
     }
 
-    private static void vote(Message message, Context context, Vote vote) {
+    private static void onOwnVote(Message message, Context context, Vote vote) {
       Chain chain = message.chain();
       if (isPrevoteForBlock(vote)) {
-        oldest(chain, vote.height(), vote.round())
+        findOldestPolka(chain, vote.height(), vote.round())
             .filter(stale -> !vote.value().equals(Optional.of(stale.polka().value())))
             .ifPresent(stale -> chain.send(message.peer(), new PolkaMessage(stale.polka())));
       }
@@ -232,15 +232,15 @@ final class LockAttacks {
     }
 
     /** Returns the oldest polka before a round that this node's prevote can complete. */
-    private static Optional<Stale> oldest(Chain chain, long height, int before) {
+    private static Optional<Stale> findOldestPolka(Chain chain, long height, int before) {
       return chain.seen().proposals(height).stream()
           .filter(proposal -> proposal.round() < before)
           .sorted(Comparator.comparingInt(BlockProposal::round))
-          .flatMap(proposal -> completed(chain, proposal).stream())
+          .flatMap(proposal -> tryCompletePolka(chain, proposal).stream())
           .findFirst();
     }
 
-    private static Optional<Stale> completed(Chain chain, BlockProposal p) {
+    private static Optional<Stale> tryCompletePolka(Chain chain, BlockProposal p) {
       SignedVote own =
           chain
               .forger()

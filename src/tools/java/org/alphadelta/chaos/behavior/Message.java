@@ -115,7 +115,7 @@ public final class Message {
 
   /** Passes on another message instead. */
   public void replace(PeerMessage other) {
-    current = current.carrying(Objects.requireNonNull(other, "the replacement is null"));
+    current = current.withMessage(Objects.requireNonNull(other, "the replacement is null"));
   }
 
   /** Holds the message back. Later messages overtake it. */

@@ -47,46 +47,48 @@ final class Mutate extends BuiltIn {
     Chain chain = message.chain();
     Draws draws = context.draws().of(at.toString());
     boolean first =
-        Targets.oneShort(context, chain, at.height(), at.round()).indexOf(message.peer()) == 0;
+        Targets.oneShortOfQuorum(context, chain, at.height(), at.round()).indexOf(message.peer())
+            == 0;
     if (first || draws.of(message.peer()).chance(0.5)) {
       List<String> given = context.arguments().list("field");
       String label = draws.of("field").among(given.isEmpty() ? FIELDS : given);
       Field field = Labeled.of(Field.class, label).orElseThrow();
       if (message.vote().isPresent()) {
-        message.replace(chain.forger().sign(mutated(chain, message.vote().get(), field, draws)));
+        message.replace(
+            chain.forger().sign(mutateField(chain, message.vote().get(), field, draws)));
       } else {
-        BlockProposal changed = mutated(chain, message.proposal().orElseThrow(), field, draws);
+        BlockProposal changed = mutateField(chain, message.proposal().orElseThrow(), field, draws);
         message.replace(chain.forger().sign(changed, message.block(), Optional.empty()));
       }
     }
   }
 
-  private static Vote mutated(Chain chain, Vote v, Field field, Draws draws) {
+  private static Vote mutateField(Chain chain, Vote v, Field field, Draws draws) {
     VoteType otherType = v.type() == VoteType.PREVOTE ? VoteType.PRECOMMIT : VoteType.PREVOTE;
     return new Vote(
         field == Field.STEP ? otherType : v.type(),
-        field == Field.HEIGHT ? nextTo(v.height(), 1, draws) : v.height(),
-        field == Field.ROUND ? (int) nextTo(v.round(), 0, draws) : v.round(),
+        field == Field.HEIGHT ? drawAdjacent(v.height(), 1, draws) : v.height(),
+        field == Field.ROUND ? (int) drawAdjacent(v.round(), 0, draws) : v.round(),
         field != Field.VALUE
             ? v.value()
             : draws.chance(0.5)
-                ? opposite(chain, v)
+                ? conflictingValue(chain, v)
                 : Optional.of(earlierValue(chain, v.height(), v.value())),
         v.validator());
   }
 
-  private static BlockProposal mutated(Chain chain, BlockProposal p, Field field, Draws draws) {
+  private static BlockProposal mutateField(Chain chain, BlockProposal p, Field field, Draws draws) {
     Optional<Integer> otherValidRound =
         p.validRound().isPresent() ? Optional.empty() : Optional.of(Math.max(0, p.round() - 1));
     return new BlockProposal(
-        field == Field.HEIGHT ? nextTo(p.height(), 1, draws) : p.height(),
-        field == Field.ROUND ? (int) nextTo(p.round(), 0, draws) : p.round(),
+        field == Field.HEIGHT ? drawAdjacent(p.height(), 1, draws) : p.height(),
+        field == Field.ROUND ? (int) drawAdjacent(p.round(), 0, draws) : p.round(),
         field == Field.VALUE ? earlierValue(chain, p.height(), Optional.of(p.value())) : p.value(),
         field == Field.STEP ? otherValidRound : p.validRound(),
         p.proposer());
   }
 
-  private static long nextTo(long number, long least, Draws draws) {
+  private static long drawAdjacent(long number, long least, Draws draws) {
     return number > least && draws.chance(0.5) ? number - 1 : number + 1;
   }
 

@@ -12,13 +12,13 @@ final class Once {
   private final BoundedMap<Round, Boolean> rounds = new BoundedMap<>(REMEMBERED);
 
   /** Returns true at the first call for a round. */
-  boolean first(Chain chain, long height, int round) {
-    boolean first = !has(chain, height, round);
+  boolean tryMark(Chain chain, long height, int round) {
+    boolean first = !isMarked(chain, height, round);
     rounds.put(new Round(chain.name(), height, round), true);
     return first;
   }
 
-  boolean has(Chain chain, long height, int round) {
+  boolean isMarked(Chain chain, long height, int round) {
     return rounds.get(new Round(chain.name(), height, round)).isPresent();
   }
 }

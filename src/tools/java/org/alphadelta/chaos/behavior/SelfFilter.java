@@ -39,15 +39,15 @@ public final class SelfFilter {
   }
 
   /** Notes whether a vote or proposal of the honest node has been withheld from a peer. */
-  void sent(ConsensusMessage message, String peer, boolean withheld) {
+  void recordOwnSignature(ConsensusMessage message, String peer, boolean withheld) {
     if (message instanceof VoteMessage m) {
-      sent(m.vote().signature(), peer, withheld);
+      recordOwnSignature(m.vote().signature(), peer, withheld);
     } else if (message instanceof ProposalMessage m) {
-      sent(m.proposal().signature(), peer, withheld);
+      recordOwnSignature(m.proposal().signature(), peer, withheld);
     }
   }
 
-  private void sent(Signature signature, String peer, boolean withheld) {
+  private void recordOwnSignature(Signature signature, String peer, boolean withheld) {
     Set<String> peers = own.get(signature).orElseGet(HashSet::new);
     own.put(signature, peers);
     if (withheld) {
@@ -58,14 +58,14 @@ public final class SelfFilter {
   }
 
   /** Removes the signatures of this key that the honest node has not made. */
-  Optional<ConsensusMessage> incoming(ConsensusMessage message, int quorum) {
-    return without(keys, signature -> own.get(signature).isEmpty(), quorum, message);
+  Optional<ConsensusMessage> filterIncoming(ConsensusMessage message, int quorum) {
+    return withoutSignatures(keys, signature -> own.get(signature).isEmpty(), quorum, message);
   }
 
   /** Removes the signatures that have been withheld from a peer from an answer or a polka. */
-  Optional<ConsensusMessage> outgoing(ConsensusMessage message, String peer, int quorum) {
+  Optional<ConsensusMessage> filterOutgoing(ConsensusMessage message, String peer, int quorum) {
     return message instanceof HeightAnswer || message instanceof PolkaMessage
-        ? without(
+        ? withoutSignatures(
             keys,
             signature -> own.get(signature).filter(peers -> peers.contains(peer)).isPresent(),
             quorum,
@@ -74,25 +74,26 @@ public final class SelfFilter {
   }
 
   /** Removes the unwanted signatures of a key. A polka survives if it still has a quorum. */
-  public static Optional<ConsensusMessage> without(
+  public static Optional<ConsensusMessage> withoutSignatures(
       PublicKey key, Predicate<Signature> unwanted, int quorum, ConsensusMessage message) {
-    return without(List.of(key), unwanted, quorum, message);
+    return withoutSignatures(List.of(key), unwanted, quorum, message);
   }
 
-  private static Optional<ConsensusMessage> without(
+  private static Optional<ConsensusMessage> withoutSignatures(
       List<PublicKey> keys, Predicate<Signature> unwanted, int quorum, ConsensusMessage message) {
     Sieve sieve = new Sieve(keys, unwanted, quorum);
     return switch (message) {
       case VoteMessage m -> sieve.passes(m.vote()) ? Optional.of(m) : Optional.empty();
-      case ProposalMessage m -> sieve.of(m.proposal()).map(p -> new ProposalMessage(p, m.body()));
-      case PolkaMessage m -> sieve.of(m.certificate()).map(PolkaMessage::new);
+      case ProposalMessage m ->
+          sieve.filterSignatures(m.proposal()).map(p -> new ProposalMessage(p, m.body()));
+      case PolkaMessage m -> sieve.filterSignatures(m.certificate()).map(PolkaMessage::new);
       case HeightAnswer m ->
           Optional.of(
               new HeightAnswer(
                   m.height(),
-                  m.proposals().stream().flatMap(p -> sieve.of(p).stream()).toList(),
+                  m.proposals().stream().flatMap(p -> sieve.filterSignatures(p).stream()).toList(),
                   m.votes().stream().filter(sieve::passes).toList(),
-                  m.polkas().stream().flatMap(p -> sieve.of(p).stream()).toList()));
+                  m.polkas().stream().flatMap(p -> sieve.filterSignatures(p).stream()).toList()));
       case ValueRequest m -> Optional.of(m);
       case ValueResponse m -> Optional.of(m);
       case HeightQuery m -> Optional.of(m);
@@ -108,13 +109,16 @@ public final class SelfFilter {
       return passes(signed.vote().validator(), signed.signature());
     }
 
-    Optional<SignedProposal> of(SignedProposal signed) {
+    Optional<SignedProposal> filterSignatures(SignedProposal signed) {
       return Optional.of(signed)
           .filter(p -> passes(p.proposal().proposer(), p.signature()))
-          .map(p -> new SignedProposal(p.proposal(), p.signature(), p.polka().flatMap(this::of)));
+          .map(
+              p ->
+                  new SignedProposal(
+                      p.proposal(), p.signature(), p.polka().flatMap(this::filterSignatures)));
     }
 
-    Optional<PolkaCertificate> of(PolkaCertificate polka) {
+    Optional<PolkaCertificate> filterSignatures(PolkaCertificate polka) {
       List<VoteSignature> kept =
           polka.signatures().stream().filter(s -> passes(s.validator(), s.signature())).toList();
       return kept.size() >= Math.min(quorum, polka.signatures().size())

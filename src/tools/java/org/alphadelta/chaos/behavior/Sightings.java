@@ -73,15 +73,17 @@ public final class Sightings {
 
   /** Returns the proposals of a height, in the order in which they were seen. */
   public List<BlockProposal> proposals(long height) {
-    return List.copyOf(at(height).proposals);
+    return List.copyOf(atHeight(height).proposals);
   }
 
   public List<BlockProposal> proposals(long height, int round) {
-    return at(height).proposals.stream().filter(proposal -> proposal.round() == round).toList();
+    return atHeight(height).proposals.stream()
+        .filter(proposal -> proposal.round() == round)
+        .toList();
   }
 
   public Optional<Block> block(long height, Hash hash) {
-    AtHeight at = at(height);
+    AtHeight at = atHeight(height);
     return Optional.ofNullable(at.bodies.get(hash))
         .flatMap(
             body -> at.blocks.computeIfAbsent(hash, any -> Block.CODEC.decode(body).toOptional()))
@@ -90,13 +92,13 @@ public final class Sightings {
 
   /** Returns the signatures of the prevotes for a block in one round. */
   public List<VoteSignature> prevotes(long height, int round, Hash value) {
-    return at(height).prevotes.entrySet().stream()
+    return atHeight(height).prevotes.entrySet().stream()
         .filter(e -> e.getKey().round() == round && e.getKey().value().equals(Optional.of(value)))
         .map(e -> new VoteSignature(e.getKey().validator(), e.getValue()))
         .toList();
   }
 
-  private AtHeight at(long height) {
+  private AtHeight atHeight(long height) {
     return heights.getOrDefault(height, NOTHING);
   }
 }

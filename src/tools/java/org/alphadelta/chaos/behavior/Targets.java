@@ -21,7 +21,7 @@ final class Targets {
    * such a message, so the peers take turns, and the node keeps following the rounds through the
    * others.
    */
-  static Optional<String> forRefused(Context context, Chain chain) {
+  static Optional<String> findPeerForInvalidMessage(Context context, Chain chain) {
     List<String> honest = chain.honestValidators();
     return honest.isEmpty()
         ? Optional.empty()
@@ -33,7 +33,7 @@ final class Targets {
    * Returns so many honest validators that their votes are one short of a quorum. This node's vote
    * then decides who sees a polka.
    */
-  static List<String> oneShort(Context context, Chain chain, long height, int round) {
+  static List<String> oneShortOfQuorum(Context context, Chain chain, long height, int round) {
     List<String> honest = new ArrayList<>(chain.honestValidators());
     if (!honest.isEmpty()) {
       Collections.rotate(honest, context.draws().of(height).of(round).below(honest.size()));
@@ -41,21 +41,24 @@ final class Targets {
     return honest.subList(0, Math.clamp(chain.quorum() - 1, 0, honest.size()));
   }
 
-  /** Returns whether a peer is the one among {@link #oneShort} that gets this node's prevote. */
+  /**
+   * Returns whether a peer is the one among {@link #oneShortOfQuorum} that gets this node's
+   * prevote.
+   */
   static boolean isVictim(Context context, Chain chain, Vote vote, String peer) {
-    return oneShort(context, chain, vote.height(), vote.round()).indexOf(peer) == 0;
+    return oneShortOfQuorum(context, chain, vote.height(), vote.round()).indexOf(peer) == 0;
   }
 
-  /** Withholds a proposal from all but {@link #oneShort}. */
-  static void narrow(Context context, Message message, BlockProposal proposal) {
-    if (!oneShort(context, message.chain(), proposal.height(), proposal.round())
+  /** Withholds a proposal from all but {@link #oneShortOfQuorum}. */
+  static void restrictProposal(Context context, Message message, BlockProposal proposal) {
+    if (!oneShortOfQuorum(context, message.chain(), proposal.height(), proposal.round())
         .contains(message.peer())) {
       message.drop();
     }
   }
 
   /** Returns the delay after which a prevote arrives just before the receiver's timeout. */
-  static Duration lastMoment(Chain chain) {
+  static Duration delayBeforePrevoteTimeout(Chain chain) {
     return Duration.ofMillis(chain.timeouts().prevoteMillis() * 4 / 5);
   }
 

@@ -13,7 +13,7 @@ final class Withholding {
   /**
    * Returns whether a message says something, rather than asks for blocks or keeps a connection.
    */
-  static boolean speaks(Message message) {
+  static boolean isMutedKind(Message message) {
     return message.kind() == MessageKind.TRANSACTIONS
         || (message.hasChain() && !(message.content() instanceof PeerMessage.BlocksRequest));
   }
@@ -27,7 +27,7 @@ final class Withholding {
 
     @Override
     public void sending(Message message, Context context) {
-      if (speaks(message)) {
+      if (isMutedKind(message)) {
         message.drop();
       }
     }
@@ -78,7 +78,7 @@ final class Withholding {
           .ifPresent(
               at -> {
                 Chain chain = message.chain();
-                if (Targets.oneShort(context, chain, at.height(), at.round())
+                if (Targets.oneShortOfQuorum(context, chain, at.height(), at.round())
                     .contains(message.peer())) {
                   int tenths = 1 + context.draws().of(at.toString()).of(message.peer()).below(9);
                   message.delay(Duration.ofMillis(chain.timeouts().prevoteMillis() * tenths / 10));
@@ -103,7 +103,7 @@ final class Withholding {
 
     @Override
     public void sending(Message message, Context context) {
-      if (isAcross(message, context)) {
+      if (crossesSides(message, context)) {
         message.drop();
       }
     }
@@ -113,14 +113,14 @@ final class Withholding {
      */
     @Override
     public void receiving(Message message, Context context) {
-      if (isAcross(message, context)
+      if (crossesSides(message, context)
           && !(message.kind() == MessageKind.PRECOMMIT
               && context.roster().isHonest(message.peer()))) {
         message.drop();
       }
     }
 
-    private static boolean isAcross(Message message, Context context) {
+    private static boolean crossesSides(Message message, Context context) {
       boolean signed =
           message.transmission().round().isPresent()
               || message.consensus().orElse(null) instanceof HeightAnswer;

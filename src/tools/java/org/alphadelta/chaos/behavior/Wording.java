@@ -10,21 +10,22 @@ import org.alphadelta.wire.StateMessage;
 final class Wording {
   private Wording() {}
 
-  static String of(Transmission transmission) {
+  static String describe(Transmission transmission) {
     return switch (transmission.kind()) {
       case PROPOSAL -> "a proposal";
-      case PREVOTE, PRECOMMIT -> "a " + transmission.kind().label() + value(transmission);
+      case PREVOTE, PRECOMMIT ->
+          "a " + transmission.kind().label() + describeVoteValue(transmission);
       case POLKA -> "a polka";
       case REPAIR -> "a repair message";
       case TRANSACTIONS -> "transactions";
       case STATUS -> "a chain status";
       case BLOCKS -> "a block sync message";
-      case GENESIS -> ofGenesis(transmission.message());
+      case GENESIS -> describeGenesisMessage(transmission.message());
       case CONNECTION -> "a connection message";
     };
   }
 
-  private static String ofGenesis(PeerMessage message) {
+  private static String describeGenesisMessage(PeerMessage message) {
     return switch (message) {
       case GenesisMessage.Attestations m -> "genesis attestations";
       case GenesisMessage.ParametersResponse m -> "a parameter file";
@@ -34,7 +35,7 @@ final class Wording {
     };
   }
 
-  private static String value(Transmission transmission) {
+  private static String describeVoteValue(Transmission transmission) {
     VoteMessage message = (VoteMessage) transmission.consensus().orElseThrow();
     return message.vote().vote().value().isEmpty() ? " for nil" : " for a block";
   }

@@ -86,7 +86,7 @@ public final class ActiveFaults {
   }
 
   /** Returns the ids of the faults that are on. */
-  public List<String> listOn() {
+  public List<String> listActive() {
     return List.copyOf(faultsOn);
   }
 
@@ -110,7 +110,7 @@ public final class ActiveFaults {
   }
 
   /** Returns when a fault first acted. */
-  OptionalLong firstMillis() {
+  OptionalLong firstFaultMillis() {
     return firstMillis;
   }
 
@@ -127,6 +127,7 @@ public final class ActiveFaults {
   boolean hasStruck(String machine) {
     return scenario.faults().stream()
         .anyMatch(
-            fault -> struck.contains(fault.id()) && scenario.targets(fault).contains(machine));
+            fault ->
+                struck.contains(fault.id()) && scenario.targetMachines(fault).contains(machine));
   }
 }

@@ -27,20 +27,22 @@ final class Agreement extends NamedProperty.GapTolerant {
     switch (event) {
       case Event.BlockStored(String node, ChainName chain, CommittedBlock block) -> {
         Height at = new Height(chain, block.block().height());
-        compare(at, new Claim(node, block.block().hash()), run, findings);
+        checkAgainstFirstClaim(at, new Claim(node, block.block().hash()), run, findings);
       }
       case Event.SnapshotInstalled e ->
-          compare(new Height(e.chain(), e.height()), new Claim(e.node(), e.block()), run, findings);
+          checkAgainstFirstClaim(
+              new Height(e.chain(), e.height()), new Claim(e.node(), e.block()), run, findings);
       case Event.MessageSent(long id, Transmission sent)
           when sent.message() instanceof PeerMessage.ChainStatus status && status.height() > 0 -> {
         Height at = new Height(ChainName.of(sent.pair(), status.chain()), status.height());
-        compare(at, new Claim(sent.from(), status.head()), run, findings);
+        checkAgainstFirstClaim(at, new Claim(sent.from(), status.head()), run, findings);
       }
       default -> {}
     }
   }
 
-  private void compare(Height at, Claim claim, RunFacts run, PropertyFindings findings) {
+  private void checkAgainstFirstClaim(
+      Height at, Claim claim, RunFacts run, PropertyFindings findings) {
     if (!run.isHonest(claim.node())) {
       return;
     }
@@ -60,13 +62,15 @@ final class Agreement extends NamedProperty.GapTolerant {
             .toList();
     String sentence =
         "The chain forked at "
-            + FindingPhrases.at(at.chain(), at.height())
+            + FindingPhrases.describeHeight(at.chain(), at.height())
             + ": "
             + (earlier.node() + " has block " + earlier.block().brief())
             + (" and " + claim.node() + " has block " + claim.block().brief())
             + (culprits.isEmpty()
                 ? "."
-                : ", after " + FindingPhrases.list(culprits) + " signed conflicting messages.");
+                : ", after "
+                    + FindingPhrases.formatList(culprits)
+                    + " signed conflicting messages.");
     findings.violation(
         at.chain(), at.height(), sentence, List.of(earlier.node(), claim.node()), culprits);
   }

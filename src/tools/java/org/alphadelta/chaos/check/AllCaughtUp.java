@@ -13,7 +13,7 @@ import org.alphadelta.core.Durations;
  */
 final class AllCaughtUp extends NamedProperty {
   private record Backlog(String node, ObservedChain chain, long height) {
-    boolean isPaid() {
+    boolean isCaughtUp() {
       return chain.stored(node) >= height;
     }
   }
@@ -37,7 +37,9 @@ final class AllCaughtUp extends NamedProperty {
       run.chains()
           .forEach(
               chain ->
-                  run.honestNodes().keySet().forEach(node -> note(node, chain, run, findings)));
+                  run.honestNodes()
+                      .keySet()
+                      .forEach(node -> recordBacklog(node, chain, run, findings)));
     } else if (backlogs.isEmpty()) {
       return;
     }
@@ -46,14 +48,16 @@ final class AllCaughtUp extends NamedProperty {
       String when = " " + Durations.formatSeconds(limitMillis) + " after the calm period began.";
       for (Backlog backlog : backlogs) {
         long next = backlog.chain().stored(backlog.node()) + 1;
-        findings.violation(backlog.chain().name(), next, behind(backlog) + when, backlog.node());
+        findings.violation(
+            backlog.chain().name(), next, describeBacklog(backlog) + when, backlog.node());
       }
       backlogs.clear();
     }
-    backlogs.removeIf(backlog -> backlog.isPaid() || run.isDamaged(backlog.node()));
+    backlogs.removeIf(backlog -> backlog.isCaughtUp() || run.isDamaged(backlog.node()));
   }
 
-  private void note(String node, ObservedChain chain, RunFacts run, PropertyFindings findings) {
+  private void recordBacklog(
+      String node, ObservedChain chain, RunFacts run, PropertyFindings findings) {
 
     Stage stage = run.life().stage();
     boolean placed =
@@ -67,10 +71,10 @@ final class AllCaughtUp extends NamedProperty {
     }
   }
 
-  private static String behind(Backlog backlog) {
+  private static String describeBacklog(Backlog backlog) {
     return backlog.node()
         + " still lacked "
-        + FindingPhrases.at(backlog.chain().name(), backlog.height());
+        + FindingPhrases.describeHeight(backlog.chain().name(), backlog.height());
   }
 
   @Override
@@ -80,7 +84,8 @@ final class AllCaughtUp extends NamedProperty {
     } else if (!run.isFinished()) {
       backlogs.forEach(
           backlog ->
-              findings.unknown(behind(backlog) + " when the run was stopped.", backlog.node()));
+              findings.unknown(
+                  describeBacklog(backlog) + " when the run was stopped.", backlog.node()));
     }
   }
 }

@@ -41,7 +41,7 @@ final class AnnouncedAgreement extends NamedProperty.GapTolerant {
           chain,
           status.height(),
           "%s and %s announce different blocks at height %s of %s."
-              .formatted(other, sent.from(), status.height(), FindingPhrases.of(chain)),
+              .formatted(other, sent.from(), status.height(), FindingPhrases.describeChain(chain)),
           List.of(
               other + " announces block " + earlier.get().block().hex(),
               sent.from() + " announces block " + status.head().hex()),

@@ -46,7 +46,7 @@ final class AnnouncedProgress extends NamedProperty {
   public void atEnd(RunFacts run, PropertyFindings findings) {
     if (stop.isPresent()) {
       findings.unknown(
-          "The node stopped during the run: " + FindingPhrases.clause(stop.get()) + ".");
+          "The node stopped during the run: " + FindingPhrases.toClause(stop.get()) + ".");
     } else if (!joined) {
       findings.unknown("The node never got to vote; check that its network is running.");
     } else if (!run.isFinished()) {

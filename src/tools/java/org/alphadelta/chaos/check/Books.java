@@ -65,13 +65,13 @@ public final class Books {
     this.chain = chain;
     this.verifier = run.verifier();
     GenesisParameters genesis = chain.genesis().parameters();
-    if (genesis.inherits() || genesis.restart().isPresent()) {
+    if (genesis.inherits() || genesis.relaunch().isPresent()) {
       Books old = run.books(chain.name().previous().orElseThrow()).orElseThrow();
-      long last = genesis.restart().map(from -> from.block().height()).orElse(old.lastCounting);
-      old.all(last).forEach(this::enter);
+      long last = genesis.relaunch().map(from -> from.block().height()).orElse(old.lastCounting);
+      old.accountsAfter(last).forEach(this::putAccount);
       Maps.filterValues(old.paid, at -> at <= last).keySet().forEach(one -> paid.put(one, 0L));
     }
-    genesis.accounts().forEach(one -> enter(one.owner(), new Holding(one.balance(), 0)));
+    genesis.accounts().forEach(one -> putAccount(one.owner(), new Holding(one.balance(), 0)));
   }
 
   void execute(Block block) {
@@ -84,13 +84,13 @@ public final class Books {
       }
       heights.put(signed.id(), height);
       if (signed.transaction().payload() instanceof TransferPublic transfer) {
-        add(sender, -transfer.amount() - fee(transfer, height, height), 1);
-        add(transfer.recipient(), transfer.amount(), 0);
+        adjustAccount(sender, -transfer.amount() - fee(transfer, height, height), 1);
+        adjustAccount(transfer.recipient(), transfer.amount(), 0);
         if (transfer.idempotent()) {
           paid.putIfAbsent(new Payment(sender, transfer.nonce()), height);
         }
       } else {
-        add(sender, 0, 1);
+        adjustAccount(sender, 0, 1);
       }
     }
     if (block.header().upgrade().isPresent()) {
@@ -98,12 +98,12 @@ public final class Books {
     }
   }
 
-  private void add(PublicKey owner, long credits, long sequences) {
+  private void adjustAccount(PublicKey owner, long credits, long sequences) {
     Holding before = account(owner);
-    enter(owner, new Holding(before.credits() + credits, before.nextSequence() + sequences));
+    putAccount(owner, new Holding(before.credits() + credits, before.nextSequence() + sequences));
   }
 
-  private void enter(PublicKey owner, Holding holding) {
+  private void putAccount(PublicKey owner, Holding holding) {
     accounts.computeIfAbsent(owner, first -> new TreeMap<>()).put(height, holding);
   }
 
@@ -127,18 +127,20 @@ public final class Books {
   }
 
   Holding account(PublicKey owner, long after) {
-    return find(owner, after).orElse(Holding.NONE);
+    return findAccount(owner, after).orElse(Holding.NONE);
   }
 
-  private Optional<Holding> find(PublicKey owner, long after) {
+  private Optional<Holding> findAccount(PublicKey owner, long after) {
     return Optional.ofNullable(accounts.get(owner))
         .map(past -> past.floorEntry(after))
         .map(Map.Entry::getValue);
   }
 
-  Map<PublicKey, Holding> all(long after) {
+  Map<PublicKey, Holding> accountsAfter(long after) {
     Map<PublicKey, Holding> all = new HashMap<>();
-    accounts.keySet().forEach(owner -> find(owner, after).ifPresent(one -> all.put(owner, one)));
+    accounts
+        .keySet()
+        .forEach(owner -> findAccount(owner, after).ifPresent(one -> all.put(owner, one)));
     return all;
   }
 
@@ -152,7 +154,7 @@ public final class Books {
   }
 
   /** Returns the defects that a transaction had when a block took it. */
-  Set<Defect> breaches(Hash transaction) {
+  Set<Defect> defectsWhenIncluded(Hash transaction) {
     return breaches.getOrDefault(transaction, Set.of());
   }
 
@@ -165,7 +167,8 @@ public final class Books {
   long fee(TransferPublic transfer, long after, long block) {
     ChainParameters fees = chain.parameters(block);
     int entries =
-        (find(transfer.recipient(), after).isEmpty() ? 1 : 0) + (transfer.idempotent() ? 1 : 0);
+        (findAccount(transfer.recipient(), after).isEmpty() ? 1 : 0)
+            + (transfer.idempotent() ? 1 : 0);
     return LongMath.saturatedAdd(
         LongMath.saturatedAdd(
             fees.transferFee(),

@@ -65,7 +65,7 @@ final class ChainReplay implements AlphaView {
 
   /** Returns whether the chain inherits its accounts, and these are not known yet. */
   boolean awaitsAccounts() {
-    return (genesis.header().inherits() || genesis.parameters().restart().isPresent())
+    return (genesis.header().inherits() || genesis.parameters().relaunch().isPresent())
         && head.isEmpty()
         && blocks.isEmpty();
   }
@@ -79,7 +79,7 @@ final class ChainReplay implements AlphaView {
       head =
           genesis
               .parameters()
-              .restart()
+              .relaunch()
               .map(last -> predecessor.stateAfter(last.block().height()))
               .orElse(predecessor.atSplit)
               .map(
@@ -95,7 +95,7 @@ final class ChainReplay implements AlphaView {
    */
   void offer(String node, CommittedBlock block) {
     long at = block.block().height();
-    CommittedBlock bare = CommittedBlock.linked(block.block());
+    CommittedBlock bare = CommittedBlock.withoutCertificate(block.block());
     if (at > height()) {
       waiting.merge(
           at,
@@ -107,7 +107,7 @@ final class ChainReplay implements AlphaView {
   }
 
   /** Executes the blocks that no longer wait for their parent or their anchor. */
-  void advance(ChainReplay alpha, Consumer<FinalBlock> executed) {
+  void executeReadyBlocks(ChainReplay alpha, Consumer<FinalBlock> executed) {
     Waiting next = waiting.get(height() + 1);
     while (next != null
         && !awaitsAccounts()
@@ -128,8 +128,8 @@ final class ChainReplay implements AlphaView {
     if (before.isPresent()) {
       switch (BlockRules.check(before.get(), block, alpha, verifier)) {
         case BlockVerdict.Valid valid -> {
-          defect = wrongField(block, before.get(), valid.executed(), alpha);
-          head = Optional.of(before.get().after(block.header(), valid.executed()));
+          defect = findWrongHeaderField(block, before.get(), valid.executed(), alpha);
+          head = Optional.of(before.get().withBlock(block.header(), valid.executed()));
         }
         case BlockVerdict.Invalid invalid -> defect = Optional.of(invalid.rejection().sentence());
         case BlockVerdict.Waits waits -> defect = Optional.of("its anchor is not a final block");
@@ -152,7 +152,7 @@ final class ChainReplay implements AlphaView {
   /**
    * Compares a header with its parent and its result, in case the node's rules leave a field out.
    */
-  private static Optional<String> wrongField(
+  private static Optional<String> findWrongHeaderField(
       Block block, ChainHead parent, Executed result, AlphaView alpha) {
     Header h = block.header();
     return Stream.of(
@@ -222,7 +222,7 @@ final class ChainReplay implements AlphaView {
     return head.map(after -> after.committees().nextChangeAfter(height)).orElse(split);
   }
 
-  OptionalLong activation() {
+  OptionalLong splitHeight() {
     return split;
   }
 }

@@ -38,7 +38,7 @@ final class ChainsGoOn extends NamedProperty {
         (name, height) -> {
           if (name.kind() == ChainKind.ALPHA || run.scenario().network().deltaGate().isPresent()) {
             run.honestNodes().keySet().stream()
-                .filter(node -> run.life().place(node) == name.pair())
+                .filter(node -> run.life().pairOf(node) == name.pair())
                 .forEach(
                     node ->
                         findDebt(run.node(node), run.chain(name), height).ifPresent(debts::add));
@@ -52,12 +52,13 @@ final class ChainsGoOn extends NamedProperty {
     long stored = chain.stored(node.name());
     boolean follows = stored > height + 1;
     if (follows
-        && (!node.isIn(chain.committee(chain.height() + 1)) || chain.signed(node) > height + 1)) {
+        && (!node.isIn(chain.committee(chain.height() + 1))
+            || chain.lastSignedHeight(node) > height + 1)) {
       return Optional.empty();
     }
     String clause =
         (follows ? "signed nothing up to " : "stayed at ")
-            + FindingPhrases.at(chain.name(), stored);
+            + FindingPhrases.describeHeight(chain.name(), stored);
     return Optional.of(new Debt(node.name(), 0, clause));
   }
 

@@ -39,7 +39,7 @@ public final class Checker implements Consumer<Entry> {
       this.findings = new PropertyFindings(run, property.kind());
     }
 
-    void giveUp(String sentence) {
+    void stopAsUnknown(String sentence) {
       active = false;
       findings.unknown(sentence);
     }
@@ -65,7 +65,7 @@ public final class Checker implements Consumer<Entry> {
     this(
         new RunFacts(scenario, verifier),
         List.of(
-            always(),
+            standardProperties(),
             more,
             expectations(scenario.expect()),
             List.of(new RulesFired()),
@@ -79,7 +79,8 @@ public final class Checker implements Consumer<Entry> {
         .flatMap(List::stream)
         .forEach(property -> watches.add(new Watch(property, run)));
     watches.forEach(watch -> watch.active = run.hasMessages() || !watch.property.needsMessages());
-    run.liveness().watchDebts(() -> watches.stream().flatMap(watch -> listDebts(watch).stream()));
+    run.liveness()
+        .setDebtSource(() -> watches.stream().flatMap(watch -> listDebts(watch).stream()));
   }
 
   /**
@@ -100,7 +101,7 @@ public final class Checker implements Consumer<Entry> {
   }
 
   /** Returns the properties of every run, the most serious first. */
-  private static List<Property> always() {
+  private static List<Property> standardProperties() {
     GovernanceRules governance = new GovernanceRules();
     return List.of(
         new Agreement(),
@@ -135,7 +136,7 @@ public final class Checker implements Consumer<Entry> {
         OperationsSucceed.ofRules(),
         new TrueJournal(),
         new TransfersFinal(),
-        governance.turnout(),
+        governance.turnoutProperty(),
         OperationsSucceed.ofJoiners(),
         OperationsSucceed.ofOperators(),
         new ExpectedOutcomes(),
@@ -158,15 +159,15 @@ public final class Checker implements Consumer<Entry> {
 
   /** Returns the properties that are always checked, and the situations that can be expected. */
   public static List<CatalogEntry> catalog() {
-    List<Property> always = new ArrayList<>(always());
+    List<Property> always = new ArrayList<>(standardProperties());
     always.addAll(List.of(new HistoryIntact(), new RulesFired()));
     return Stream.concat(
-            always.stream().map(property -> entry(property, Category.ALWAYS)),
-            Situations.all().stream().map(one -> entry(one, Category.SOMETIMES)))
+            always.stream().map(property -> toCatalogEntry(property, Category.ALWAYS)),
+            Situations.all().stream().map(one -> toCatalogEntry(one, Category.SOMETIMES)))
         .toList();
   }
 
-  public static CatalogEntry entry(Property property, Category category) {
+  public static CatalogEntry toCatalogEntry(Property property, Category category) {
     return new CatalogEntry(
         property.name(),
         category,
@@ -197,10 +198,10 @@ public final class Checker implements Consumer<Entry> {
     }
     for (Watch watch : watches) {
       if (gapSeen && watch.active && !watch.property.toleratesGaps()) {
-        watch.giveUp(intact.consequence());
+        watch.stopAsUnknown(intact.describeSkippedCheck());
       }
       if (watch.active) {
-        show(watch, entry.event(), news);
+        notifyProperty(watch, entry.event(), news);
         if (pollsDebts) {
           judgeDebts(watch, entry.event());
         }
@@ -218,7 +219,7 @@ public final class Checker implements Consumer<Entry> {
       if (watch.property.kind() != Property.Kind.SAFETY) {
         watch.active = false;
       } else if (isInterrupted && watch.property != intact) {
-        conclude(watch, watch.findings);
+        runFinalCheck(watch, watch.findings);
         watch.active = false;
       }
     }
@@ -253,12 +254,12 @@ public final class Checker implements Consumer<Entry> {
           .filter(debt -> run.liveness().owesProgress(debt.node()))
           .toList();
     } catch (RuntimeException | Error e) {
-      watch.giveUp(failure(watch.property, e));
+      watch.stopAsUnknown(describeFailure(watch.property, e));
       return List.of();
     }
   }
 
-  private void show(Watch watch, Event event, RunFacts.News news) {
+  private void notifyProperty(Watch watch, Event event, RunFacts.News news) {
     try {
       watch.property.onEvent(event, run, watch.findings);
       for (int i = 0; i < news.sightings().size(); i++) {
@@ -268,11 +269,11 @@ public final class Checker implements Consumer<Entry> {
         watch.property.onBlock(news.blocks().get(i), run, watch.findings);
       }
     } catch (RuntimeException | Error e) {
-      watch.giveUp(failure(watch.property, e));
+      watch.stopAsUnknown(describeFailure(watch.property, e));
     }
   }
 
-  private static String failure(Property property, Throwable e) {
+  private static String describeFailure(Property property, Throwable e) {
     return "The check of " + property.name() + " failed: " + e + ".";
   }
 
@@ -296,7 +297,7 @@ public final class Checker implements Consumer<Entry> {
   }
 
   /** Returns whether a property is violated, so that running on would only hide the cause. */
-  public boolean violated() {
+  public boolean isViolated() {
     return violated;
   }
 
@@ -314,7 +315,7 @@ public final class Checker implements Consumer<Entry> {
                       ? "interrupted"
                       : "stopped early",
                   Durations.formatSeconds(stopMillis)));
-      properties.set(0, findings.result(intact));
+      properties.set(0, findings.toResult(intact));
     }
     Verdict verdict =
         Collections.max(properties.stream().map(Result.PropertyResult::verdict).toList());
@@ -325,7 +326,7 @@ public final class Checker implements Consumer<Entry> {
         run.scenario().rules().stream()
             .map(rule -> new Result.RuleCount(rule.id(), rule.does(), run.fired(rule)))
             .toList(),
-        run.life().results(),
+        run.life().operationResults(),
         run.transfers().counts(),
         takeovers.results(run),
         costs.measure(run),
@@ -334,16 +335,16 @@ public final class Checker implements Consumer<Entry> {
 
   private Result.PropertyResult result(Watch watch) {
     PropertyFindings findings = watch.findings.copy();
-    conclude(watch, findings);
-    return findings.result(watch.property);
+    runFinalCheck(watch, findings);
+    return findings.toResult(watch.property);
   }
 
-  private void conclude(Watch watch, PropertyFindings findings) {
+  private void runFinalCheck(Watch watch, PropertyFindings findings) {
     if (watch.active) {
       try {
         watch.property.atEnd(run, findings);
       } catch (RuntimeException | Error e) {
-        findings.unknown(failure(watch.property, e));
+        findings.unknown(describeFailure(watch.property, e));
       }
     }
   }

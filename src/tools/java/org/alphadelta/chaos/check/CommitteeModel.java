@@ -83,12 +83,12 @@ final class CommitteeModel extends NamedProperty {
           : 0;
     }
 
-    long lastOpen(long period) {
+    long lastOpenHeight(long period) {
       return Math.max(created + period, noticeEnds == 0 ? 0 : noticeEnds + rollCallBlocks());
     }
 
     /** A new version needs five sixths of the members in one roll call after the notice. */
-    boolean isRipe(long height, Committee members) {
+    boolean isReadyForApproval(long height, Committee members) {
       return confirmed
           && height > noticeEnds
           && (rollCallBlocks() == 0
@@ -132,27 +132,27 @@ final class CommitteeModel extends NamedProperty {
   public void onBlock(FinalBlock block, RunFacts run, PropertyFindings findings) {
 
     committees.putIfAbsent(0L, run.alphaOf(block.chain()).founders());
-    Consumer<String> wrong = findings.about(block);
+    Consumer<String> wrong = findings.reporterFor(block);
     long before = block.chain().kind() == ChainKind.ALPHA ? block.height() - 1 : anchored;
     if (before >= split) {
       return;
     }
     findings.checked();
-    checkSigners(block, after(before), run, wrong);
+    checkSigners(block, committeeAfter(before), run, wrong);
     if (block.chain().kind() == ChainKind.DELTA) {
-      onDelta(block, wrong);
+      checkDeltaBlock(block, wrong);
     } else if (block.header().upgrade().isPresent()) {
       split = block.height();
     } else {
-      onAlpha(block, run, wrong);
+      checkAlphaBlock(block, run, wrong);
     }
   }
 
-  private Committee after(long alphaHeight) {
+  private Committee committeeAfter(long alphaHeight) {
     return committees.floorEntry(alphaHeight).getValue();
   }
 
-  private Committee current() {
+  private Committee currentCommittee() {
     return committees.lastEntry().getValue();
   }
 
@@ -169,14 +169,15 @@ final class CommitteeModel extends NamedProperty {
         && !Thresholds.moreThanTwoThirds(
             signers.stream().filter(committee::contains).distinct().count(), committee)) {
       wrong.accept(
-          "is signed by too few of its " + FindingPhrases.count(committee.size(), "validator"));
+          "is signed by too few of its "
+              + FindingPhrases.formatCount(committee.size(), "validator"));
     }
     if (!block.header().committee().equals(committee.hash())) {
       wrong.accept("names another committee than the changes before it lead to");
     }
   }
 
-  private void onDelta(FinalBlock block, Consumer<String> wrong) {
+  private void checkDeltaBlock(FinalBlock block, Consumer<String> wrong) {
     Long change = committees.higherKey(anchored);
     if (change != null && block.anchor() > change) {
       wrong.accept(
@@ -185,25 +186,25 @@ final class CommitteeModel extends NamedProperty {
               + ", without a closing block for the change at height "
               + change);
     } else if (block.anchor() < split
-        && !block.header().nextCommittee().equals(after(block.anchor()).hash())) {
+        && !block.header().nextCommittee().equals(committeeAfter(block.anchor()).hash())) {
       wrong.accept("names another next committee than the Alpha block that it refers to");
     }
     anchored = block.anchor();
   }
 
-  private void onAlpha(FinalBlock block, RunFacts run, Consumer<String> wrong) {
+  private void checkAlphaBlock(FinalBlock block, RunFacts run, Consumer<String> wrong) {
     long height = block.height();
-    Committee signing = current();
+    Committee signing = currentCommittee();
     ChainParameters inForce =
         signing.parameters().orElse(run.alphaOf(block.chain()).genesis().parameters().chain());
     long period = inForce.votingPeriod();
     Hash named = block.header().nextCommittee();
-    approve(height);
+    decideProposals(height);
     if (due.filter(one -> one.lastHeight() == height).isPresent()) {
       ValidatorChange change = due.get().asked().change;
       due = Optional.empty();
-      if (applied(change).filter(next -> next.hash().equals(named)).isPresent()) {
-        takeEffect(change, height);
+      if (findResultingCommittee(change).filter(next -> next.hash().equals(named)).isPresent()) {
+        applyChange(change, height);
       } else {
         wrong.accept(
             "does not make the change that the governors approved for height " + (height + 1));
@@ -217,21 +218,21 @@ final class CommitteeModel extends NamedProperty {
     }
     for (SignedTransaction signed : block.copy().block().transactions()) {
       Transaction transaction = signed.transaction();
-      offence(transaction, signing, height, inForce)
+      recordAndCheckTransaction(transaction, signing, height, inForce)
           .ifPresent(
               what -> wrong.accept("holds " + what + " by " + run.nameOf(transaction.sender())));
     }
   }
 
   /** Drops the proposals that were voted down. If one was carried, approves it and drops all. */
-  private void approve(long height) {
-    int governors = current().keys(Role.GOVERNOR).size();
-    proposals.values().removeIf(asked -> !areEnough(governors - asked.count(Ballot.NO)));
+  private void decideProposals(long height) {
+    int governors = currentCommittee().keys(Role.GOVERNOR).size();
+    proposals.values().removeIf(asked -> !isGovernorQuorum(governors - asked.count(Ballot.NO)));
     proposals.entrySet().stream()
         .filter(
             one ->
-                one.getValue().isRipe(height, current())
-                    && areEnough(one.getValue().count(Ballot.YES)))
+                one.getValue().isReadyForApproval(height, currentCommittee())
+                    && isGovernorQuorum(one.getValue().count(Ballot.YES)))
         .min(
             Comparator.comparing((Map.Entry<Hash, Asked> one) -> one.getValue().setsParameters())
                 .thenComparingLong(one -> one.getValue().created)
@@ -243,8 +244,8 @@ final class CommitteeModel extends NamedProperty {
             });
   }
 
-  private boolean areEnough(long votes) {
-    return 100 * votes >= (long) GOVERNANCE_PERCENT * current().keys(Role.GOVERNOR).size();
+  private boolean isGovernorQuorum(long votes) {
+    return 100 * votes >= (long) GOVERNANCE_PERCENT * currentCommittee().keys(Role.GOVERNOR).size();
   }
 
   /** Finds the request that explains a change without votes. */
@@ -257,7 +258,10 @@ final class CommitteeModel extends NamedProperty {
                     due.stream().allMatch(later -> later.asked().setsParameters())
                         && one.created < approved)
             .filter(
-                one -> applied(one.change).filter(next -> next.hash().equals(named)).isPresent())
+                one ->
+                    findResultingCommittee(one.change)
+                        .filter(next -> next.hash().equals(named))
+                        .isPresent())
             .findFirst();
     if (request.isEmpty()) {
       wrong.accept("changes the committee, although no change is due there");
@@ -269,11 +273,11 @@ final class CommitteeModel extends NamedProperty {
         .anyMatch(
             open ->
                 (open.noticeEnds > 0 ? open.created : approved) <= patience
-                    && approved <= open.lastOpen(period))) {
+                    && approved <= open.lastOpenHeight(period))) {
       wrong.accept("grants a request that had to wait for an open proposal");
     }
     due = Optional.empty();
-    takeEffect(request.get().change, height);
+    applyChange(request.get().change, height);
   }
 
   private long waitingSince(Asked request) {
@@ -289,27 +293,30 @@ final class CommitteeModel extends NamedProperty {
                     heldUntil, waitingSince(requests.getFirst()) + Math.max(GAP, 2 * period));
   }
 
-  private void takeEffect(ValidatorChange change, long lastHeight) {
-    Committee next = applied(change).orElseThrow();
-    for (PublicKey key : current().keys()) {
+  private void applyChange(ValidatorChange change, long lastHeight) {
+    Committee next = findResultingCommittee(change).orElseThrow();
+    for (PublicKey key : currentCommittee().keys()) {
       if (!next.contains(key)) {
         retired.add(key);
-        change.incoming().ifPresent(application -> successors.put(key, application.key()));
+        change
+            .incomingApplication()
+            .ifPresent(application -> successors.put(key, application.key()));
       }
     }
     committees.put(lastHeight, next);
     proposals.clear();
     requests.removeIf(
-        request -> !next.contains(request.sender) || applied(request.change).isEmpty());
+        request ->
+            !next.contains(request.sender) || findResultingCommittee(request.change).isEmpty());
   }
 
   /** Returns the committee after a change, or empty if that change is not possible. */
-  private Optional<Committee> applied(ValidatorChange change) {
-    Optional<ChainParameters> voted = current().parameters();
+  private Optional<Committee> findResultingCommittee(ValidatorChange change) {
+    Optional<ChainParameters> voted = currentCommittee().parameters();
     Map<PublicKey, Role> roles = new HashMap<>();
-    current().members().forEach(member -> roles.put(member.key(), member.role()));
-    Optional<PublicKey> member = change.member().map(this::newest);
-    Optional<PublicKey> incoming = change.incoming().map(Application::key);
+    currentCommittee().members().forEach(member -> roles.put(member.key(), member.role()));
+    Optional<PublicKey> member = change.member().map(this::newestKeyOf);
+    Optional<PublicKey> incoming = change.incomingApplication().map(Application::key);
     if (member.filter(key -> !roles.containsKey(key)).isPresent()
         || incoming.filter(key -> roles.containsKey(key) || retired.contains(key)).isPresent()) {
       return Optional.empty();
@@ -333,20 +340,20 @@ final class CommitteeModel extends NamedProperty {
   /** A key that comes in for another continues its identity and its name. */
   private Member memberAfter(
       PublicKey key, Role role, Optional<PublicKey> replaced, ValidatorChange change) {
-    return current()
+    return currentCommittee()
         .member(key)
-        .or(() -> replaced.flatMap(current()::member))
+        .or(() -> replaced.flatMap(currentCommittee()::member))
         .map(old -> new Member(key, role, old.id(), old.name()))
-        .orElseGet(() -> new Member(key, role).named(change.newName()));
+        .orElseGet(() -> new Member(key, role).withName(change.newName()));
   }
 
-  private PublicKey newest(PublicKey key) {
+  private PublicKey newestKeyOf(PublicKey key) {
     PublicKey next = successors.get(key);
-    return next == null ? key : newest(next);
+    return next == null ? key : newestKeyOf(next);
   }
 
   /** Records a transaction, and returns what is wrong with it. */
-  private Optional<String> offence(
+  private Optional<String> recordAndCheckTransaction(
       Transaction transaction, Committee signing, long height, ChainParameters inForce) {
     PublicKey sender = transaction.sender();
     boolean governs = signing.keys(Role.GOVERNOR).contains(sender);
@@ -369,15 +376,19 @@ final class CommitteeModel extends NamedProperty {
           : Optional.of("a proposal that its committee may not decide");
     } else if (transaction.payload() instanceof Payload.VoteOnChange(Hash id, Ballot ballot)) {
       return governs
-          ? vote(id, sender, ballot, height, inForce)
+          ? recordAndCheckVote(id, sender, ballot, height, inForce)
           : Optional.of("a vote without a governor's role");
     } else if (transaction.payload() instanceof Payload.ConfirmSync confirmation) {
       Asked asked = proposals.get(confirmation.change());
       if (asked == null
-          || height > asked.lastOpen(inForce.votingPeriod())
+          || height > asked.lastOpenHeight(inForce.votingPeriod())
           || !(asked.rollCallBlocks() > 0
               ? signing.contains(sender)
-              : asked.change.incoming().map(Application::key).equals(Optional.of(sender)))) {
+              : asked
+                  .change
+                  .incomingApplication()
+                  .map(Application::key)
+                  .equals(Optional.of(sender)))) {
         return Optional.of("a confirmation that no open change awaits");
       }
       asked.confirmed = true;
@@ -386,10 +397,10 @@ final class CommitteeModel extends NamedProperty {
     return Optional.empty();
   }
 
-  private Optional<String> vote(
+  private Optional<String> recordAndCheckVote(
       Hash id, PublicKey voter, Ballot ballot, long height, ChainParameters inForce) {
     Asked asked = proposals.get(id);
-    if (asked == null || height > asked.lastOpen(inForce.votingPeriod())) {
+    if (asked == null || height > asked.lastOpenHeight(inForce.votingPeriod())) {
       return Optional.of("a vote on a change that is closed or belongs to an earlier committee");
     }
     boolean withdraws = ballot == Ballot.NO && voter.equals(asked.sender);
@@ -398,7 +409,7 @@ final class CommitteeModel extends NamedProperty {
       proposals.remove(id);
     } else if (asked.setsParameters()
         && asked.noticeEnds == 0
-        && areEnough(asked.count(Ballot.YES))) {
+        && isGovernorQuorum(asked.count(Ballot.YES))) {
       asked.noticeEnds = height + inForce.notice();
       heldUntil = Math.max(heldUntil, asked.noticeEnds + asked.rollCallBlocks() + 1);
     }

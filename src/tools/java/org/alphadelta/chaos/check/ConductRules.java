@@ -76,9 +76,9 @@ final class ConductRules {
   }
 
   /** Records that an honest node sent a message, and describes the message if it is improper. */
-  Optional<String> sent(PublicKey sender, ConsensusMessage message) {
+  Optional<String> recordAndCheckMessage(PublicKey sender, ConsensusMessage message) {
     if (message instanceof ConsensusMessage.PolkaMessage m) {
-      history(sender).shows(m.certificate().height(), m.certificate().round());
+      history(sender).recordSentPolka(m.certificate().height(), m.certificate().round());
     } else if (message instanceof ConsensusMessage.ProposalMessage m
         && identities.apply(m.proposal().proposal().proposer()).equals(sender)
         && m.proposal().proposal().validRound().isPresent()
@@ -93,12 +93,12 @@ final class ConductRules {
   }
 
   /** Returns the reasons why an honest validator was not allowed to sign a message. */
-  List<String> signed(OwnMessage message, Committee committee) {
+  List<String> recordAndCheckSignature(OwnMessage message, Committee committee) {
     Position at = message.position();
     ValidatorHistory history = history(message.author());
     List<String> wrong = new ArrayList<>();
     if (checksOrder) {
-      history.checkShown(at, wrong::add);
+      history.checkNotSignedBeforeRestart(at, wrong::add);
     }
     if (history.hasSigned(at)) {
       return wrong;
@@ -121,7 +121,7 @@ final class ConductRules {
       }
     }
     claim.check(wrong::add);
-    history.signs(message);
+    history.recordSignature(message);
     return wrong;
   }
 }

@@ -47,9 +47,9 @@ final class CostMeter {
                   one ->
                       Durations.formatSeconds(one.millis())
                           + " before "
-                          + FindingPhrases.of(one.chain()))
+                          + FindingPhrases.describeChain(one.chain()))
               .toList();
-      sentences.add("The chains paused for " + FindingPhrases.list(parts) + ".");
+      sentences.add("The chains paused for " + FindingPhrases.formatList(parts) + ".");
     }
     if (!machines.isEmpty()
         && (!pauses.isEmpty() || !run.scenario().deployment().linkDelay().isZero())) {
@@ -69,7 +69,7 @@ final class CostMeter {
     if (source.isEmpty()
         || !run.has(target)
         || !run.has(source.get())
-        || run.life().isRestart(target.pair())) {
+        || run.life().isRelaunch(target.pair())) {
       return Optional.empty();
     }
     ObservedChain old = run.chain(source.get());
@@ -93,7 +93,7 @@ final class CostMeter {
     long[] sorted = machines.stream().mapToLong(bytes).sorted().toArray();
     return "%s (at most %s)"
         .formatted(
-            Quantities.bytes(sorted[sorted.length / 2]),
-            Quantities.bytes(sorted[sorted.length - 1]));
+            Quantities.formatBytes(sorted[sorted.length / 2]),
+            Quantities.formatBytes(sorted[sorted.length - 1]));
   }
 }

@@ -58,7 +58,7 @@ final class CreditedOnce extends NamedProperty {
       findings.checked();
       if (!facts.isLost(credit.transaction())
           && facts
-              .counting(credit.transaction())
+              .findCountedTransfer(credit.transaction())
               .filter(one -> isDeposit(one) && one.terms().credits() == credit.credits())
               .isEmpty()) {
         findings.violation(
@@ -70,7 +70,7 @@ final class CreditedOnce extends NamedProperty {
     // Only the transfer of a command that gave up may come after the last reconciliation.
     Stream.concat(
             facts.transfers().filter(this::isReconciled),
-            facts.commands().flatMap(one -> facts.paid(one).stream()))
+            facts.commands().flatMap(one -> facts.findPaidTransfer(one).stream()))
         .filter(one -> isDeposit(one) && !credited.containsKey(one.id()))
         .filter(one -> gaps.stream().noneMatch(gap -> gap.test(one)))
         .forEach(
@@ -81,7 +81,7 @@ final class CreditedOnce extends NamedProperty {
                     "The exchange has not credited deposit %s at %s."
                         .formatted(
                             missed.id().brief(),
-                            FindingPhrases.at(missed.chain(), missed.height()))));
+                            FindingPhrases.describeHeight(missed.chain(), missed.height()))));
   }
 
   private boolean isDeposit(Transfer transfer) {

@@ -52,9 +52,9 @@ final class CreditsConserved extends NamedProperty {
     for (SignedTransaction signed : block.copy().block().transactions()) {
       Transaction sent = signed.transaction();
       touched.add(sent.sender());
-      for (Books.Defect defect : books.breaches(sent.id())) {
+      for (Books.Defect defect : books.defectsWhenIncluded(sent.id())) {
         findings
-            .about(block)
+            .reporterFor(block)
             .accept(
                 "holds the invalid transaction %s (%s)"
                     .formatted(sent.id().brief(), defect.label()));
@@ -65,17 +65,17 @@ final class CreditsConserved extends NamedProperty {
             && transfer.idempotent()
                 != state
                     .receipt(sent.sender(), transfer.nonce())
-                    .filter(one -> isOf(one, sent, block))
+                    .filter(one -> isReceiptOf(one, sent, block))
                     .isPresent()) {
           findings
-              .about(block)
+              .reporterFor(block)
               .accept("leaves a wrong receipt, or none, for transfer " + sent.id().brief());
         }
       }
     }
     for (PublicKey owner : touched) {
       Account found = state.account(owner);
-      compare(
+      checkAgainstBooks(
           new Event.BalanceServed(
               block.node(),
               block.chain(),
@@ -88,13 +88,14 @@ final class CreditsConserved extends NamedProperty {
     }
   }
 
-  private static boolean isOf(Receipt receipt, Transaction sent, FinalBlock block) {
+  private static boolean isReceiptOf(Receipt receipt, Transaction sent, FinalBlock block) {
     return receipt.transaction().equals(sent.id())
         && receipt.height() == block.height()
         && receipt.sequence() == sent.sequence();
   }
 
-  private static void compare(Event.BalanceServed claim, RunFacts run, PropertyFindings findings) {
+  private static void checkAgainstBooks(
+      Event.BalanceServed claim, RunFacts run, PropertyFindings findings) {
     Books.Holding own =
         run.books(claim.chain()).orElseThrow().account(claim.owner(), claim.height());
     long sequence = claim.nextSequence().orElse(own.nextSequence());
@@ -110,16 +111,17 @@ final class CreditsConserved extends NamedProperty {
                   hasCredits
                       ? "the next sequence number " + sequence
                       : claim.credits() + " credits",
-                  FindingPhrases.at(claim.chain(), claim.height()),
+                  FindingPhrases.describeHeight(claim.chain(), claim.height()),
                   hasCredits ? own.nextSequence() : own.credits()),
-          run.evidence().ofAccount(claim),
+          run.evidence().describeAccount(claim),
           claim.node());
     }
   }
 
-  private static void compare(Event.SupplyServed claim, RunFacts run, PropertyFindings findings) {
+  private static void checkAgainstBooks(
+      Event.SupplyServed claim, RunFacts run, PropertyFindings findings) {
     Collection<Books.Holding> own =
-        run.books(claim.chain()).orElseThrow().all(claim.height()).values();
+        run.books(claim.chain()).orElseThrow().accountsAfter(claim.height()).values();
     long credits = own.stream().mapToLong(Books.Holding::credits).sum();
     if (claim.credits() != credits || claim.accounts() != own.size()) {
       findings.violation(
@@ -130,10 +132,10 @@ final class CreditsConserved extends NamedProperty {
                   claim.node(),
                   claim.accounts(),
                   claim.credits(),
-                  FindingPhrases.at(claim.chain(), claim.height()),
+                  FindingPhrases.describeHeight(claim.chain(), claim.height()),
                   own.size(),
                   credits),
-          run.evidence().ofHeight(claim.chain(), claim.height()));
+          run.evidence().describeBlockAt(claim.chain(), claim.height()));
     }
   }
 
@@ -143,17 +145,17 @@ final class CreditsConserved extends NamedProperty {
     for (Event.BalanceServed answer : balances) {
       if (run.isBooked(answer.chain(), answer.height())) {
         findings.checked();
-        compare(answer, run, findings);
+        checkAgainstBooks(answer, run, findings);
       }
     }
     supplies.stream()
         .filter(answer -> run.isBooked(answer.chain(), answer.height()))
-        .forEach(answer -> compare(answer, run, findings));
+        .forEach(answer -> checkAgainstBooks(answer, run, findings));
     for (ObservedChain chain : run.chains()) {
       if (chain.state().isPresent()) {
         LongSummaryStatistics all = new LongSummaryStatistics();
         chain.state().get().forEachAccount((owner, account) -> all.accept(account.balance()));
-        compare(
+        checkAgainstBooks(
             new Event.SupplyServed(
                 "the chain", chain.name(), chain.height(), all.getCount(), all.getSum()),
             run,

@@ -45,7 +45,7 @@ final class DatabaseRemembers extends NamedProperty {
     }
     findings.checked();
     String node = read.node();
-    Optional<String> missing = missing(read);
+    Optional<String> missing = findMissingSignature(read);
     Event.SeatRead copy = restored.get(node);
     if ((copy == null ? 0 : copy.restores()) != read.restores()) {
       copy = read;
@@ -63,17 +63,17 @@ final class DatabaseRemembers extends NamedProperty {
           what ->
               findings.violation(
                   node + " has released " + what + ", which its database lacks.",
-                  run.evidence().ofDatabase(read),
+                  run.evidence().describeDatabase(read),
                   node));
     } else if (!read.paused() && !read.stored().equals(first.stored())) {
       findings.violation(
           node + " signed on a database that had lost signatures, without a recovery.",
-          run.evidence().ofDatabase(read),
+          run.evidence().describeDatabase(read),
           node);
     }
   }
 
-  private Optional<String> missing(Event.SeatRead read) {
+  private Optional<String> findMissingSignature(Event.SeatRead read) {
     return released.row(read.node()).entrySet().stream()
         .filter(
             sent ->
@@ -83,6 +83,6 @@ final class DatabaseRemembers extends NamedProperty {
                             one.chain() == sent.getKey()
                                 && one.position().compareTo(sent.getValue()) >= 0))
         .findFirst()
-        .map(sent -> sent.getValue() + " on " + FindingPhrases.of(sent.getKey()));
+        .map(sent -> sent.getValue() + " on " + FindingPhrases.describeChain(sent.getKey()));
   }
 }

@@ -42,7 +42,7 @@ final class DecidesWithinRounds extends NamedProperty {
         Kind.EXPECTATION,
         "decides-within-rounds",
         "In the calm period, every height is decided within "
-            + FindingPhrases.count(rounds, "round")
+            + FindingPhrases.formatCount(rounds, "round")
             + ".");
     this.rounds = rounds;
   }
@@ -57,13 +57,13 @@ final class DecidesWithinRounds extends NamedProperty {
     switch (event) {
       case Event.ChainOpened opened -> {
         open.add(new Copy(opened.node(), opened.chain()));
-        newest.forEach((chain, at) -> excuse(chain, at.height(), at.round()));
+        newest.forEach((chain, at) -> excuseRoundsUpTo(chain, at.height(), at.round()));
       }
       case Event.Overloaded e ->
-          newest.forEach((chain, at) -> excuse(chain, at.height(), at.round()));
+          newest.forEach((chain, at) -> excuseRoundsUpTo(chain, at.height(), at.round()));
       case Event.NodeStopped stopped -> open.removeIf(copy -> copy.node().equals(stopped.node()));
       case Event.CalmStarted e ->
-          run.chains().forEach(chain -> excuse(chain.name(), chain.height() + 1, 0));
+          run.chains().forEach(chain -> excuseRoundsUpTo(chain.name(), chain.height() + 1, 0));
       default -> {}
     }
   }
@@ -76,32 +76,32 @@ final class DecidesWithinRounds extends NamedProperty {
     Position at = sighting.message().position();
     newest.merge(sighting.chain(), at, (one, other) -> one.compareTo(other) > 0 ? one : other);
     if (run.calmSinceMillis().isEmpty()
-        || isHindered(run.chain(sighting.chain()), at.height(), run)) {
-      excuse(sighting.chain(), at.height(), at.round());
+        || hasUnreadyMember(run.chain(sighting.chain()), at.height(), run)) {
+      excuseRoundsUpTo(sighting.chain(), at.height(), at.round());
     }
   }
 
-  private void excuse(ChainName chain, long height, int round) {
+  private void excuseRoundsUpTo(ChainName chain, long height, int round) {
     excused.merge(new Height(chain, height), round, Math::max);
   }
 
-  private boolean isHindered(ObservedChain chain, long height, RunFacts run) {
+  private boolean hasUnreadyMember(ObservedChain chain, long height, RunFacts run) {
     Committee committee = chain.committee(height);
     for (String node : run.honestNodes().keySet()) {
       if (run.node(node).isIn(committee)
           && !run.isDamaged(node)
           && (!open.contains(new Copy(node, chain.name()))
               // A real process needs much longer to catch up than its rounds take.
-              || (!run.isEngineOnly() && lags(node, chain, run))
+              || (!run.isEngineOnly() && isLagging(node, chain, run))
               || (chain.name().kind() == ChainKind.DELTA
-                  && lags(node, run.alphaOf(chain.name()), run)))) {
+                  && isLagging(node, run.alphaOf(chain.name()), run)))) {
         return true;
       }
     }
     return false;
   }
 
-  private static boolean lags(String node, ObservedChain chain, RunFacts run) {
+  private static boolean isLagging(String node, ObservedChain chain, RunFacts run) {
     return chain
         .firstStoredMillis(chain.stored(node) + 1)
         .filter(since -> run.millis() - since > TOLERATED_LAG_MILLIS)
@@ -124,8 +124,8 @@ final class DecidesWithinRounds extends NamedProperty {
           block.height(),
           "In the calm period, %s took %s instead of at most %s."
               .formatted(
-                  FindingPhrases.at(block.chain(), block.height()),
-                  FindingPhrases.count(taken, "round"),
+                  FindingPhrases.describeHeight(block.chain(), block.height()),
+                  FindingPhrases.formatCount(taken, "round"),
                   rounds),
           block.node());
     }

@@ -27,7 +27,7 @@ final class DefencesHold extends NamedProperty {
       // A node that is killed or frozen cannot keep a deadline.
       if (!held && !run.faults().hasStruck(node)) {
         findings.violation(
-            node + " did not withstand " + rule + ": it " + FindingPhrases.clause(detail) + ".",
+            node + " did not withstand " + rule + ": it " + FindingPhrases.toClause(detail) + ".",
             node);
       }
     }

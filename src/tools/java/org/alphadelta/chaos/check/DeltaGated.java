@@ -25,17 +25,18 @@ final class DeltaGated extends NamedProperty {
     String node = sighting.shownBy().get();
     ObservedChain alpha = run.alphaOf(sighting.chain());
     // A real node's blocks are reported late, but the votes that decide them are not.
-    long reached = run.isEngineOnly() ? alpha.stored(node) : alpha.frontier();
+    long reached = run.isEngineOnly() ? alpha.stored(node) : alpha.highestSeenHeight();
     boolean visible = run.isEngineOnly() || (run.hasMessages() && alpha.founders().size() > 1);
-    long gate = gate(sighting.chain(), run);
+    long gate = gateHeight(sighting.chain(), run);
     findings.checked();
     if (visible && reached < gate && !run.isDamaged(node)) {
       String signed =
           "signed on "
-              + FindingPhrases.of(sighting.chain())
+              + FindingPhrases.describeChain(sighting.chain())
               + " at "
-              + FindingPhrases.at(alpha.name(), reached);
-      findings.blame(node, sighting.chain(), 1, signed + ", before the gate at height " + gate);
+              + FindingPhrases.describeHeight(alpha.name(), reached);
+      findings.violationBy(
+          node, sighting.chain(), 1, signed + ", before the gate at height " + gate);
     }
   }
 
@@ -45,17 +46,17 @@ final class DeltaGated extends NamedProperty {
       return;
     }
     findings.checked();
-    long least = anchors.getOrDefault(block.chain(), gate(block.chain(), run));
+    long least = anchors.getOrDefault(block.chain(), gateHeight(block.chain(), run));
     anchors.put(block.chain(), block.anchor());
     if (block.anchor() < least) {
       String limit = block.height() == 1 ? "the gate at " : "its parent's ";
       findings
-          .about(block)
+          .reporterFor(block)
           .accept("refers to Alpha height " + block.anchor() + ", below " + limit + least);
     }
   }
 
-  private static long gate(ChainName delta, RunFacts run) {
+  private static long gateHeight(ChainName delta, RunFacts run) {
     return run.chain(delta).genesis().header().deltaMinAlphaBlocks();
   }
 }

@@ -30,7 +30,7 @@ final class DepartedKeysSilent extends NamedProperty.GapTolerant {
   public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
     if (event instanceof Event.ChainLeft left && run.isHonest(left.node())) {
       for (PublicKey key : run.node(left.node()).keys()) {
-        depart(new Seat(left.chain(), key), lastHeight(left, key, run), run, findings);
+        recordDeparture(new Seat(left.chain(), key), lastHeight(left, key, run), run, findings);
       }
     }
   }
@@ -44,7 +44,7 @@ final class DepartedKeysSilent extends NamedProperty.GapTolerant {
     ObservedChain chain = run.chain(left.chain());
     boolean hasForgotten =
         chain.lastBeforeSplit().contains(key)
-            && chain.votes().newest(key).height() > left.lastHeight();
+            && chain.votes().lastSignedPosition(key).height() > left.lastHeight();
     long last =
         hasForgotten ? Math.max(left.lastHeight(), chain.split().orElse(0)) : left.lastHeight();
     boolean hadStayed =
@@ -58,24 +58,31 @@ final class DepartedKeysSilent extends NamedProperty.GapTolerant {
     if (!next.equals(block.committee())) {
       block.committee().keys().stream()
           .filter(key -> run.isHonest(key) && !next.contains(key))
-          .forEach(key -> depart(new Seat(block.chain(), key), block.height(), run, findings));
+          .forEach(
+              key -> recordDeparture(new Seat(block.chain(), key), block.height(), run, findings));
     }
   }
 
-  private void depart(Seat seat, long lastHeight, RunFacts run, PropertyFindings findings) {
+  private void recordDeparture(
+      Seat seat, long lastHeight, RunFacts run, PropertyFindings findings) {
     lastHeights.merge(seat, lastHeight, Math::min);
-    check(seat, run.chain(seat.chain()).votes().newest(seat.key()).height(), run, findings);
+    checkSignedHeight(
+        seat,
+        run.chain(seat.chain()).votes().lastSignedPosition(seat.key()).height(),
+        run,
+        findings);
   }
 
   @Override
   public void onSignature(Sighting sighting, RunFacts run, PropertyFindings findings) {
     if (!lastHeights.isEmpty() && sighting.valid()) {
       Seat seat = new Seat(sighting.chain(), sighting.message().author());
-      check(seat, sighting.height(), run, findings);
+      checkSignedHeight(seat, sighting.height(), run, findings);
     }
   }
 
-  private void check(Seat seat, long signedAt, RunFacts run, PropertyFindings findings) {
+  private void checkSignedHeight(
+      Seat seat, long signedAt, RunFacts run, PropertyFindings findings) {
     Long last = lastHeights.get(seat);
     if (last == null) {
       return;
@@ -84,10 +91,10 @@ final class DepartedKeysSilent extends NamedProperty.GapTolerant {
     if (signedAt > last) {
       String clause =
           "signed at "
-              + FindingPhrases.at(seat.chain(), signedAt)
+              + FindingPhrases.describeHeight(seat.chain(), signedAt)
               + ", although it left after height "
               + last;
-      findings.blame(run.nameOf(seat.key()), seat.chain(), signedAt, clause);
+      findings.violationBy(run.nameOf(seat.key()), seat.chain(), signedAt, clause);
     }
   }
 }

@@ -20,7 +20,7 @@ final class EachPair extends NamedProperty {
     this.instances = instances;
   }
 
-  private Property of(ChainName chain) {
+  private Property instanceFor(ChainName chain) {
     return instances.get(List.of(PairName.values()).indexOf(chain.pair()));
   }
 
@@ -31,12 +31,12 @@ final class EachPair extends NamedProperty {
 
   @Override
   public void onSignature(Sighting sighting, RunFacts run, PropertyFindings findings) {
-    of(sighting.chain()).onSignature(sighting, run, findings);
+    instanceFor(sighting.chain()).onSignature(sighting, run, findings);
   }
 
   @Override
   public void onBlock(FinalBlock block, RunFacts run, PropertyFindings findings) {
-    of(block.chain()).onBlock(block, run, findings);
+    instanceFor(block.chain()).onBlock(block, run, findings);
   }
 
   @Override

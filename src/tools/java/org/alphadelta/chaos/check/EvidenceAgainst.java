@@ -16,7 +16,7 @@ final class EvidenceAgainst extends NamedProperty {
     super(
         Kind.EXPECTATION,
         "evidence-against",
-        "An honest node records evidence against " + FindingPhrases.list(validators) + ".");
+        "An honest node records evidence against " + FindingPhrases.formatList(validators) + ".");
     this.validators = validators;
   }
 

@@ -60,7 +60,7 @@ final class ExpectedObservations {
       }
       String sentence =
           "The scenario expects that %s, but %s."
-              .formatted(FindingPhrases.clause(description()), difference.get());
+              .formatted(FindingPhrases.toClause(description()), difference.get());
       if (run.isFinished()
           && run.scenario().rules().stream().allMatch(rule -> run.fired(rule) > 0)) {
         findings.violation(sentence, node);
@@ -71,7 +71,7 @@ final class ExpectedObservations {
   }
 
   private static String listOrNone(Collection<String> words) {
-    return words.isEmpty() ? "none" : FindingPhrases.list(List.copyOf(words));
+    return words.isEmpty() ? "none" : FindingPhrases.formatList(List.copyOf(words));
   }
 
   private static final class Reports extends Awaited {
@@ -291,7 +291,7 @@ final class ExpectedObservations {
                 && e.holder().isPresent()
                 && successor.isEmpty()
                 && run.stopCause().isEmpty() -> {
-          OptionalLong faultMillis = run.faults().firstMillis();
+          OptionalLong faultMillis = run.faults().firstFaultMillis();
           if (faultMillis.isEmpty() || holder.isEmpty()) {
             holder = e.holder();
           } else if (!holder.equals(e.holder())) {
@@ -351,7 +351,7 @@ final class ExpectedObservations {
         case Event.NodeStarted e when e.node().equals(node) -> findings.checked();
         case Event.LivenessFailed e when e.node().equals(node) ->
             findings.violation(
-                node + " failed /livez: " + FindingPhrases.clause(e.detail()) + ".", node);
+                node + " failed /livez: " + FindingPhrases.toClause(e.detail()) + ".", node);
         default -> {}
       }
     }

@@ -60,23 +60,23 @@ final class FaultTolerance extends NamedProperty.GapTolerant {
     }
     firstOffences.forEach(
         (committee, offenders) -> {
-          if (offenders.size() > Thresholds.tolerated(committee)) {
-            findings.violation(finding(committee, offenders));
+          if (offenders.size() > Thresholds.maxFaulty(committee)) {
+            findings.violation(toFinding(committee, offenders));
           }
         });
   }
 
-  private static Result.Finding finding(Committee committee, Map<String, Offence> offenders) {
-    int tolerated = Thresholds.tolerated(committee);
+  private static Result.Finding toFinding(Committee committee, Map<String, Offence> offenders) {
+    int tolerated = Thresholds.maxFaulty(committee);
     Offence oneTooMany = List.copyOf(offenders.values()).get(tolerated);
     List<String> culprits = offenders.keySet().stream().sorted().toList();
     String most =
         tolerated == 0
             ? "no faulty validator"
-            : "only " + FindingPhrases.count(tolerated, "faulty validator");
+            : "only " + FindingPhrases.formatCount(tolerated, "faulty validator");
     return new Result.Finding(
         "%s signed conflicting messages, but a committee of %s tolerates %s."
-            .formatted(FindingPhrases.list(culprits), committee.size(), most),
+            .formatted(FindingPhrases.formatList(culprits), committee.size(), most),
         culprits,
         culprits,
         Optional.of(oneTooMany.chain()),

@@ -20,7 +20,7 @@ final class FilesIntact extends NamedProperty {
           findings.violation(
               "On %s, 'adn %s' exited with code %s: %s."
                   .formatted(
-                      e.node(), e.command(), e.exitCode(), FindingPhrases.clause(e.complaint())),
+                      e.node(), e.command(), e.exitCode(), FindingPhrases.toClause(e.complaint())),
               e.node());
         }
       }

@@ -40,7 +40,7 @@ final class FinalIsKept extends NamedProperty {
   @Override
   public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
     switch (event) {
-      case Event.BlockStored e when run.isHonest(e.node()) -> stored(e, run, findings);
+      case Event.BlockStored e when run.isHonest(e.node()) -> onBlockStored(e, run, findings);
       case Event.NodeRebuilt e ->
           run.chains().forEach(chain -> rebuilt.add(new Copy(e.node(), chain.name())));
       case Event.OperationStarted(int number)
@@ -50,14 +50,14 @@ final class FinalIsKept extends NamedProperty {
         run.chains().forEach(chain -> rebuilt.add(new Copy(node, chain.name())));
       }
       case Event.SnapshotInstalled e -> heights.put(new Copy(e.node(), e.chain()), e.height());
-      case Event.NodeStopped e when run.isHonest(e.node()) -> stopped(e.node(), run);
-      case Event.ChainOpened e when run.isHonest(e.node()) -> opened(e, run, findings);
+      case Event.NodeStopped e when run.isHonest(e.node()) -> onNodeStopped(e.node(), run);
+      case Event.ChainOpened e when run.isHonest(e.node()) -> onChainOpened(e, run, findings);
       case Event.ClientRequested e when run.isHonest(e.node()) -> requests.put(e.id(), e);
       case Event.ClientAnswered e -> {
         Event.ClientRequested request = requests.remove(e.id());
         if (request != null && e.finalAt().isPresent()) {
           Promise promise = new Promise(request, e.finalAt().getAsLong());
-          if (!check(promise, run, findings)) {
+          if (!tryCheckPromise(promise, run, findings)) {
             promises.add(promise);
           }
         }
@@ -66,29 +66,32 @@ final class FinalIsKept extends NamedProperty {
     }
   }
 
-  private void stored(Event.BlockStored stored, RunFacts run, PropertyFindings findings) {
+  private void onBlockStored(Event.BlockStored stored, RunFacts run, PropertyFindings findings) {
     Copy copy = new Copy(stored.node(), stored.chain());
     long height = stored.block().block().height();
     long before = heights.getOrDefault(copy, 0L);
     heights.put(copy, height);
     if (run.isEngineOnly() && height != before + 1) {
       String clause =
-          "stored " + FindingPhrases.at(copy.chain(), height) + " after height " + before;
-      findings.blame(copy.node(), copy.chain(), height, clause);
+          "stored "
+              + FindingPhrases.describeHeight(copy.chain(), height)
+              + " after height "
+              + before;
+      findings.violationBy(copy.node(), copy.chain(), height, clause);
     }
   }
 
-  private void stopped(String node, RunFacts run) {
+  private void onNodeStopped(String node, RunFacts run) {
     List<PublicKey> keys = run.node(node).keys();
     for (ObservedChain chain : run.chains()) {
       heightsAtStop.put(new Copy(node, chain.name()), chain.stored(node));
       signedAtStop.put(
           new Copy(node, chain.name()),
-          Collections.max(keys.stream().map(chain.votes()::newest).toList()));
+          Collections.max(keys.stream().map(chain.votes()::lastSignedPosition).toList()));
     }
   }
 
-  private void opened(Event.ChainOpened opened, RunFacts run, PropertyFindings findings) {
+  private void onChainOpened(Event.ChainOpened opened, RunFacts run, PropertyFindings findings) {
     String node = opened.node();
     Copy copy = new Copy(node, opened.chain());
     long had = (run.isEngineOnly() ? heights : heightsAtStop).getOrDefault(copy, 0L);
@@ -98,8 +101,8 @@ final class FinalIsKept extends NamedProperty {
     }
     findings.checked();
     if (opened.height() < had) {
-      String lost = "had stored " + FindingPhrases.at(opened.chain(), had);
-      findings.blame(
+      String lost = "had stored " + FindingPhrases.describeHeight(opened.chain(), had);
+      findings.violationBy(
           node, copy.chain(), had, lost + ", but restarted at height " + opened.height());
     }
     Position signed = signedAtStop.getOrDefault(copy, Position.NONE);
@@ -108,18 +111,20 @@ final class FinalIsKept extends NamedProperty {
       String clause =
           "had signed %s on %s, but restarted with a signing state of %s"
               .formatted(
-                  signed, FindingPhrases.of(opened.chain()), opened.lastSigned().get().position());
-      findings.blame(node, opened.chain(), signed.height(), clause);
+                  signed,
+                  FindingPhrases.describeChain(opened.chain()),
+                  opened.lastSigned().get().position());
+      findings.violationBy(node, opened.chain(), signed.height(), clause);
     }
   }
 
   @Override
   public void onBlock(FinalBlock block, RunFacts run, PropertyFindings findings) {
-    promises.removeIf(promise -> check(promise, run, findings));
+    promises.removeIf(promise -> tryCheckPromise(promise, run, findings));
   }
 
   /** Checks an answer, or returns false if its block is not known yet. */
-  private static boolean check(Promise promise, RunFacts run, PropertyFindings findings) {
+  private static boolean tryCheckPromise(Promise promise, RunFacts run, PropertyFindings findings) {
     ObservedChain chain = run.chain(promise.request().chain());
     if (promise.height() > chain.height()) {
       return false;
@@ -129,7 +134,7 @@ final class FinalIsKept extends NamedProperty {
     if (chain.block(promise.height()).stream()
         .flatMap(block -> block.block().transactions().stream())
         .noneMatch(included -> included.transaction().equals(wanted))) {
-      broken(promise, "that block does not contain it", findings);
+      reportBrokenPromise(promise, "that block does not contain it", findings);
     }
     return true;
   }
@@ -142,16 +147,17 @@ final class FinalIsKept extends NamedProperty {
   public void atEnd(RunFacts run, PropertyFindings findings) {
     if (!run.scenario().isLife() && run.ranItsCourse()) {
       promises.forEach(
-          promise -> broken(promise, "no honest node has stored that block", findings));
+          promise ->
+              reportBrokenPromise(promise, "no honest node has stored that block", findings));
     }
   }
 
-  private static void broken(Promise promise, String why, PropertyFindings findings) {
+  private static void reportBrokenPromise(Promise promise, String why, PropertyFindings findings) {
     Event.ClientRequested request = promise.request();
-    String where = FindingPhrases.at(request.chain(), promise.height());
+    String where = FindingPhrases.describeHeight(request.chain(), promise.height());
     String clause =
         "told a client that transaction %s was final at %s, but %s"
             .formatted(request.transaction().id().brief(), where, why);
-    findings.blame(request.node(), request.chain(), promise.height(), clause);
+    findings.violationBy(request.node(), request.chain(), promise.height(), clause);
   }
 }

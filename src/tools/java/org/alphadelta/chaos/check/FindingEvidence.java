@@ -31,8 +31,8 @@ import org.alphadelta.ledger.Transaction;
 /**
  * Writes the evidence of findings, from what the history has shown so far. It judges nothing.
  *
- * <p>{@link #of} adds to every violation what follows from the finding itself, so that most
- * properties need not ask for anything. The other methods are for facts that only one property
+ * <p>{@link #describeFinding} adds to every violation what follows from the finding itself, so that
+ * most properties need not ask for anything. The other methods are for facts that only one property
  * knows to be relevant. A line that begins with spaces belongs to the line before it.
  */
 final class FindingEvidence {
@@ -43,7 +43,7 @@ final class FindingEvidence {
   private static final Pattern BRIEF_ID = Pattern.compile("\\b[0-9a-f]{8}\\b");
 
   private record Timed<T>(long millis, T value) {
-    String moment() {
+    String formatMoment() {
       return Durations.formatExact(millis);
     }
   }
@@ -109,28 +109,28 @@ final class FindingEvidence {
    * of its culprits, and how its nodes last went down before it. It is called for the result,
    * because whole nodes report a block after they have announced it.
    */
-  List<String> of(Result.Finding finding) {
+  List<String> describeFinding(Result.Finding finding) {
     List<String> lines = new ArrayList<>();
     finding.culprits().stream()
         .limit(MAX_ITEMS)
-        .forEach(culprit -> lines.addAll(ofConflict(culprit, finding)));
+        .forEach(culprit -> lines.addAll(describeConflict(culprit, finding)));
     for (String id :
         BRIEF_ID.matcher(finding.sentence()).results().map(MatchResult::group).toList()) {
-      findTransaction(id).ifPresent(found -> lines.addAll(ofTransaction(found)));
+      findTransaction(id).ifPresent(found -> lines.addAll(describeTransaction(found)));
       firstCopies.keySet().stream()
           .filter(block -> block.brief().equals(id))
-          .forEach(block -> lines.addAll(ofBlock(block)));
+          .forEach(block -> lines.addAll(describeBlock(block)));
     }
     finding.nodes().stream()
         .limit(MAX_ITEMS)
-        .forEach(node -> lines.addAll(ofOutages(node, finding.entry())));
+        .forEach(node -> lines.addAll(describeOutages(node, finding.entry())));
     return lines;
   }
 
   /**
    * Returns two signatures for one step, at the finding's height if the culprit has such a pair.
    */
-  private List<String> ofConflict(String culprit, Result.Finding finding) {
+  private List<String> describeConflict(String culprit, Result.Finding finding) {
     Map<List<Object>, List<Timed<Seen>>> steps = new LinkedHashMap<>();
     for (Timed<Seen> one : signatures.values()) {
       OwnMessage message = one.value().message();
@@ -139,7 +139,7 @@ final class FindingEvidence {
             steps.computeIfAbsent(
                 List.of(one.value().chain(), message.author(), message.position()),
                 first -> new ArrayList<>());
-        if (step.stream().noneMatch(known -> known.value().message().saysTheSameAs(message))) {
+        if (step.stream().noneMatch(known -> known.value().message().hasSameContent(message))) {
           step.add(one);
         }
       }
@@ -147,27 +147,28 @@ final class FindingEvidence {
     List<List<Timed<Seen>>> conflicts =
         steps.values().stream().filter(step -> step.size() > 1).toList();
     return Stream.concat(
-            conflicts.reversed().stream().filter(step -> isAt(step.getFirst().value(), finding)),
+            conflicts.reversed().stream()
+                .filter(step -> isAtHeightOf(step.getFirst().value(), finding)),
             conflicts.stream())
         .limit(1)
         .flatMap(step -> step.stream().limit(2))
-        .flatMap(one -> ofSignature(one).stream())
+        .flatMap(one -> describeSignature(one).stream())
         .toList();
   }
 
-  private static boolean isAt(Seen seen, Result.Finding finding) {
+  private static boolean isAtHeightOf(Seen seen, Result.Finding finding) {
     return finding.chain().equals(Optional.of(seen.chain()))
         && finding.height().equals(OptionalLong.of(seen.message().position().height()));
   }
 
-  private List<String> ofSignature(Timed<Seen> timed) {
+  private List<String> describeSignature(Timed<Seen> timed) {
     Seen seen = timed.value();
     return List.of(
         "%s signed %s, first seen at %s %s %s"
             .formatted(
                 run.nameOf(seen.message().author()),
-                FindingPhrases.of(seen.chain(), seen.message()),
-                timed.moment(),
+                FindingPhrases.describeMessage(seen.chain(), seen.message()),
+                timed.formatMoment(),
                 seen.how(),
                 seen.node()),
         "  signature " + seen.message().signature().bytes().hex());
@@ -176,10 +177,10 @@ final class FindingEvidence {
   /**
    * Returns a signature, and all that is known to have been signed in its round and the one before.
    */
-  List<String> ofRound(Sighting sighting) {
+  List<String> describeRound(Sighting sighting) {
     List<String> lines = new ArrayList<>();
     Optional.ofNullable(signatures.get(sighting.message()))
-        .ifPresent(one -> lines.addAll(ofSignature(one)));
+        .ifPresent(one -> lines.addAll(describeSignature(one)));
     int round = sighting.message().position().round();
     Map<String, List<String>> signers = new LinkedHashMap<>();
     for (Timed<Seen> one : signatures.values()) {
@@ -191,7 +192,7 @@ final class FindingEvidence {
         signers
             .computeIfAbsent(
                 "Round %s, %s for %s"
-                    .formatted(at.round(), at.step(), FindingPhrases.value(message)),
+                    .formatted(at.round(), at.step(), FindingPhrases.describeValue(message)),
                 first -> new ArrayList<>())
             .add(run.nameOf(message.author()));
       }
@@ -204,8 +205,8 @@ final class FindingEvidence {
   }
 
   /** Returns the signatures that a node has recorded as evidence. */
-  List<String> ofAccusation(Event.EvidenceRecorded recorded) {
-    return Signatures.in(recorded.evidence()).stream()
+  List<String> describeAccusation(Event.EvidenceRecorded recorded) {
+    return Signatures.containedIn(recorded.evidence()).stream()
         .map(
             message ->
                 signatures.getOrDefault(
@@ -217,12 +218,12 @@ final class FindingEvidence {
                             message,
                             "in evidence recorded by",
                             recorded.node()))))
-        .flatMap(one -> ofSignature(one).stream())
+        .flatMap(one -> describeSignature(one).stream())
         .toList();
   }
 
   /** Returns the first stored copy of a block, with the signers of its certificate. */
-  List<String> ofBlock(Hash block) {
+  List<String> describeBlock(Hash block) {
     return Optional.ofNullable(firstCopies.get(block)).map(this::describeCopy).orElse(List.of());
   }
 
@@ -230,7 +231,7 @@ final class FindingEvidence {
    * Returns the copy that a node has just stored, whose certificate may be its own, or else the
    * final block.
    */
-  List<String> ofCopy(String node, ChainName chain, long height) {
+  List<String> describeCopyOnNode(String node, ChainName chain, long height) {
     return newestCopy
         .filter(
             copy ->
@@ -238,18 +239,18 @@ final class FindingEvidence {
                     && copy.chain() == chain
                     && copy.block().block().height() == height)
         .map(copy -> describeCopy(new Timed<>(run.millis(), copy)))
-        .orElseGet(() -> ofHeight(chain, height));
+        .orElseGet(() -> describeBlockAt(chain, height));
   }
 
   /** Returns the final block at a height, with its transactions. */
-  List<String> ofHeight(ChainName chain, long height) {
+  List<String> describeBlockAt(ChainName chain, long height) {
     List<String> lines = new ArrayList<>();
     if (run.has(chain)) {
       run.chain(chain)
           .block(height)
           .ifPresent(
               copy -> {
-                lines.addAll(ofBlock(copy.block().hash()));
+                lines.addAll(describeBlock(copy.block().hash()));
                 lines.addAll(
                     shorten(
                         copy.block().transactions().stream()
@@ -271,7 +272,7 @@ final class FindingEvidence {
                     "certified in round %s by %s"
                         .formatted(
                             own.round(),
-                            FindingPhrases.list(
+                            FindingPhrases.formatList(
                                 own.signatures().stream()
                                     .map(one -> run.nameOf(one.validator()))
                                     .sorted()
@@ -281,18 +282,18 @@ final class FindingEvidence {
         "Block %s at %s: proposed by %s, parent %s, %s"
             .formatted(
                 block.hash().brief(),
-                FindingPhrases.at(stored.chain(), block.height()),
+                FindingPhrases.describeHeight(stored.chain(), block.height()),
                 run.nameOf(block.header().proposer()),
                 block.header().previous().brief(),
-                FindingPhrases.count(block.transactions().size(), "transaction")),
-        "  %s stored it at %s, %s".formatted(stored.node(), timed.moment(), certificate));
+                FindingPhrases.formatCount(block.transactions().size(), "transaction")),
+        "  %s stored it at %s, %s".formatted(stored.node(), timed.formatMoment(), certificate));
   }
 
   /**
    * Returns an account as it was found and as it should be, with the last block that has changed
    * it.
    */
-  List<String> ofAccount(Event.BalanceServed found) {
+  List<String> describeAccount(Event.BalanceServed found) {
     Books books = run.books(found.chain()).orElseThrow();
     List<String> lines = new ArrayList<>();
     lines.add(
@@ -307,7 +308,7 @@ final class FindingEvidence {
       List<String> own =
           run.chain(found.chain()).block(height).stream()
               .flatMap(copy -> copy.block().transactions().stream())
-              .filter(one -> touches(one.transaction(), found.owner()))
+              .filter(one -> touchesAccount(one.transaction(), found.owner()))
               .map(one -> "  " + describeTerms(one))
               .toList();
       if (!own.isEmpty()) {
@@ -325,7 +326,7 @@ final class FindingEvidence {
     return holding.credits() + " credits, next sequence " + holding.nextSequence();
   }
 
-  private static boolean touches(Transaction sent, PublicKey owner) {
+  private static boolean touchesAccount(Transaction sent, PublicKey owner) {
     return sent.sender().equals(owner)
         || (sent.payload() instanceof Payload.TransferPublic transfer
             && transfer.recipient().equals(owner));
@@ -333,7 +334,7 @@ final class FindingEvidence {
 
   private Optional<SignedTransaction> findTransaction(String briefId) {
     return Stream.concat(
-            find(Event.ClientRequested.class).map(one -> one.value().transaction()),
+            findEvents(Event.ClientRequested.class).map(one -> one.value().transaction()),
             firstCopies.values().stream()
                 .flatMap(copy -> copy.value().block().block().transactions().stream()))
         .filter(one -> one.id().brief().equals(briefId))
@@ -341,7 +342,7 @@ final class FindingEvidence {
   }
 
   /** Returns the terms of a transaction, and in the order of time what became of it. */
-  private List<String> ofTransaction(SignedTransaction signed) {
+  private List<String> describeTransaction(SignedTransaction signed) {
     Hash id = signed.id();
     List<Timed<String>> story = new ArrayList<>();
     Map<Long, String> asked = new HashMap<>();
@@ -351,7 +352,8 @@ final class FindingEvidence {
         case Event.ClientRequested e when e.transaction().id().equals(id) -> {
           asked.put(e.id(), e.node());
           tell.accept(
-              "a client sent it to %s for %s".formatted(e.node(), FindingPhrases.of(e.chain())));
+              "a client sent it to %s for %s"
+                  .formatted(e.node(), FindingPhrases.describeChain(e.chain())));
         }
         case Event.ClientInformed e when asked.containsKey(e.id()) ->
             tell.accept(
@@ -379,12 +381,13 @@ final class FindingEvidence {
                 copy.millis(),
                 copy.value().node()
                     + " stored it in the block at "
-                    + FindingPhrases.at(copy.value().chain(), block.height())));
+                    + FindingPhrases.describeHeight(copy.value().chain(), block.height())));
       }
     }
     story.sort(Comparator.comparingLong(Timed::millis));
     List<String> lines = new ArrayList<>(List.of(describeTerms(signed)));
-    lines.addAll(shorten(story.stream().map(one -> "  at " + one.moment() + ", " + one.value())));
+    lines.addAll(
+        shorten(story.stream().map(one -> "  at " + one.formatMoment() + ", " + one.value())));
     return lines;
   }
 
@@ -406,7 +409,7 @@ final class FindingEvidence {
             run.nameOf(transfer.recipient()),
             sent.sequence(),
             describeFee(sent, transfer),
-            FindingPhrases.count(transfer.memo().length(), "byte"),
+            FindingPhrases.formatCount(transfer.memo().length(), "byte"),
             transfer.lastValidHeight() == 0
                 ? ""
                 : ", valid up to height " + transfer.lastValidHeight(),
@@ -429,9 +432,9 @@ final class FindingEvidence {
   }
 
   /** Returns the order of a payer's command, and the transaction that it has named. */
-  List<String> ofPayment(long id) {
+  List<String> describePayment(long id) {
     List<String> lines = new ArrayList<>();
-    find(Event.PaymentStarted.class)
+    findEvents(Event.PaymentStarted.class)
         .filter(one -> one.value().id() == id)
         .forEach(
             one -> {
@@ -440,14 +443,14 @@ final class FindingEvidence {
                   "Payment %s began at %s: %s credits from %s to %s on %s%s"
                       .formatted(
                           id,
-                          one.moment(),
+                          one.formatMoment(),
                           order.credits(),
                           run.nameOf(order.sender()),
                           run.nameOf(order.recipient()),
                           order.chain().label(),
                           order.key().map(key -> ", with the key " + key).orElse("")));
             });
-    find(Event.PaymentEnded.class)
+    findEvents(Event.PaymentEnded.class)
         .filter(one -> one.value().id() == id)
         .forEach(
             one -> {
@@ -455,10 +458,12 @@ final class FindingEvidence {
               lines.add(
                   "  at %s, it exited with %s and named %s"
                       .formatted(
-                          one.moment(), one.value().exitCode(), named.orElse("no transaction")));
+                          one.formatMoment(),
+                          one.value().exitCode(),
+                          named.orElse("no transaction")));
               named
                   .flatMap(this::findTransaction)
-                  .ifPresent(found -> lines.addAll(ofTransaction(found)));
+                  .ifPresent(found -> lines.addAll(describeTransaction(found)));
             });
     return lines;
   }
@@ -466,24 +471,27 @@ final class FindingEvidence {
   /**
    * Returns what a cluster's database holds, and the validator's newest signature on each chain.
    */
-  List<String> ofDatabase(Event.SeatRead read) {
+  List<String> describeDatabase(Event.SeatRead read) {
     List<String> lines = new ArrayList<>();
     lines.add(
         "At %s, the holder is %s, and the database has been restored %s"
             .formatted(
                 Durations.formatExact(run.millis()),
                 read.holder().orElse("nobody"),
-                FindingPhrases.count(read.restores(), "time")));
+                FindingPhrases.formatCount(read.restores(), "time")));
     for (Event.SeatRead.Watermark stored : read.stored()) {
       lines.add(
-          "The database has " + stored.position() + " on " + FindingPhrases.of(stored.chain()));
+          "The database has "
+              + stored.position()
+              + " on "
+              + FindingPhrases.describeChain(stored.chain()));
       signatures.values().stream()
           .filter(
               one ->
                   one.value().chain() == stored.chain()
                       && run.nameOf(one.value().message().author()).equals(read.node()))
           .max(Comparator.comparing(one -> one.value().message().position()))
-          .ifPresent(newest -> lines.addAll(ofSignature(newest)));
+          .ifPresent(newest -> lines.addAll(describeSignature(newest)));
     }
     return lines;
   }
@@ -491,17 +499,17 @@ final class FindingEvidence {
   /**
    * Returns the last unplanned stop of a node's machines, and what their last power cuts have lost.
    */
-  private List<String> ofOutages(String node, long lastEntry) {
+  private List<String> describeOutages(String node, long lastEntry) {
     Predicate<String> isOwn =
         machine -> machine.equals(node) || run.scenario().nodeOf(machine).equals(node);
     List<String> lines = new ArrayList<>();
-    find(Event.NodeStopped.class, lastEntry)
+    findEvents(Event.NodeStopped.class, lastEntry)
         .filter(
             one -> isOwn.test(one.value().node()) && one.value().cause() != Event.StopCause.PLANNED)
         .reduce((earlier, later) -> later)
         .ifPresent(stop -> lines.add(describeStop(stop)));
     List<Timed<Event.WritesLost>> cuts =
-        find(Event.WritesLost.class, lastEntry)
+        findEvents(Event.WritesLost.class, lastEntry)
             .filter(one -> isOwn.test(one.value().node()))
             .toList();
     for (Timed<Event.WritesLost> cut :
@@ -509,7 +517,9 @@ final class FindingEvidence {
       lines.add(
           "The power cut of %s%s at %s lost these unsynced writes:"
               .formatted(
-                  cut.value().signer() ? "the signer of " : "", cut.value().node(), cut.moment()));
+                  cut.value().signer() ? "the signer of " : "",
+                  cut.value().node(),
+                  cut.formatMoment()));
       cut.value().writes().forEach(write -> lines.add("  " + write.path() + ": " + write.loss()));
     }
     return lines;
@@ -520,20 +530,20 @@ final class FindingEvidence {
     return "%s last went down at %s (%s)%s"
         .formatted(
             node,
-            stop.moment(),
+            stop.formatMoment(),
             stop.value().cause().label(),
-            find(Event.NodeStarted.class)
+            findEvents(Event.NodeStarted.class)
                 .filter(one -> one.value().node().equals(node) && one.millis() >= stop.millis())
                 .findFirst()
-                .map(start -> ", and started again at " + start.moment())
+                .map(start -> ", and started again at " + start.formatMoment())
                 .orElse(""));
   }
 
-  private <T extends Event> Stream<Timed<T>> find(Class<T> type) {
-    return find(type, Long.MAX_VALUE);
+  private <T extends Event> Stream<Timed<T>> findEvents(Class<T> type) {
+    return findEvents(type, Long.MAX_VALUE);
   }
 
-  private <T extends Event> Stream<Timed<T>> find(Class<T> type, long lastEntry) {
+  private <T extends Event> Stream<Timed<T>> findEvents(Class<T> type, long lastEntry) {
     return events.stream()
         .filter(one -> one.index() <= lastEntry && type.isInstance(one.event()))
         .map(one -> new Timed<>(one.millis(), type.cast(one.event())));

@@ -12,38 +12,39 @@ final class FindingPhrases {
   private FindingPhrases() {}
 
   /** Returns a list such as "v1, v2 and v3". */
-  static String list(List<String> names) {
+  static String formatList(List<String> names) {
     return names.size() < 2
         ? String.join("", names)
         : String.join(", ", names.subList(0, names.size() - 1)) + " and " + names.getLast();
   }
 
   /** Returns a chain's name as it stands in a sentence, such as "Alpha" or "the new Delta". */
-  static String of(ChainName chain) {
+  static String describeChain(ChainName chain) {
     return (chain.pair() == PairName.SOURCE ? "" : "the ") + chain.words();
   }
 
-  static String at(ChainName chain, long height) {
-    return "height " + height + " of " + of(chain);
+  static String describeHeight(ChainName chain, long height) {
+    return "height " + height + " of " + describeChain(chain);
   }
 
   /** Returns a phrase such as "a prevote for nil in round 0 at height 7 of Alpha". */
-  static String of(ChainName chain, OwnMessage message) {
+  static String describeMessage(ChainName chain, OwnMessage message) {
     Position at = message.position();
     return "a %s for %s in round %s at %s"
-        .formatted(at.step(), value(message), at.round(), at(chain, at.height()));
+        .formatted(
+            at.step(), describeValue(message), at.round(), describeHeight(chain, at.height()));
   }
 
-  static String value(OwnMessage message) {
+  static String describeValue(OwnMessage message) {
     return Signatures.value(message).map(Hash::brief).orElse("nil");
   }
 
-  static String count(long number, String noun) {
+  static String formatCount(long number, String noun) {
     return number + " " + noun + (number == 1 ? "" : "s");
   }
 
   /** Removes a final full stop, so that a sentence can become part of another. */
-  static String clause(String sentence) {
+  static String toClause(String sentence) {
     return sentence.endsWith(".") ? sentence.substring(0, sentence.length() - 1) : sentence;
   }
 }

@@ -92,11 +92,14 @@ final class GovernanceRules extends NamedProperty {
   @Override
   public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
     if (event instanceof Event.OperationEnded ended && ended.failure().isEmpty()) {
-      ended.proposal().map(proposals::get).ifPresent(count -> judge(ended, count, run, findings));
+      ended
+          .proposal()
+          .map(proposals::get)
+          .ifPresent(count -> checkOutcome(ended, count, run, findings));
     }
   }
 
-  private static void judge(
+  private static void checkOutcome(
       Event.OperationEnded ended, Count count, RunFacts run, PropertyFindings findings) {
     findings.checked();
     ObservedChain alpha = run.chain(count.chain());
@@ -124,7 +127,8 @@ final class GovernanceRules extends NamedProperty {
       for (String node : listVoters(upgrade, count, run)) {
         PublicKey key = run.node(node).keyIn(count.voters());
         if (count.ballots().containsKey(key)
-            && count.hasYes(key) != run.life().before().supporters(upgrade).contains(node)) {
+            && count.hasYes(key)
+                != run.life().stageBeforeOperation().supporters(upgrade).contains(node)) {
           findings.violation(node + " has cast another vote than its operator.", node);
         }
       }
@@ -139,14 +143,14 @@ final class GovernanceRules extends NamedProperty {
 
   /** Returns the honest validators whose operators have voted. */
   private static List<String> listVoters(Request.Upgrade upgrade, Count count, RunFacts run) {
-    return run.life().before().signing().stream()
+    return run.life().stageBeforeOperation().signing().stream()
         .filter(node -> !run.life().isFaulty(node) && run.node(node).isIn(count.voters()))
         .filter(node -> !upgrade.absent().contains(node))
         .toList();
   }
 
   /** Returns the liveness property that reads this one's counts. */
-  Property turnout() {
+  Property turnoutProperty() {
     return new NamedProperty(
         Kind.LIVENESS,
         "votes-arrive",
@@ -172,8 +176,8 @@ final class GovernanceRules extends NamedProperty {
     LifeFacts life = run.life();
     ChainParameters periods = run.chain(count.chain()).parameters(count.created());
     Optional<String> excuse =
-        life.canDecide(life.before().pair(), life.before())
-            ? haste(periods)
+        life.canDecide(life.stageBeforeOperation().pair(), life.stageBeforeOperation())
+            ? findShortPeriodExcuse(periods)
             : Optional.of("too many validators were faulty or stopped");
     for (String node : listVoters(upgrade, count, run)) {
       PublicKey key = run.node(node).keyIn(count.voters());
@@ -191,14 +195,14 @@ final class GovernanceRules extends NamedProperty {
                   .formatted(
                       voted ? "readiness report" : "vote",
                       node,
-                      FindingPhrases.at(count.chain(), deadline)),
+                      FindingPhrases.describeHeight(count.chain(), deadline)),
               node);
         }
       }
     }
   }
 
-  static Optional<String> haste(ChainParameters periods) {
+  static Optional<String> findShortPeriodExcuse(ChainParameters periods) {
     return periods.votingPeriod() < VOTING_BLOCKS
         ? Optional.of("the scenario's voting period is too short for its operators")
         : Optional.empty();
@@ -209,7 +213,7 @@ final class GovernanceRules extends NamedProperty {
     if (block.chain().kind() != ChainKind.ALPHA) {
       return;
     }
-    Consumer<String> wrong = findings.about(block);
+    Consumer<String> wrong = findings.reporterFor(block);
     if (block.header().upgrade().isPresent()) {
       findings.checked();
       Count count = proposals.get(block.header().upgrade().get());
@@ -223,15 +227,15 @@ final class GovernanceRules extends NamedProperty {
       Transaction transaction = signed.transaction();
       if (!(transaction.payload() instanceof Payload.TransferPublic)) {
         findings.checked();
-        offence(transaction, block, run)
+        recordAndCheckTransaction(transaction, block, run)
             .ifPresent(
                 what -> wrong.accept("holds " + what + " by " + run.nameOf(transaction.sender())));
-        keepTallies(block);
+        recordTallies(block);
       }
     }
   }
 
-  private void keepTallies(FinalBlock block) {
+  private void recordTallies(FinalBlock block) {
     proposals.forEach(
         (id, count) -> {
           if (count.chain() == block.chain()) {
@@ -250,7 +254,8 @@ final class GovernanceRules extends NamedProperty {
   }
 
   /** Records a transaction, and returns what is wrong with it. */
-  private Optional<String> offence(Transaction transaction, FinalBlock block, RunFacts run) {
+  private Optional<String> recordAndCheckTransaction(
+      Transaction transaction, FinalBlock block, RunFacts run) {
     ChainParameters parameters = run.chain(block.chain()).parameters(block.height());
     PublicKey sender = transaction.sender();
     if (transaction.payload() instanceof Payload.SubmitProposal(ProposalTerms terms)) {
@@ -269,18 +274,18 @@ final class GovernanceRules extends NamedProperty {
       Count count = proposals.get(id);
       return count == null || block.height() - count.created() > parameters.votingPeriod()
           ? Optional.of("a vote outside the voting period")
-          : vote(count, sender, ballot);
+          : recordAndCheckVote(count, sender, ballot);
     } else if (transaction.payload() instanceof Payload.AttestReadiness report) {
       Count count = proposals.get(report.proposal());
       return count == null
               || block.height() > count.terms().activationHeight() - parameters.freeze()
           ? Optional.of("a late readiness report")
-          : report(count, sender, report, run);
+          : recordAndCheckReadiness(count, sender, report, run);
     }
     return Optional.empty();
   }
 
-  private static Optional<String> vote(Count count, PublicKey voter, Ballot ballot) {
+  private static Optional<String> recordAndCheckVote(Count count, PublicKey voter, Ballot ballot) {
     boolean afterYes = count.hasYes(voter);
     List<Ballot> ballots = count.ballots().computeIfAbsent(voter, first -> new ArrayList<>());
     ballots.add(ballot);
@@ -292,7 +297,7 @@ final class GovernanceRules extends NamedProperty {
         : Optional.empty();
   }
 
-  private static Optional<String> report(
+  private static Optional<String> recordAndCheckReadiness(
       Count count, PublicKey voter, Payload.AttestReadiness report, RunFacts run) {
     boolean isTrue =
         report.alpha().equals(count.terms().alphaExpectedHash())
@@ -316,15 +321,15 @@ final class GovernanceRules extends NamedProperty {
                 .filter(successor::contains)
                 .filter(count::isCommitted)
                 .count();
-    return areEnough(voters.keys(Role.GOVERNOR), count::hasYes)
+    return isGovernorQuorum(voters.keys(Role.GOVERNOR), count::hasYes)
         && committed.applyAsLong(Role.GOVERNOR) >= count.terms().minGovernorValidators()
         && committed.applyAsLong(Role.PUBLIC) >= count.terms().minPublicValidators()
-        && areEnough(successor.keys(Role.GOVERNOR), count::isCommitted)
+        && isGovernorQuorum(successor.keys(Role.GOVERNOR), count::isCommitted)
         && Thresholds.moreThanTwoThirds(
             successor.keys().stream().filter(count::isCommitted).count(), successor);
   }
 
-  private static boolean areEnough(Set<PublicKey> governors, Predicate<PublicKey> counts) {
+  private static boolean isGovernorQuorum(Set<PublicKey> governors, Predicate<PublicKey> counts) {
     return 100 * governors.stream().filter(counts).count()
         >= (long) GOVERNANCE_PERCENT * governors.size();
   }

@@ -22,7 +22,7 @@ final class HistoryIntact extends NamedProperty.GapTolerant {
   }
 
   /** Says why another property could not be checked to the end. */
-  String consequence() {
+  String describeSkippedCheck() {
     return "It was not checked after entry "
         + firstGap.orElse(0L)
         + ", where the history is damaged.";
@@ -32,33 +32,34 @@ final class HistoryIntact extends NamedProperty.GapTolerant {
   public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
     findings.checked();
     if (event instanceof Event.LineAltered altered) {
-      gap();
-      report(altered, run, findings);
+      recordGap();
+      reportAlteredLine(altered, run, findings);
     } else if (event instanceof Event.LineUnreadable(long line, String reason)) {
-      gap();
+      recordGap();
       findings.unknown(
           "Line "
               + line
               + " of the history cannot be read: "
-              + FindingPhrases.clause(reason)
+              + FindingPhrases.toClause(reason)
               + ".");
     } else if (run.entry() != expected) {
-      gap();
+      recordGap();
       findings.unknown(
           "The history has a gap: entry %s stands in the place of entry %s."
               .formatted(run.entry(), expected));
     } else if (expected == 0 && !(event instanceof Event.RunStarted)) {
-      gap();
+      recordGap();
       findings.unknown("The history does not begin with the start of a run.");
     }
     expected = run.entry() + 1;
   }
 
-  private void gap() {
+  private void recordGap() {
     firstGap = firstGap.or(() -> Optional.of(expected));
   }
 
-  private static void report(Event.LineAltered altered, RunFacts run, PropertyFindings findings) {
+  private static void reportAlteredLine(
+      Event.LineAltered altered, RunFacts run, PropertyFindings findings) {
     String line = "Line " + altered.line() + " of the history was altered: ";
     Event claim = altered.claim().orElse(altered);
     Optional<Transmission> sent =
@@ -79,7 +80,7 @@ final class HistoryIntact extends NamedProperty.GapTolerant {
         "%sit shows %s by %s, which does not match the line's digest%s"
             .formatted(
                 line,
-                FindingPhrases.of(chain, message),
+                FindingPhrases.describeMessage(chain, message),
                 signer,
                 forged ? " or the signature." : "."),
         signer);

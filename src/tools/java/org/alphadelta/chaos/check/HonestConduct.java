@@ -32,7 +32,7 @@ final class HonestConduct extends NamedProperty {
         "Every signature of an honest validator is justified by earlier messages, such as a precommit by a polka. Only the engine simulator also checks the order of a validator's own signatures, blocks and restarts. It is not checked if a validator floods.");
   }
 
-  private ConductRules of(ChainName chain, RunFacts run) {
+  private ConductRules rulesFor(ChainName chain, RunFacts run) {
     return rules.computeIfAbsent(
         chain,
         any ->
@@ -48,30 +48,30 @@ final class HonestConduct extends NamedProperty {
   @Override
   public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
     switch (event) {
-      case Event.MessageSent e -> sent(e.transmission(), run, findings);
-      case Event.MessageDelivered e -> delivered(e.sent().transmission(), run);
+      case Event.MessageSent e -> onMessageSent(e.transmission(), run, findings);
+      case Event.MessageDelivered e -> onMessageDelivered(e.sent().transmission(), run);
       case Event.BlockStored e when run.isHonest(e.node()) -> {
-        ValidatorHistory history = of(e.chain(), run).history(key(e.node(), run));
-        history.stores(e.block().block().height());
+        ValidatorHistory history = rulesFor(e.chain(), run).history(key(e.node(), run));
+        history.recordStoredHeight(e.block().block().height());
         Committee signing = run.chain(e.chain()).committee(e.block().block().height());
         if (signing.size() == 1 && run.node(e.node()).isIn(signing)) {
-          history.decidedAlone();
+          history.markDecidedAlone();
         }
       }
       case Event.ChainOpened e when run.scenario().network().hasSigner(e.node()) ->
-          of(e.chain(), run).history(key(e.node(), run)).signsRemotely();
+          rulesFor(e.chain(), run).history(key(e.node(), run)).markRemoteSigner();
       case Event.ChainOpened e when run.isHonest(e.node()) -> {
-        ValidatorHistory history = of(e.chain(), run).history(key(e.node(), run));
-        history.starts(e.height(), e.lastSigned());
-        if (run.suffers(e.node(), "flipped-bit")) {
-          history.mayRememberMore();
+        ValidatorHistory history = rulesFor(e.chain(), run).history(key(e.node(), run));
+        history.recordStart(e.height(), e.lastSigned());
+        if (run.hasFaultRule(e.node(), "flipped-bit")) {
+          history.markSigningStateDamaged();
         }
       }
       default -> {}
     }
   }
 
-  private void sent(Transmission sent, RunFacts run, PropertyFindings findings) {
+  private void onMessageSent(Transmission sent, RunFacts run, PropertyFindings findings) {
     if (!(sent.message() instanceof PeerMessage.ConsensusFrame frame)
         || !run.isHonest(sent.from())) {
       return;
@@ -79,20 +79,21 @@ final class HonestConduct extends NamedProperty {
     ChainName chain = ChainName.of(sent.pair(), frame.chain());
     PublicKey key = key(sent.from(), run);
     long height = frame.message().height();
-    of(chain, run)
-        .sent(key, frame.message())
-        .map(what -> "sent " + what + " at " + FindingPhrases.at(chain, height))
-        .ifPresent(clause -> findings.blame(sent.from(), chain, height, clause));
+    rulesFor(chain, run)
+        .recordAndCheckMessage(key, frame.message())
+        .map(what -> "sent " + what + " at " + FindingPhrases.describeHeight(chain, height))
+        .ifPresent(clause -> findings.violationBy(sent.from(), chain, height, clause));
   }
 
-  private void delivered(Transmission delivered, RunFacts run) {
+  private void onMessageDelivered(Transmission delivered, RunFacts run) {
     if (delivered.message() instanceof PeerMessage.ConsensusFrame frame
         && frame.message() instanceof ConsensusMessage.HeightAnswer answer
         && run.isEngineOnly()
         && run.isHonest(delivered.to())) {
       ValidatorHistory history =
-          of(ChainName.of(delivered.pair(), frame.chain()), run).history(key(delivered.to(), run));
-      run.node(delivered.from()).keys().forEach(key -> history.answered(key, answer.height()));
+          rulesFor(ChainName.of(delivered.pair(), frame.chain()), run)
+              .history(key(delivered.to(), run));
+      run.node(delivered.from()).keys().forEach(key -> history.recordAnswer(key, answer.height()));
     }
   }
 
@@ -108,7 +109,7 @@ final class HonestConduct extends NamedProperty {
     }
     if (!sighting.valid()) {
       findings.checked();
-      report(sighting, "the signature is invalid", findings);
+      reportViolation(sighting, "the signature is invalid", findings);
       return;
     }
     if (hasUnseenVotes(run)) {
@@ -117,12 +118,13 @@ final class HonestConduct extends NamedProperty {
     findings.checked();
     ObservedChain chain = run.chain(sighting.chain());
     Committee committee = chain.committee(sighting.height());
-    List<String> complaints = of(sighting.chain(), run).signed(sighting.message(), committee);
+    List<String> complaints =
+        rulesFor(sighting.chain(), run).recordAndCheckSignature(sighting.message(), committee);
     if (sighting.height() <= chain.height() + 1) {
-      complaints.forEach(why -> report(sighting, why, findings));
+      complaints.forEach(why -> reportViolation(sighting, why, findings));
     } else if (run.isEngineOnly()
         && sighting.height() > chain.stored(sighting.shownBy().get()) + 1) {
-      report(sighting, "no honest node has stored the height before", findings);
+      reportViolation(sighting, "no honest node has stored the height before", findings);
     } else if (!complaints.isEmpty()) {
       provisional.add(new Provisional(sighting, committee, complaints));
     }
@@ -145,14 +147,15 @@ final class HonestConduct extends NamedProperty {
       if (sighting.chain() == block.chain() && sighting.height() == block.height() + 1) {
         all.remove();
         if (run.chain(block.chain()).committee(sighting.height()).equals(one.guess())) {
-          one.complaints().forEach(why -> report(sighting, why, findings));
+          one.complaints().forEach(why -> reportViolation(sighting, why, findings));
         }
       }
     }
   }
 
-  private static void report(Sighting sighting, String why, PropertyFindings findings) {
-    String signed = "signed " + FindingPhrases.of(sighting.chain(), sighting.message());
-    findings.blame(sighting.shownBy().orElseThrow(), sighting, signed + ", but " + why);
+  private static void reportViolation(Sighting sighting, String why, PropertyFindings findings) {
+    String signed =
+        "signed " + FindingPhrases.describeMessage(sighting.chain(), sighting.message());
+    findings.violationBy(sighting.shownBy().orElseThrow(), sighting, signed + ", but " + why);
   }
 }

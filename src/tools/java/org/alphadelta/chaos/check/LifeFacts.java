@@ -48,13 +48,13 @@ final class LifeFacts {
   }
 
   /** Returns what the network looked like when the present operation began. */
-  Stage before() {
+  Stage stageBeforeOperation() {
     return starts.isEmpty() ? stage() : starts.getLast();
   }
 
   /** Returns the Alpha chain on which the present operation began. */
   ObservedChain alpha() {
-    return run.chain(ChainName.of(before().pair(), ChainKind.ALPHA));
+    return run.chain(ChainName.of(stageBeforeOperation().pair(), ChainKind.ALPHA));
   }
 
   /** Returns the first height of {@link #alpha} within the present operation. */
@@ -62,13 +62,13 @@ final class LifeFacts {
     return startHeight;
   }
 
-  void advance(FinalBlock block) {
-    observed.advance(block.chain(), block.copy().block());
+  void onBlock(FinalBlock block) {
+    observed.onBlock(block.chain(), block.copy().block());
   }
 
   void onEvent(Event event) {
     Stage earlier = stage();
-    observed.follow(event);
+    observed.onEvent(event);
     if (stage().pair() != earlier.pair()) {
       restarts.add(stage().pair());
     }
@@ -81,7 +81,7 @@ final class LifeFacts {
       }
       case Event.CalmStarted e -> beginPhase();
       case Event.OperationEnded e when ended.size() < scenario.life().size() ->
-          ended.add(result(ended.size() + 1, e.outcome().label(), e.reason()));
+          ended.add(operationResult(ended.size() + 1, e.outcome().label(), e.reason()));
       default -> {}
     }
   }
@@ -91,16 +91,16 @@ final class LifeFacts {
     sinceMillis = run.millis();
   }
 
-  private Result.OperationResult result(int number, String outcome, String reason) {
+  private Result.OperationResult operationResult(int number, String outcome, String reason) {
     long millis = number > begun ? 0 : run.millis() - sinceMillis;
     return new Result.OperationResult(
         number, scenario.life().get(number - 1).describe(), millis, outcome, reason);
   }
 
-  List<Result.OperationResult> results() {
+  List<Result.OperationResult> operationResults() {
     List<Result.OperationResult> all = new ArrayList<>(ended);
     while (all.size() < scenario.life().size()) {
-      all.add(result(all.size() + 1, all.size() < begun ? "unfinished" : "not begun", ""));
+      all.add(operationResult(all.size() + 1, all.size() < begun ? "unfinished" : "not begun", ""));
     }
     return all;
   }
@@ -108,22 +108,22 @@ final class LifeFacts {
   /**
    * Returns the chains on which a machine belongs, as far as their upgrades have been activated.
    */
-  PairName place(String machine) {
+  PairName pairOf(String machine) {
     return stage().places().getOrDefault(scenario.nodeOf(machine), PairName.SOURCE);
   }
 
   /** Returns whether a restart has created these chains. */
-  boolean isRestart(PairName pair) {
+  boolean isRelaunch(PairName pair) {
     return restarts.contains(pair);
   }
 
   /** Returns whether the restart that has created a pair has left a machine behind. */
-  boolean isOlderThan(PairName pair, String machine) {
-    return isRestart(pair) && place(machine).compareTo(pair) < 0;
+  boolean isLeftBehindByRelaunch(PairName pair, String machine) {
+    return isRelaunch(pair) && pairOf(machine).compareTo(pair) < 0;
   }
 
   /** Returns an excuse for a joiner whose pins are older than the keys of a lying quorum. */
-  Optional<String> deception(String node) {
+  Optional<String> findStalePinExcuse(String node) {
     return IntStream.range(0, starts.size())
         .boxed()
         .filter(
@@ -188,16 +188,18 @@ final class LifeFacts {
   }
 
   /** Returns an excuse for a node whose next block no running peer has to keep. */
-  Optional<String> pruning(String node) {
+  Optional<String> findPruningExcuse(String node) {
     List<String> pruned = scenario.deployment().pruned();
     List<String> peers =
         stage().running().stream()
-            .filter(one -> !one.equals(node) && !isFaulty(one) && place(one) == place(node))
+            .filter(one -> !one.equals(node) && !isFaulty(one) && pairOf(one) == pairOf(node))
             .toList();
     return run.chains().stream()
         .filter(
             chain ->
-                chain.name().pair() == place(node) && !peers.isEmpty() && pruned.containsAll(peers))
+                chain.name().pair() == pairOf(node)
+                    && !peers.isEmpty()
+                    && pruned.containsAll(peers))
         // An empty pruned node starts from a snapshot.
         .filter(chain -> chain.stored(node) > 0 || !pruned.contains(node))
         .filter(chain -> chain.stored(node) + Deployment.KEPT_BLOCKS < chain.height())
@@ -206,7 +208,7 @@ final class LifeFacts {
   }
 
   /** Returns an excuse for a joiner whose given peers cannot serve it. Nobody else dials it. */
-  Optional<String> isolation(String node) {
+  Optional<String> findIsolationExcuse(String node) {
     Predicate<String> serves =
         peer ->
             !peer.equals(node)

@@ -38,7 +38,7 @@ public final class Liveness {
   }
 
   /** Sets the source of the debts of all properties. */
-  void watchDebts(Supplier<Stream<Debt>> all) {
+  void setDebtSource(Supplier<Stream<Debt>> all) {
     debts = all;
   }
 
@@ -100,8 +100,8 @@ public final class Liveness {
 
   /** Returns a clause that says why nothing can be demanded of these nodes now, or else empty. */
   Optional<String> findObstacle(List<String> nodes) {
-    if (!run.faults().listOn().isEmpty()) {
-      return Optional.of("the fault " + run.faults().listOn().getFirst() + " was still on");
+    if (!run.faults().listActive().isEmpty()) {
+      return Optional.of("the fault " + run.faults().listActive().getFirst() + " was still on");
     }
     if (run.faults().wasOverloadedSince(run.millis() - PATIENCE.toMillis())) {
       return Optional.of("the machine was overloaded");
@@ -119,9 +119,11 @@ public final class Liveness {
     if (life.isFaulty(node)) {
       return Optional.of("it relied on " + node + ", which is faulty");
     }
-    if (!life.canDecide(life.place(node), life.stage())) {
+    if (!life.canDecide(life.pairOf(node), life.stage())) {
       return Optional.of("too many validators were faulty or stopped");
     }
-    return life.deception(node).or(() -> life.pruning(node)).or(() -> life.isolation(node));
+    return life.findStalePinExcuse(node)
+        .or(() -> life.findPruningExcuse(node))
+        .or(() -> life.findIsolationExcuse(node));
   }
 }

@@ -45,17 +45,17 @@ final class MinBlockInterval extends NamedProperty {
   @Override
   public void onBlock(FinalBlock block, RunFacts run, PropertyFindings findings) {
     ObservedChain chain = run.chain(block.chain());
-    waiting.removeIf(gap -> judge(gap, findings));
+    waiting.removeIf(gap -> tryCheckGap(gap, findings));
     if (run.isEngineOnly()
-        && least(chain, block.height()) > 0
-        && block.height() > Math.max(1, quickBlocks(chain))
+        && minIntervalMillis(chain, block.height()) > 0
+        && block.height() > Math.max(1, countExemptBlocks(chain))
         && run.isSound(block.committee())) {
       long apart =
           chain.firstStoredMillis(block.height()).orElseThrow()
               - chain.firstStoredMillis(block.height() - 1).orElseThrow();
       findings.checked();
-      if (apart < least(chain, block.height())) {
-        report(chain, block.height(), apart, block.node(), findings);
+      if (apart < minIntervalMillis(chain, block.height())) {
+        reportViolation(chain, block.height(), apart, block.node(), findings);
       }
     }
   }
@@ -64,7 +64,7 @@ final class MinBlockInterval extends NamedProperty {
   public void onSignature(Sighting sighting, RunFacts run, PropertyFindings findings) {
     ObservedChain chain = run.chain(sighting.chain());
     if (run.isEngineOnly()
-        || least(chain, sighting.height()) == 0
+        || minIntervalMillis(chain, sighting.height()) == 0
         || sighting.message().position().step() != SigningStep.PRECOMMIT) {
       return;
     }
@@ -72,33 +72,33 @@ final class MinBlockInterval extends NamedProperty {
     firstPrecommitMillis.putIfAbsent(new Height(chain.name(), height), run.millis());
     Long before = firstPrecommitMillis.get(new Height(chain.name(), height - 1));
     if (before != null
-        && height > quickBlocks(chain)
+        && height > countExemptBlocks(chain)
         && sighting.value().isPresent()
         && sighting.shownBy().isPresent()
         && isUndisturbed(chain, height, run)) {
       findings.checked();
       waiting.add(new Gap(chain, height, run.millis() - before, sighting.shownBy().get()));
-      waiting.removeIf(gap -> judge(gap, findings));
+      waiting.removeIf(gap -> tryCheckGap(gap, findings));
     }
   }
 
   @Override
   public void atEnd(RunFacts run, PropertyFindings findings) {
-    waiting.forEach(gap -> check(gap, findings));
+    waiting.forEach(gap -> checkGap(gap, findings));
   }
 
   /** Checks a gap, or returns false if that is not possible yet. */
-  private static boolean judge(Gap gap, PropertyFindings findings) {
+  private static boolean tryCheckGap(Gap gap, PropertyFindings findings) {
     boolean isKnown = gap.height() <= gap.chain().height() + 1;
     if (isKnown) {
-      check(gap, findings);
+      checkGap(gap, findings);
     }
     return isKnown;
   }
 
-  private static void check(Gap gap, PropertyFindings findings) {
-    if (gap.millis() < REAL_TOLERANCE * least(gap.chain(), gap.height())) {
-      report(gap.chain(), gap.height(), gap.millis(), gap.node(), findings);
+  private static void checkGap(Gap gap, PropertyFindings findings) {
+    if (gap.millis() < REAL_TOLERANCE * minIntervalMillis(gap.chain(), gap.height())) {
+      reportViolation(gap.chain(), gap.height(), gap.millis(), gap.node(), findings);
     }
   }
 
@@ -107,7 +107,7 @@ final class MinBlockInterval extends NamedProperty {
    * may disturb a node's timers.
    */
   private static boolean isUndisturbed(ObservedChain chain, long height, RunFacts run) {
-    return height <= run.activation(chain.name().pair())
+    return height <= run.activationHeight(chain.name().pair())
         && chain.founders().size() > 1
         && chain.committee(height - 1).size() > 1
         && run.isSound(chain.committee(height))
@@ -115,26 +115,29 @@ final class MinBlockInterval extends NamedProperty {
   }
 
   /** Returns the number of blocks for which the Delta of an upgrade waits, within their bound. */
-  private static long quickBlocks(ObservedChain chain) {
+  private static long countExemptBlocks(ObservedChain chain) {
     GenesisHeader genesis = chain.genesis().header();
     return genesis.predecessor().isEmpty()
         ? 0
         : Math.min(genesis.deltaMinAlphaBlocks(), MAX_QUICK_BLOCKS);
   }
 
-  private static long least(ObservedChain chain, long height) {
+  private static long minIntervalMillis(ObservedChain chain, long height) {
     return chain.name().kind() == ChainKind.ALPHA
         ? chain.parameters(height).minBlockIntervalMillis()
         : 0;
   }
 
-  private static void report(
+  private static void reportViolation(
       ObservedChain chain, long height, long apartMillis, String node, PropertyFindings findings) {
     findings.violation(
         chain.name(),
         height,
         "The block at %s came %s ms after its parent, but the minimum interval is %s ms."
-            .formatted(FindingPhrases.at(chain.name(), height), apartMillis, least(chain, height)),
+            .formatted(
+                FindingPhrases.describeHeight(chain.name(), height),
+                apartMillis,
+                minIntervalMillis(chain, height)),
         node);
   }
 }

@@ -54,7 +54,7 @@ final class NoCrash extends NamedProperty {
         refused.remove(node);
         fatalHangEnds.remove(node);
       }
-      case Event.RuleFired e -> noteStrike(e, run);
+      case Event.RuleFired e -> recordDiskFault(e, run);
       case Event.RuleEnded e -> {
         Hang hang = hangs.remove(e.rule());
         if (hang != null && hang.isFatalAt(run.millis())) {
@@ -63,12 +63,12 @@ final class NoCrash extends NamedProperty {
       }
       case Event.NodeStopped(String node, Event.StopCause cause, String detail)
           when run.isHonest(node) && !run.isDamaged(node) && isCrash(node, cause, detail, run) ->
-          findings.violation(node + " crashed: " + FindingPhrases.clause(detail) + ".", node);
+          findings.violation(node + " crashed: " + FindingPhrases.toClause(detail) + ".", node);
       default -> {}
     }
   }
 
-  private void noteStrike(Event.RuleFired fired, RunFacts run) {
+  private void recordDiskFault(Event.RuleFired fired, RunFacts run) {
     for (Rule rule : run.scenario().faults()) {
       if (!rule.id().equals(fired.rule())) {
         continue;
@@ -93,7 +93,7 @@ final class NoCrash extends NamedProperty {
           !run.isEngineOnly()
               && !(hasBrokenDisk(node, run) && isExitOfBrokenDisk(detail))
               && !hasHungDisk(node, detail, run);
-      case CRASHED -> !isRequired(node, detail, run);
+      case CRASHED -> !isPermittedSafetyStop(node, detail, run);
     };
   }
 
@@ -104,8 +104,8 @@ final class NoCrash extends NamedProperty {
             .anyMatch(
                 rule ->
                     breaksDisk(rule)
-                        && run.faults().listOn().contains(rule.id())
-                        && run.scenario().targets(rule).contains(node));
+                        && run.faults().listActive().contains(rule.id())
+                        && run.scenario().targetMachines(rule).contains(node));
   }
 
   private static boolean isExitOfBrokenDisk(String detail) {
@@ -125,9 +125,9 @@ final class NoCrash extends NamedProperty {
     return detail.startsWith("exit code " + exitCode + ":");
   }
 
-  private static boolean isRequired(String node, String detail, RunFacts run) {
+  private static boolean isPermittedSafetyStop(String node, String detail, RunFacts run) {
     return hasExitCode(detail, ExitCode.SAFETY_STOP)
         && run.life()
-            .isAbandoned(ChainName.of(run.life().place(node), ChainKind.ALPHA), Long.MAX_VALUE);
+            .isAbandoned(ChainName.of(run.life().pairOf(node), ChainKind.ALPHA), Long.MAX_VALUE);
   }
 }

@@ -28,27 +28,27 @@ final class NoDoubleSignature extends NamedProperty.GapTolerant {
       return;
     }
     findings.checked();
-    checkKey(sighting, run, findings);
+    checkOneKeyPerHeight(sighting, run, findings);
     if (sighting.conflictsWith().isPresent()) {
       String node = run.nameOf(message.author());
-      String other = FindingPhrases.value(sighting.conflictsWith().get());
+      String other = FindingPhrases.describeValue(sighting.conflictsWith().get());
       String sentence =
           "%s signed %s, and another one for %s."
-              .formatted(node, FindingPhrases.of(sighting.chain(), message), other);
+              .formatted(node, FindingPhrases.describeMessage(sighting.chain(), message), other);
       findings.violation(
           sighting.chain(), sighting.height(), sentence, List.of(node), List.of(node));
     }
   }
 
-  private void checkKey(Sighting sighting, RunFacts run, PropertyFindings findings) {
+  private void checkOneKeyPerHeight(Sighting sighting, RunFacts run, PropertyFindings findings) {
     PublicKey key = sighting.message().author();
     Roster.Node node = run.roster().find(key).orElseThrow();
     if (node.keys().size() > 1
         && !keys.computeIfAbsent(
                 new Height(sighting.chain(), sighting.height(), node.name()), first -> key)
             .equals(key)) {
-      String where = FindingPhrases.at(sighting.chain(), sighting.height());
-      findings.blame(node.name(), sighting, "signed " + where + " with two keys");
+      String where = FindingPhrases.describeHeight(sighting.chain(), sighting.height());
+      findings.violationBy(node.name(), sighting, "signed " + where + " with two keys");
     }
   }
 }

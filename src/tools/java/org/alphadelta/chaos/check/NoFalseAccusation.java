@@ -16,7 +16,7 @@ final class NoFalseAccusation extends NamedProperty.GapTolerant {
     switch (event) {
       case Event.EvidenceRecorded recorded when run.isHonest(recorded.node()) -> {
         findings.checked();
-        check(recorded, run, findings);
+        checkEvidence(recorded, run, findings);
       }
       case Event.PeerDisconnected(String node, String peer, String reason)
           when (run.isEngineOnly() || !run.scenario().deployment().releases().isEmpty())
@@ -29,7 +29,7 @@ final class NoFalseAccusation extends NamedProperty.GapTolerant {
                   + " disconnected the honest node "
                   + peer
                   + ": "
-                  + FindingPhrases.clause(reason)
+                  + FindingPhrases.toClause(reason)
                   + ".",
               node,
               peer);
@@ -39,22 +39,22 @@ final class NoFalseAccusation extends NamedProperty.GapTolerant {
     }
   }
 
-  private static void check(
+  private static void checkEvidence(
       Event.EvidenceRecorded recorded, RunFacts run, PropertyFindings findings) {
     Evidence evidence = recorded.evidence();
     boolean honest =
         run.isHonest(evidence.offender())
-            && !Signatures.in(evidence).stream().allMatch(run::isStolen);
-    if (honest || !evidence.proves(run.chain(recorded.chain()).id(), run.verifier())) {
+            && !Signatures.containedIn(evidence).stream().allMatch(run::isStolen);
+    if (honest || !evidence.verify(run.chain(recorded.chain()).id(), run.verifier())) {
       String accused = run.nameOf(evidence.offender());
       String what = honest ? "evidence against the honest validator" : "invalid evidence against";
-      String where = FindingPhrases.at(recorded.chain(), evidence.height());
+      String where = FindingPhrases.describeHeight(recorded.chain(), evidence.height());
       String sentence = "%s recorded %s %s at %s.".formatted(recorded.node(), what, accused, where);
       findings.violation(
           recorded.chain(),
           evidence.height(),
           sentence,
-          run.evidence().ofAccusation(recorded),
+          run.evidence().describeAccusation(recorded),
           recorded.node(),
           accused);
     }

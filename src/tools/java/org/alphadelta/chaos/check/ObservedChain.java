@@ -103,7 +103,7 @@ public final class ObservedChain {
 
   /** Returns the last height before an upgrade changed the committee, if one has. */
   public OptionalLong split() {
-    return replay.activation();
+    return replay.splitHeight();
   }
 
   /** Returns whether a block in a range of heights names another committee or other parameters. */
@@ -140,7 +140,7 @@ public final class ObservedChain {
   }
 
   /** Returns the highest height that any node has stored, or at which an honest node has signed. */
-  long frontier() {
+  long highestSeenHeight() {
     return frontier;
   }
 
@@ -150,9 +150,10 @@ public final class ObservedChain {
   }
 
   /** Returns the greatest height at which a validator is known to have proposed or voted. */
-  long signed(Roster.Node node) {
+  long lastSignedHeight(Roster.Node node) {
     return node.keys().stream()
-        .mapToLong(key -> Math.max(votes.newest(key).height(), proposed.getOrDefault(key, 0L)))
+        .mapToLong(
+            key -> Math.max(votes.lastSignedPosition(key).height(), proposed.getOrDefault(key, 0L)))
         .max()
         .orElse(0);
   }
@@ -165,16 +166,16 @@ public final class ObservedChain {
     return replay;
   }
 
-  void nodeIsAt(String node, long height) {
+  void recordNodeHeight(String node, long height) {
     stored.put(node, height);
     frontier = Math.max(frontier, height);
   }
 
-  void forget(String node) {
+  void forgetNode(String node) {
     stored.remove(node);
   }
 
-  void honestNodeStored(Event.BlockStored event, long millis) {
+  void onHonestBlockStored(Event.BlockStored event, long millis) {
     firstStoredMillis.putIfAbsent(event.block().block().height(), millis);
     proposed.merge(
         event.block().block().header().proposer(), event.block().block().height(), Math::max);
@@ -182,7 +183,7 @@ public final class ObservedChain {
   }
 
   /** Records a signature, unless no honest node would count it. */
-  Optional<Sighting> see(OwnMessage message, Optional<String> shownBy, long entry) {
+  Optional<Sighting> recordSignature(OwnMessage message, Optional<String> shownBy, long entry) {
     long height = message.position().height();
     if (shownBy.isPresent()) {
       frontier = Math.max(frontier, height);

@@ -59,21 +59,22 @@ final class ObservedVotes {
     if (known == null) {
       verdicts.put(message, valid);
       if (valid) {
-        return Optional.of(new Sighting(name, message, shownBy, true, file(message, entry)));
+        return Optional.of(
+            new Sighting(name, message, shownBy, true, addAndFindConflict(message, entry)));
       }
     }
     return shownBy.map(node -> new Sighting(name, message, shownBy, valid, Optional.empty()));
   }
 
   /** Files a new valid signature, and returns an earlier message with which it conflicts. */
-  private Optional<OwnMessage> file(OwnMessage message, long entry) {
+  private Optional<OwnMessage> addAndFindConflict(OwnMessage message, long entry) {
     Position at = message.position();
     List<OwnMessage> round =
         rounds.computeIfAbsent(new Round(at.height(), at.round()), any -> new ArrayList<>());
     Optional<OwnMessage> rival = Optional.empty();
     for (OwnMessage earlier : round) {
       if (earlier.author().equals(message.author()) && earlier.position().equals(at)) {
-        if (earlier.saysTheSameAs(message)) {
+        if (earlier.hasSameContent(message)) {
           return Optional.empty();
         }
         rival = rival.or(() -> Optional.of(earlier));
@@ -97,7 +98,7 @@ final class ObservedVotes {
   }
 
   /** Returns the latest position at which a key has signed. */
-  Position newest(PublicKey key) {
+  Position lastSignedPosition(PublicKey key) {
     return newest.getOrDefault(key, Position.NONE);
   }
 
@@ -107,7 +108,7 @@ final class ObservedVotes {
 
   List<BlockProposal> proposals(long height, int round) {
     List<BlockProposal> proposals = new ArrayList<>();
-    for (OwnMessage message : of(height, round)) {
+    for (OwnMessage message : messagesInRound(height, round)) {
       if (message instanceof OwnMessage.OfProposal m) {
         proposals.add(m.proposal());
       }
@@ -118,7 +119,7 @@ final class ObservedVotes {
   /** Returns the validators that cast a vote of this sort in a round. */
   Set<PublicKey> voters(long height, int round, Predicate<Vote> sort) {
     Set<PublicKey> voters = new HashSet<>();
-    for (OwnMessage message : of(height, round)) {
+    for (OwnMessage message : messagesInRound(height, round)) {
       if (message instanceof OwnMessage.OfVote m && sort.test(m.signed().vote())) {
         voters.add(m.author());
       }
@@ -134,7 +135,7 @@ final class ObservedVotes {
   /** Returns the block of a validator's latest precommit for a block, up to a round. */
   Optional<Hash> lastPrecommit(PublicKey key, long height, int lastRound) {
     for (int round = lastRound; round >= 0; round--) {
-      for (OwnMessage message : of(height, round)) {
+      for (OwnMessage message : messagesInRound(height, round)) {
         if (message.author().equals(key)
             && message.position().step() == SigningStep.PRECOMMIT
             && Signatures.value(message).isPresent()) {
@@ -145,14 +146,14 @@ final class ObservedVotes {
     return Optional.empty();
   }
 
-  private List<OwnMessage> of(long height, int round) {
+  private List<OwnMessage> messagesInRound(long height, int round) {
     return rounds.getOrDefault(new Round(height, round), List.of());
   }
 
   /** Returns why a commit certificate does not prove its block, or empty if it does. */
-  Optional<String> defect(CommitCertificate certificate, Committee committee) {
+  Optional<String> findDefect(CommitCertificate certificate, Committee committee) {
     Set<PublicKey> signers = new HashSet<>();
-    for (OwnMessage precommit : Signatures.in(certificate)) {
+    for (OwnMessage precommit : Signatures.containedIn(certificate)) {
       if (!committee.contains(precommit.author())) {
         return Optional.of("its certificate has a signer from outside the committee");
       }

@@ -24,7 +24,7 @@ final class OneDecisionPerProposal extends NamedProperty.GapTolerant {
       Event.ProposalDecided earlier = first.putIfAbsent(decided.proposal(), decided);
       if (earlier != null && earlier.approved() != decided.approved()) {
         findings.violation(
-            says(earlier) + ", but " + decided.node() + " concluded the opposite.",
+            describeDecision(earlier) + ", but " + decided.node() + " concluded the opposite.",
             earlier.node(),
             decided.node());
       }
@@ -44,11 +44,12 @@ final class OneDecisionPerProposal extends NamedProperty.GapTolerant {
           .forEach(
               status ->
                   findings.violation(
-                      says(decided) + ", but on the chain it is " + status + ".", decided.node()));
+                      describeDecision(decided) + ", but on the chain it is " + status + ".",
+                      decided.node()));
     }
   }
 
-  private static String says(Event.ProposalDecided decided) {
+  private static String describeDecision(Event.ProposalDecided decided) {
     return "%s concluded that proposal %s is %s"
         .formatted(
             decided.node(),

@@ -66,18 +66,18 @@ final class OperationsSucceed extends NamedProperty {
                   + " failed on "
                   + node
                   + ": "
-                  + FindingPhrases.clause(detail)
+                  + FindingPhrases.toClause(detail)
                   + ".",
               node);
         }
       }
       case Event.OperationEnded ended -> {
         Operation operation = run.scenario().life().get(ended.number() - 1);
-        Scope own = operation.asks(Request.Join.class) ? Scope.JOINS : Scope.OTHERS;
+        Scope own = operation.hasRequest(Request.Join.class) ? Scope.JOINS : Scope.OTHERS;
         if (scope == Scope.RULES || scope == own) {
           findings.checked();
           if ((scope == Scope.RULES) == isDecidedByRules(ended.outcome())) {
-            judge(operation, ended, run, findings);
+            checkOutcome(operation, ended, run, findings);
           }
         }
       }
@@ -94,7 +94,7 @@ final class OperationsSucceed extends NamedProperty {
 
   @Override
   public void atEnd(RunFacts run, PropertyFindings findings) {
-    List<Result.OperationResult> all = run.life().results();
+    List<Result.OperationResult> all = run.life().operationResults();
     if (scope == Scope.OTHERS
         && !all.isEmpty()
         && all.stream().allMatch(one -> one.outcome().equals(OperationOutcome.SKIPPED.label()))) {
@@ -103,12 +103,12 @@ final class OperationsSucceed extends NamedProperty {
   }
 
   /** {@link GovernanceRules} judges the decision on an upgrade. */
-  private static void judge(
+  private static void checkOutcome(
       Operation operation, Event.OperationEnded ended, RunFacts run, PropertyFindings findings) {
     LifeFacts life = run.life();
     RefusalGrounds grounds = new RefusalGrounds(operation, run);
     String subject = "Operation %s (%s) ".formatted(ended.number(), operation.describe());
-    String reason = ": " + FindingPhrases.clause(ended.reason());
+    String reason = ": " + FindingPhrases.toClause(ended.reason());
     boolean overtaken = life.alpha().changesCommittee(life.startHeight(), Long.MAX_VALUE);
     switch (ended.outcome()) {
       case SKIPPED, STALLED -> {
@@ -130,19 +130,19 @@ final class OperationsSucceed extends NamedProperty {
           findings.violationUnless(
               findLackOfQuorum(life),
               subject + "failed" + reason,
-              listNeeded(operation, ended, life));
+              listNeededNodes(operation, ended, life));
       case DONE -> {
         grounds
-            .binding()
+            .findMandatoryReason()
             .ifPresent(why -> findings.violation(subject + "was accepted, although " + why + "."));
         if (!hasItsEffect(operation, ended, life)) {
           findings.violation(subject + "has led to another committee than it asked for.");
         }
       }
       case REFUSED -> {
-        if (!grounds.allowRefusalBy(ended.node().orElse(""))) {
+        if (!grounds.allowsRefusalBy(ended.node().orElse(""))) {
           findings.violationUnless(
-              reliance(ended.node().stream(), life),
+              findFaultyNodeExcuse(ended.node().stream(), life),
               subject + "was refused without a true reason" + reason,
               ended.node().stream().toArray(String[]::new));
         }
@@ -154,11 +154,11 @@ final class OperationsSucceed extends NamedProperty {
         }
       }
       case EXPIRED -> {
-        if (!grounds.allowExpiry()) {
+        if (!grounds.allowsExpiry()) {
           findings.violationUnless(
-              findLackOfQuorum(life).or(grounds::haste),
+              findLackOfQuorum(life).or(grounds::findShortPeriodExcuse),
               subject + "expired, although its voters ran" + reason,
-              listNeeded(operation, ended, life));
+              listNeededNodes(operation, ended, life));
         }
       }
     }
@@ -166,10 +166,10 @@ final class OperationsSucceed extends NamedProperty {
 
   private static boolean wasImpossible(
       Operation operation, OperationOutcome outcome, LifeFacts life) {
-    Stage before = life.before();
+    Stage before = life.stageBeforeOperation();
     if (outcome == OperationOutcome.SKIPPED) {
       // The proposal of a stalled operation may be open, but it has no votes.
-      return operation.asks(Request.Activation.class)
+      return operation.hasRequest(Request.Activation.class)
           ? before.proposed().stream().noneMatch(one -> before.approves(one.yes()))
           : operation.findObstacle(before).isPresent();
     }
@@ -182,7 +182,7 @@ final class OperationsSucceed extends NamedProperty {
 
   private static boolean hasItsEffect(
       Operation operation, Event.OperationEnded ended, LifeFacts life) {
-    Stage before = life.before();
+    Stage before = life.stageBeforeOperation();
     Scenario.Network now = life.stage().committee();
     Optional<Request.Upgrade> decided = operation.upgrade().filter(Request.Upgrade::awaitsDecision);
     if (decided.isPresent() && ended.proposal().isPresent()) {
@@ -205,7 +205,7 @@ final class OperationsSucceed extends NamedProperty {
   }
 
   /** Returns the nodes that must owe progress for a failure to count. */
-  private static String[] listNeeded(
+  private static String[] listNeededNodes(
       Operation operation, Event.OperationEnded ended, LifeFacts life) {
     return Stream.of(
             List.of(operation.node()), operation.arrivals(), ended.node().stream().toList())
@@ -215,7 +215,7 @@ final class OperationsSucceed extends NamedProperty {
         .toArray(String[]::new);
   }
 
-  private static Optional<String> reliance(Stream<String> nodes, LifeFacts life) {
+  private static Optional<String> findFaultyNodeExcuse(Stream<String> nodes, LifeFacts life) {
     return nodes
         .filter(life::isFaulty)
         .findFirst()
@@ -225,9 +225,9 @@ final class OperationsSucceed extends NamedProperty {
   /** New chains need the closing of the old ones, and the attestations of their governors. */
   private static boolean needsFaultyVotes(LifeFacts life) {
     Stage now = life.stage();
-    return now.pair() != life.before().pair()
-        && !life.isRestart(now.pair())
-        && !(life.canDecide(life.before().pair(), life.before())
+    return now.pair() != life.stageBeforeOperation().pair()
+        && !life.isRelaunch(now.pair())
+        && !(life.canDecide(life.stageBeforeOperation().pair(), life.stageBeforeOperation())
             && now.approves(now.signing().stream().filter(node -> !life.isFaulty(node)).toList()));
   }
 }

@@ -32,14 +32,14 @@ final class PaidOnce extends NamedProperty {
 
   @Override
   public void atEnd(RunFacts run, PropertyFindings findings) {
-    findSurplus(run.payments(), findings);
+    reportSurplusPayments(run.payments(), findings);
     // A run that was cut short may lack the last blocks.
     if (run.isFinished()) {
-      findLost(run.payments(), findings);
+      reportLostPayments(run.payments(), findings);
     }
   }
 
-  private static void findSurplus(PaymentFacts facts, PropertyFindings findings) {
+  private static void reportSurplusPayments(PaymentFacts facts, PropertyFindings findings) {
     // A validator's account also makes transfers that no payer has ordered, to other recipients.
     SetMultimap<PublicKey, PublicKey> payees = HashMultimap.create();
     facts.commands().forEach(one -> payees.put(one.terms().sender(), one.terms().recipient()));
@@ -67,7 +67,7 @@ final class PaidOnce extends NamedProperty {
             "Transfer %s at %s pays %s credits, although %s."
                 .formatted(
                     transfer.id().brief(),
-                    FindingPhrases.at(transfer.chain(), transfer.height()),
+                    FindingPhrases.describeHeight(transfer.chain(), transfer.height()),
                     terms.credits(),
                     again
                         ? "its idempotency key had already paid"
@@ -76,11 +76,11 @@ final class PaidOnce extends NamedProperty {
     }
   }
 
-  private static void findLost(PaymentFacts facts, PropertyFindings findings) {
+  private static void reportLostPayments(PaymentFacts facts, PropertyFindings findings) {
     Set<Transfer> claimed = new HashSet<>();
     for (Command command : facts.commands().toList()) {
       findings.checked();
-      Optional<Transfer> paid = facts.paid(command);
+      Optional<Transfer> paid = facts.findPaidTransfer(command);
       boolean isOwn =
           paid.isPresent() && (command.terms().key().isPresent() || claimed.add(paid.get()));
       if (facts.exitedWith(command, ExitCode.DONE) && !isOwn && !facts.isLost(command)) {
@@ -92,7 +92,7 @@ final class PaidOnce extends NamedProperty {
                     paid.isPresent()
                         ? "its transfer is that of another command"
                         : "no block that counts holds its transfer"),
-            findings.evidence().ofPayment(command.id()),
+            findings.evidence().describePayment(command.id()),
             command.node());
       }
     }

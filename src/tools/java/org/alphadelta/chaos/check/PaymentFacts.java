@@ -76,16 +76,16 @@ final class PaymentFacts {
       case Event.NodeStopped stop
           when (stop.cause() == Event.StopCause.KILLED
               || stop.cause() == Event.StopCause.POWER_LOSS) ->
-          running().filter(one -> one.node().equals(stop.node())).forEach(killed::add);
+          runningCommands().filter(one -> one.node().equals(stop.node())).forEach(killed::add);
       case Event.OperationEnded e -> {
         // By now, the operation's commands have sent their transfers.
-        running().filter(one -> lacksEarlier(one, run)).forEach(lagged::add);
+        runningCommands().filter(one -> lacksEarlierTransfer(one, run)).forEach(lagged::add);
       }
       default -> {}
     }
   }
 
-  private static boolean lacksEarlier(Command command, RunFacts run) {
+  private static boolean lacksEarlierTransfer(Command command, RunFacts run) {
     return command
         .earlier()
         .filter(equal -> run.chain(equal.chain()).stored(command.node()) < equal.height())
@@ -93,7 +93,7 @@ final class PaymentFacts {
   }
 
   void onBlock(FinalBlock block, RunFacts run) {
-    boolean counts = counts(block.chain(), block.height(), run);
+    boolean counts = isCountedHeight(block.chain(), block.height(), run);
     for (SignedTransaction signed : block.copy().block().transactions()) {
       if (signed.transaction().payload() instanceof Payload.TransferPublic paid) {
         Terms terms =
@@ -113,9 +113,9 @@ final class PaymentFacts {
     }
   }
 
-  private static boolean counts(ChainName chain, long height, RunFacts run) {
+  private static boolean isCountedHeight(ChainName chain, long height, RunFacts run) {
     return height
-        <= run.restartOf(chain)
+        <= run.findRelaunchBlock(chain)
             .map(BlockId::height)
             .orElse(run.chain(chain).split().orElse(Long.MAX_VALUE));
   }
@@ -128,11 +128,11 @@ final class PaymentFacts {
                 id,
                 one.chain(),
                 one.height(),
-                counts(one.chain(), one.height(), run),
+                isCountedHeight(one.chain(), one.height(), run),
                 one.terms()));
   }
 
-  private Stream<Command> running() {
+  private Stream<Command> runningCommands() {
     return commands().filter(one -> !ends.containsKey(one.id()));
   }
 
@@ -145,42 +145,45 @@ final class PaymentFacts {
   }
 
   /** Returns the transfer with this id, if it counts. */
-  Optional<Transfer> counting(Hash id) {
+  Optional<Transfer> findCountedTransfer(Hash id) {
     return Optional.ofNullable(transfers.get(id)).filter(Transfer::counts);
   }
 
   /** Returns whether a transfer was final, but a restart has begun from an earlier block. */
   boolean isLost(Hash id) {
-    return counted.contains(id) && counting(id).isEmpty();
+    return counted.contains(id) && findCountedTransfer(id).isEmpty();
   }
 
   boolean isLost(Command command) {
-    return end(command).flatMap(Event.PaymentEnded::transaction).filter(this::isLost).isPresent();
+    return findEnd(command)
+        .flatMap(Event.PaymentEnded::transaction)
+        .filter(this::isLost)
+        .isPresent();
   }
 
   boolean exitedWith(Command command, int exitCode) {
-    return end(command).filter(end -> end.exitCode() == exitCode).isPresent();
+    return findEnd(command).filter(end -> end.exitCode() == exitCode).isPresent();
   }
 
   /** Returns the transfer that a successful command has named, if it counts and fits the order. */
-  Optional<Transfer> paid(Command command) {
-    return end(command)
+  Optional<Transfer> findPaidTransfer(Command command) {
+    return findEnd(command)
         .flatMap(Event.PaymentEnded::transaction)
-        .flatMap(this::counting)
+        .flatMap(this::findCountedTransfer)
         .filter(transfer -> transfer.terms().equals(command.terms()));
   }
 
-  private Optional<Event.PaymentEnded> end(Command command) {
+  private Optional<Event.PaymentEnded> findEnd(Command command) {
     return Optional.ofNullable(ends.get(command.id()));
   }
 
   /** Returns whether the command sent its transfer to a node that lacked an equal, earlier one. */
-  boolean metLag(Command command) {
+  boolean wasNodeLagging(Command command) {
     return lagged.contains(command);
   }
 
   /** Returns whether the command's node was killed while it ran. */
-  boolean metKill(Command command) {
+  boolean wasNodeKilled(Command command) {
     return killed.contains(command);
   }
 }

@@ -15,24 +15,25 @@ final class PaymentSituations {
   private PaymentSituations() {}
 
   private interface Sign {
-    boolean isIn(Command command, Transfer paid, PaymentFacts facts);
+    boolean matches(Command command, Transfer paid, PaymentFacts facts);
   }
 
   static Stream<Property> all() {
     return Stream.of(
-        paid(
+        ofPayment(
             "paid-through-lag",
             "A payment without an idempotency key succeeds through a node that lacked an equal, earlier payment.",
-            (command, paid, facts) -> facts.metLag(command) && command.terms().key().isEmpty()),
-        paid(
+            (command, paid, facts) ->
+                facts.wasNodeLagging(command) && command.terms().key().isEmpty()),
+        ofPayment(
             "paid-through-kill",
             "A payment succeeds although its node is killed while the command waits.",
-            (command, paid, facts) -> facts.metKill(command)),
-        paid(
+            (command, paid, facts) -> facts.wasNodeKilled(command)),
+        ofPayment(
             "paid-across-split",
             "A payment begins through a node of the old chains, and is made on the new ones.",
             (command, paid, facts) -> command.pair().compareTo(paid.chain().pair()) < 0),
-        paid(
+        ofPayment(
             "key-outlives-upgrade",
             "An idempotency key is repeated on new chains, and the command names its payment on the old ones.",
             (command, paid, facts) ->
@@ -49,13 +50,16 @@ final class PaymentSituations {
                       one ->
                           run.nameOf(one.terms().sender())
                               .equals(run.scenario().nodeOf(one.node())))
-                  .forEach(one -> reachedIf(run.payments().paid(one).isPresent(), findings));
+                  .forEach(
+                      one ->
+                          markReachedIf(
+                              run.payments().findPaidTransfer(one).isPresent(), findings));
             }
           }
         },
-        exited("payment-refused", ExitCode.NO),
-        exited("payment-undecided", ExitCode.CANNOT_TELL),
-        counted(
+        ofExitCode("payment-refused", ExitCode.NO),
+        ofExitCode("payment-undecided", ExitCode.CANNOT_TELL),
+        ofCases(
             "deposit-after-split",
             "A block after a split holds a transfer to the recipient of a payment.",
             facts ->
@@ -73,15 +77,15 @@ final class PaymentSituations {
                                                 .equals(late.terms().recipient())))));
   }
 
-  private static Property exited(String name, int exitCode) {
-    return counted(
+  private static Property ofExitCode(String name, int exitCode) {
+    return ofCases(
         name,
         "A payer's command exits with " + exitCode + ".",
         facts -> facts.commands().filter(one -> facts.exitedWith(one, exitCode)));
   }
 
-  private static Property paid(String name, String description, Sign sign) {
-    return counted(
+  private static Property ofPayment(String name, String description, Sign sign) {
+    return ofCases(
         name,
         description,
         facts ->
@@ -89,16 +93,19 @@ final class PaymentSituations {
                 .commands()
                 .filter(
                     one ->
-                        facts.paid(one).filter(paid -> sign.isIn(one, paid, facts)).isPresent()));
+                        facts
+                            .findPaidTransfer(one)
+                            .filter(paid -> sign.matches(one, paid, facts))
+                            .isPresent()));
   }
 
-  private static Property counted(
+  private static Property ofCases(
       String name, String description, Function<PaymentFacts, Stream<?>> cases) {
     return new Situation(name, description) {
       @Override
       public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
         if (event instanceof Event.RunEnded) {
-          cases.apply(run.payments()).forEach(any -> reachedIf(true, findings));
+          cases.apply(run.payments()).forEach(any -> markReachedIf(true, findings));
         }
       }
     };

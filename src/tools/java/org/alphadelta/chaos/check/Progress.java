@@ -15,12 +15,15 @@ final class Progress extends NamedProperty {
   private record Duty(String node, ObservedChain chain) {
     Debt toDebt(long sinceMillis) {
       long stored = chain.stored(node);
-      return new Debt(node, sinceMillis, "stalled at " + FindingPhrases.at(chain.name(), stored))
-          .at(chain.name(), stored + 1);
+      return new Debt(
+              node,
+              sinceMillis,
+              "stalled at " + FindingPhrases.describeHeight(chain.name(), stored))
+          .withPlace(chain.name(), stored + 1);
     }
 
-    String standing() {
-      return node + " at " + FindingPhrases.at(chain.name(), chain.stored(node));
+    String describeHeight() {
+      return node + " at " + FindingPhrases.describeHeight(chain.name(), chain.stored(node));
     }
   }
 
@@ -71,7 +74,7 @@ final class Progress extends NamedProperty {
     if (run.scenario().isLife()) {
       boolean outOfTime =
           run.millis() >= run.scenario().end().atMost().toMillis()
-              && run.life().results().stream()
+              && run.life().operationResults().stream()
                   .noneMatch(one -> List.of("failed", "mistaken").contains(one.outcome()));
       findings.unknown(
           (outOfTime
@@ -84,9 +87,9 @@ final class Progress extends NamedProperty {
     findings.unknown(
         "The run reached its time limit after "
             + Durations.formatSeconds(run.millis())
-            + (open.isEmpty() ? "" : " with " + standings(open))
+            + (open.isEmpty() ? "" : " with " + describeHeights(open))
             + "; "
-            + hint(open, run)
+            + describeRemedy(open, run)
             + ".",
         nodes(open));
   }
@@ -106,11 +109,12 @@ final class Progress extends NamedProperty {
 
   private static boolean canDecide(Duty duty, RunFacts run) {
     Committee committee = duty.chain().committee(duty.chain().stored(duty.node()) + 1);
-    return !committee.isEmpty() && absent(duty, run).size() <= Thresholds.tolerated(committee);
+    return !committee.isEmpty()
+        && listUnavailableMembers(duty, run).size() <= Thresholds.maxFaulty(committee);
   }
 
   /** Returns the members on which a node cannot rely for its next block. */
-  private static List<String> absent(Duty duty, RunFacts run) {
+  private static List<String> listUnavailableMembers(Duty duty, RunFacts run) {
     Committee committee = duty.chain().committee(duty.chain().stored(duty.node()) + 1);
     List<String> faulty = run.faulty(committee);
 
@@ -121,28 +125,30 @@ final class Progress extends NamedProperty {
         .toList();
   }
 
-  private static String hint(List<Duty> open, RunFacts run) {
+  private static String describeRemedy(List<Duty> open, RunFacts run) {
     if (run.honestNodes().isEmpty()) {
       return "no node is honest, so add a validator without behaviours";
     }
     for (Duty duty : open) {
-      List<String> absent = absent(duty, run);
+      List<String> absent = listUnavailableMembers(duty, run);
       if (!canDecide(duty, run) && !absent.isEmpty()) {
         return "with %s faulty or down, the committee of %s need not decide, so add validators or attack fewer of them"
-            .formatted(FindingPhrases.list(absent), FindingPhrases.of(duty.chain().name()));
+            .formatted(
+                FindingPhrases.formatList(absent),
+                FindingPhrases.describeChain(duty.chain().name()));
       }
     }
     List<String> activeRules = run.faults().listDisturbances();
     return activeRules.isEmpty()
         ? "raise end.at-most or lower the last height"
-        : FindingPhrases.list(activeRules)
+        : FindingPhrases.formatList(activeRules)
             + (activeRules.size() == 1 ? " was" : " were")
             + " still on, so add a calm period or raise end.at-most";
   }
 
-  private static String standings(List<Duty> duties) {
+  private static String describeHeights(List<Duty> duties) {
 
-    return FindingPhrases.list(duties.stream().map(Duty::standing).toList());
+    return FindingPhrases.formatList(duties.stream().map(Duty::describeHeight).toList());
   }
 
   private static String[] nodes(List<Duty> duties) {

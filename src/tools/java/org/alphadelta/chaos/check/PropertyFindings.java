@@ -37,7 +37,7 @@ public final class PropertyFindings {
 
   /** Reports a violation in one sentence, with the nodes that it concerns. */
   public void violation(String sentence, String... nodes) {
-    violation(finding(sentence, nodes));
+    violation(createFinding(sentence, nodes));
   }
 
   /**
@@ -46,7 +46,7 @@ public final class PropertyFindings {
    * brief()}, and the last stops and lost writes of its nodes.
    */
   public void violation(String sentence, List<String> evidence, String... nodes) {
-    violation(finding(sentence, nodes).withEvidence(evidence));
+    violation(createFinding(sentence, nodes).withEvidence(evidence));
   }
 
   /** Reports a violation at a height, around which the report draws the messages. */
@@ -79,26 +79,32 @@ public final class PropertyFindings {
   }
 
   /** Reports a violation by one node. The clause follows the node's name in the sentence. */
-  void blame(String node, ChainName chain, long height, String clause) {
+  void violationBy(String node, ChainName chain, long height, String clause) {
     violation(chain, height, node + " " + clause + ".", node);
   }
 
-  void blame(String node, Sighting sighting, String clause) {
-    blame(node, sighting.chain(), sighting.height(), clause, run.evidence().ofRound(sighting));
+  void violationBy(String node, Sighting sighting, String clause) {
+    violationBy(
+        node, sighting.chain(), sighting.height(), clause, run.evidence().describeRound(sighting));
   }
 
-  void blame(String node, ChainName chain, long height, String clause, List<String> evidence) {
+  void violationBy(
+      String node, ChainName chain, long height, String clause, List<String> evidence) {
     violation(chain, height, node + " " + clause + ".", evidence, node);
   }
 
   /** Returns a reporter of a block's defects. Each completes "The block at height 7 of Alpha". */
-  Consumer<String> about(FinalBlock block) {
+  Consumer<String> reporterFor(FinalBlock block) {
     return what ->
         violation(
             block.chain(),
             block.height(),
-            "The block at " + FindingPhrases.at(block.chain(), block.height()) + " " + what + ".",
-            run.evidence().ofBlock(block.copy().block().hash()),
+            "The block at "
+                + FindingPhrases.describeHeight(block.chain(), block.height())
+                + " "
+                + what
+                + ".",
+            run.evidence().describeBlock(block.copy().block().hash()),
             block.node());
   }
 
@@ -110,10 +116,10 @@ public final class PropertyFindings {
             : Optional.empty();
     if (obstacle.isPresent()) {
       unknown(
-          FindingPhrases.clause(finding.sentence()) + "; but " + obstacle.get() + ".",
+          FindingPhrases.toClause(finding.sentence()) + "; but " + obstacle.get() + ".",
           finding.nodes().toArray(String[]::new));
     } else {
-      add(violations, finding);
+      addIfNew(violations, finding);
     }
   }
 
@@ -130,7 +136,7 @@ public final class PropertyFindings {
 
   /** Reports in one sentence why the run does not show whether the property holds. */
   public void unknown(String sentence, String... nodes) {
-    add(doubts, finding(sentence, nodes));
+    addIfNew(doubts, createFinding(sentence, nodes));
   }
 
   /** Reports a clause as a violation, or as unknown if there is an excuse. */
@@ -139,12 +145,12 @@ public final class PropertyFindings {
         why -> unknown(clause + "; but " + why + ".", nodes), () -> violation(clause + ".", nodes));
   }
 
-  private Result.Finding finding(String sentence, String... nodes) {
+  private Result.Finding createFinding(String sentence, String... nodes) {
     return new Result.Finding(
         sentence, List.of(nodes), List.of(), Optional.empty(), OptionalLong.empty(), run.entry());
   }
 
-  private static void add(List<Result.Finding> findings, Result.Finding finding) {
+  private static void addIfNew(List<Result.Finding> findings, Result.Finding finding) {
     if (findings.size() < MAX_FINDINGS
         && findings.stream().noneMatch(known -> known.sentence().equals(finding.sentence()))) {
       findings.add(finding);
@@ -167,13 +173,13 @@ public final class PropertyFindings {
     return copy;
   }
 
-  Result.PropertyResult result(Property property) {
+  Result.PropertyResult toResult(Property property) {
     boolean isJudged = checked > 0 && !(kind == Property.Kind.LIVENESS && run.isCutShort());
     Verdict clean = !isJudged ? Verdict.NOT_CHECKED : Verdict.VALID;
     Verdict verdict = isViolated() ? Verdict.INVALID : doubts.isEmpty() ? clean : Verdict.UNKNOWN;
     List<Result.Finding> reasons =
         property.needsMessages() && !run.hasMessages()
-            ? List.of(finding("It needs the messages, which only relays record."))
+            ? List.of(createFinding("It needs the messages, which only relays record."))
             : doubts;
     return new Result.PropertyResult(
         property.name(),
@@ -181,7 +187,9 @@ public final class PropertyFindings {
         verdict,
         checked,
         isViolated()
-            ? violations.stream().map(one -> one.withEvidence(run.evidence().of(one))).toList()
+            ? violations.stream()
+                .map(one -> one.withEvidence(run.evidence().describeFinding(one)))
+                .toList()
             : reasons);
   }
 }

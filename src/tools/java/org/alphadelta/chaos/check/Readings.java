@@ -39,7 +39,7 @@ public final class Readings {
     this.holds = holds;
   }
 
-  private Reading vouched(String property, boolean ok, String detail) {
+  private Reading readingBackedBy(String property, boolean ok, String detail) {
     return holds.test(property)
         ? new Reading(ok, detail)
         : new Reading(false, detail + ", but " + property + " does not hold");
@@ -49,7 +49,7 @@ public final class Readings {
     return run.chain(chain).block(height).map(one -> one.block().header());
   }
 
-  private static long anchor(Header header) {
+  private static long alphaHeight(Header header) {
     return header.anchor().map(BlockId::height).orElse(header.height());
   }
 
@@ -58,17 +58,17 @@ public final class Readings {
   }
 
   /** Returns the height of the activation block, or of Delta's closing block. */
-  public Optional<Long> split(ChainName chain) {
+  public Optional<Long> findSplitHeight(ChainName chain) {
     return run.chain(chain).split().stream().boxed().findFirst();
   }
 
   /** Reads that these nodes have stored the same block. */
-  public Optional<Reading> agreed(ChainName chain, long height, List<String> nodes) {
+  public Optional<Reading> checkAgreement(ChainName chain, long height, List<String> nodes) {
     return hash(chain, height)
         .filter(any -> nodes.stream().allMatch(node -> run.chain(chain).stored(node) >= height))
         .map(
             hash ->
-                vouched(
+                readingBackedBy(
                     "agreement",
                     true,
                     "%s block %s is %s on all %s nodes"
@@ -79,30 +79,31 @@ public final class Readings {
    * Reads that a block is at, or anchored at, the activation height, and names this upgrade or
    * none.
    */
-  public Optional<Reading> activates(ChainName chain, long height, Optional<Hash> upgrade) {
-    return header(chain, height).map(header -> activates(chain, header, upgrade));
+  public Optional<Reading> checkActivation(ChainName chain, long height, Optional<Hash> upgrade) {
+    return header(chain, height).map(header -> checkActivation(chain, header, upgrade));
   }
 
-  private Reading activates(ChainName chain, Header header, Optional<Hash> upgrade) {
+  private Reading checkActivation(ChainName chain, Header header, Optional<Hash> upgrade) {
     String anchored =
-        header.anchor().isEmpty() ? "" : ", anchored at Alpha height " + anchor(header) + ",";
+        header.anchor().isEmpty() ? "" : ", anchored at Alpha height " + alphaHeight(header) + ",";
     String named = header.upgrade().map(id -> "upgrade " + id.brief()).orElse("no upgrade");
-    return vouched(
+    return readingBackedBy(
         "split-rules",
-        header.upgrade().equals(upgrade) && anchor(header) == run.activation(chain.pair()),
+        header.upgrade().equals(upgrade)
+            && alphaHeight(header) == run.activationHeight(chain.pair()),
         "block %s%s activates %s, and its next committee is %s"
             .formatted(header.height(), anchored, named, header.nextCommittee().brief()));
   }
 
   /** Reads that Delta's first block has waited for this Alpha height. */
-  public Optional<Reading> gated(ChainName delta, long gate) {
+  public Optional<Reading> checkDeltaGate(ChainName delta, long gate) {
     return header(delta, 1)
         .map(
             first ->
-                vouched(
+                readingBackedBy(
                     "delta-gated",
-                    anchor(first) >= gate,
-                    "Delta block 1 is anchored at Alpha block " + anchor(first)));
+                    alphaHeight(first) >= gate,
+                    "Delta block 1 is anchored at Alpha block " + alphaHeight(first)));
   }
 
   private Stream<Transaction> transactions(ChainName chain, long after, long last) {
@@ -113,35 +114,37 @@ public final class Readings {
         .map(SignedTransaction::transaction);
   }
 
-  private long transfers(ChainName chain, long after, long last) {
+  private long countTransfers(ChainName chain, long after, long last) {
     return transactions(chain, after, last)
         .filter(one -> one.payload() instanceof Payload.TransferPublic)
         .count();
   }
 
   /** Reads that the credits of a chain add up, once it has had a transfer. */
-  public Optional<Reading> conserved(ChainName chain) {
-    long own = transfers(chain, 0, run.chain(chain).height());
+  public Optional<Reading> checkCreditsConserved(ChainName chain) {
+    long own = countTransfers(chain, 0, run.chain(chain).height());
     String counted =
         chain
             .previous()
-            .flatMap(old -> split(old).map(last -> countedAcross(old, last, own)))
+            .flatMap(
+                old ->
+                    findSplitHeight(old).map(last -> describeTransfersAcrossSplit(old, last, own)))
             .orElse(own + " transfers");
-    return books(chain)
+    return auditAccounts(chain)
         .filter(any -> own > 0)
         .map(books -> books.accounts().values().stream().mapToLong(Account::balance).sum())
         .map(supply -> chain.kind() + ": " + counted + ", supply " + supply)
-        .map(detail -> vouched("credits-conserved", true, detail));
+        .map(detail -> readingBackedBy("credits-conserved", true, detail));
   }
 
-  private String countedAcross(ChainName old, long last, long own) {
-    long later = transfers(old, last, run.chain(old).height());
+  private String describeTransfersAcrossSplit(ChainName old, long last, long own) {
+    long later = countTransfers(old, last, run.chain(old).height());
     return "%s transfers up to block %s and %s on the new chain count, %s later ones do not"
-        .formatted(transfers(old, 0, last), last, own, later);
+        .formatted(countTransfers(old, 0, last), last, own, later);
   }
 
   /** Returns the accounts after the newest block that the checker has executed. */
-  public Optional<Audit> books(ChainName chain) {
+  public Optional<Audit> auditAccounts(ChainName chain) {
     Set<PublicKey> owners = new TreeSet<>();
     for (ObservedChain any : run.chains()) {
       any.genesis().parameters().accounts().forEach(account -> owners.add(account.owner()));

@@ -35,33 +35,33 @@ record RefusalGrounds(Operation operation, RunFacts run) {
       List.of(NetworkId.DEVNET, NetworkId.TESTNET, NetworkId.MAINNET);
 
   /** Returns why every node had to refuse the operation. */
-  Optional<String> binding() {
-    Stage before = run.life().before();
-    if (operation.asks(Request.NewParameters.class)) {
-      return unless(
+  Optional<String> findMandatoryReason() {
+    Stage before = run.life().stageBeforeOperation();
+    if (operation.hasRequest(Request.NewParameters.class)) {
+      return reasonUnless(
           allowsParameters(before.committee().members().size()),
           "its values are out of bounds or already in force");
     }
     return operation.upgrade().isPresent()
-        ? ofUpgrade(operation.upgrade().get(), before)
-        : operation.change().flatMap(change -> ofChange(change, before));
+        ? findReasonAgainstUpgrade(operation.upgrade().get(), before)
+        : operation.change().flatMap(change -> findReasonAgainstChange(change, before));
   }
 
   /** Returns whether a node had to refuse the operation, or was free to at that moment. */
-  boolean allowRefusalBy(String node) {
-    return binding().isPresent()
-        || hasLookAlikes(run.life().stage())
+  boolean allowsRefusalBy(String node) {
+    return findMandatoryReason().isPresent()
+        || hasSimilarNames(run.life().stage())
         || operation.request().filter(request -> mayRefuse(request, node)).isPresent();
   }
 
   private boolean mayRefuse(Request request, String node) {
     Stage now = run.life().stage();
-    Stage before = run.life().before();
+    Stage before = run.life().stageBeforeOperation();
     boolean hasSplit = now.pair() != before.pair();
     return switch (request) {
       case Request.Upgrade upgrade ->
           hasSplit
-              || outgrowsNotice(upgrade)
+              || isNoticeTooShort(upgrade)
               || now.open().stream().anyMatch(one -> one.proposer().equals(node));
       case Request.CommitteeChange asked ->
           hasSplit
@@ -79,33 +79,34 @@ record RefusalGrounds(Operation operation, RunFacts run) {
     };
   }
 
-  private boolean changes(Change.Kind kind) {
+  private boolean isChangeOfKind(Change.Kind kind) {
     return operation.change().filter(change -> change.kind() == kind).isPresent();
   }
 
   /** The table of similar letters is the node's own. A successor keeps its predecessor's name. */
-  private boolean hasLookAlikes(Stage now) {
+  private boolean hasSimilarNames(Stage now) {
     List<DisplayName> names =
         Stream.concat(now.committee().members().stream(), operation.newcomers().stream())
             .distinct()
             .flatMap(node -> DisplayName.parse(node).stream())
             .toList();
-    return !changes(Change.Kind.REPLACE)
+    return !isChangeOfKind(Change.Kind.REPLACE)
         && operation.newcomers().stream()
             .flatMap(node -> DisplayName.parse(node).stream())
             .anyMatch(name -> names.stream().filter(name::resembles).count() > 1);
   }
 
   /** A genesis needs one block of notice for each validator, besides the freeze. */
-  private boolean outgrowsNotice(Request.Upgrade upgrade) {
-    return run.life().before().listed(upgrade).size() + operation.newcomers().size()
-        > inForce().notice() - inForce().freeze();
+  private boolean isNoticeTooShort(Request.Upgrade upgrade) {
+    return run.life().stageBeforeOperation().listed(upgrade).size() + operation.newcomers().size()
+        > parametersInForce().notice() - parametersInForce().freeze();
   }
 
   private boolean rotatesTooOften() {
     ObservedChain alpha = run.life().alpha();
-    long first = Math.max(1, run.life().startHeight() - LAG_BLOCKS - inForce().votingPeriod());
-    return changes(Change.Kind.ROTATE)
+    long first =
+        Math.max(1, run.life().startHeight() - LAG_BLOCKS - parametersInForce().votingPeriod());
+    return isChangeOfKind(Change.Kind.ROTATE)
         && LongStream.rangeClosed(first, alpha.height() + 1)
                 .mapToObj(height -> run.node(operation.node()).keyIn(alpha.committee(height)))
                 .distinct()
@@ -114,17 +115,19 @@ record RefusalGrounds(Operation operation, RunFacts run) {
   }
 
   /** Returns an excuse if the voters and a newcomer had too few blocks to act. */
-  Optional<String> haste() {
-    return GovernanceRules.haste(inForce());
+  Optional<String> findShortPeriodExcuse() {
+    return GovernanceRules.findShortPeriodExcuse(parametersInForce());
   }
 
   /** Returns whether a change may have missed its votes. */
-  boolean allowExpiry() {
+  boolean allowsExpiry() {
     LifeFacts life = run.life();
     return needsVotes()
-        && (!life.before()
+        && (!life.stageBeforeOperation()
                 .approves(
-                    life.before().signing().stream().filter(node -> !life.isFaulty(node)).toList())
+                    life.stageBeforeOperation().signing().stream()
+                        .filter(node -> !life.isFaulty(node))
+                        .toList())
             || isFrozen(life.stage())
             || life.wasDisturbedAt(life.alpha().height()));
   }
@@ -141,15 +144,15 @@ record RefusalGrounds(Operation operation, RunFacts run) {
             one ->
                 now.approves(one.yes())
                     && run.life().alpha().height()
-                        >= one.terms().activationHeight() - inForce().freeze());
+                        >= one.terms().activationHeight() - parametersInForce().freeze());
   }
 
-  private ChainParameters inForce() {
+  private ChainParameters parametersInForce() {
     return run.life().alpha().parameters(run.life().startHeight());
   }
 
   private boolean lacksCredits(String node, long credits) {
-    ObservedChain alpha = run.chain(ChainName.of(run.life().place(node), ChainKind.ALPHA));
+    ObservedChain alpha = run.chain(ChainName.of(run.life().pairOf(node), ChainKind.ALPHA));
     ChainParameters fees = alpha.parameters(alpha.height() + 1);
     return run.node(node).part() == Roster.Part.JOINER
         || alpha.state().stream()
@@ -159,40 +162,41 @@ record RefusalGrounds(Operation operation, RunFacts run) {
                         < credits + fees.transferFee() + fees.newAccountFee());
   }
 
-  private static Optional<String> ofChange(Change change, Stage stage) {
+  private static Optional<String> findReasonAgainstChange(Change change, Stage stage) {
     String node = change.node();
     Scenario.Network committee = stage.committee();
-    return unless(
+    return reasonUnless(
             change.kind() == Change.Kind.ADD || committee.members().contains(node),
             node + " was no validator")
         .or(
             () ->
-                unless(
+                reasonUnless(
                     !change.kind().isRequest() || stage.place(node) == stage.pair(),
                     node + " was on chains that have been upgraded"))
         .or(
             () ->
-                unless(
+                reasonUnless(
                     change.kind() != Change.Kind.ROLE
                         || committee.governors().contains(node) != (change.role() == Role.GOVERNOR),
                     node + " already had this role"))
         .or(
             () ->
-                unless(!change.applyTo(committee).governors().isEmpty(), "it leaves no governor"));
+                reasonUnless(
+                    !change.applyTo(committee).governors().isEmpty(), "it leaves no governor"));
   }
 
-  private Optional<String> ofUpgrade(Request.Upgrade upgrade, Stage stage) {
+  private Optional<String> findReasonAgainstUpgrade(Request.Upgrade upgrade, Stage stage) {
     NetworkId target = operation.target().orElse(stage.network());
     List<String> listed = stage.listed(upgrade);
     long governors = listed.stream().filter(stage.committee().governors()::contains).count();
     long least = upgrade.minGovernors();
-    return unless(
+    return reasonUnless(
             stage.network() != NetworkId.MAINNET
                 && NETWORKS.indexOf(target) >= NETWORKS.indexOf(stage.network()),
             "no upgrade leads from " + stage.network() + " to " + target)
         .or(
             () ->
-                unless(
+                reasonUnless(
                     least >= 1
                         && least <= governors
                         && upgrade.minPublic() <= listed.size() - governors
@@ -207,32 +211,33 @@ record RefusalGrounds(Operation operation, RunFacts run) {
       return to >= Math.min(least, from) && to <= Math.max(most, from);
     }
 
-    Step with(Step other, LongBinaryOperator formula) {
+    Step combine(Step other, LongBinaryOperator formula) {
       return new Step(formula.applyAsLong(from, other.from), formula.applyAsLong(to, other.to));
     }
 
-    Step seconds(Step interval) {
-      return with(interval, (blocks, millis) -> LongMath.saturatedMultiply(blocks, millis) / 1_000);
+    Step toSeconds(Step interval) {
+      return combine(
+          interval, (blocks, millis) -> LongMath.saturatedMultiply(blocks, millis) / 1_000);
     }
 
-    boolean isFee(long least) {
+    boolean isAllowedFee(long least) {
       return isWithin(least, Math.max(1_000, LongMath.saturatedMultiply(100, from)));
     }
   }
 
-  private Step step(String name, long from) {
+  private Step requestedStep(String name, long from) {
     return new Step(from, operation.arguments().number(name).orElse(from));
   }
 
   private boolean allowsParameters(int members) {
-    ChainParameters old = inForce();
-    Step interval = step("block-interval-ms", old.blockIntervalMillis());
+    ChainParameters old = parametersInForce();
+    Step interval = requestedStep("block-interval-ms", old.blockIntervalMillis());
     // A minimum of 95 % keeps that share unless it is given.
     long minimum = old.minBlockIntervalMillis();
     Step pace =
         new Step(
             minimum,
-            step(
+            requestedStep(
                     "min-block-interval-ms",
                     minimum == interval.from - interval.from / 20
                         ? interval.to - interval.to / 20
@@ -241,37 +246,37 @@ record RefusalGrounds(Operation operation, RunFacts run) {
     if (!interval.isWithin(100, 60_000) || pace.to > interval.to) {
       return false;
     }
-    Step percent = pace.with(interval, (least, whole) -> 100 * least / whole);
-    Step voting = step("voting-period", old.votingPeriod());
-    Step notice = step("notice", old.notice());
-    Step freeze = step("freeze", old.freeze());
-    Step horizon = step("horizon", old.horizon());
-    Step bytes = step("max-block-bytes", old.maxBlockBytes());
-    Step fee = step("transfer-fee", old.transferFee());
-    Step memo = step("memo-byte-fee", old.memoByteFee());
-    Step account = step("new-account-fee", old.newAccountFee());
+    Step percent = pace.combine(interval, (least, whole) -> 100 * least / whole);
+    Step voting = requestedStep("voting-period", old.votingPeriod());
+    Step notice = requestedStep("notice", old.notice());
+    Step freeze = requestedStep("freeze", old.freeze());
+    Step horizon = requestedStep("horizon", old.horizon());
+    Step bytes = requestedStep("max-block-bytes", old.maxBlockBytes());
+    Step fee = requestedStep("transfer-fee", old.transferFee());
+    Step memo = requestedStep("memo-byte-fee", old.memoByteFee());
+    Step account = requestedStep("new-account-fee", old.newAccountFee());
     boolean isPaced = percent.to >= 90;
     Predicate<Step> isPeriod =
         one ->
             one.isWithin(isPaced ? 100 : Long.MAX_VALUE, 2_000_000)
-                && one.seconds(interval)
+                && one.toSeconds(interval)
                     .isWithin(isPaced ? 3_600 : Long.MAX_VALUE, 30 * DAY_SECONDS);
     return Stream.of(interval, pace, voting, notice, freeze, horizon, bytes, fee, memo, account)
             .anyMatch(one -> one.from != one.to)
         && percent.isWithin(90, 100)
-        && Stream.of(voting, notice, step("resubmission-pause", old.resubmissionPause()))
+        && Stream.of(voting, notice, requestedStep("resubmission-pause", old.resubmissionPause()))
             .allMatch(isPeriod)
         && freeze.to >= 1
-        && notice.with(freeze, (whole, part) -> whole - part).isWithin(members, Long.MAX_VALUE)
+        && notice.combine(freeze, (whole, part) -> whole - part).isWithin(members, Long.MAX_VALUE)
         && horizon.to >= voting.to + notice.to
-        && horizon.seconds(interval).isWithin(0, 365 * DAY_SECONDS)
+        && horizon.toSeconds(interval).isWithin(0, 365 * DAY_SECONDS)
         && bytes.isWithin(64 << 10, 2 << 20)
-        && fee.isFee(1)
-        && memo.isFee(0)
-        && account.isFee(1);
+        && fee.isAllowedFee(1)
+        && memo.isAllowedFee(0)
+        && account.isAllowedFee(1);
   }
 
-  private static Optional<String> unless(boolean holds, String clause) {
+  private static Optional<String> reasonUnless(boolean holds, String clause) {
     return holds ? Optional.empty() : Optional.of(clause);
   }
 }

@@ -44,8 +44,8 @@ final class RelaunchRules extends NamedProperty {
   public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
     switch (event) {
       case Event.OperationStarted(int number)
-          when run.scenario().life().get(number - 1).asks(Request.Restart.class) -> {
-        Stage before = run.life().before();
+          when run.scenario().life().get(number - 1).hasRequest(Request.Restart.class) -> {
+        Stage before = run.life().stageBeforeOperation();
         survivors.put(
             before.pair(),
             before
@@ -60,11 +60,12 @@ final class RelaunchRules extends NamedProperty {
                 .toList());
       }
       case Event.ChainOpened e
-          when isSurvivor(e.node(), e.chain()) && run.restartOf(e.chain()).isEmpty() ->
+          when isSurvivor(e.node(), e.chain()) && run.findRelaunchBlock(e.chain()).isEmpty() ->
           held.merge(e.chain(), e.height(), Math::max);
       case Event.BlockShown e -> shown.add(e.block());
       case Event.ChainOpened e
-          when run.isHonest(e.node()) && run.life().isOlderThan(e.chain().pair(), e.node()) ->
+          when run.isHonest(e.node())
+              && run.life().isLeftBehindByRelaunch(e.chain().pair(), e.node()) ->
           findings.violation(
               e.node() + " has followed a relaunch without a new pin file.", e.node());
       default -> {}
@@ -79,18 +80,19 @@ final class RelaunchRules extends NamedProperty {
   public void atEnd(RunFacts run, PropertyFindings findings) {
     for (ObservedChain chain : run.chains()) {
       // The old blocks of a relaunch that is under way may not have been reported yet.
-      if (run.life().isRestart(chain.name().pair()) && (run.ranItsCourse() || chain.height() > 0)) {
+      if (run.life().isRelaunch(chain.name().pair())
+          && (run.ranItsCourse() || chain.height() > 0)) {
         findings.checked();
         ObservedChain old = run.chain(chain.name().previous().orElseThrow());
-        BlockId last = run.restartOf(old.name()).orElse(new BlockId(0, old.id().genesis()));
-        defect(chain.genesis().parameters(), old, last)
+        BlockId last = run.findRelaunchBlock(old.name()).orElse(new BlockId(0, old.id().genesis()));
+        findGenesisDefect(chain.genesis().parameters(), old, last)
             .ifPresent(
                 what ->
                     findings.violation(
                         old.name(),
                         last.height(),
                         "The relaunch from "
-                            + FindingPhrases.at(old.name(), last.height())
+                            + FindingPhrases.describeHeight(old.name(), last.height())
                             + " "
                             + what
                             + "."));
@@ -99,7 +101,8 @@ final class RelaunchRules extends NamedProperty {
     }
   }
 
-  private Optional<String> defect(GenesisParameters genesis, ObservedChain old, BlockId last) {
+  private Optional<String> findGenesisDefect(
+      GenesisParameters genesis, ObservedChain old, BlockId last) {
     if (last.height() < held.getOrDefault(old.name(), 0L)) {
       return Optional.of("loses a later block that a survivor had");
     }
@@ -127,12 +130,12 @@ final class RelaunchRules extends NamedProperty {
           later.certificate().map(CommitCertificate::signatures).orElse(List.of())) {
         String node = run.nameOf(one.validator());
         if (isSurvivor(node, old.name()) && !shown.contains(later.block().hash())) {
-          findings.blame(
+          findings.violationBy(
               node,
               old.name(),
               height,
               "signed "
-                  + FindingPhrases.at(old.name(), height)
+                  + FindingPhrases.describeHeight(old.name(), height)
                   + ", which the relaunch has neither kept nor shown");
         }
       }

@@ -34,7 +34,7 @@ final class RestartWhileLocked extends Situation {
           lockedAtStop.add(stop.node());
         }
       }
-      case Event.NodeStarted(String node) -> reachedIf(lockedAtStop.remove(node), findings);
+      case Event.NodeStarted(String node) -> markReachedIf(lockedAtStop.remove(node), findings);
       default -> {}
     }
   }
@@ -47,7 +47,10 @@ final class RestartWhileLocked extends Situation {
             .anyMatch(
                 votes ->
                     votes
-                        .lastPrecommit(key, votes.newest(key).height(), votes.newest(key).round())
+                        .lastPrecommit(
+                            key,
+                            votes.lastSignedPosition(key).height(),
+                            votes.lastSignedPosition(key).round())
                         .isPresent());
   }
 }

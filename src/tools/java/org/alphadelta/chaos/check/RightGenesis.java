@@ -28,16 +28,16 @@ final class RightGenesis extends NamedProperty {
     }
     findings.checked();
     for (PairName pair : PairName.values()) {
-      if (is(accepted, pair, run)) {
+      if (isGenesisOf(accepted, pair, run)) {
         newest.merge(node, pair, Comparators::max);
         return;
       }
     }
     findings.violationUnless(
-        run.life().deception(node), node + " accepted a false genesis: " + accepted, node);
+        run.life().findStalePinExcuse(node), node + " accepted a false genesis: " + accepted, node);
   }
 
-  private static boolean is(GenesisPairId id, PairName pair, RunFacts run) {
+  private static boolean isGenesisOf(GenesisPairId id, PairName pair, RunFacts run) {
     return Stream.of(ChainKind.values())
         .allMatch(
             kind ->

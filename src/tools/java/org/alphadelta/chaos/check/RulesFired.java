@@ -42,7 +42,8 @@ final class RulesFired extends NamedProperty {
         && idle.stream()
             .allMatch(
                 rule ->
-                    rule.window().counted() == ChainName.ALPHA && firstHeight(rule) > heightAtCalm);
+                    rule.window().heightChain() == ChainName.ALPHA
+                        && firstHeight(rule) > heightAtCalm);
   }
 
   private static long firstHeight(Rule rule) {
@@ -68,7 +69,9 @@ final class RulesFired extends NamedProperty {
     for (Rule rule : idle) {
       long first = firstHeight(rule);
       long last = run.scenario().end().height();
-      if (rule.window().counted() == ChainName.ALPHA && first > last && !run.scenario().isLife()) {
+      if (rule.window().heightChain() == ChainName.ALPHA
+          && first > last
+          && !run.scenario().isLife()) {
         findings.unknown(
             "The rule %s never fired, because it starts at height %s and the run ends at height %s; start it earlier, or raise end.height."
                 .formatted(rule.id(), first, last));
@@ -78,17 +81,17 @@ final class RulesFired extends NamedProperty {
       findings.unknown(
           "%s never fired, because the calm period began after %s, when the chain had only reached %s; raise calm.at-latest, or give a 'for' to a rule that stalls the chain."
               .formatted(
-                  FindingPhrases.list(idle.stream().map(Rule::id).toList()),
+                  FindingPhrases.formatList(idle.stream().map(Rule::id).toList()),
                   Durations.formatSeconds(run.calmSinceMillis().orElseThrow()),
-                  FindingPhrases.at(ChainName.ALPHA, heightAtCalm)));
+                  FindingPhrases.describeHeight(ChainName.ALPHA, heightAtCalm)));
     } else if (!idle.isEmpty() && !run.ranItsCourse()) {
       findings.unknown(
-          FindingPhrases.list(idle.stream().map(Rule::id).toList())
+          FindingPhrases.formatList(idle.stream().map(Rule::id).toList())
               + " never fired before the run was stopped.");
     } else if (!idle.isEmpty()) {
       findings.unknown(
           (idle.size() == 1 ? "The rule " : "The rules ")
-              + FindingPhrases.list(idle.stream().map(Rule::id).toList())
+              + FindingPhrases.formatList(idle.stream().map(Rule::id).toList())
               + " never fired; check that the run reaches "
               + (idle.size() == 1 ? "its" : "their")
               + " heights, rounds and triggers before the calm period and the end.",

@@ -154,32 +154,32 @@ public final class RunFacts {
   }
 
   /** Returns the activation height of a pair's upgrade, or the greatest number if it has none. */
-  long activation(PairName pair) {
+  long activationHeight(PairName pair) {
     return activations.getOrDefault(pair, Long.MAX_VALUE);
   }
 
   /** Returns whether the history shows for certain that no approved upgrade leads to a pair. */
   boolean lacksApproval(PairName target) {
-    if (target.previous().isEmpty() || life.isRestart(target)) {
+    if (target.previous().isEmpty() || life.isRelaunch(target)) {
       return false;
     }
     ObservedChain alpha = chain(ChainName.of(target.previous().get(), ChainKind.ALPHA));
-    long activation = activation(alpha.name().pair());
+    long activation = activationHeight(alpha.name().pair());
     return alpha
         .block(activation)
         .map(block -> block.block().header().upgrade().isEmpty())
         .orElse(
-            alpha.frontier() < activation
+            alpha.highestSeenHeight() < activation
                 && alpha.replay().firstWaiting().isEmpty()
                 && (isFinished() || (hasMessages() && alpha.lastBeforeSplit().size() > 1)));
   }
 
   /** Returns the block of a chain from which a restart has begun, if one has. */
-  Optional<BlockId> restartOf(ChainName old) {
+  Optional<BlockId> findRelaunchBlock(ChainName old) {
     return old.pair()
         .next()
         .map(next -> chains.get(ChainName.of(next, old.kind())))
-        .flatMap(next -> next.genesis().parameters().restart())
+        .flatMap(next -> next.genesis().parameters().relaunch())
         .map(AccountsRoot.Restart::block);
   }
 
@@ -220,7 +220,7 @@ public final class RunFacts {
     ObservedChain chain = chains.get(name);
     if (chain == null) {
       throw new IllegalStateException(
-          "the history lacks the genesis of " + FindingPhrases.of(name));
+          "the history lacks the genesis of " + FindingPhrases.describeChain(name));
     }
     return chain;
   }
@@ -291,11 +291,11 @@ public final class RunFacts {
 
   /** Returns whether a committee tolerates its {@link #faulty} members. */
   public boolean isSound(Committee committee) {
-    return faulty(committee).size() <= Thresholds.tolerated(committee);
+    return faulty(committee).size() <= Thresholds.maxFaulty(committee);
   }
 
   /** Returns whether the scenario has a fault of this kind on a node. */
-  boolean suffers(String node, String fault) {
+  boolean hasFaultRule(String node, String fault) {
     return scenario.faults().stream()
         .anyMatch(rule -> rule.does().equals(fault) && rule.node().equals(Optional.of(node)));
   }
@@ -349,33 +349,33 @@ public final class RunFacts {
     transfers.onEvent(next.event());
     News news = new News(new ArrayList<>(), new ArrayList<>());
     switch (next.event()) {
-      case Event.MessageSent e -> sent(e.transmission(), news);
+      case Event.MessageSent e -> onMessageSent(e.transmission(), news);
 
-      case Event.BlockStored e when has(e.chain()) -> stored(e, news);
-      case Event.ChainOpened e when has(e.chain()) -> opened(e, news);
+      case Event.BlockStored e when has(e.chain()) -> onBlockStored(e, news);
+      case Event.ChainOpened e when has(e.chain()) -> onChainOpened(e, news);
       case Event.SnapshotInstalled e when has(e.chain()) ->
-          chain(e.chain()).nodeIsAt(e.node(), e.height());
+          chain(e.chain()).recordNodeHeight(e.node(), e.height());
       case Event.EvidenceRecorded e when has(e.chain()) ->
-          see(e.chain(), Signatures.in(e.evidence()), Optional.empty(), news);
+          recordSignatures(e.chain(), Signatures.containedIn(e.evidence()), Optional.empty(), news);
       case Event.SignerSigned e when has(e.chain()) ->
-          see(e.chain(), List.of(e.message()), Optional.of(e.node()), news);
+          recordSignatures(e.chain(), List.of(e.message()), Optional.of(e.node()), news);
       case Event.SignerMisused e when has(e.chain()) -> {
         misused.add(e.message());
-        see(e.chain(), List.of(e.message()), Optional.empty(), news);
+        recordSignatures(e.chain(), List.of(e.message()), Optional.empty(), news);
       }
-      case Event.BlockShown e -> e.body().ifPresent(body -> shown(e, body, news));
+      case Event.BlockShown e -> e.body().ifPresent(body -> onBlockShown(e, body, news));
       case Event.RuleFired e -> fired.merge(e.rule(), 1L, Long::sum);
-      case Event.NodeStarted e -> started(e.node());
-      case Event.NodeStopped e -> stopped(e);
+      case Event.NodeStarted e -> onNodeStarted(e.node());
+      case Event.NodeStopped e -> onNodeStopped(e);
       case Event.DiskDamaged e -> damaged.add(e.node());
       case Event.Overloaded e -> lastReadyMillis = millis;
       case Event.CalmStarted e -> calmSinceMillis = OptionalLong.of(millis);
-      case Event.RunStarted e -> begin(e);
-      case Event.KeyAdded e -> enrol(roster.after(e));
+      case Event.RunStarted e -> onRunStarted(e);
+      case Event.KeyAdded e -> updateRoster(roster.afterEvent(e));
       case Event.NodeRebuilt e when !isEngineOnly() ->
-          chains().forEach(one -> one.forget(e.node()));
-      case Event.HealthReported e when !hasMessages() -> heardFrom(e.node());
-      case Event.GenesisCreated e -> create(e);
+          chains().forEach(one -> one.forgetNode(e.node()));
+      case Event.HealthReported e when !hasMessages() -> recordActivity(e.node());
+      case Event.GenesisCreated e -> onGenesisCreated(e);
       case Event.ShutdownStarted e -> stopCause = stopCause.or(() -> Optional.of(e.cause()));
       case Event.Interrupted e -> {
         stopCause = Optional.of(Event.EndCause.INTERRUPTED);
@@ -391,12 +391,12 @@ public final class RunFacts {
     return news;
   }
 
-  private void begin(Event.RunStarted run) {
+  private void onRunStarted(Event.RunStarted run) {
     mode = run.mode();
-    enrol(run.roster());
+    updateRoster(run.roster());
   }
 
-  private void enrol(Roster next) {
+  private void updateRoster(Roster next) {
     roster = next;
     for (Roster.Node node : roster.nodes()) {
       if (roster.nodes().stream().noneMatch(n -> n.byzantine() && n.key().equals(node.key()))) {
@@ -408,7 +408,7 @@ public final class RunFacts {
     }
   }
 
-  private void create(Event.GenesisCreated created) {
+  private void onGenesisCreated(Event.GenesisCreated created) {
     for (ChainKind kind : ChainKind.values()) {
       ChainName name = ChainName.of(created.pair(), kind);
       if (!has(name) || chain(name).height() == 0) {
@@ -418,7 +418,7 @@ public final class RunFacts {
     payments.discountLost(this);
   }
 
-  private void started(String node) {
+  private void onNodeStarted(String node) {
     started.add(node);
     down.remove(node);
     if (isHonest(node)) {
@@ -427,7 +427,7 @@ public final class RunFacts {
   }
 
   /** A planned stop does not count, because a run may stop all nodes just before it ends. */
-  private void stopped(Event.NodeStopped stop) {
+  private void onNodeStopped(Event.NodeStopped stop) {
     starting.remove(stop.node());
     readySinceMillis.remove(stop.node());
     if (stop.cause() != Event.StopCause.PLANNED) {
@@ -435,7 +435,7 @@ public final class RunFacts {
     }
   }
 
-  private void heardFrom(String node) {
+  private void recordActivity(String node) {
     lastSentMillis = millis;
     if (starting.remove(node)) {
       readySinceMillis.put(node, millis);
@@ -443,8 +443,8 @@ public final class RunFacts {
     }
   }
 
-  private void sent(Transmission sent, News news) {
-    heardFrom(sent.from());
+  private void onMessageSent(Transmission sent, News news) {
+    recordActivity(sent.from());
     if (!(sent.message() instanceof PeerMessage.ConsensusFrame frame)) {
       return;
     }
@@ -459,66 +459,70 @@ public final class RunFacts {
       // An answer also passes on what its sender has received, which may be a thief's work with its
       // key.
       boolean isAnswer = frame.message() instanceof ConsensusMessage.HeightAnswer;
-      see(
+      recordSignatures(
           chain,
           Signatures.statedIn(frame.message()).stream()
               .filter(one -> !isAnswer || !isStolen(one))
               .toList(),
           Optional.of(sent.from()),
           news);
-      see(chain, Signatures.attachedTo(frame.message()), Optional.empty(), news);
+      recordSignatures(chain, Signatures.attachedTo(frame.message()), Optional.empty(), news);
     }
   }
 
-  private void opened(Event.ChainOpened opened, News news) {
+  private void onChainOpened(Event.ChainOpened opened, News news) {
     lastSent = null;
     ObservedChain chain = chain(opened.chain());
     // A real node's later blocks may be reported before the height at which it started.
     boolean exact = isEngineOnly() || isDamaged(opened.node());
-    chain.nodeIsAt(
+    chain.recordNodeHeight(
         opened.node(),
         exact ? opened.height() : Math.max(opened.height(), chain.stored(opened.node())));
-    see(opened.chain(), opened.lastSigned().stream().toList(), Optional.of(opened.node()), news);
+    recordSignatures(
+        opened.chain(), opened.lastSigned().stream().toList(), Optional.of(opened.node()), news);
   }
 
-  private void stored(Event.BlockStored stored, News news) {
+  private void onBlockStored(Event.BlockStored stored, News news) {
     ObservedChain chain = chain(stored.chain());
-    chain.nodeIsAt(stored.node(), stored.block().block().height());
+    chain.recordNodeHeight(stored.node(), stored.block().block().height());
     stored
         .block()
         .certificate()
-        .ifPresent(own -> see(stored.chain(), Signatures.in(own), Optional.empty(), news));
+        .ifPresent(
+            own ->
+                recordSignatures(
+                    stored.chain(), Signatures.containedIn(own), Optional.empty(), news));
     if (isHonest(stored.node())) {
-      chain.honestNodeStored(stored, millis);
-      execute(news);
+      chain.onHonestBlockStored(stored, millis);
+      executeReadyBlocks(news);
     }
   }
 
-  private void shown(Event.BlockShown shown, Block body, News news) {
-    chain(shown.chain()).replay().offer(shown.node(), CommittedBlock.linked(body));
-    execute(news);
+  private void onBlockShown(Event.BlockShown shown, Block body, News news) {
+    chain(shown.chain()).replay().offer(shown.node(), CommittedBlock.withoutCertificate(body));
+    executeReadyBlocks(news);
   }
 
-  private void execute(News news) {
+  private void executeReadyBlocks(News news) {
     for (ObservedChain one : chains.values()) {
       one.name()
           .previous()
           .map(chains::get)
           .ifPresent(old -> one.replay().inheritFrom(old.replay()));
-      one.replay().advance(alphaOf(one.name()).replay(), news.blocks()::add);
+      one.replay().executeReadyBlocks(alphaOf(one.name()).replay(), news.blocks()::add);
     }
     news.blocks().stream()
         .filter(block -> block.change().isPresent())
         .forEach(block -> booksOf(chain(block.chain())).execute(block.copy().block()));
     if (scenario.isLife()) {
-      news.blocks().forEach(this::findActivation);
+      news.blocks().forEach(this::updateLifeAndActivation);
       news.blocks().forEach(block -> payments.onBlock(block, this));
     }
   }
 
   /** The operators of a life choose an activation height when they propose the next genesis. */
-  private void findActivation(FinalBlock block) {
-    life.advance(block);
+  private void updateLifeAndActivation(FinalBlock block) {
+    life.onBlock(block);
     life.stage()
         .proposed()
         .ifPresent(next -> activations.put(life.stage().pair(), next.terms().activationHeight()));
@@ -530,14 +534,15 @@ public final class RunFacts {
         && scenario.rules().stream().anyMatch(rule -> rule.does().equals(Rule.RETIRED_KEYS));
   }
 
-  private void see(ChainName name, List<OwnMessage> signatures, Optional<String> node, News news) {
+  private void recordSignatures(
+      ChainName name, List<OwnMessage> signatures, Optional<String> node, News news) {
     ObservedChain chain = chain(name);
     for (OwnMessage signature : signatures) {
       Optional<String> author =
           node.filter(by -> isHonest(by) && node(by).keys().contains(signature.author()))
               .filter(by -> !misused.contains(signature));
       if (author.isPresent() || !isStolen(signature)) {
-        chain.see(signature, author, entry).ifPresent(news.sightings()::add);
+        chain.recordSignature(signature, author, entry).ifPresent(news.sightings()::add);
       }
     }
   }

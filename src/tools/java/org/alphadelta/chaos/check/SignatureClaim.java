@@ -26,7 +26,7 @@ record SignatureClaim(
     ValidatorHistory history,
     Committee committee,
     ObservedVotes observed) {
-  Position at() {
+  Position position() {
     return message.position();
   }
 
@@ -39,8 +39,8 @@ record SignatureClaim(
    * than two thirds of the committee. The signer is always included, because it may have counted
    * its own vote without sending that vote.
    */
-  private boolean quorum(Set<PublicKey> of) {
-    return Thresholds.moreThanTwoThirds(weight(of) + 1, committee);
+  private boolean isQuorumWithAuthor(Set<PublicKey> of) {
+    return Thresholds.moreThanTwoThirds(countOtherMembers(of) + 1, committee);
   }
 
   /**
@@ -48,23 +48,24 @@ record SignatureClaim(
    * of them is honest. The validator whose signature is being checked does not count, even if it is
    * among them.
    */
-  boolean oneHonest(Set<PublicKey> of) {
-    return Thresholds.moreThanAThird(weight(of), committee);
+  boolean isMoreThanAThird(Set<PublicKey> of) {
+    return Thresholds.moreThanAThird(countOtherMembers(of), committee);
   }
 
-  private long weight(Set<PublicKey> of) {
+  private long countOtherMembers(Set<PublicKey> of) {
     return of.stream().filter(k -> !k.equals(author()) && committee.contains(k)).count();
   }
 
-  private boolean polka(int round, Hash value) {
-    return quorum(observed.prevoters(at().height(), round, Optional.of(value)));
+  private boolean hasPolka(int round, Hash value) {
+    return isQuorumWithAuthor(observed.prevoters(position().height(), round, Optional.of(value)));
   }
 
   void check(Consumer<String> wrong) {
-    int round = at().round();
+    int round = position().round();
     if (round > 0
-        && !quorum(observed.voters(at().height(), round - 1, v -> v.type() == VoteType.PRECOMMIT))
-        && !oneHonest(observed.voters(at().height(), round, v -> true))) {
+        && !isQuorumWithAuthor(
+            observed.voters(position().height(), round - 1, v -> v.type() == VoteType.PRECOMMIT))
+        && !isMoreThanAThird(observed.voters(position().height(), round, v -> true))) {
       wrong.accept("too few votes justify entering this round"); // L47, L65; L55
     }
     switch (message) {
@@ -81,17 +82,17 @@ record SignatureClaim(
     }
     proposal
         .validRound()
-        .filter(valid -> !polka(valid, proposal.value()))
+        .filter(valid -> !hasPolka(valid, proposal.value()))
         .ifPresent(valid -> wrong.accept("there is no polka in round " + valid)); // L36, L42
     history
-        .lock(proposal.height(), proposal.round())
+        .findLock(proposal.height(), proposal.round())
         .filter(l -> proposal.validRound().filter(valid -> valid >= l.round()).isEmpty())
         .ifPresent(l -> wrong.accept("it is locked on " + l)); // L15, L16
   }
 
   private void checkPrevote(Hash value, Consumer<String> wrong) {
     List<BlockProposal> proposals =
-        observed.proposals(at().height(), at().round()).stream()
+        observed.proposals(position().height(), position().round()).stream()
             .filter(p -> p.proposer().equals(proposer) && p.value().equals(value))
             .toList();
     if (proposals.isEmpty()) {
@@ -100,8 +101,9 @@ record SignatureClaim(
       }
       return;
     }
-    Optional<ValidatorHistory.Lock> lock = history.lock(at().height(), at().round());
-    if (proposals.stream().noneMatch(p -> entitles(p, lock))) {
+    Optional<ValidatorHistory.Lock> lock =
+        history.findLock(position().height(), position().round());
+    if (proposals.stream().noneMatch(p -> justifiesPrevote(p, lock))) {
       wrong.accept(
           "no polka allows a prevote for "
               + value.brief()
@@ -111,20 +113,20 @@ record SignatureClaim(
     }
   }
 
-  private boolean entitles(BlockProposal proposal, Optional<ValidatorHistory.Lock> lock) {
+  private boolean justifiesPrevote(BlockProposal proposal, Optional<ValidatorHistory.Lock> lock) {
     boolean free = lock.filter(l -> !l.value().equals(proposal.value())).isEmpty();
     return proposal
         .validRound()
         .map(
             valid ->
-                valid < at().round()
-                    && polka(valid, proposal.value()) // L28
+                valid < position().round()
+                    && hasPolka(valid, proposal.value()) // L28
                     && (free || lock.filter(l -> l.round() <= valid).isPresent())) // L29
         .orElse(free); // L23
   }
 
   private void checkPrecommit(Vote vote, Consumer<String> wrong) {
-    if (vote.value().filter(v -> !polka(vote.round(), v)).isPresent()) {
+    if (vote.value().filter(v -> !hasPolka(vote.round(), v)).isPresent()) {
       wrong.accept("there is no polka for " + vote.value().get().brief()); // L36
     }
   }

@@ -29,7 +29,7 @@ final class Signatures {
     return switch (message) {
       case ConsensusMessage.VoteMessage m -> List.of(of(m.vote()));
       case ConsensusMessage.ProposalMessage m -> List.of(of(m.proposal()));
-      case ConsensusMessage.PolkaMessage m -> in(m.certificate());
+      case ConsensusMessage.PolkaMessage m -> containedIn(m.certificate());
       case ConsensusMessage.HeightAnswer m ->
           Stream.concat(
                   m.votes().stream().map(Signatures::of),
@@ -45,29 +45,29 @@ final class Signatures {
   /** Returns the prevotes in the polkas that accompany a proposal or an answer. */
   static List<OwnMessage> attachedTo(ConsensusMessage message) {
     if (message instanceof ConsensusMessage.ProposalMessage m) {
-      return m.proposal().polka().map(Signatures::in).orElse(List.of());
+      return m.proposal().polka().map(Signatures::containedIn).orElse(List.of());
     }
     return message instanceof ConsensusMessage.HeightAnswer m
         ? Stream.concat(
                 m.polkas().stream(), m.proposals().stream().flatMap(p -> p.polka().stream()))
-            .flatMap(polka -> in(polka).stream())
+            .flatMap(polka -> containedIn(polka).stream())
             .toList()
         : List.of();
   }
 
-  private static List<OwnMessage> in(PolkaCertificate polka) {
+  private static List<OwnMessage> containedIn(PolkaCertificate polka) {
     return polka.signatures().stream()
-        .map(s -> of(new SignedVote(polka.vote(s.validator()), s.signature())))
+        .map(s -> of(new SignedVote(polka.prevoteOf(s.validator()), s.signature())))
         .toList();
   }
 
-  static List<OwnMessage> in(CommitCertificate commit) {
+  static List<OwnMessage> containedIn(CommitCertificate commit) {
     return commit.signatures().stream()
-        .map(s -> of(new SignedVote(commit.vote(s.validator()), s.signature())))
+        .map(s -> of(new SignedVote(commit.precommitOf(s.validator()), s.signature())))
         .toList();
   }
 
-  static List<OwnMessage> in(Evidence evidence) {
+  static List<OwnMessage> containedIn(Evidence evidence) {
     return switch (evidence) {
       case Evidence.DoubleVote e -> List.of(of(e.first()), of(e.second()));
       case Evidence.DoubleProposal e -> List.of(of(e.first()), of(e.second()));

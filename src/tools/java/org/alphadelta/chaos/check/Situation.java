@@ -10,7 +10,7 @@ class Situation extends NamedProperty {
     super(Kind.EXPECTATION, name, description);
   }
 
-  final void reachedIf(boolean now, PropertyFindings findings) {
+  final void markReachedIf(boolean now, PropertyFindings findings) {
     if (now) {
       reached = true;
       findings.checked();

@@ -17,7 +17,7 @@ final class Situations {
   private Situations() {}
 
   private interface Sign<T> {
-    boolean isIn(T observation, RunFacts run);
+    boolean matches(T observation, RunFacts run);
   }
 
   /** Returns a new instance of every situation. */
@@ -27,46 +27,46 @@ final class Situations {
 
   private static Stream<Property> ofNodes() {
     return Stream.of(
-        signature(
+        ofSignature(
             "two-proposals-in-a-round",
             "A validator signs two different proposals for one round.",
             (seen, run) ->
                 seen.conflictsWith().isPresent()
                     && seen.message() instanceof OwnMessage.OfProposal),
-        signature(
+        ofSignature(
             "two-votes-in-a-step",
             "A validator signs two different prevotes or precommits in one round.",
             (seen, run) ->
                 seen.conflictsWith().isPresent() && seen.message() instanceof OwnMessage.OfVote),
         new RestartWhileLocked(),
-        signature(
+        ofSignature(
             "round-above-zero",
             "An honest validator signs in a round above 0.",
             (seen, run) -> seen.shownBy().isPresent() && seen.message().position().round() > 0),
-        signature(
+        ofSignature(
             "re-proposal",
             "An honest validator proposes the block of an earlier round again.",
             (seen, run) ->
                 seen.shownBy().isPresent()
                     && seen.message() instanceof OwnMessage.OfProposal m
                     && m.proposal().validRound().isPresent()),
-        signature(
+        ofSignature(
             "lock",
             "An honest validator carries a lock into a later round.",
-            (seen, run) -> lock(seen, run).isPresent()),
-        signature(
+            (seen, run) -> findLockedBlock(seen, run).isPresent()),
+        ofSignature(
             "unlock",
             "An honest validator prevotes another block than the one that it is locked on.",
             (seen, run) ->
                 seen.value().isPresent()
-                    && lock(seen, run)
+                    && findLockedBlock(seen, run)
                         .filter(locked -> !locked.equals(seen.value().get()))
                         .isPresent()),
-        signature(
+        ofSignature(
             "nil-polka",
             "More than two thirds of a committee prevote nil in one round.",
             Situations::isNilPolka),
-        event(
+        ofEvent(
             "block-sync",
             "An honest node receives blocks that it has missed.",
             (event, run) ->
@@ -76,23 +76,23 @@ final class Situations {
                     && sent.message() instanceof PeerMessage.BlocksResponse response
                     && !response.blocks().isEmpty()
                     && run.isHonest(sent.to())),
-        event(
+        ofEvent(
             "evidence-recorded",
             "An honest node records evidence against a validator.",
             (event, run) -> event instanceof Event.EvidenceRecorded e && run.isHonest(e.node())),
-        event(
+        ofEvent(
             "peer-disconnected",
             "An honest node disconnects a peer because of something that the peer sent.",
             (event, run) -> event instanceof Event.PeerDisconnected e && run.isHonest(e.node())),
-        event(
+        ofEvent(
             "transfer-final",
             "A client is told that its transfer is final.",
             (event, run) -> event instanceof Event.ClientAnswered e && e.finalAt().isPresent()),
-        event(
+        ofEvent(
             "genesis-accepted",
             "An honest joiner accepts a genesis.",
             (event, run) -> event instanceof Event.GenesisAccepted e && run.isHonest(e.node())),
-        event(
+        ofEvent(
             "committee-changed",
             "An honest node stores the Delta block that closes a change of the committee.",
             (event, run) ->
@@ -105,21 +105,21 @@ final class Situations {
                         .header()
                         .committee()
                         .equals(e.block().block().header().nextCommittee())),
-        event(
+        ofEvent(
             "upgrade-approved",
             "An honest node stores the block that activates an upgrade.",
             (event, run) ->
                 event instanceof Event.BlockStored e
                     && run.isHonest(e.node())
                     && e.block().block().header().upgrade().isPresent()),
-        event(
+        ofEvent(
             "upgrade-rejected",
             "An honest node concludes that an upgrade proposal is rejected.",
             (event, run) ->
                 event instanceof Event.ProposalDecided e
                     && run.isHonest(e.node())
                     && !e.approved()),
-        event(
+        ofEvent(
             "feed-pruned",
             "A node refuses an exchange's cursor, because it no longer has those blocks.",
             (event, run) ->
@@ -134,26 +134,26 @@ final class Situations {
         .orElseGet(() -> new Situation(name, "The checker does not know this situation."));
   }
 
-  private static Situation event(String name, String description, Sign<Event> sign) {
+  private static Situation ofEvent(String name, String description, Sign<Event> sign) {
     return new Situation(name, description) {
       @Override
       public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
-        reachedIf(sign.isIn(event, run), findings);
+        markReachedIf(sign.matches(event, run), findings);
       }
     };
   }
 
-  private static Situation signature(String name, String description, Sign<Sighting> sign) {
+  private static Situation ofSignature(String name, String description, Sign<Sighting> sign) {
     return new Situation(name, description) {
       @Override
       public void onSignature(Sighting sighting, RunFacts run, PropertyFindings findings) {
-        reachedIf(sign.isIn(sighting, run), findings);
+        markReachedIf(sign.matches(sighting, run), findings);
       }
     };
   }
 
   /** Returns the block on which an honest validator is locked when it prevotes. */
-  private static Optional<Hash> lock(Sighting prevote, RunFacts run) {
+  private static Optional<Hash> findLockedBlock(Sighting prevote, RunFacts run) {
     Position at = prevote.message().position();
     if (prevote.shownBy().isEmpty() || at.step() != SigningStep.PREVOTE) {
       return Optional.empty();

@@ -65,14 +65,15 @@ final class SplitRules extends NamedProperty {
 
   @Override
   public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
-    if (run.activation(pair) == Long.MAX_VALUE) {
+    if (run.activationHeight(pair) == Long.MAX_VALUE) {
       return;
     }
     if (event instanceof Event.MessageSent(long id, Transmission sent)
         && sent.chain().equals(Optional.of(delta))) {
       proposedHeader(sent.message(), run)
           .filter(
-              header -> header.anchor().stream().anyMatch(a -> a.height() > run.activation(pair)))
+              header ->
+                  header.anchor().stream().anyMatch(a -> a.height() > run.activationHeight(pair)))
           .ifPresent(header -> passing.put(header.hash(), header.anchor().orElseThrow().height()));
     }
   }
@@ -91,7 +92,7 @@ final class SplitRules extends NamedProperty {
 
   private boolean mayPrecedeClosing(long deltaHeight, RunFacts run) {
     return deltaHeight <= closing.orElse(Long.MAX_VALUE)
-        && (stayers.isPresent() || alphaSeen < run.activation(pair));
+        && (stayers.isPresent() || alphaSeen < run.activationHeight(pair));
   }
 
   @Override
@@ -100,23 +101,25 @@ final class SplitRules extends NamedProperty {
         && sighting.shownBy().isPresent()
         && sighting.value().filter(passing::containsKey).isPresent()) {
       suspicions.add(new Suspicion(sighting.shownBy().get(), sighting.message()));
-      suspicions.removeIf(suspicion -> settle(suspicion, run, findings));
+      suspicions.removeIf(suspicion -> tryCheckSuspicion(suspicion, run, findings));
     }
   }
 
   /** Judges a suspicion, or returns false if the blocks that decide it are not known yet. */
-  private boolean settle(Suspicion suspicion, RunFacts run, PropertyFindings findings) {
+  private boolean tryCheckSuspicion(Suspicion suspicion, RunFacts run, PropertyFindings findings) {
     long height = suspicion.message().position().height();
-    if (alphaSeen < run.activation(pair) || deltaSeen < height - 1) {
+    if (alphaSeen < run.activationHeight(pair) || deltaSeen < height - 1) {
       return false;
     }
     if (mayPrecedeClosing(height, run)
         && Signatures.value(suspicion.message()).map(passing::get).orElse(0L)
-            > run.activation(pair)) {
+            > run.activationHeight(pair)) {
       String clause =
           "signed %s, although that block skips the activation height %s"
-              .formatted(FindingPhrases.of(delta, suspicion.message()), run.activation(pair));
-      findings.blame(suspicion.node(), delta, height, clause);
+              .formatted(
+                  FindingPhrases.describeMessage(delta, suspicion.message()),
+                  run.activationHeight(pair));
+      findings.violationBy(suspicion.node(), delta, height, clause);
     }
     return true;
   }
@@ -125,7 +128,7 @@ final class SplitRules extends NamedProperty {
   public void onBlock(FinalBlock block, RunFacts run, PropertyFindings findings) {
 
     findings.checked();
-    Consumer<String> wrong = findings.about(block);
+    Consumer<String> wrong = findings.reporterFor(block);
     if (block.chain().kind() == ChainKind.ALPHA && stayers.isEmpty()) {
       voters = block.committee();
     }
@@ -138,17 +141,17 @@ final class SplitRules extends NamedProperty {
             .sorted()
             .toList();
     if (!departed.isEmpty()) {
-      wrong.accept("is signed by " + FindingPhrases.list(departed) + ", who had left");
+      wrong.accept("is signed by " + FindingPhrases.formatList(departed) + ", who had left");
     }
     if (block.chain().kind() == ChainKind.ALPHA) {
-      onAlpha(block, run.activation(pair), wrong);
+      checkAlphaBlock(block, run.activationHeight(pair), wrong);
     } else {
-      onDelta(block, run.activation(pair), wrong);
+      checkDeltaBlock(block, run.activationHeight(pair), wrong);
     }
-    suspicions.removeIf(suspicion -> settle(suspicion, run, findings));
+    suspicions.removeIf(suspicion -> tryCheckSuspicion(suspicion, run, findings));
   }
 
-  private void onAlpha(FinalBlock block, long activation, Consumer<String> wrong) {
+  private void checkAlphaBlock(FinalBlock block, long activation, Consumer<String> wrong) {
     alphaSeen = block.height();
     for (SignedTransaction signed : block.copy().block().transactions()) {
       if (signed.transaction().payload() instanceof Payload.CastVote vote
@@ -167,11 +170,11 @@ final class SplitRules extends NamedProperty {
     if (stayers.isPresent() && !block.header().nextCommittee().equals(stayers.get().hash())) {
       wrong.accept(
           "names the wrong next committee; it should have "
-              + FindingPhrases.count(stayers.get().size(), "member"));
+              + FindingPhrases.formatCount(stayers.get().size(), "member"));
     }
   }
 
-  private void onDelta(FinalBlock block, long activation, Consumer<String> wrong) {
+  private void checkDeltaBlock(FinalBlock block, long activation, Consumer<String> wrong) {
     deltaSeen = block.height();
     if (stayers.isPresent() && anchored < activation && block.anchor() > activation) {
       wrong.accept(
@@ -194,7 +197,7 @@ final class SplitRules extends NamedProperty {
     boolean hasArchives =
         run.chains().stream().anyMatch(chain -> chain.id().network() == NetworkId.MAINNET);
     if (run.isSimulated() && run.isFinished() && stayers.isPresent() && !hasArchives) {
-      checkLeavers(ChainName.of(pair, ChainKind.ALPHA), run.activation(pair), run, findings);
+      checkLeavers(ChainName.of(pair, ChainKind.ALPHA), run.activationHeight(pair), run, findings);
       closing.ifPresent(last -> checkLeavers(delta, last, run, findings));
     }
   }
@@ -206,8 +209,8 @@ final class SplitRules extends NamedProperty {
       if (run.node(node).isIn(voters)
           && !run.node(node).isIn(stayers.orElseThrow())
           && chain.stored(node) > last) {
-        String went = "went on to " + FindingPhrases.at(name, chain.stored(node));
-        findings.blame(
+        String went = "went on to " + FindingPhrases.describeHeight(name, chain.stored(node));
+        findings.violationBy(
             node, name, chain.stored(node), went + ", although it left after height " + last);
       }
     }

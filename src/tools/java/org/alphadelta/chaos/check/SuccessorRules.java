@@ -27,13 +27,13 @@ final class SuccessorRules extends NamedProperty {
     }
     findings.checked();
     String node = sighting.shownBy().get();
-    String signed = "signed on " + FindingPhrases.of(sighting.chain());
+    String signed = "signed on " + FindingPhrases.describeChain(sighting.chain());
     ObservedChain chain = run.chain(sighting.chain());
     boolean known = sighting.height() <= chain.height() + 1;
     if (known && !chain.committee(sighting.height()).contains(sighting.message().author())) {
-      findings.blame(node, sighting, signed + ", but is not in its committee");
+      findings.violationBy(node, sighting, signed + ", but is not in its committee");
     } else if (run.lacksApproval(sighting.chain().pair())) {
-      findings.blame(node, sighting, signed + " without an approved upgrade");
+      findings.violationBy(node, sighting, signed + " without an approved upgrade");
     }
   }
 
@@ -47,7 +47,7 @@ final class SuccessorRules extends NamedProperty {
               chain.name(),
               1,
               "An honest node stored a block of "
-                  + FindingPhrases.of(chain.name())
+                  + FindingPhrases.describeChain(chain.name())
                   + " without an approved upgrade.");
         }
       }

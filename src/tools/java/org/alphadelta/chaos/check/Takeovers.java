@@ -90,7 +90,7 @@ final class Takeovers {
           List<Claim.Seat> terms = List.copyOf(taken.values());
           for (int i = 1; i < terms.size(); i++) {
             if (!terms.get(i).machine().equals(terms.get(i - 1).machine())) {
-              all.add(describe(validator, terms.get(i - 1), terms.get(i), run));
+              all.add(measureTakeover(validator, terms.get(i - 1), terms.get(i), run));
             }
           }
         });
@@ -98,7 +98,7 @@ final class Takeovers {
     return all;
   }
 
-  private Result.Takeover describe(
+  private Result.Takeover measureTakeover(
       String validator, Claim.Seat old, Claim.Seat next, RunFacts run) {
     Map<Boolean, List<Signed>> parts =
         signed.getOrDefault(validator, List.of()).stream()
@@ -120,15 +120,15 @@ final class Takeovers {
           missed.entrySet().stream()
               .map(
                   one ->
-                      FindingPhrases.count(one.getValue(), "height")
+                      FindingPhrases.formatCount(one.getValue(), "height")
                           + " of "
-                          + FindingPhrases.of(one.getKey()))
+                          + FindingPhrases.describeChain(one.getKey()))
               .toList();
       cost =
           "The validator sent no signature for %s, and missed %s."
               .formatted(
                   Durations.formatSeconds(silentMillis.getAsLong()),
-                  counts.isEmpty() ? "no height" : FindingPhrases.list(counts));
+                  counts.isEmpty() ? "no height" : FindingPhrases.formatList(counts));
     }
     String sentence =
         "%s took over from %s at %s, because %s%s. %s"
@@ -136,7 +136,7 @@ final class Takeovers {
                 next.machine(),
                 old.machine(),
                 Durations.formatExact(next.millis()),
-                FindingPhrases.clause(next.reason()),
+                FindingPhrases.toClause(next.reason()),
                 describeStop(old, next),
                 cost);
     return new Result.Takeover(
@@ -175,8 +175,8 @@ final class Takeovers {
       String validator, List<Signed> before, List<Signed> after) {
     Map<ChainName, Long> missed = new EnumMap<>(ChainName.class);
     for (ChainName chain : ChainName.values()) {
-      OptionalLong last = precommitted(before, chain).max();
-      OptionalLong first = precommitted(after, chain).min();
+      OptionalLong last = precommittedHeights(before, chain).max();
+      OptionalLong first = precommittedHeights(after, chain).min();
       if (last.isPresent() && first.isPresent()) {
         LongStream.range(last.getAsLong() + 1, first.getAsLong())
             .filter(height -> !voted.contains(new Voted(validator, chain, height)))
@@ -186,7 +186,7 @@ final class Takeovers {
     return missed;
   }
 
-  private static LongStream precommitted(List<Signed> signatures, ChainName chain) {
+  private static LongStream precommittedHeights(List<Signed> signatures, ChainName chain) {
     return signatures.stream()
         .filter(one -> one.chain() == chain && one.at().step() == SigningStep.PRECOMMIT)
         .mapToLong(one -> one.at().height());

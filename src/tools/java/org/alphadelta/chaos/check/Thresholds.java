@@ -17,7 +17,7 @@ final class Thresholds {
   }
 
   /** Returns the largest f with 3f less than the committee's size. */
-  static int tolerated(Committee committee) {
+  static int maxFaulty(Committee committee) {
     return Math.max(0, committee.size() - 1) / 3;
   }
 }

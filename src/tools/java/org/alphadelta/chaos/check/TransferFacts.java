@@ -55,7 +55,7 @@ public final class TransferFacts {
       return sent.transaction().transaction();
     }
 
-    boolean was(Reply reply) {
+    boolean wasAnswered(Reply reply) {
       return admission.equals(Optional.of(reply));
     }
   }
@@ -91,14 +91,14 @@ public final class TransferFacts {
         bySender.put(request.transaction().sender(), request);
       }
       case Event.ClientInformed e when e.reply() == Reply.ACCEPTED || e.reply() == Reply.REFUSED ->
-          request(e.id())
+          findRequest(e.id())
               .ifPresent(
                   request -> {
                     request.admission = Optional.of(e.reply());
                     request.answerEntry = run.entry();
                   });
       case Event.ClientAnswered e ->
-          request(e.id()).ifPresent(request -> request.isServed = e.finalAt().isPresent());
+          findRequest(e.id()).ifPresent(request -> request.isServed = e.finalAt().isPresent());
       default -> {}
     }
   }
@@ -107,7 +107,7 @@ public final class TransferFacts {
     return heights.row(node).computeIfAbsent(chain, first -> new TreeMap<>());
   }
 
-  Optional<Request> request(long id) {
+  Optional<Request> findRequest(long id) {
     return Optional.ofNullable(requests.get(id));
   }
 
@@ -117,9 +117,9 @@ public final class TransferFacts {
   }
 
   /** Returns the sender's other requests on the same chain that may have entered a mempool. */
-  List<Request> beside(Request request) {
+  List<Request> otherRequestsOfSender(Request request) {
     return bySender.get(request.transaction().sender()).stream()
-        .filter(one -> one.sent.id() != request.sent.id() && !one.was(Reply.REFUSED))
+        .filter(one -> one.sent.id() != request.sent.id() && !one.wasAnswered(Reply.REFUSED))
         .filter(one -> one.transaction().chain().equals(request.transaction().chain()))
         .toList();
   }
@@ -159,7 +159,7 @@ public final class TransferFacts {
     return new Result.Transfers(
         count(any -> true),
         count(this::isFinal),
-        count(one -> one.was(Reply.REFUSED) && !isFinal(one)));
+        count(one -> one.wasAnswered(Reply.REFUSED) && !isFinal(one)));
   }
 
   private long count(Predicate<Request> which) {

@@ -25,7 +25,7 @@ final class TransfersFinal extends NamedProperty {
     if (run.faults().endedMillis().isEmpty()) {
       awaited.clear();
     } else if (event instanceof Event.ClientRequested e && isValid(e, run)) {
-      awaited.add(run.transfers().request(e.id()).orElseThrow());
+      awaited.add(run.transfers().findRequest(e.id()).orElseThrow());
     }
   }
 
@@ -44,15 +44,15 @@ final class TransfersFinal extends NamedProperty {
   public List<Debt> listDebts(RunFacts run) {
     return awaited.stream()
         .filter(request -> isOwed(request, run))
-        .map(request -> describe(request, run))
+        .map(request -> toDebt(request, run))
         .toList();
   }
 
   /** Only in the calm period do clients repeat an unanswered request to the same node. */
   private static boolean isOwed(Request request, RunFacts run) {
     Event.ClientRequested sent = request.sent;
-    return !request.was(Reply.REFUSED)
-        && (request.was(Reply.ACCEPTED)
+    return !request.wasAnswered(Reply.REFUSED)
+        && (request.wasAnswered(Reply.ACCEPTED)
             || request.millis >= run.calmSinceMillis().orElse(Long.MAX_VALUE))
         && run.transfers().hasSameProcess(request)
         && !run.transfers().isFinal(request)
@@ -60,16 +60,16 @@ final class TransfersFinal extends NamedProperty {
         && run.transfers().belongsOn(sent.node(), sent.chain());
   }
 
-  private static Debt describe(Request request, RunFacts run) {
+  private static Debt toDebt(Request request, RunFacts run) {
     Event.ClientRequested sent = request.sent;
     long height = run.chain(sent.chain()).height();
     String clause =
         "%s the valid transfer %s, but no block up to %s holds it"
             .formatted(
-                request.was(Reply.ACCEPTED) ? "accepted" : "neither accepted nor refused",
+                request.wasAnswered(Reply.ACCEPTED) ? "accepted" : "neither accepted nor refused",
                 sent.transaction().id().brief(),
-                FindingPhrases.at(sent.chain(), height));
-    return new Debt(sent.node(), request.millis, clause).at(sent.chain(), height);
+                FindingPhrases.describeHeight(sent.chain(), height));
+    return new Debt(sent.node(), request.millis, clause).withPlace(sent.chain(), height);
   }
 
   @Override
@@ -80,7 +80,7 @@ final class TransfersFinal extends NamedProperty {
         if (run.transfers().isFinal(request)) {
           findings.checked();
           open.remove();
-        } else if (request.was(Reply.REFUSED)
+        } else if (request.wasAnswered(Reply.REFUSED)
             || block.header().upgrade().isPresent()
             || !run.books(block.chain())
                 .orElseThrow()

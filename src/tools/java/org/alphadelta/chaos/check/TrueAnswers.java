@@ -52,27 +52,27 @@ final class TrueAnswers extends NamedProperty {
     TransferFacts facts = run.transfers();
     if (event instanceof Event.ClientInformed told && told.height().isPresent()) {
       facts
-          .request(told.id())
+          .findRequest(told.id())
           .filter(
               one ->
                   run.isHonest(one.sent.node())
                       && !run.isDamaged(one.sent.node())
                       && facts.hasSameProcess(one))
           // A status that overtakes the submission may be that of an earlier one.
-          .filter(one -> told.reply() == Reply.REFUSED || one.was(Reply.ACCEPTED))
-          .map(one -> new Claim(one, told, run.millis(), facts.beside(one)))
-          .filter(claim -> !judge(claim, run, findings))
+          .filter(one -> told.reply() == Reply.REFUSED || one.wasAnswered(Reply.ACCEPTED))
+          .map(one -> new Claim(one, told, run.millis(), facts.otherRequestsOfSender(one)))
+          .filter(claim -> !tryCheckClaim(claim, run, findings))
           .ifPresent(claims::add);
     }
   }
 
   @Override
   public void onBlock(FinalBlock block, RunFacts run, PropertyFindings findings) {
-    claims.removeIf(claim -> judge(claim, run, findings));
+    claims.removeIf(claim -> tryCheckClaim(claim, run, findings));
   }
 
   /** Returns false if the claim's blocks are not known yet. */
-  private static boolean judge(Claim claim, RunFacts run, PropertyFindings findings) {
+  private static boolean tryCheckClaim(Claim claim, RunFacts run, PropertyFindings findings) {
     Event.ClientRequested sent = claim.request().sent;
     if (!run.isBooked(sent.chain(), claim.height())) {
       return false;
@@ -82,8 +82,9 @@ final class TrueAnswers extends NamedProperty {
     if (!isTrue(claim, books, run)) {
       List<String> defects =
           books.defects(sent.transaction(), claim.height()).stream().map(Defect::label).toList();
-      long pending = new View(claim, books, claim.height(), run).pending().distinct().count();
-      findings.blame(
+      long pending =
+          new View(claim, books, claim.height(), run).pendingTransactions().distinct().count();
+      findings.violationBy(
           sent.node(),
           sent.chain(),
           claim.height(),
@@ -91,7 +92,7 @@ final class TrueAnswers extends NamedProperty {
               .formatted(
                   (claim.told().reply().label() + " " + claim.told().reason()).strip(),
                   sent.transaction().id().brief(),
-                  FindingPhrases.at(sent.chain(), claim.height()),
+                  FindingPhrases.describeHeight(sent.chain(), claim.height()),
                   books
                       .heightOf(sent.transaction().id())
                       .map(
@@ -118,8 +119,8 @@ final class TrueAnswers extends NamedProperty {
             .mapToObj(at -> new View(claim, books, at, run));
     return switch (claim.told().reply()) {
       case ACCEPTED -> views.anyMatch(View::mayAccept);
-      case REFUSED -> views.anyMatch(View::hasReason);
-      case DROPPED -> !request.isServed && views.anyMatch(View::hasReason);
+      case REFUSED -> views.anyMatch(View::isReasonTrue);
+      case DROPPED -> !request.isServed && views.anyMatch(View::isReasonTrue);
       case PENDING -> !request.isServed;
       case UNKNOWN ->
           !request.isServed
@@ -135,39 +136,39 @@ final class TrueAnswers extends NamedProperty {
 
   /** A transfer as a mempool may have seen it after the block at {@code height}. */
   private record View(Claim claim, Books books, long height, RunFacts run) {
-    Transaction sent() {
+    Transaction transaction() {
       return claim.request().transaction();
     }
 
-    long next() {
-      return books.account(sent().sender(), height).nextSequence();
+    long nextSequence() {
+      return books.account(transaction().sender(), height).nextSequence();
     }
 
     Set<Defect> defects() {
       return books.defects(claim.request().sent.transaction(), height);
     }
 
-    Stream<Transaction> pending() {
+    Stream<Transaction> pendingTransactions() {
       return claim.others().stream()
           .map(Request::transaction)
-          .filter(one -> one.sequence() >= next());
+          .filter(one -> one.sequence() >= nextSequence());
     }
 
     /**
      * Returns the sender's credits that are left for the amount, if each pending predecessor has
      * this cost.
      */
-    long available(ToLongFunction<TransferPublic> cost, BinaryOperator<Long> ofRivals) {
-      return pending()
-          .filter(one -> one.sequence() < sent().sequence())
+    long availableCredits(ToLongFunction<TransferPublic> cost, BinaryOperator<Long> ofRivals) {
+      return pendingTransactions()
+          .filter(one -> one.sequence() < transaction().sequence())
           .collect(
               Collectors.toMap(
-                  Transaction::sequence, one -> cost.applyAsLong(terms(one)), ofRivals))
+                  Transaction::sequence, one -> cost.applyAsLong(transferOf(one)), ofRivals))
           .values()
           .stream()
           .reduce(
-              books.account(sent().sender(), height).credits()
-                  - books.fee(terms(sent()), height, height + 1),
+              books.account(transaction().sender(), height).credits()
+                  - books.fee(transferOf(transaction()), height, height + 1),
               LongMath::saturatedSubtract);
     }
 
@@ -179,45 +180,54 @@ final class TrueAnswers extends NamedProperty {
     /** A mempool does not verify the signature of a transfer that it already has. */
     boolean mayAccept() {
       long predecessors =
-          pending()
+          pendingTransactions()
               .map(Transaction::sequence)
-              .filter(one -> one < sent().sequence())
+              .filter(one -> one < transaction().sequence())
               .distinct()
               .count();
-      boolean mayBeKnown = pending().anyMatch(sent()::equals);
-      return next() + predecessors == sent().sequence()
+      boolean mayBeKnown = pendingTransactions().anyMatch(transaction()::equals);
+      return nextSequence() + predecessors == transaction().sequence()
           && defects().stream()
               .allMatch(
                   one ->
                       one == Defect.WRONG_SEQUENCE || (one == Defect.BAD_SIGNATURE && mayBeKnown))
-          && available(one -> cost(one, height), Math::min) >= terms(sent()).amount();
+          && availableCredits(one -> cost(one, height), Math::min)
+              >= transferOf(transaction()).amount();
     }
 
-    boolean hasReason() {
+    boolean isReasonTrue() {
       String reason = claim.told().reason();
       return switch (reason) {
-        case "wrong-sequence" -> sent().sequence() != next() && !hasPredecessor();
-        case "sequence-used" -> sent().sequence() < next() && books.heightOf(sent().id()).isEmpty();
-        case "sequence-passed" -> sent().sequence() < next();
-        case "earlier-dropped" -> sent().sequence() > next();
+        case "wrong-sequence" -> transaction().sequence() != nextSequence() && !hasPredecessor();
+        case "sequence-used" ->
+            transaction().sequence() < nextSequence()
+                && books.heightOf(transaction().id()).isEmpty();
+        case "sequence-passed" -> transaction().sequence() < nextSequence();
+        case "earlier-dropped" -> transaction().sequence() > nextSequence();
         case "sequence-taken" ->
-            pending().anyMatch(one -> one.sequence() == sent().sequence() && !one.equals(sent()));
+            pendingTransactions()
+                .anyMatch(
+                    one ->
+                        one.sequence() == transaction().sequence() && !one.equals(transaction()));
         case "nonce-pending" ->
-            terms(sent()).idempotent()
-                && pending()
-                    .filter(one -> one.sequence() < sent().sequence())
-                    .map(TrueAnswers::terms)
-                    .anyMatch(one -> one.idempotent() && one.nonce().equals(terms(sent()).nonce()));
+            transferOf(transaction()).idempotent()
+                && pendingTransactions()
+                    .filter(one -> one.sequence() < transaction().sequence())
+                    .map(TrueAnswers::transferOf)
+                    .anyMatch(
+                        one ->
+                            one.idempotent()
+                                && one.nonce().equals(transferOf(transaction()).nonce()));
         case "insufficient-balance" ->
-            available(one -> cost(one, 0), Math::max)
-                < LongMath.saturatedAdd(terms(sent()).amount(), overpriced());
+            availableCredits(one -> cost(one, 0), Math::max)
+                < LongMath.saturatedAdd(transferOf(transaction()).amount(), excessReservedFee());
         case "wrong-chain", "chain-left", "chain-concluded" ->
-            defects().contains(Defect.WRONG_CHAIN) || mayHaveLeft();
+            defects().contains(Defect.WRONG_CHAIN) || mayLackChain();
         case "expired" ->
             Stream.concat(Stream.of(claim.request()), claim.others().stream())
                 .anyMatch(
                     one ->
-                        one.transaction().equals(sent())
+                        one.transaction().equals(transaction())
                             && claim.millis() - one.millis > LEAST_LIFETIME_MILLIS);
         case "mempool-full", "evicted" ->
             !run.scenario().byzantine().isEmpty()
@@ -228,21 +238,21 @@ final class TrueAnswers extends NamedProperty {
     }
 
     /** A pending transfer keeps the fee for a new account reserved when another one creates it. */
-    private long overpriced() {
+    private long excessReservedFee() {
       return claim.told().reply() == Reply.DROPPED
-          ? cost(terms(sent()), 0) - cost(terms(sent()), height)
+          ? cost(transferOf(transaction()), 0) - cost(transferOf(transaction()), height)
           : 0;
     }
 
     /** Returns whether the node had accepted the sender's next transfer, which this one follows. */
     private boolean hasPredecessor() {
       Request own = claim.request();
-      return sent().sequence() == next() + 1
-          && !mayHaveLeft()
+      return transaction().sequence() == nextSequence() + 1
+          && !mayLackChain()
           && claim.others().stream()
               .anyMatch(
                   one ->
-                      one.transaction().sequence() == next()
+                      one.transaction().sequence() == nextSequence()
                           && one.sent.node().equals(own.sent.node())
                           && one.answerEntry < own.entry
                           && run.transfers().hasSameProcess(one)
@@ -252,13 +262,13 @@ final class TrueAnswers extends NamedProperty {
     }
 
     /** A node that has just started may not have opened the chain yet. */
-    private boolean mayHaveLeft() {
+    private boolean mayLackChain() {
       return claim.request().leastHeight == 0
           || run.alphaOf(claim.request().sent.chain()).split().isPresent();
     }
   }
 
-  private static TransferPublic terms(Transaction transfer) {
+  private static TransferPublic transferOf(Transaction transfer) {
     return (TransferPublic) transfer.payload();
   }
 }

@@ -76,7 +76,7 @@ final class TrueConditions extends NamedProperty {
   private static List<String> listFlaws(Event.HealthReported report, RunFacts run) {
     List<String> found = new ArrayList<>();
     List<String> codes = report.conditions();
-    truth(report.node(), run)
+    subjectsOnChain(report.node(), run)
         .forEach(
             (subject, exists) -> {
               if (subject.isIn(codes) && !exists) {
@@ -100,9 +100,9 @@ final class TrueConditions extends NamedProperty {
   }
 
   /** Returns which subjects exist, or nothing unless the node is at the head of a current chain. */
-  private static Map<Subject, Boolean> truth(String name, RunFacts run) {
+  private static Map<Subject, Boolean> subjectsOnChain(String name, RunFacts run) {
     Map<Subject, Boolean> truth = new EnumMap<>(Subject.class);
-    ObservedChain alpha = run.chain(ChainName.of(run.life().place(name), ChainKind.ALPHA));
+    ObservedChain alpha = run.chain(ChainName.of(run.life().pairOf(name), ChainKind.ALPHA));
     if (alpha.split().isPresent()
         || alpha.state().isEmpty()
         || alpha.stored(name) < Math.max(1, alpha.height())) {
@@ -114,15 +114,16 @@ final class TrueConditions extends NamedProperty {
     var changes = state.changes();
     boolean isMember = node.isIn(committee);
     var key = node.keyIn(committee);
-    truth.put(Subject.UPGRADE, !state.open().isEmpty());
-    truth.put(Subject.SCHEDULED, !state.open().isEmpty());
+    truth.put(Subject.UPGRADE, !state.openProposals().isEmpty());
+    truth.put(Subject.SCHEDULED, !state.openProposals().isEmpty());
     truth.put(
         Subject.VOTE,
-        isMember && state.open().stream().anyMatch(one -> state.vote(one.id(), key).isEmpty()));
-    truth.put(Subject.CHANGE, !changes.open().isEmpty() || changes.scheduled().isPresent());
+        isMember
+            && state.openProposals().stream().anyMatch(one -> state.vote(one.id(), key).isEmpty()));
+    truth.put(Subject.CHANGE, !changes.openChanges().isEmpty() || changes.scheduled().isPresent());
     truth.put(
         Subject.CHANGE_VOTE,
-        isMember && changes.open().stream().anyMatch(one -> one.vote(key).isEmpty()));
+        isMember && changes.openChanges().stream().anyMatch(one -> one.findVote(key).isEmpty()));
     truth.put(Subject.REMOVAL, !isMember);
     return truth;
   }

@@ -79,7 +79,7 @@ final class TrueJournal extends NamedProperty {
       boolean followsRestore,
       List<Event.NodeThawed> freezes,
       List<Claim> claims) {
-    Optional<Claim.Started> start() {
+    Optional<Claim.Started> findStart() {
       return claims.stream()
           .filter(Claim.Started.class::isInstance)
           .map(Claim.Started.class::cast)
@@ -88,18 +88,18 @@ final class TrueJournal extends NamedProperty {
 
     /** Returns whether it ran 0.2.0, which restarts its node inside the process for a takeover. */
     boolean isRelease020() {
-      return start().filter(start -> start.version().equals("0.2.0")).isPresent();
+      return findStart().filter(start -> start.version().equals("0.2.0")).isPresent();
     }
 
     /** Returns the stop of its last node. */
-    Optional<Claim.Stopped> stop() {
-      Stream<Claim> own = isRelease020() ? sinceStart() : claims.stream();
+    Optional<Claim.Stopped> findStop() {
+      Stream<Claim> own = isRelease020() ? claimsSinceStart() : claims.stream();
       return own.filter(Claim.Stopped.class::isInstance).map(Claim.Stopped.class::cast).findFirst();
     }
 
     /** Leaves out the records that a restore has brought from other processes. */
-    Stream<Claim> sinceStart() {
-      return start().isEmpty()
+    Stream<Claim> claimsSinceStart() {
+      return findStart().isEmpty()
           ? Stream.empty()
           : claims.reversed().stream().takeWhile(one -> !(one instanceof Claim.Started));
     }
@@ -224,44 +224,46 @@ final class TrueJournal extends NamedProperty {
     }
     for (Event.JournalRead read : reads) {
       for (Claim claim : read.claims()) {
-        judge(read.node(), findFlaw(read.node(), claim, run), findings);
+        recordCheck(read.node(), findFlaw(read.node(), claim, run), findings);
       }
     }
     Map<String, Lifetime> last = new HashMap<>();
     for (Lifetime process : lifetimes) {
       String node = process.exit().node();
-      judge(node, findFlawOfStop(process, run), findings);
-      judge(node, findMissingRestore(process, run), findings);
+      recordCheck(node, findFlawOfStop(process, run), findings);
+      recordCheck(node, findMissingRestore(process, run), findings);
       // A real machine may pause a process, or hold its writes back, without the run's knowledge.
       if (run.isSimulated()) {
-        judge(node, findMissingStop(process, run), findings);
-        judge(
+        recordCheck(node, findMissingStop(process, run), findings);
+        recordCheck(
             node,
             findFlawOfFreezes(process, ConditionCode.NODE_PAUSED, Event.NodeThawed::pausedMillis),
             findings);
-        judge(
+        recordCheck(
             node,
             findFlawOfFreezes(
                 process, ConditionCode.NODE_SUSPENDED, Event.NodeThawed::suspendedMillis),
             findings);
       }
-      if (process.start().isPresent()) {
-        judge(
+      if (process.findStart().isPresent()) {
+        recordCheck(
             node,
             findFlawOfStart(process, Optional.ofNullable(last.put(node, process)), run),
             findings);
       }
     }
-    seats.values().forEach(seat -> judge(seat.node(), findMissingTakeover(seat, run), findings));
+    seats
+        .values()
+        .forEach(seat -> recordCheck(seat.node(), findMissingTakeover(seat, run), findings));
   }
 
-  private static void judge(String node, Optional<String> flaw, PropertyFindings findings) {
+  private static void recordCheck(String node, Optional<String> flaw, PropertyFindings findings) {
     findings.checked();
     flaw.ifPresent(
         clause -> findings.violation("The journal of " + node + " " + clause + ".", node));
   }
 
-  private static Optional<String> unless(boolean holds, String clause, Object... values) {
+  private static Optional<String> flawUnless(boolean holds, String clause, Object... values) {
     return holds ? Optional.empty() : Optional.of(Strings.lenientFormat(clause, values));
   }
 
@@ -296,9 +298,9 @@ final class TrueJournal extends NamedProperty {
                 claim.count(),
                 claim.first(),
                 claim.last(),
-                FindingPhrases.of(chain.name()));
-    if (claim.last() > chain.frontier() + 1) {
-      return unless(
+                FindingPhrases.describeChain(chain.name()));
+    if (claim.last() > chain.highestSeenHeight() + 1) {
+      return flawUnless(
           !run.isSimulated() || !run.isFinished(), "%s, but the chain did not get that far", said);
     }
     // An event may name a validator by the first key of the one that it has replaced.
@@ -319,7 +321,7 @@ final class TrueJournal extends NamedProperty {
                         .orElse(true))
             .boxed()
             .toList();
-    return unless(
+    return flawUnless(
         claim.count() <= claim.last() - claim.first() + 1 - wrong.size()
             && !wrong.contains(claim.first())
             && !wrong.contains(claim.last()),
@@ -361,12 +363,12 @@ final class TrueJournal extends NamedProperty {
                     && run.isSound(chain.committee(height)))
         .flatMap(
             header ->
-                unless(
+                flawUnless(
                     claim.blockMillis() == header.timeMillis()
                         || (claim.blockMillis() == 0 && mayLackBlock),
                     "gives %s at %s the time %s, but the block has %s",
                     claim.kind(),
-                    FindingPhrases.at(chain.name(), height),
+                    FindingPhrases.describeHeight(chain.name(), height),
                     claim.blockMillis(),
                     header.timeMillis()));
   }
@@ -384,10 +386,10 @@ final class TrueJournal extends NamedProperty {
   }
 
   private static Optional<String> findFlawOfStop(Lifetime process, RunFacts run) {
-    if (process.stop().isEmpty()) {
+    if (process.findStop().isEmpty()) {
       return Optional.empty();
     }
-    Claim.Stopped said = process.stop().get();
+    Claim.Stopped said = process.findStop().get();
     Event.StopCause cause = process.exit().cause();
     int code = process.exitCode();
     boolean hasTrueReason =
@@ -397,7 +399,7 @@ final class TrueJournal extends NamedProperty {
                 || (process.isRelease020()
                     && said.reason().startsWith("restarting to take the seat"));
     // A signal may reach a process that has journaled another end.
-    return unless(
+    return flawUnless(
         hasTrueReason && (!run.isSimulated() || said.exitCode() == code || code > SIGNALLED),
         "explains the stop at %s (%s, exit code %s) with exit code %s and '%s'",
         Durations.formatExact(process.endMillis()),
@@ -420,11 +422,11 @@ final class TrueJournal extends NamedProperty {
                         || fault == HostFault.SLOW_FSYNC);
     boolean isDue =
         (process.exitCode() == ExitCode.DONE || process.exitCode() == TERMINATED)
-            && process.start().isPresent()
+            && process.findStart().isPresent()
             && hasSoundDisk
             && process.freezes().stream().allMatch(Event.NodeThawed::up);
-    return unless(
-        !isDue || process.stop().isPresent(),
+    return flawUnless(
+        !isDue || process.findStop().isPresent(),
         "lacks the stop at %s",
         Durations.formatExact(process.endMillis()));
   }
@@ -438,7 +440,7 @@ final class TrueJournal extends NamedProperty {
       Lifetime process, ConditionCode code, ToLongFunction<Event.NodeThawed> length) {
     long said =
         process
-            .sinceStart()
+            .claimsSinceStart()
             .filter(
                 one ->
                     one instanceof Claim.ConditionStarted start
@@ -448,7 +450,7 @@ final class TrueJournal extends NamedProperty {
         process.freezes().stream().mapToLong(length).filter(millis -> millis > 0).count();
     long saidMillis =
         process
-            .sinceStart()
+            .claimsSinceStart()
             .mapToLong(
                 one ->
                     one instanceof Claim.ConditionEnded end && end.code().equals(code.label())
@@ -463,9 +465,12 @@ final class TrueJournal extends NamedProperty {
             .sum();
     boolean isComplete =
         said < UNLIMITED_CONDITIONS
-            && process.stop().filter(stop -> stop.reason().startsWith(TOLD_TO_STOP)).isPresent();
+            && process
+                .findStop()
+                .filter(stop -> stop.reason().startsWith(TOLD_TO_STOP))
+                .isPresent();
     String end = Durations.formatExact(process.endMillis());
-    return unless(
+    return flawUnless(
             said <= happened,
             "has %s more often (%s) than it struck the process that ended at %s (%s)",
             code.label(),
@@ -474,7 +479,7 @@ final class TrueJournal extends NamedProperty {
             happened)
         .or(
             () ->
-                unless(
+                flawUnless(
                     !isComplete || saidMillis >= dueMillis,
                     "has %s for %s before the stop at %s, but that process stood still for %s",
                     code.label(),
@@ -486,13 +491,13 @@ final class TrueJournal extends NamedProperty {
   /** {@code before} is the last process that got far enough to journal its start. */
   private Optional<String> findFlawOfStart(
       Lifetime process, Optional<Lifetime> before, RunFacts run) {
-    Claim.Started start = process.start().orElseThrow();
+    Claim.Started start = process.findStart().orElseThrow();
     String said = start.lastEnd();
     String node = process.exit().node();
     long since = before.map(Lifetime::endMillis).orElse(0L);
     Optional<String> known =
         before
-            .flatMap(Lifetime::stop)
+            .flatMap(Lifetime::findStop)
             .map(stop -> "exit code " + stop.exitCode() + ", " + stop.reason());
     boolean hasOtherJournal =
         wipeMillis.get(node).stream().anyMatch(at -> at >= since && at <= process.startMillis())
@@ -500,7 +505,7 @@ final class TrueJournal extends NamedProperty {
                 node, RESTORE + "|cluster leave|journal .*", since, process.startMillis(), run)
             // The mainnet build archives the journal, however the previous process has ended.
             || before
-                .flatMap(Lifetime::start)
+                .flatMap(Lifetime::findStart)
                 .filter(last -> !last.build().equals(start.build()))
                 .isPresent();
     boolean isTrue;
@@ -515,7 +520,7 @@ final class TrueJournal extends NamedProperty {
       // A long text is cut.
       isTrue = known.filter(end -> end.startsWith(said)).isPresent();
     }
-    return unless(
+    return flawUnless(
         isTrue,
         "says of the run before %s: '%s', but %s",
         Durations.formatExact(process.startMillis()),
@@ -529,10 +534,10 @@ final class TrueJournal extends NamedProperty {
   private static Optional<String> findMissingRestore(Lifetime process, RunFacts run) {
     boolean isDue =
         process.followsRestore()
-            && process.start().isPresent()
-            && process.stop().filter(stop -> stop.exitCode() == ExitCode.DONE).isPresent()
+            && process.findStart().isPresent()
+            && process.findStop().filter(stop -> stop.exitCode() == ExitCode.DONE).isPresent()
             && !run.scenario().isInCluster(process.exit().node());
-    return unless(
+    return flawUnless(
         !isDue
             || process.claims().stream()
                 .anyMatch(
@@ -557,7 +562,7 @@ final class TrueJournal extends NamedProperty {
     return seat.holder()
         .flatMap(
             holder ->
-                unless(
+                flawUnless(
                     reads.stream()
                         .flatMap(read -> read.claims().stream())
                         .anyMatch(

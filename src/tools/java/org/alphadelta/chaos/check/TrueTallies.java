@@ -39,14 +39,14 @@ final class TrueTallies extends NamedProperty {
         findings.checked();
         Optional<Tally> counted = rules.findTally(served.proposal(), served.height());
         if (!counted.equals(Optional.of(served.tally()))) {
-          findings.blame(
+          findings.violationBy(
               served.node(),
               served.chain(),
               served.height(),
               "served the tally of proposal %s at %s as %s, but the blocks hold %s"
                   .formatted(
                       served.proposal().brief(),
-                      FindingPhrases.at(served.chain(), served.height()),
+                      FindingPhrases.describeHeight(served.chain(), served.height()),
                       describe(served.tally()),
                       counted.map(TrueTallies::describe).orElse("no such proposal")));
         }

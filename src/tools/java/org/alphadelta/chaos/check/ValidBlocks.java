@@ -58,15 +58,15 @@ final class ValidBlocks extends NamedProperty {
           && run.life().isAbandoned(stored.chain(), height)) {
         forked.add(new Follower(stored.node(), stored.chain().pair()));
       }
-      followLinks(stored)
-          .ifPresent(why -> report(stored.node(), stored.chain(), height, why, findings));
+      recordAndCheckHashLink(stored)
+          .ifPresent(why -> reportDefect(stored.node(), stored.chain(), height, why, findings));
       waiting.add(stored);
-      waiting.removeIf(copy -> check(copy, run.chain(copy.chain()), findings));
+      waiting.removeIf(copy -> tryCheckCopy(copy, run.chain(copy.chain()), findings));
     }
   }
 
   /** Checks that a node's copies without a certificate soon lead to a copy with one. */
-  private Optional<String> followLinks(Event.BlockStored stored) {
+  private Optional<String> recordAndCheckHashLink(Event.BlockStored stored) {
     Block block = stored.block().block();
     Store store = new Store(stored.node(), stored.chain());
     Optional<Linked> before =
@@ -88,19 +88,19 @@ final class ValidBlocks extends NamedProperty {
   }
 
   /** Checks one node's copy of a block, or returns false if that is not possible yet. */
-  private static boolean check(
+  private static boolean tryCheckCopy(
       Event.BlockStored stored, ObservedChain chain, PropertyFindings findings) {
     Block block = stored.block().block();
     if (block.height() > chain.height() + 1) {
       return false;
     }
     findings.checked();
-    defect(stored.block(), chain)
-        .ifPresent(why -> report(stored.node(), chain.name(), block.height(), why, findings));
+    findDefect(stored.block(), chain)
+        .ifPresent(why -> reportDefect(stored.node(), chain.name(), block.height(), why, findings));
     return true;
   }
 
-  private static Optional<String> defect(CommittedBlock copy, ObservedChain chain) {
+  private static Optional<String> findDefect(CommittedBlock copy, ObservedChain chain) {
     Block block = copy.block();
     Optional<CommitCertificate> certificate = copy.certificate();
     boolean executed = chain.block(block.height()).filter(b -> b.block().equals(block)).isPresent();
@@ -114,7 +114,8 @@ final class ValidBlocks extends NamedProperty {
         && !Block.transactionRoot(block.transactions()).equals(block.header().transactionRoot())) {
       return Optional.of("its transactions do not match its header");
     }
-    return certificate.flatMap(own -> chain.votes().defect(own, chain.committee(block.height())));
+    return certificate.flatMap(
+        own -> chain.votes().findDefect(own, chain.committee(block.height())));
   }
 
   @Override
@@ -122,32 +123,32 @@ final class ValidBlocks extends NamedProperty {
     if (block.defect().isPresent() && run.life().isAbandoned(block.chain(), block.height())) {
       doubtful.add(block);
     } else {
-      report(block, findings);
+      reportDefect(block, findings);
     }
   }
 
-  private static void report(FinalBlock block, PropertyFindings findings) {
+  private static void reportDefect(FinalBlock block, PropertyFindings findings) {
     block
         .defect()
-        .ifPresent(why -> report(block.node(), block.chain(), block.height(), why, findings));
+        .ifPresent(why -> reportDefect(block.node(), block.chain(), block.height(), why, findings));
   }
 
-  private static void report(
+  private static void reportDefect(
       String node, ChainName chain, long height, String why, PropertyFindings findings) {
-    String stored = "stored an invalid block at " + FindingPhrases.at(chain, height);
-    findings.blame(
+    String stored = "stored an invalid block at " + FindingPhrases.describeHeight(chain, height);
+    findings.violationBy(
         node,
         chain,
         height,
-        stored + ": " + FindingPhrases.clause(why),
-        findings.evidence().ofCopy(node, chain, height));
+        stored + ": " + FindingPhrases.toClause(why),
+        findings.evidence().describeCopyOnNode(node, chain, height));
   }
 
   @Override
   public void atEnd(RunFacts run, PropertyFindings findings) {
     doubtful.stream()
         .filter(block -> !forked.contains(new Follower(block.node(), block.chain().pair())))
-        .forEach(block -> report(block, findings));
+        .forEach(block -> reportDefect(block, findings));
     for (ObservedChain chain : run.chains()) {
       if (chain.height() > 0
           && chain
@@ -158,22 +159,22 @@ final class ValidBlocks extends NamedProperty {
               .isPresent()) {
         findings.unknown(
             "The blocks of "
-                + FindingPhrases.of(chain.name())
+                + FindingPhrases.describeChain(chain.name())
                 + " were not executed, because its genesis does not list its accounts.");
       }
       chain
           .replay()
           .firstWaiting()
-          .ifPresent(block -> stranded(block.block(), chain, run, findings));
+          .ifPresent(block -> reportUnexecutedBlock(block.block(), chain, run, findings));
     }
   }
 
   /**
    * Judges a block whose parent or anchor never came. A real run may end before an anchor's report.
    */
-  private static void stranded(
+  private static void reportUnexecutedBlock(
       Block block, ObservedChain chain, RunFacts run, PropertyFindings findings) {
-    String subject = "The block at " + FindingPhrases.at(chain.name(), block.height());
+    String subject = "The block at " + FindingPhrases.describeHeight(chain.name(), block.height());
     if (chain.replay().awaitsAccounts()) {
       findings.unknown(
           subject

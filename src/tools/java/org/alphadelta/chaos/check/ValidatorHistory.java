@@ -52,7 +52,7 @@ final class ValidatorHistory {
    * @param blocks the number of blocks found on its disk
    * @param last the last signed message that is recorded on its disk
    */
-  void starts(long blocks, Optional<OwnMessage> last) {
+  void recordStart(long blocks, Optional<OwnMessage> last) {
     newestBefore = signed.isEmpty() ? Position.NONE : signed.lastKey();
     signState = last.map(OwnMessage::position).orElse(Position.NONE);
     startedAt = ran ? blocks + 1 : 0;
@@ -67,7 +67,7 @@ final class ValidatorHistory {
    * Records that the signing state may be damaged, so that the write-ahead log may hold later
    * signatures than it does.
    */
-  void mayRememberMore() {
+  void markSigningStateDamaged() {
     signState = signState.compareTo(newestBefore) < 0 ? newestBefore : signState;
   }
 
@@ -75,7 +75,7 @@ final class ValidatorHistory {
    * Records that a remote signer signs. The history then has every signature in order, so a restart
    * excuses nothing. But the node may have moved on by the time of a signature.
    */
-  void signsRemotely() {
+  void markRemoteSigner() {
     remote = true;
   }
 
@@ -83,27 +83,27 @@ final class ValidatorHistory {
     return signed.containsKey(at);
   }
 
-  void answered(PublicKey from, long height) {
+  void recordAnswer(PublicKey from, long height) {
     answers.add(new Answer(height, from));
   }
 
   /** Records that the validator has decided a height as the only member, with nobody to ask. */
-  void decidedAlone() {
+  void markDecidedAlone() {
     exchanged = true;
   }
 
-  void stores(long height) {
+  void recordStoredHeight(long height) {
     stored = height;
   }
 
   /**
    * Records that the validator has sent a polka certificate for this height and round to its peers.
    */
-  void shows(long height, int round) {
+  void recordSentPolka(long height, int round) {
     shown.add(new Round(height, round));
   }
 
-  void signs(OwnMessage message) {
+  void recordSignature(OwnMessage message) {
     Position at = message.position();
     Optional<Hash> value = Signatures.value(message);
     signed.put(at, value);
@@ -115,7 +115,7 @@ final class ValidatorHistory {
   }
 
   /** Returns the validator's latest precommit for a value in a round below {@code before}. */
-  Optional<Lock> lock(long height, int before) {
+  Optional<Lock> findLock(long height, int before) {
     return signed
         .subMap(
             new Position(height, 0, SigningStep.NONE),
@@ -140,7 +140,7 @@ final class ValidatorHistory {
    * Checks a validator that restarted from a disk which lacks its latest signatures. The validator
    * must not sign again at a height, round and step that it had reached before the restart.
    */
-  void checkShown(Position at, Consumer<String> wrong) {
+  void checkNotSignedBeforeRestart(Position at, Consumer<String> wrong) {
     if (at.compareTo(signState) > 0 && at.compareTo(newestBefore) <= 0) {
       wrong.accept("it had already signed " + newestBefore + " before its restart");
     }
@@ -152,13 +152,16 @@ final class ValidatorHistory {
    * passed to {@code wrong}.
    */
   void checkOrder(SignatureClaim claim, Consumer<String> wrong) {
-    Position at = claim.at();
+    Position at = claim.position();
     if (at.compareTo(signState) <= 0) {
       return;
     }
     SortedSet<PublicKey> observed = new TreeSet<>();
     answers.stream().filter(a -> a.height() == at.height()).forEach(a -> observed.add(a.from()));
-    if (!remote && !exchanged && claim.committee().size() > 1 && !claim.oneHonest(observed)) {
+    if (!remote
+        && !exchanged
+        && claim.committee().size() > 1
+        && !claim.isMoreThanAThird(observed)) {
       wrong.accept(
           "it has responses from only " + observed.size() + " members since its start"); // rule 25
     }

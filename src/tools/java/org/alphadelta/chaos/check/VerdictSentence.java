@@ -15,9 +15,10 @@ final class VerdictSentence {
         properties.stream().filter(property -> property.verdict() == verdict).toList();
     return switch (verdict) {
       case VALID, NOT_CHECKED ->
-          valid(properties.stream().filter(property -> property.checked() > 0).count(), run);
+          describeValid(
+              properties.stream().filter(property -> property.checked() > 0).count(), run);
       case UNKNOWN -> reason(deciding.getFirst());
-      case INVALID -> invalid(deciding);
+      case INVALID -> describeInvalid(deciding);
     };
   }
 
@@ -26,41 +27,41 @@ final class VerdictSentence {
   }
 
   /** Names too many equivocators even if their fork is the main reason. */
-  private static String invalid(List<Result.PropertyResult> violated) {
+  private static String describeInvalid(List<Result.PropertyResult> violated) {
     Result.PropertyResult first = violated.getFirst();
     List<String> named = first.findings().getFirst().culprits();
-    return FindingPhrases.clause(reason(first))
+    return FindingPhrases.toClause(reason(first))
         + violated.stream()
             .filter(property -> property.name().equals(FaultTolerance.NAME))
             .filter(property -> !named.containsAll(property.findings().getFirst().culprits()))
-            .map(property -> "; " + FindingPhrases.clause(reason(property)))
+            .map(property -> "; " + FindingPhrases.toClause(reason(property)))
             .collect(Collectors.joining())
         + " (violates "
-        + FindingPhrases.list(violated.stream().map(Result.PropertyResult::name).toList())
+        + FindingPhrases.formatList(violated.stream().map(Result.PropertyResult::name).toList())
         + ").";
   }
 
-  private static String valid(long properties, RunFacts run) {
+  private static String describeValid(long properties, RunFacts run) {
     long blocks = run.chains().stream().mapToLong(ObservedChain::height).sum();
     int rules = run.scenario().rules().size();
     long fired = run.scenario().rules().stream().mapToLong(run::fired).sum();
     String scope =
         blocks == 0
             ? "in the messages that were seen"
-            : "for " + FindingPhrases.count(blocks, "block");
-    String times = fired == 1 ? "once" : FindingPhrases.count(fired, "time");
+            : "for " + FindingPhrases.formatCount(blocks, "block");
+    String times = fired == 1 ? "once" : FindingPhrases.formatCount(fired, "time");
     int operations = run.scenario().life().size();
     // Operations such as a fail-over or a lost disk bring faults of their own.
     String withoutRules =
         operations == 0
             ? "without any attack or fault"
-            : "in a life of " + FindingPhrases.count(operations, "operation");
+            : "in a life of " + FindingPhrases.formatCount(operations, "operation");
     String attacks =
         rules == 0
             ? withoutRules
-            : "while " + FindingPhrases.count(rules, "rule") + " acted " + times;
+            : "while " + FindingPhrases.formatCount(rules, "rule") + " acted " + times;
     List<String> undone =
-        run.life().results().stream()
+        run.life().operationResults().stream()
             .map(Result.OperationResult::outcome)
             .filter(outcome -> !outcome.equals(OperationOutcome.DONE.label()))
             .toList();
@@ -70,7 +71,7 @@ final class VerdictSentence {
             : " Not done: %s of %s (%s)."
                 .formatted(
                     undone.size(),
-                    FindingPhrases.count(run.scenario().life().size(), "operation"),
+                    FindingPhrases.formatCount(run.scenario().life().size(), "operation"),
                     undone.stream().distinct().collect(Collectors.joining(", "))));
   }
 }

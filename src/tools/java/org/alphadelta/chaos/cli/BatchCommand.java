@@ -55,22 +55,22 @@ abstract class BatchCommand extends ChaosCommand {
     require(workers.orElse(1) > 0, "--jobs must be at least 1.");
     RunDirectory directory = RunDirectory.create(out, name);
     Batch.Options options =
-        new Batch.Options(workers.orElseGet(Simulators::mostAtOnce), failFast, keepsValidRuns);
+        new Batch.Options(workers.orElseGet(Simulators::maxWorkers), failFast, keepsValidRuns);
     try (Interruption interruption = new Interruption()) {
       Batch batch = new Batch(catalog, directory, jobs, options, interruption);
       try (RunProgress progress = showProgress()) {
         batch.run(new Announcer(progress, jobs.size()));
         if (interruption.getAsBoolean()) {
-          progress.say("Interrupted. The results so far are in " + directory.path() + ".");
+          progress.printNote("Interrupted. The results so far are in " + directory.path() + ".");
         } else {
           afterRuns(
               batch,
-              new ScenarioRunner(catalog, entry -> {}, interruption, progress::say),
+              new ScenarioRunner(catalog, entry -> {}, interruption, progress::printNote),
               progress);
         }
       }
-      JsonNode json = batch.finish();
-      print(BatchText.lines(json, details.isOn()), json);
+      JsonNode json = batch.writeResults();
+      print(BatchText.formatLines(json, details.isOn()), json);
       return batch.exitCode();
     }
   }
@@ -90,7 +90,7 @@ abstract class BatchCommand extends ChaosCommand {
     @Override
     public synchronized Consumer<Entry> onStart(Batch.Job job, Path directory) {
       if (job.mode() == Mode.REAL) {
-        progress.say(
+        progress.printNote(
             "Running %s on real processes, in %s.".formatted(job.scenario().name(), directory));
       }
       RunProgress.Watch watch = progress.watch(job.scenario().name(), job.scenario());
@@ -101,7 +101,7 @@ abstract class BatchCommand extends ChaosCommand {
     @Override
     public void onNote(Batch.Job job, String note) {
       if (total == 1 || job.mode() == Mode.REAL) {
-        progress.say(note);
+        progress.printNote(note);
       }
     }
 
@@ -109,8 +109,8 @@ abstract class BatchCommand extends ChaosCommand {
     public synchronized void onEnd(Batch.Job job, Batch.Run run) {
       Objects.requireNonNull(watches.remove(job)).close();
       if (total > 1) {
-        progress.say(
-            "[" + ++ended + "/" + total + "] " + ResultText.headline(run.outcome().json()));
+        progress.printNote(
+            "[" + ++ended + "/" + total + "] " + ResultText.headline(run.outcome().toJson()));
       }
     }
   }

@@ -20,7 +20,7 @@ final class BatchText {
 
   private BatchText() {}
 
-  static List<String> lines(JsonNode result, boolean details) {
+  static List<String> formatLines(JsonNode result, boolean details) {
     List<JsonNode> runs = Streams.stream(result.path("runs")).toList();
     List<JsonNode> notRun = Streams.stream(result.path("not_run")).toList();
     List<String> lines = new ArrayList<>();
@@ -34,7 +34,7 @@ final class BatchText {
       lines.add("");
     }
     lines.addAll(tabulate(runs, notRun));
-    lines.addAll(List.of("", totals(result, runs, notRun.size())));
+    lines.addAll(List.of("", formatTotals(result, runs, notRun.size())));
     result.path("disagreements").forEach(sentence -> lines.add(sentence.asText()));
     Table files = new Table();
     if (isValid(result) && result.hasNonNull("report")) {
@@ -74,17 +74,17 @@ final class BatchText {
         run.path("mode").asText(),
         run.path("seed").asText(),
         verdict,
-        seconds(run));
+        formatSeconds(run));
   }
 
   /** A result of release 0.3.0 has no times. */
-  private static String seconds(JsonNode timed) {
+  private static String formatSeconds(JsonNode timed) {
     return timed.has("wall_millis")
         ? Math.round(timed.path("wall_millis").asLong() / 1_000.0) + " s"
         : "";
   }
 
-  private static String totals(JsonNode result, List<JsonNode> runs, int notRun) {
+  private static String formatTotals(JsonNode result, List<JsonNode> runs, int notRun) {
     List<String> parts = new ArrayList<>();
     for (Verdict verdict : Verdict.values()) {
       long count = runs.stream().filter(run -> verdict(run).equals(verdict.label())).count();
@@ -95,8 +95,8 @@ final class BatchText {
     if (notRun > 0) {
       parts.add(notRun + " not run");
     }
-    return Quantities.counted(runs.size() + notRun, "run")
-        + (seconds(result).isEmpty() ? "" : " in " + seconds(result))
+    return Quantities.formatCount(runs.size() + notRun, "run")
+        + (formatSeconds(result).isEmpty() ? "" : " in " + formatSeconds(result))
         + ": "
         + String.join(", ", parts)
         + ".";

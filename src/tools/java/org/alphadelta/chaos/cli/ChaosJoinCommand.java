@@ -58,7 +58,7 @@ public final class ChaosJoinCommand extends ChaosCommand {
 
   @Override
   public Integer call() throws IOException, InterruptedException, ConfigException {
-    OwnValidator validator = OwnValidator.of(home.existing(), shell());
+    OwnValidator validator = OwnValidator.of(home.requireHome(), shell());
     JoinPlan plan = JoinPlan.read(validator, ScenarioSource.find(file), catalog());
     JoinNotice notice = new JoinNotice(plan);
     notice.lines().forEach(this::say);
@@ -67,15 +67,15 @@ public final class ChaosJoinCommand extends ChaosCommand {
     try (Interruption interruption = new Interruption()) {
       say("Starting the validator. Its log is in " + directory.path().resolve("logs") + ".");
       JoinPlan.Joined joined = plan.run(file, directory, interruption, this::say);
-      ObjectNode json = json(joined, validator);
+      ObjectNode json = toJson(joined, validator);
       Files.writeString(directory.result(), json.toPrettyString() + "\n");
-      print(lines(json, joined.raised()), json);
+      print(formatResult(json, joined.raised()), json);
       return Outcome.exitCode(joined.outcome().verdict());
     }
   }
 
-  private static ObjectNode json(JoinPlan.Joined joined, OwnValidator validator) {
-    ObjectNode json = joined.outcome().json().put(HOME, validator.layout().root().toString());
+  private static ObjectNode toJson(JoinPlan.Joined joined, OwnValidator validator) {
+    ObjectNode json = joined.outcome().toJson().put(HOME, validator.layout().root().toString());
     ArrayNode raised = json.putArray("raised_watermarks");
     for (SignRecord record : joined.raised()) {
       raised
@@ -87,7 +87,7 @@ public final class ChaosJoinCommand extends ChaosCommand {
     return json;
   }
 
-  private List<String> lines(ObjectNode json, List<SignRecord> raised) {
+  private List<String> formatResult(ObjectNode json, List<SignRecord> raised) {
     List<String> lines = new ArrayList<>(ResultText.lines(json, details.isOn()));
     lines.add("");
     for (SignRecord record : raised) {

@@ -98,12 +98,12 @@ public final class ChaosRunCommand extends BatchCommand {
   public Integer call() throws IOException {
     require(runs >= 1 && runs <= MAX_RUNS, "--runs must be from 1 to " + MAX_RUNS + ".");
     ChaosCatalog catalog = catalog();
-    List<Batch.Job> jobs = jobs(catalog);
+    List<Batch.Job> jobs = readJobs(catalog);
     return runBatch(catalog, jobs, jobs.getFirst().scenario().name(), /* keepsValidRuns= */ true);
   }
 
   /** Reads all scenarios before any runs, and reports the errors of all files at once. */
-  private List<Batch.Job> jobs(ChaosCatalog catalog) {
+  private List<Batch.Job> readJobs(ChaosCatalog catalog) {
     List<Batch.Job> jobs = new ArrayList<>();
     List<String> problems = new ArrayList<>();
     for (String name : names) {
@@ -111,7 +111,7 @@ public final class ChaosRunCommand extends BatchCommand {
         ScenarioSource source = ScenarioSource.find(name);
         List<Mode> modes =
             where.map(Where::modes).orElse(List.of(Optional.empty())).stream()
-                .map(mode -> catalog.choose(source, mode))
+                .map(mode -> catalog.chooseMode(source, mode))
                 .toList();
         Scenario scenario = catalog.read(source, Set.copyOf(modes));
         if (modes.contains(Mode.REAL)) {
@@ -141,20 +141,20 @@ public final class ChaosRunCommand extends BatchCommand {
   }
 
   private void shrink(Outcome run, ScenarioRunner runner, RunProgress progress) throws IOException {
-    progress.say(
+    progress.printNote(
         run.scenario().name()
             + " is invalid. Searching for the smallest scenario that fails in the same way. Ctrl-C ends the search.");
     boolean isCutShort =
         runner
             .shrink(
                 run,
-                SearchCommand.shrinkingRuns(run.mode()) / SHRINK_DIVISOR,
+                SearchCommand.defaultShrinkRuns(run.mode()) / SHRINK_DIVISOR,
                 search -> progress.watch("Shrinking", search))
             .filter(found -> !found.complete())
             .isPresent();
     if (isCutShort) {
       String smallest = run.directory().orElseThrow().smallest().toString();
-      progress.say(
+      progress.printNote(
           "The search has stopped early. To go on: "
               + ShellLine.chaos(
                   List.of("shrink", smallest, "--on", run.mode().label()),

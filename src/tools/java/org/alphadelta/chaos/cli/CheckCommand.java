@@ -45,7 +45,7 @@ public final class CheckCommand extends BatchCommand {
     List<ScenarioSource> lives =
         names.isEmpty()
             ? CheckSet.all()
-            : names.stream().distinct().map(CheckCommand::find).toList();
+            : names.stream().distinct().map(CheckCommand::resolveScenario).toList();
     if (list) {
       printList(lives, catalog);
       return ExitCode.DONE;
@@ -53,7 +53,7 @@ public final class CheckCommand extends BatchCommand {
     return runBatch(catalog, CheckSet.jobs(catalog, lives), "check", /* keepsValidRuns= */ false);
   }
 
-  private static ScenarioSource find(String name) {
+  private static ScenarioSource resolveScenario(String name) {
     return name.contains(".") || name.contains("/")
         ? ScenarioSource.find(name)
         : CheckSet.find(name);

@@ -20,8 +20,8 @@ import org.alphadelta.chaos.scenario.Scenario;
 final class Entries {
   private Entries() {}
 
-  static ObjectNode json(CatalogEntry entry) {
-    ObjectNode json = json(entry.name(), entry.description(), entry.runsOn());
+  static ObjectNode toJson(CatalogEntry entry) {
+    ObjectNode json = toJson(entry.name(), entry.description(), entry.runsOn());
     json.put("category", entry.category().label());
     if (!entry.mustHold().isEmpty()) {
       json.put("must_hold", entry.mustHold());
@@ -38,14 +38,14 @@ final class Entries {
               .put("description", parameter.description());
       parameter.choices().forEach(one.putArray("choices")::add);
     }
-    return json.put("example", String.join("\n", example(entry)));
+    return json.put("example", String.join("\n", exampleScenario(entry)));
   }
 
-  static ObjectNode json(Scenario scenario, Set<Mode> modes) {
-    return json(scenario.name(), scenario.about(), modes).put("category", "scenario");
+  static ObjectNode toJson(Scenario scenario, Set<Mode> modes) {
+    return toJson(scenario.name(), scenario.about(), modes).put("category", "scenario");
   }
 
-  private static ObjectNode json(String name, String description, Set<Mode> modes) {
+  private static ObjectNode toJson(String name, String description, Set<Mode> modes) {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("name", name).put("description", description);
     labels(modes).forEach(json.putArray("runs_on")::add);
@@ -62,7 +62,7 @@ final class Entries {
     return Arrays.stream(Need.values()).filter(entry.needs()::contains).map(Need::label).toList();
   }
 
-  static String where(Set<Mode> modes) {
+  static String describeModes(Set<Mode> modes) {
     if (modes.contains(Mode.SIM) || modes.contains(Mode.ENGINE)) {
       return (modes.contains(Mode.SIM) ? "in the simulator" : "in the engine simulator")
           + (modes.contains(Mode.REAL) ? " and on real processes" : " only");
@@ -71,7 +71,7 @@ final class Entries {
   }
 
   /** Returns the lines of the shortest scenario that uses an entry. */
-  static List<String> example(CatalogEntry entry) {
+  static List<String> exampleScenario(CatalogEntry entry) {
     List<String> lines = new ArrayList<>();
     if (entry.needs().contains(Need.UPGRADE)) {
       lines.add("life = [{ does = upgrade }]");
@@ -96,10 +96,11 @@ final class Entries {
     StringBuilder rule = new StringBuilder("[{ does = " + entry.name());
     entry.parameters().stream()
         .filter(Parameter::required)
-        .forEach(parameter -> rule.append(", " + parameter.name() + " = " + sample(parameter)));
+        .forEach(
+            parameter -> rule.append(", " + parameter.name() + " = " + exampleValue(parameter)));
     lines.addAll(
         switch (entry.category()) {
-          case OPERATION -> life(entry, rule.substring(1) + " }");
+          case OPERATION -> exampleLife(entry, rule.substring(1) + " }");
           case BEHAVIOUR -> List.of("byzantine.v4 = " + rule + " }]");
           case NETWORK_FAULT, HOST_FAULT ->
               List.of("faults = " + rule + (cutsCommand ? " }]" : ", at.height = 5, for = 3s }]"));
@@ -111,7 +112,7 @@ final class Entries {
   }
 
   /** Returns a life in which an operation can run. */
-  private static List<String> life(CatalogEntry entry, String operation) {
+  private static List<String> exampleLife(CatalogEntry entry, String operation) {
     String before =
         switch (entry.name()) {
           case "activate" -> "{ does = propose }, ";
@@ -146,7 +147,7 @@ final class Entries {
     };
   }
 
-  private static String sample(Parameter parameter) {
+  private static String exampleValue(Parameter parameter) {
     return switch (parameter.type()) {
       case NODE -> "v3";
       case NODES -> "[v3]";

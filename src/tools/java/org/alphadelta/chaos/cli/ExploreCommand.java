@@ -116,7 +116,7 @@ public final class ExploreCommand extends SearchCommand {
           "How many simulated lives run at once, each in a JVM of its own (default: one for each core and 4 GiB of memory).")
   private Optional<Integer> jobs = Optional.empty();
 
-  private BooleanSupplier noteDue = Shrinker.after(NOTE_EVERY);
+  private BooleanSupplier noteDue = Shrinker.deadlineAfter(NOTE_EVERY);
   private long operations;
   private long succeeded;
 
@@ -129,7 +129,10 @@ public final class ExploreCommand extends SearchCommand {
     ChaosCatalog catalog = catalog();
     Optional<ScenarioSource> source = name.map(ScenarioSource::find);
 
-    Mode mode = source.map(file -> catalog.choose(file, on())).orElse(on().orElse(Mode.SIM));
+    Mode mode =
+        source
+            .map(file -> catalog.chooseMode(file, requestedMode()))
+            .orElse(requestedMode().orElse(Mode.SIM));
     require(
         !storms || (mode == Mode.ENGINE && name.isEmpty()),
         "--storms needs --on engine, and no file.");
@@ -144,24 +147,24 @@ public final class ExploreCommand extends SearchCommand {
         clusters() != LifeGuide.Clusters.ALL || Postgres.programs().isPresent(),
         "--clusters all needs PostgreSQL. Install the Debian package postgresql.");
     Optional<Scenario> given = source.map(file -> catalog.read(file, Set.of(mode)));
-    RunDirectory directory = out("explored");
-    int atOnce = Math.min(jobs.orElseGet(Simulators::mostAtOnce), runs.orElse(Integer.MAX_VALUE));
+    RunDirectory directory = createRunDirectory("explored");
+    int atOnce = Math.min(jobs.orElseGet(Simulators::maxWorkers), runs.orElse(Integer.MAX_VALUE));
     try (Interruption interruption = new Interruption();
         Simulators simulators = new Simulators(atOnce);
         RunProgress progress = showProgress()) {
-      Runner runner = catalog.runner(mode, directory.path(), progress::say, simulators);
-      Explorer.Guide guide = guide(catalog, mode, runner, given, progress);
+      Runner runner = catalog.runner(mode, directory.path(), progress::printNote, simulators);
+      Explorer.Guide guide = createGuide(catalog, mode, runner, given, progress);
       Explorer explorer = new Explorer(progress.watch("Exploring", runner), guide);
-      explorer.onRun(run -> report(run, explorer, guide, directory, progress));
-      progress.say(
+      explorer.setRunListener(run -> reportRun(run, explorer, guide, directory, progress));
+      progress.printNote(
           "Exploring with seed " + seed + ", " + mode.words() + ". Ctrl-C ends the search.");
-      List<Failure> failures = search(explorer, interruption);
+      List<Failure> failures = searchForFailures(explorer, interruption);
       if (guide instanceof LifeGuide lives) {
-        Files.write(directory.path().resolve("pairs.txt"), lives.pairs());
+        Files.write(directory.path().resolve("pairs.txt"), lives.describeCoveredPairs());
       }
       if (keepGoing || failures.isEmpty()) {
         progress.close();
-        return summarize(explorer, guide, failures.size(), mode, directory);
+        return printSummary(explorer, guide, failures.size(), mode, directory);
       }
       ObjectNode json =
           shrinkAndRecord(
@@ -170,11 +173,11 @@ public final class ExploreCommand extends SearchCommand {
               mode,
               runner,
               directory,
-              shrinkRuns.orElse(shrinkingRuns(mode)),
+              shrinkRuns.orElse(defaultShrinkRuns(mode)),
               interruption,
               progress);
       progress.close();
-      print(lines(json), withProgress(json, explorer, 1));
+      print(formatResult(json), withProgress(json, explorer, 1));
       return ExitCode.NO;
     }
   }
@@ -184,7 +187,7 @@ public final class ExploreCommand extends SearchCommand {
         .orElseThrow(() -> OperatorError.usage("--clusters must be all, some or none."));
   }
 
-  private Explorer.Guide guide(
+  private Explorer.Guide createGuide(
       ChaosCatalog catalog,
       Mode mode,
       Runner runner,
@@ -201,16 +204,17 @@ public final class ExploreCommand extends SearchCommand {
               seed,
               clusters());
       if (Postgres.programs().isEmpty() && clusters() == LifeGuide.Clusters.SOME) {
-        progress.say(
+        progress.printNote(
             "Lives with a cluster are skipped. To run them, install the Debian package postgresql.");
         lives.skipClusters(
-            life -> progress.say("Seed " + life.seed() + ": skipped, because it has a cluster."));
+            life ->
+                progress.printNote("Seed " + life.seed() + ": skipped, because it has a cluster."));
       }
       return lives;
     }
     ScenarioGenerator generator = new ScenarioGenerator(catalog.behaviors().entries());
     return storms
-        ? Explorer.Guide.ofSeeds(seed, generator::storms)
+        ? Explorer.Guide.ofSeeds(seed, generator::burstScenario)
         : new ConsensusGuide(generator, seed);
   }
 
@@ -222,10 +226,10 @@ public final class ExploreCommand extends SearchCommand {
                 ::contains);
   }
 
-  private List<Failure> search(Explorer explorer, BooleanSupplier cancelled) {
+  private List<Failure> searchForFailures(Explorer explorer, BooleanSupplier cancelled) {
     BooleanSupplier isOver =
-        runs.<BooleanSupplier>map(most -> () -> explorer.begun() >= most)
-            .orElse(Shrinker.after(time.orElse(Duration.ofMinutes(1))));
+        runs.<BooleanSupplier>map(most -> () -> explorer.startedRunCount() >= most)
+            .orElse(Shrinker.deadlineAfter(time.orElse(Duration.ofMinutes(1))));
 
     List<Failure> failures = new ArrayList<>();
     Optional<Failure> found;
@@ -239,7 +243,7 @@ public final class ExploreCommand extends SearchCommand {
   }
 
   /** Prints a line for each life and each other run that is not valid. Saves the latter at once. */
-  private void report(
+  private void reportRun(
       Explorer.Run run,
       Explorer explorer,
       Explorer.Guide guide,
@@ -250,28 +254,29 @@ public final class ExploreCommand extends SearchCommand {
     succeeded +=
         run.result().operations().stream().filter(one -> one.outcome().equals("done")).count();
     String line =
-        "Run %s, seed %s: %s".formatted(explorer.runs(), scenario.seed(), run.verdict().label());
+        "Run %s, seed %s: %s"
+            .formatted(explorer.runCount(), scenario.seed(), run.verdict().label());
     if (run.verdict() != Verdict.VALID) {
       String property = run.failure().map(failure -> ", violates " + failure.property()).orElse("");
-      progress.say(
+      progress.printNote(
           line
               + property
               + (scenario.isLife() ? ", which ends the streak. " : ". ")
               + run.result().summary());
-      run.result().violated().stream()
+      run.result().violatedProperties().stream()
           .limit(1)
           .flatMap(one -> one.findings().getFirst().evidence().stream())
-          .forEach(one -> progress.say("  " + one));
-      ResultText.diagnosis(HistoryJson.fields(run.result()), false)
-          .forEach(one -> progress.say("  " + one));
+          .forEach(one -> progress.printNote("  " + one));
+      ResultText.describeDiagnosis(HistoryJson.toJson(run.result()), false)
+          .forEach(one -> progress.printNote("  " + one));
       if (keepGoing || run.failure().isEmpty()) {
-        save(scenario, directory, run.verdict().label() + "-" + explorer.runs());
+        save(scenario, directory, run.verdict().label() + "-" + explorer.runCount());
       }
     } else if (scenario.isLife()) {
-      progress.say(line + ", " + explorer.validInARow() + " in a row.");
+      progress.printNote(line + ", " + explorer.validInARow() + " in a row.");
     } else if (noteDue.getAsBoolean()) {
-      progress.say(progress(explorer, guide) + " so far");
-      noteDue = Shrinker.after(NOTE_EVERY);
+      progress.printNote(describeProgress(explorer, guide) + " so far");
+      noteDue = Shrinker.deadlineAfter(NOTE_EVERY);
     }
   }
 
@@ -283,15 +288,15 @@ public final class ExploreCommand extends SearchCommand {
     }
   }
 
-  private int summarize(
+  private int printSummary(
       Explorer explorer, Explorer.Guide guide, int invalid, Mode mode, RunDirectory directory) {
     int unknown = explorer.inconclusive().size();
     Verdict verdict =
         invalid > 0
             ? Verdict.INVALID
-            : unknown > 0 || explorer.runs() == 0 ? Verdict.UNKNOWN : Verdict.VALID;
+            : unknown > 0 || explorer.runCount() == 0 ? Verdict.UNKNOWN : Verdict.VALID;
     String summary =
-        progress(explorer, guide) + ": " + invalid + " invalid, " + unknown + " unknown.";
+        describeProgress(explorer, guide) + ": " + invalid + " invalid, " + unknown + " unknown.";
     if (operations > 0) {
       summary +=
           " Valid in a row: %s. %s of %s operations succeeded (%s %%)."
@@ -324,7 +329,7 @@ public final class ExploreCommand extends SearchCommand {
   private ObjectNode withProgress(ObjectNode json, Explorer explorer, int invalid) {
     json.putObject("explored")
         .put("seed", seed)
-        .put("runs", explorer.runs())
+        .put("runs", explorer.runCount())
         .put("invalid", invalid)
         .put("unknown", explorer.inconclusive().size())
         .put("operations", operations)
@@ -333,8 +338,8 @@ public final class ExploreCommand extends SearchCommand {
     return json;
   }
 
-  private static String progress(Explorer explorer, Explorer.Guide guide) {
-    return Quantities.counted(explorer.runs(), "run")
+  private static String describeProgress(Explorer explorer, Explorer.Guide guide) {
+    return Quantities.formatCount(explorer.runCount(), "run")
         + (guide.coverage().isEmpty() ? "" : " with " + guide.coverage());
   }
 }

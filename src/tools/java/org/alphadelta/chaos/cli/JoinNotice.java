@@ -15,11 +15,11 @@ import org.alphadelta.core.chain.Committee;
 record JoinNotice(JoinPlan plan) {
   List<String> lines() {
     List<String> lines = new ArrayList<>();
-    network(lines);
-    attack(lines, plan.scenario());
+    appendNetwork(lines);
+    appendAttack(lines, plan.scenario());
     lines.add("What will remain:");
-    remains(lines);
-    lines.add(tolerance(plan.validator().genesis().committee()));
+    appendLastingEffects(lines);
+    lines.add(describeFaultTolerance(plan.validator().genesis().committee()));
     return lines;
   }
 
@@ -30,7 +30,7 @@ record JoinNotice(JoinPlan plan) {
         + " will attack its network with its own key. Evidence against it cannot be taken back.";
   }
 
-  private void network(List<String> lines) {
+  private void appendNetwork(List<String> lines) {
     OwnValidator validator = plan.validator();
     lines.add("The network is " + validator.genesis().id() + ". In the scenario:");
     for (Roster.Node node : validator.roster(plan.scenario()).nodes()) {
@@ -48,7 +48,7 @@ record JoinNotice(JoinPlan plan) {
             : "The node dials only its configured peers: " + String.join(", ", peers) + ".");
   }
 
-  private void attack(List<String> lines, Scenario scenario) {
+  private void appendAttack(List<String> lines, Scenario scenario) {
     lines.add("It catches up, and then runs these behaviours:");
     for (Rule rule : scenario.rules()) {
       String description = plan.catalog().names().find(rule.does()).orElseThrow().description();
@@ -63,7 +63,7 @@ record JoinNotice(JoinPlan plan) {
     }
   }
 
-  private void remains(List<String> lines) {
+  private void appendLastingEffects(List<String> lines) {
     lines.add(
         "  In the other nodes' journals, for good: evidence of each double signature by this key.");
     lines.add(
@@ -77,8 +77,8 @@ record JoinNotice(JoinPlan plan) {
             + " afterwards. If this command is killed, run 'adn signer recover' first.");
   }
 
-  private static String tolerance(Committee committee) {
-    int tolerated = committee.tolerates();
+  private static String describeFaultTolerance(Committee committee) {
+    int tolerated = committee.toleratedFaults();
     return "A committee of "
         + committee.size()
         + (tolerated == 0

@@ -59,7 +59,7 @@ public final class ListCommand extends ChaosCommand {
 
   @Override
   public Integer call() {
-    List<String> kinds = kind.map(ListCommand::known).map(List::of).orElse(KINDS);
+    List<String> kinds = kind.map(ListCommand::parseKind).map(List::of).orElse(KINDS);
     ChaosCatalog catalog = catalog();
     ArrayNode all = JsonNodeFactory.instance.arrayNode();
     List<String> lines = new ArrayList<>();
@@ -68,7 +68,7 @@ public final class ListCommand extends ChaosCommand {
         List<JsonNode> entries = entries(section, catalog);
         all.addAll(entries);
         lines.add(section.title());
-        lines.addAll(rows(entries));
+        lines.addAll(formatRows(entries));
         lines.add("");
       }
     }
@@ -77,7 +77,7 @@ public final class ListCommand extends ChaosCommand {
     return ExitCode.DONE;
   }
 
-  private static String known(String typed) {
+  private static String parseKind(String typed) {
     String kind = typed.equals("behaviors") ? "behaviours" : typed;
     if (!KINDS.contains(kind)) {
       throw OperatorError.usage(
@@ -91,15 +91,15 @@ public final class ListCommand extends ChaosCommand {
   private static List<JsonNode> entries(Section section, ChaosCatalog catalog) {
     if (section.category().isPresent()) {
       Catalog names = catalog.names();
-      return names.of(section.category().get()).stream().<JsonNode>map(Entries::json).toList();
+      return names.of(section.category().get()).stream().<JsonNode>map(Entries::toJson).toList();
     }
     return ScenarioSource.SHIPPED.stream()
         .map(name -> catalog.read(ScenarioSource.shipped(name), Set.of()))
-        .<JsonNode>map(scenario -> Entries.json(scenario, catalog.modes(scenario)))
+        .<JsonNode>map(scenario -> Entries.toJson(scenario, catalog.supportedModes(scenario)))
         .toList();
   }
 
-  private static List<String> rows(List<JsonNode> entries) {
+  private static List<String> formatRows(List<JsonNode> entries) {
     Table table = new Table();
     for (JsonNode entry : entries) {
       List<String> modes = Streams.stream(entry.path("runs_on")).map(JsonNode::asText).toList();

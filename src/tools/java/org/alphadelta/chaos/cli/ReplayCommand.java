@@ -85,14 +85,14 @@ public final class ReplayCommand extends ChaosCommand {
   public Integer call() throws IOException {
     require(!checkOnly || out.isEmpty(), "--check-only writes nothing. Leave out --out.");
     require(!checkOnly || until.isEmpty(), "--check-only runs nothing. Leave out --until.");
-    StoredRun stored = StoredRun.at(path).complete();
-    if (stored.hasJoined() && !checkOnly) {
+    StoredRun stored = StoredRun.read(path).requireReplayable();
+    if (stored.isJoinRun() && !checkOnly) {
       throw OperatorError.usage(
           "This run joined a network of your own. Repeat it with: "
               + stored.result().path("replay").asText());
     }
     ChaosCatalog catalog = catalog();
-    Mode mode = stored.mode();
+    Mode mode = stored.readMode();
     require(
         until.isEmpty() || mode == Mode.SIM,
         (mode == Mode.REAL
@@ -102,32 +102,36 @@ public final class ReplayCommand extends ChaosCommand {
             + ShellLine.chaos(
                 List.of("run", stored.directory().scenario().toString(), "--on", "sim"),
                 catalog.jars()));
-    Scenario scenario = stored.scenario(catalog, checkOnly ? Set.of() : Set.of(mode));
+    Scenario scenario = stored.readScenario(catalog, checkOnly ? Set.of() : Set.of(mode));
     if (stored.needsJars(catalog)) {
       say("warning: " + stored.jarHint());
     }
     if (until.isPresent()) {
-      return stopAt(moment(until.get(), stored), stored, scenario, catalog);
+      return replayUntil(parseMomentMillis(until.get(), stored), stored, scenario, catalog);
     }
     return checkOnly
-        ? check(stored, scenario, mode, catalog)
+        ? checkHistory(stored, scenario, mode, catalog)
         : replay(stored, scenario, mode, catalog);
   }
 
-  private int check(StoredRun stored, Scenario scenario, Mode mode, ChaosCatalog catalog) {
+  private int checkHistory(StoredRun stored, Scenario scenario, Mode mode, ChaosCatalog catalog) {
     Result result;
     try (RunProgress progress = showProgress()) {
-      progress.show(() -> "Checking the history");
+      progress.showActivity(() -> "Checking the history");
       result =
-          stored.hasJoined()
-              ? JoinPlan.check(scenario, stored.history(), catalog)
-              : ScenarioRunner.of(catalog).check(scenario, stored.history());
+          stored.isJoinRun()
+              ? JoinPlan.checkHistory(scenario, stored.history(), catalog)
+              : ScenarioRunner.of(catalog).checkHistory(scenario, stored.history());
     }
     RunDirectory directory = stored.directory();
     ObjectNode json =
         new Outcome(
-                scenario, mode, result, Optional.of(directory), directory.replay(catalog.jars()))
-            .json()
+                scenario,
+                mode,
+                result,
+                Optional.of(directory),
+                directory.replayCommand(catalog.jars()))
+            .toJson()
             .putNull(IDENTICAL);
     List<String> lines = new ArrayList<>(ResultText.lines(json, details.isOn()));
     String before = stored.result().path("verdict").asText(result.verdict().label());
@@ -154,17 +158,20 @@ public final class ReplayCommand extends ChaosCommand {
       try (RunProgress progress = showProgress()) {
         run =
             new ScenarioRunner(
-                    catalog, progress.watch(scenario.name(), scenario), interruption, progress::say)
+                    catalog,
+                    progress.watch(scenario.name(), scenario),
+                    interruption,
+                    progress::printNote)
                 .run(scenario, mode, directory);
       }
-      ObjectNode json = run.json().putNull(IDENTICAL);
+      ObjectNode json = run.toJson().putNull(IDENTICAL);
       boolean differs =
           mode != Mode.REAL && Files.mismatch(stored.history(), directory.history()) >= 0;
       if (mode != Mode.REAL) {
         json.put(IDENTICAL, !differs);
       }
       List<String> lines = new ArrayList<>(ResultText.lines(json, details.isOn()));
-      lines.addAll(List.of("", comparison(mode, differs)));
+      lines.addAll(List.of("", describeComparison(mode, differs)));
       lines.add(
           differs
               ? "Next: judge the earlier history with --check-only, or compare the two files."
@@ -177,7 +184,7 @@ public final class ReplayCommand extends ChaosCommand {
   }
 
   /** Returns the milliseconds of a moment that lies within the run. */
-  private long moment(String text, StoredRun stored) {
+  private long parseMomentMillis(String text, StoredRun stored) {
     if (text.equals("failure")) {
       JsonNode millis = stored.result().at("/diagnosis/millis");
       require(
@@ -205,7 +212,7 @@ public final class ReplayCommand extends ChaosCommand {
     return millis.orElseThrow();
   }
 
-  private int stopAt(long millis, StoredRun stored, Scenario scenario, ChaosCatalog catalog)
+  private int replayUntil(long millis, StoredRun stored, Scenario scenario, ChaosCatalog catalog)
       throws IOException {
     RunDirectory directory = RunDirectory.create(out, scenario.name());
     Result result;
@@ -213,7 +220,10 @@ public final class ReplayCommand extends ChaosCommand {
         RunProgress progress = showProgress()) {
       result =
           new ScenarioRunner(
-                  catalog, progress.watch(scenario.name(), scenario), interruption, progress::say)
+                  catalog,
+                  progress.watch(scenario.name(), scenario),
+                  interruption,
+                  progress::printNote)
               .runUntil(millis, scenario, directory);
     }
     if (result.diagnosis().isEmpty()) {
@@ -225,10 +235,10 @@ public final class ReplayCommand extends ChaosCommand {
     }
     long mismatch = Files.mismatch(stored.history(), directory.history());
     boolean differs = mismatch >= 0 && mismatch < Files.size(directory.history());
-    ObjectNode json = HistoryJson.fields(result).retain("diagnosis", "operations");
+    ObjectNode json = HistoryJson.toJson(result).retain("diagnosis", "operations");
     json.put("directory", directory.path().toString()).put(IDENTICAL, !differs);
     Table text = new Table();
-    ResultText.diagnosis(json, true).forEach(text::row);
+    ResultText.describeDiagnosis(json, true).forEach(text::row);
     text.row("")
         .row("Homes", directory.path().resolve("homes"))
         .row("Statuses", directory.path().resolve(Breakpoint.STATUSES))
@@ -237,13 +247,13 @@ public final class ReplayCommand extends ChaosCommand {
         .row("")
         .row(
             differs
-                ? comparison(Mode.SIM, true)
+                ? describeComparison(Mode.SIM, true)
                 : "Up to this moment, the history is identical to the earlier one.");
     print(text.lines(), json);
     return differs ? ExitCode.CANNOT_TELL : ExitCode.DONE;
   }
 
-  private static String comparison(Mode mode, boolean differs) {
+  private static String describeComparison(Mode mode, boolean differs) {
     if (mode == Mode.REAL) {
       return "Real processes repeat the scenario, but not its timing, so the history is another.";
     }

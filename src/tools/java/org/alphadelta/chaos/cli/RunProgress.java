@@ -42,7 +42,8 @@ final class RunProgress implements AutoCloseable {
   private final Duration plainInterval;
   private final Stopwatch watch = Stopwatch.createStarted();
   private final List<Watch> runs = new ArrayList<>();
-  private final Thread timer = Thread.ofPlatform().daemon().name("progress").unstarted(this::tick);
+  private final Thread timer =
+      Thread.ofPlatform().daemon().name("progress").unstarted(this::refreshUntilClosed);
   private Supplier<String> activity = () -> "";
   private Duration plainDue;
   private boolean isClosed;
@@ -82,7 +83,7 @@ final class RunProgress implements AutoCloseable {
       }
       switch (entry.event()) {
         case Event.RunStarted e -> stage = STARTING;
-        case Event.BlockStored e -> advance(e.chain(), e.block().block().height());
+        case Event.BlockStored e -> updateHeight(e.chain(), e.block().block().height());
         case Event.OperationStarted e ->
             stage = "operation " + e.number() + " of " + scenario.life().size();
         case Event.CalmStarted e -> {
@@ -96,7 +97,7 @@ final class RunProgress implements AutoCloseable {
       }
     }
 
-    private void advance(ChainName stored, long storedHeight) {
+    private void updateHeight(ChainName stored, long storedHeight) {
       if (stored.kind() != ChainKind.ALPHA
           || stored.compareTo(chain) < 0
           || (stored == chain && storedHeight <= height)) {
@@ -128,7 +129,7 @@ final class RunProgress implements AutoCloseable {
    */
   Runner watch(String activity, Runner runner) {
     AtomicLong done = new AtomicLong();
-    show(() -> activity + ", " + Quantities.counted(done.get(), "run") + " done");
+    showActivity(() -> activity + ", " + Quantities.formatCount(done.get(), "run") + " done");
     return new Runner() {
       @Override
       public Result run(Scenario scenario, Consumer<Entry> reader, BooleanSupplier cancelled) {
@@ -152,19 +153,19 @@ final class RunProgress implements AutoCloseable {
   }
 
   /** Sets the text that stands before the runs. */
-  synchronized void show(Supplier<String> next) {
+  synchronized void showActivity(Supplier<String> next) {
     activity = next;
   }
 
   /** Prints a line that stays. */
-  synchronized void say(String note) {
+  synchronized void printNote(String note) {
     line.erase();
     printer.accept(note);
   }
 
-  private void tick() {
+  private void refreshUntilClosed() {
     try {
-      while (refresh()) {
+      while (tryRefresh()) {
         Thread.sleep(TICK);
       }
     } catch (InterruptedException closed) {
@@ -172,7 +173,7 @@ final class RunProgress implements AutoCloseable {
     }
   }
 
-  private synchronized boolean refresh() {
+  private synchronized boolean tryRefresh() {
     if (isClosed) {
       return false;
     }

@@ -33,7 +33,7 @@ abstract class SearchCommand extends ChaosCommand {
   static final class TimeLimit implements CommandLine.ITypeConverter<Duration> {
     @Override
     public Duration convert(String text) {
-      Duration time = TimeInput.ofOption(text);
+      Duration time = TimeInput.parseDuration(text);
       if (time.isZero()) {
         throw new CommandLine.TypeConversionException("'" + text + "' is not a time above 0");
       }
@@ -57,16 +57,16 @@ abstract class SearchCommand extends ChaosCommand {
 
   @Mixin private final DetailsOption details = new DetailsOption();
 
-  final Optional<Mode> on() {
+  final Optional<Mode> requestedMode() {
     return on;
   }
 
   /** Creates the directory for the results. */
-  final RunDirectory out(String name) throws IOException {
+  final RunDirectory createRunDirectory(String name) throws IOException {
     return RunDirectory.create(out, name);
   }
 
-  static int shrinkingRuns(Mode mode) {
+  static int defaultShrinkRuns(Mode mode) {
     return mode == Mode.ENGINE ? Shrinker.ENGINE_RUNS : Shrinker.NODE_RUNS;
   }
 
@@ -90,7 +90,7 @@ abstract class SearchCommand extends ChaosCommand {
         budget == 0 || cancelled.getAsBoolean()
             ? found
             : shrink(found, runner, budget, cancelled, progress);
-    progress.show(() -> "Recording the smallest scenario");
+    progress.showActivity(() -> "Recording the smallest scenario");
     String text = ScenarioWriter.write(smallest.scenario());
     Path file = Files.writeString(directory.smallest(), text);
     Outcome outcome =
@@ -107,35 +107,39 @@ abstract class SearchCommand extends ChaosCommand {
                     () -> false,
                     note -> {})
                 .run(smallest.scenario(), mode, directory);
-    return outcome.json().put("smallest_text", text);
+    return outcome.toJson().put("smallest_text", text);
   }
 
   private static Failure shrink(
       Failure found, Runner runner, int budget, BooleanSupplier cancelled, RunProgress progress) {
-    progress.say(
-        "Shrinking " + size(found.scenario()) + ". Ctrl-C keeps the smallest scenario so far.");
+    progress.printNote(
+        "Shrinking "
+            + describeSize(found.scenario())
+            + ". Ctrl-C keeps the smallest scenario so far.");
     Shrinker.Shrunk shrunk =
         Shrinker.shrink(found, progress.watch("Shrinking", runner), budget, cancelled);
     String cut = " The search was cut short, so 'adn chaos shrink' may get further.";
-    progress.say(
+    progress.printNote(
         "Shrunk to %s in %s runs.%s"
             .formatted(
-                size(shrunk.smallest().scenario()), shrunk.runs(), shrunk.complete() ? "" : cut));
+                describeSize(shrunk.smallest().scenario()),
+                shrunk.runs(),
+                shrunk.complete() ? "" : cut));
     return shrunk.smallest();
   }
 
-  private static String size(Scenario scenario) {
-    return Quantities.counted(scenario.rules().size(), "rule")
+  private static String describeSize(Scenario scenario) {
+    return Quantities.formatCount(scenario.rules().size(), "rule")
         + ", "
-        + Quantities.counted(scenario.network().members().size(), "validator")
+        + Quantities.formatCount(scenario.network().members().size(), "validator")
         + " and "
         + (scenario.isLife()
-            ? Quantities.counted(scenario.life().size(), "operation")
-            : Quantities.counted(scenario.end().height(), "height"));
+            ? Quantities.formatCount(scenario.life().size(), "operation")
+            : Quantities.formatCount(scenario.end().height(), "height"));
   }
 
   /** Returns the text for the JSON of {@link #shrinkAndRecord}. */
-  final List<String> lines(ObjectNode run) {
+  final List<String> formatResult(ObjectNode run) {
     List<String> lines = new ArrayList<>(ResultText.lines(run, details.isOn()));
     lines.addAll(List.of("", "The smallest failing scenario"));
     run.path("smallest_text").asText().lines().forEach(line -> lines.add("  " + line));

@@ -52,15 +52,15 @@ public final class ShowCommand extends ChaosCommand {
     Path path = Path.of(name);
     Optional<CatalogEntry> entry = catalog.names().find(name);
     if (entry.isPresent()) {
-      print(lines(entry.get()), Entries.json(entry.get()));
+      print(describeEntry(entry.get()), Entries.toJson(entry.get()));
     } else if (ScenarioSource.SHIPPED.contains(name)) {
-      scenario(ScenarioSource.shipped(name), catalog, true);
+      printScenario(ScenarioSource.shipped(name), catalog, true);
     } else if (name.startsWith(CheckSet.PREFIX) && !name.contains(".") && !Files.exists(path)) {
-      scenario(CheckSet.find(name), catalog, true);
+      printScenario(CheckSet.find(name), catalog, true);
     } else if (Files.isDirectory(path) || name.matches(".*(\\.jsonl|result\\.json|\\.html)")) {
-      run(StoredRun.at(path));
+      printRun(StoredRun.read(path));
     } else if (Files.exists(path) || name.contains("/") || name.contains(".")) {
-      scenario(ScenarioSource.file(path), catalog, false);
+      printScenario(ScenarioSource.file(path), catalog, false);
     } else {
       List<String> known = new ArrayList<>(ScenarioSource.SHIPPED);
       known.addAll(catalog.names().names(CatalogEntry.Category.values()));
@@ -71,7 +71,7 @@ public final class ShowCommand extends ChaosCommand {
     return ExitCode.DONE;
   }
 
-  private static List<String> lines(CatalogEntry entry) {
+  private static List<String> describeEntry(CatalogEntry entry) {
     List<String> lines = new ArrayList<>();
     lines.add(entry.name() + ": " + entry.description());
     if (!entry.mustHold().isEmpty()) {
@@ -81,7 +81,7 @@ public final class ShowCommand extends ChaosCommand {
       lines.add("Every run checks this property. A scenario need not name it.");
       return lines;
     }
-    lines.add("It works " + Entries.where(entry.runsOn()) + ".");
+    lines.add("It works " + Entries.describeModes(entry.runsOn()) + ".");
     if (!entry.needs().isEmpty()) {
       lines.add("It needs: " + String.join(", ", Entries.needs(entry)) + ".");
     }
@@ -97,19 +97,19 @@ public final class ShowCommand extends ChaosCommand {
       }
     }
     lines.addAll(List.of("", "In a scenario file"));
-    Entries.example(entry).forEach(line -> lines.add("  " + line));
+    Entries.exampleScenario(entry).forEach(line -> lines.add("  " + line));
     return lines;
   }
 
   /** Prints a shipped scenario as a file to copy, and says of any other what its parts do. */
-  private void scenario(ScenarioSource source, ChaosCatalog catalog, boolean isShipped) {
+  private void printScenario(ScenarioSource source, ChaosCatalog catalog, boolean isShipped) {
     Scenario scenario = catalog.read(source, Set.of());
-    Set<Mode> modes = catalog.modes(scenario);
+    Set<Mode> modes = catalog.supportedModes(scenario);
     if (modes.isEmpty()) {
       catalog.read(source, CatalogEntry.EVERYWHERE);
     }
 
-    ObjectNode json = Entries.json(scenario, modes).put("text", source.text());
+    ObjectNode json = Entries.toJson(scenario, modes).put("text", source.text());
 
     List<String> run = new ArrayList<>(List.of("run", source.name()));
     run.addAll(
@@ -117,14 +117,14 @@ public final class ShowCommand extends ChaosCommand {
             ? List.of()
             : List.of("--on", "real"));
     List<String> lines = new ArrayList<>();
-    lines.add(source.name() + " has no errors. It runs " + Entries.where(modes) + ".");
+    lines.add(source.name() + " has no errors. It runs " + Entries.describeModes(modes) + ".");
     lines.add("");
-    lines.addAll(parts(scenario, catalog.names()));
+    lines.addAll(describeParts(scenario, catalog.names()));
     lines.addAll(List.of("", "Next: " + ShellLine.chaos(run, catalog.jars())));
     print(isShipped ? source.text().lines().toList() : lines, json);
   }
 
-  private static List<String> parts(Scenario scenario, Catalog names) {
+  private static List<String> describeParts(Scenario scenario, Catalog names) {
     Table table = new Table();
     scenario.life().forEach(one -> table.row(one.describe(), one.type().description()));
     for (Rule rule : scenario.rules()) {
@@ -133,13 +133,13 @@ public final class ShowCommand extends ChaosCommand {
     return table.lines();
   }
 
-  private void run(StoredRun run) {
+  private void printRun(StoredRun run) {
     if (!run.result().has("verdict")) {
       throw OperatorError.usage(
           run.directory().result()
               + " is missing or damaged. If the run has a history, check it with 'adn chaos replay"
               + " --check-only'.");
     }
-    print(BatchText.lines(run.result(), details.isOn()), run.result());
+    print(BatchText.formatLines(run.result(), details.isOn()), run.result());
   }
 }

@@ -58,25 +58,27 @@ public final class ShrinkCommand extends SearchCommand {
     ChaosCatalog catalog = catalog();
     Optional<StoredRun> stored =
         Files.isDirectory(Path.of(name))
-            ? Optional.of(StoredRun.at(Path.of(name)).complete())
+            ? Optional.of(StoredRun.read(Path.of(name)).requireReplayable())
             : Optional.empty();
     ScenarioSource source =
         ScenarioSource.find(stored.map(run -> run.directory().scenario().toString()).orElse(name));
-    stored.ifPresent(run -> run.scenario(catalog, Set.of())); // names the jars that are missing
-    boolean ranOnEngines = stored.isPresent() && stored.get().mode() == Mode.ENGINE;
+    stored.ifPresent(run -> run.readScenario(catalog, Set.of())); // names the jars that are missing
+    boolean ranOnEngines = stored.isPresent() && stored.get().readMode() == Mode.ENGINE;
     Mode mode =
-        catalog.choose(source, on().isEmpty() && ranOnEngines ? Optional.of(Mode.ENGINE) : on());
+        catalog.chooseMode(
+            source,
+            requestedMode().isEmpty() && ranOnEngines ? Optional.of(Mode.ENGINE) : requestedMode());
     Scenario scenario =
         stored
-            .map(run -> run.scenario(catalog, Set.of(mode)))
+            .map(run -> run.readScenario(catalog, Set.of(mode)))
             .orElseGet(() -> catalog.read(source, Set.of(mode)));
-    List<String> violated = stored.map(ShrinkCommand::violated).orElse(List.of());
-    RunDirectory directory = out(scenario.name());
+    List<String> violated = stored.map(ShrinkCommand::violatedProperties).orElse(List.of());
+    RunDirectory directory = createRunDirectory(scenario.name());
     try (Interruption interruption = new Interruption()) {
-      int budget = runs.orElse(shrinkingRuns(mode));
+      int budget = runs.orElse(defaultShrinkRuns(mode));
       ObjectNode json;
       try (RunProgress progress = showProgress()) {
-        Runner runner = catalog.runner(mode, directory.path(), progress::say);
+        Runner runner = catalog.runner(mode, directory.path(), progress::printNote);
         Failure found =
             reproduce(
                 scenario, progress.watch("Reproducing", runner), violated, interruption, progress);
@@ -84,12 +86,12 @@ public final class ShrinkCommand extends SearchCommand {
             shrinkAndRecord(
                 found, catalog, mode, runner, directory, budget, interruption, progress);
       }
-      print(lines(json), json);
+      print(formatResult(json), json);
       return ExitCode.DONE;
     }
   }
 
-  private static List<String> violated(StoredRun run) {
+  private static List<String> violatedProperties(StoredRun run) {
     return Streams.stream(run.result().path("properties"))
         .filter(property -> property.path("verdict").asText().equals(Verdict.INVALID.label()))
         .map(property -> property.path("name").asText())
@@ -109,13 +111,13 @@ public final class ShrinkCommand extends SearchCommand {
     int tried = 0;
     for (; tried < Math.min(SEEDS, runs.orElse(SEEDS)) && !cancelled.getAsBoolean(); tried++) {
       Optional<Failure> found =
-          Failure.of(
+          Failure.runAndFind(
               scenario.withSeed(scenario.seed() + tried), runner, entry -> {}, counts, cancelled);
       if (found.isPresent()) {
         return found.get();
       }
       if (tried == 0) {
-        progress.say("Seed " + scenario.seed() + " has not failed. Trying the next seeds.");
+        progress.printNote("Seed " + scenario.seed() + " has not failed. Trying the next seeds.");
       }
     }
     String property = wanted.isEmpty() ? "a property" : String.join(" or ", wanted);

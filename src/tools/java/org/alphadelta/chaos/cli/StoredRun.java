@@ -26,7 +26,7 @@ import org.alphadelta.core.OperatorError;
  * @param result the content of its {@code result.json}, or a missing node if that is unreadable
  */
 record StoredRun(RunDirectory directory, Path history, JsonNode result) {
-  static StoredRun at(Path path) throws IOException {
+  static StoredRun read(Path path) throws IOException {
     if (!Files.exists(path)) {
       throw OperatorError.usage(path + " does not exist. Give the directory of a run.");
     }
@@ -36,10 +36,10 @@ record StoredRun(RunDirectory directory, Path history, JsonNode result) {
             isDirectory ? path : Objects.requireNonNull(path.toAbsolutePath().getParent()));
     boolean isHistory =
         !isDirectory && !path.toString().matches(".*\\.(conf|html|xml)|.*(result|trace)\\.json");
-    return new StoredRun(directory, isHistory ? path : directory.history(), result(directory));
+    return new StoredRun(directory, isHistory ? path : directory.history(), readResult(directory));
   }
 
-  private static JsonNode result(RunDirectory directory) throws IOException {
+  private static JsonNode readResult(RunDirectory directory) throws IOException {
     try {
       return Files.isRegularFile(directory.result())
           ? Json.parse(new String(Files.readAllBytes(directory.result()), StandardCharsets.UTF_8))
@@ -50,7 +50,7 @@ record StoredRun(RunDirectory directory, Path history, JsonNode result) {
   }
 
   /** Requires the files from which a run can be replayed. */
-  StoredRun complete() {
+  StoredRun requireReplayable() {
     if (result.has("runs") && !Files.exists(directory.scenario())) {
       throw OperatorError.usage(
           directory.path()
@@ -67,21 +67,21 @@ record StoredRun(RunDirectory directory, Path history, JsonNode result) {
   }
 
   /** Returns the mode that the history begins with, or else the mode of the stored result. */
-  Mode mode() throws IOException {
+  Mode readMode() throws IOException {
     try (BufferedReader lines = Files.newBufferedReader(history, StandardCharsets.ISO_8859_1)) {
       JsonNode first = Json.parse(Objects.requireNonNullElse(lines.readLine(), ""));
-      return mode(first.has("mode") ? first : result);
+      return parseMode(first.has("mode") ? first : result);
     } catch (Json.MalformedException e) {
-      return mode(result);
+      return parseMode(result);
     }
   }
 
-  private static Mode mode(JsonNode json) {
+  private static Mode parseMode(JsonNode json) {
     return Labeled.of(Mode.class, json.path("mode").asText()).orElse(Mode.ENGINE);
   }
 
   /** Reads the run's scenario. Jars are never loaded just because a stored file names them. */
-  Scenario scenario(ChaosCatalog catalog, Set<Mode> modes) {
+  Scenario readScenario(ChaosCatalog catalog, Set<Mode> modes) {
     try {
       Scenario scenario = catalog.read(ScenarioSource.file(directory.scenario()), modes);
       String name = result.path("scenario").asText();
@@ -96,7 +96,7 @@ record StoredRun(RunDirectory directory, Path history, JsonNode result) {
   }
 
   /** Returns whether {@code adn chaos join} has made this run. */
-  boolean hasJoined() {
+  boolean isJoinRun() {
     return result.has(ChaosJoinCommand.HOME);
   }
 

@@ -38,7 +38,7 @@ final class ChainHome {
     return height;
   }
 
-  void stored(long newest) {
+  void recordHeight(long newest) {
     height = newest;
   }
 
@@ -51,16 +51,16 @@ final class ChainHome {
    * Creates and syncs the signing state, the file that prevents double signing. Call it before
    * creating any other file of the chain. It is safe to repeat after a crash.
    */
-  void place() throws IOException {
-    signState().ensure();
+  void ensureSignState() throws IOException {
+    signState().createIfAbsent();
     node.home().disk().syncDirectory(SimulatedHome.LAYOUT.signing());
   }
 
-  FileConsensusLog log() throws IOException {
+  FileConsensusLog openConsensusLog() throws IOException {
     return FileConsensusLog.open(node.home().disk(), directory.resolve("consensus.log"));
   }
 
-  List<StoredBlock> blocks() {
+  List<StoredBlock> readBlocks() {
     return StoredBlock.load(node.home().disk(), blocksFile);
   }
 

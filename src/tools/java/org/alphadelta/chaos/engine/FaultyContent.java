@@ -25,13 +25,13 @@ final class FaultyContent {
   Bytes read(long position, int length) {
     int from = (int) Math.min(size, position);
     int to = (int) Math.min(size, position + length);
-    return Bytes.between(bytes, from, to);
+    return Bytes.copyOfRange(bytes, from, to);
   }
 
   void write(int position, byte[] content) {
     int end = Math.max(size, position + content.length);
-    reserve(end);
-    Bytes before = Bytes.between(bytes, position, position + content.length);
+    ensureCapacity(end);
+    Bytes before = Bytes.copyOfRange(bytes, position, position + content.length);
     unsynced.add(new Change(position, before, size, Bytes.of(content), end));
     System.arraycopy(content, 0, bytes, position, content.length);
     size = end;
@@ -39,7 +39,7 @@ final class FaultyContent {
 
   void truncate(int to) {
     if (to < size) {
-      unsynced.add(new Change(to, Bytes.between(bytes, to, size), size, Bytes.EMPTY, to));
+      unsynced.add(new Change(to, Bytes.copyOfRange(bytes, to, size), size, Bytes.EMPTY, to));
       Arrays.fill(bytes, to, size, (byte) 0);
       size = to;
     }
@@ -79,12 +79,12 @@ final class FaultyContent {
     return copy;
   }
 
-  void flip(int position, int bit) {
+  void flipBit(int position, int bit) {
     bytes[position] ^= (byte) (1 << bit);
   }
 
   private void undo(Change change) {
-    reserve(change.sizeBefore());
+    ensureCapacity(change.sizeBefore());
     System.arraycopy(
         change.before().toArray(), 0, bytes, change.position(), change.before().length());
     size = change.sizeBefore();
@@ -97,12 +97,12 @@ final class FaultyContent {
       size = Math.min(size, change.size());
       return;
     }
-    reserve(change.position() + length);
+    ensureCapacity(change.position() + length);
     System.arraycopy(change.after().toArray(), 0, bytes, change.position(), length);
     size = Math.max(size, length == 0 ? size : change.position() + length);
   }
 
-  private void reserve(int capacity) {
+  private void ensureCapacity(int capacity) {
     if (bytes.length < capacity) {
       bytes = Arrays.copyOf(bytes, Math.max(capacity, bytes.length * 2));
     }

@@ -48,7 +48,7 @@ public final class FaultyDisk implements Disk {
 
   /** Sees each modifying operation, such as "write" or "sync", and may choose a fault for it. */
   interface Interference {
-    Optional<Fault> before(String operation, Path file);
+    Optional<Fault> chooseFault(String operation, Path file);
   }
 
   /** Creates, removes or renames a file in a table of names. */
@@ -68,17 +68,17 @@ public final class FaultyDisk implements Disk {
   private boolean dead;
   private Interference interference = (operation, file) -> Optional.empty();
 
-  void interfere(Interference other) {
+  void setInterference(Interference other) {
     interference = other;
   }
 
   /** Makes the next power loss discard everything that is not synced. */
-  void loseAllUnsynced() {
+  void loseAllUnsyncedOnPowerLoss() {
     losesAll = true;
   }
 
   /** Returns the number of modifying operations so far. */
-  public long operations() {
+  public long countOperations() {
     return operations;
   }
 
@@ -86,14 +86,14 @@ public final class FaultyDisk implements Disk {
    * Schedules one fault for the disk operation with this number. Modifying operations are numbered
    * from 1.
    */
-  public FaultyDisk strike(long operation, Fault kind) {
+  public FaultyDisk scheduleFault(long operation, Fault kind) {
     faultAt = operation;
     fault = kind;
     return this;
   }
 
   /** Limits the free space to {@code bytesLeft}. */
-  public FaultyDisk fill(long bytesLeft) {
+  public FaultyDisk limitFreeSpace(long bytesLeft) {
     freeBytes = bytesLeft;
     return this;
   }
@@ -116,13 +116,13 @@ public final class FaultyDisk implements Disk {
     found.values().stream()
         .distinct()
         .forEach(losesAll ? FaultyContent::loseUnsynced : content -> content.losePower(random));
-    return restarted(found);
+    return withFiles(found);
   }
 
   /** Returns the disk after the process was killed. All writes survive, synced or not. */
   public FaultyDisk afterKill() {
     dead = true;
-    return restarted(names);
+    return withFiles(names);
   }
 
   /** Returns an independent copy of the disk, for use as a backup. */
@@ -130,28 +130,28 @@ public final class FaultyDisk implements Disk {
     Map<Path, FaultyContent> copies = new TreeMap<>();
     names.forEach((path, content) -> copies.put(path, content.copy()));
     copies.values().forEach(FaultyContent::sync);
-    return restarted(copies);
+    return withFiles(copies);
   }
 
   /** Flips one bit of a file. */
-  public void flip(Path file, int position, int bit) {
-    existing("flip", file).flip(position, bit);
+  public void flipBit(Path file, int position, int bit) {
+    requireFile("flip", file).flipBit(position, bit);
   }
 
   @Override
   public DiskFile open(Path file) {
-    return new Handle(file, existing("open", file));
+    return new Handle(file, requireFile("open", file));
   }
 
   @Override
   public DiskFile create(Path file) {
-    Optional<Crash> crash = enter("create", file, 0);
+    Optional<Crash> crash = beginOperation("create", file, 0);
     if (names.containsKey(file)) {
       throw new DiskFailure("create", file, "file exists");
     }
     FaultyContent content = new FaultyContent();
-    change(table -> table.put(file, content));
-    leave(crash);
+    applyNameChange(table -> table.put(file, content));
+    throwIfCrashed(crash);
     return open(file);
   }
 
@@ -179,23 +179,23 @@ public final class FaultyDisk implements Disk {
     if (directories.contains(directory)) {
       return;
     }
-    Optional<Crash> crash = enter("mkdirs", directory, 0);
+    Optional<Crash> crash = beginOperation("mkdirs", directory, 0);
     for (Path at = directory; at != null; at = at.getParent()) {
       directories.add(at);
     }
-    leave(crash);
+    throwIfCrashed(crash);
   }
 
   @Override
   public void rename(Path from, Path to) {
-    Optional<Crash> crash = enter("rename", from, 0);
-    FaultyContent content = existing("rename", from);
-    change(
+    Optional<Crash> crash = beginOperation("rename", from, 0);
+    FaultyContent content = requireFile("rename", from);
+    applyNameChange(
         table -> {
           table.remove(from);
           table.put(to, content);
         });
-    leave(crash);
+    throwIfCrashed(crash);
   }
 
   /**
@@ -204,27 +204,27 @@ public final class FaultyDisk implements Disk {
    */
   @Override
   public void syncDirectory(Path directory) {
-    Optional<Crash> crash = enter("sync directory", directory, 0);
+    Optional<Crash> crash = beginOperation("sync directory", directory, 0);
     unsyncedNames.forEach(change -> change.applyTo(durableNames));
     unsyncedNames.clear();
-    leave(crash);
+    throwIfCrashed(crash);
   }
 
   @Override
   public void delete(Path file) {
     if (names.containsKey(file)) {
-      Optional<Crash> crash = enter("delete", file, 0);
-      change(table -> table.remove(file));
-      leave(crash);
+      Optional<Crash> crash = beginOperation("delete", file, 0);
+      applyNameChange(table -> table.remove(file));
+      throwIfCrashed(crash);
     }
   }
 
-  private void change(NameChange change) {
+  private void applyNameChange(NameChange change) {
     change.applyTo(names);
     unsyncedNames.add(change);
   }
 
-  private FaultyDisk restarted(Map<Path, FaultyContent> found) {
+  private FaultyDisk withFiles(Map<Path, FaultyContent> found) {
     FaultyDisk disk = new FaultyDisk();
     disk.names = new TreeMap<>(found);
     disk.durableNames = new TreeMap<>(found);
@@ -232,7 +232,7 @@ public final class FaultyDisk implements Disk {
     return disk;
   }
 
-  private FaultyContent existing(String operation, Path file) {
+  private FaultyContent requireFile(String operation, Path file) {
     FaultyContent content = names.get(file);
     if (content == null) {
       throw new DiskFailure(operation, file, "no such file");
@@ -245,10 +245,10 @@ public final class FaultyDisk implements Disk {
    * operation. If a crash is scheduled for just after the operation, returns that crash for the
    * caller to throw.
    */
-  private Optional<Crash> enter(String operation, Path file, long bytes) {
+  private Optional<Crash> beginOperation(String operation, Path file, long bytes) {
     checkState(!dead, "the disk was used after its process crashed: %s %s", operation, file);
     operations++;
-    interference.before(operation, file).ifPresent(kind -> strike(operations, kind));
+    interference.chooseFault(operation, file).ifPresent(kind -> scheduleFault(operations, kind));
     if (bytes > freeBytes) {
       throw new DiskFailure(operation, file, "No space left on device");
     }
@@ -265,7 +265,7 @@ public final class FaultyDisk implements Disk {
     };
   }
 
-  private static void leave(Optional<Crash> crash) {
+  private static void throwIfCrashed(Optional<Crash> crash) {
     if (crash.isPresent()) {
       throw crash.get();
     }
@@ -292,25 +292,25 @@ public final class FaultyDisk implements Disk {
 
     @Override
     public void write(long position, Bytes bytes) {
-      Optional<Crash> crash = enter("write", file, bytes.length());
+      Optional<Crash> crash = beginOperation("write", file, bytes.length());
       boolean torn = crash.isPresent() && fault == Fault.CRASH_TORN;
       Bytes written = torn ? bytes.slice(0, bytes.length() / 2) : bytes;
       content.write((int) position, written.toArray());
-      leave(crash);
+      throwIfCrashed(crash);
     }
 
     @Override
     public void truncate(long size) {
-      Optional<Crash> crash = enter("truncate", file, 0);
+      Optional<Crash> crash = beginOperation("truncate", file, 0);
       content.truncate((int) size);
-      leave(crash);
+      throwIfCrashed(crash);
     }
 
     @Override
     public void sync() {
-      Optional<Crash> crash = enter("sync", file, 0);
+      Optional<Crash> crash = beginOperation("sync", file, 0);
       content.sync();
-      leave(crash);
+      throwIfCrashed(crash);
     }
 
     @Override

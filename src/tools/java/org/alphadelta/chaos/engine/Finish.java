@@ -14,9 +14,10 @@ record Finish(World world) {
       if (node.isByzantine()) {
         continue;
       }
-      if (node.process().runs() && node.height(ChainName.ALPHA) >= world.scenario.end().height()) {
+      if (node.process().isRunning()
+          && node.height(ChainName.ALPHA) >= world.scenario.end().height()) {
         somebody = true;
-      } else if (!node.isGone() && !isDownForGood(node)) {
+      } else if (!node.hasStoppedForGood() && !isDownForGood(node)) {
         return false;
       }
     }

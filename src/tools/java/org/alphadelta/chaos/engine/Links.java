@@ -59,7 +59,7 @@ final class Links {
   void dialAll(SimNode node) {
     for (SimNode peer : world.nodes()) {
       if (!peer.key().equals(node.key())) {
-        dial(node, peer, 1 + draws(node, peer).below(MAX_LATENCY_MILLIS));
+        scheduleConnect(node, peer, 1 + draws(node, peer).below(MAX_LATENCY_MILLIS));
       }
     }
   }
@@ -68,40 +68,40 @@ final class Links {
     return latencies.of(node.name()).of(peer.name());
   }
 
-  private void dial(SimNode node, SimNode peer, long millis) {
-    world.time.after(millis, () -> connect(node, peer));
+  private void scheduleConnect(SimNode node, SimNode peer, long millis) {
+    world.time.schedule(millis, () -> connect(node, peer));
   }
 
   private void connect(SimNode node, SimNode peer) {
     Optional<End> mine = node.connection(peer.name());
     Optional<End> theirs = peer.connection(node.name());
-    if (!node.serves() || !peer.serves() || (mine.isPresent() && theirs.isPresent())) {
+    if (!node.isServing() || !peer.isServing() || (mine.isPresent() && theirs.isPresent())) {
       return;
     }
     if (node.process().isFrozen()
         || peer.process().isFrozen()
         || mine.isPresent()
         || theirs.isPresent()) {
-      dial(node, peer, MAX_LATENCY_MILLIS);
+      scheduleConnect(node, peer, MAX_LATENCY_MILLIS);
       return;
     }
     End near = new End(node, peer);
     End far = new End(peer, node);
     near.other = far;
     far.other = near;
-    node.add(near);
-    peer.add(far);
-    node.process().execute(() -> node.connected(near));
-    peer.process().execute(() -> peer.connected(far));
+    node.addConnection(near);
+    peer.addConnection(far);
+    node.process().execute(() -> node.onConnected(near));
+    peer.process().execute(() -> peer.onConnected(far));
   }
 
   /** Closes a connection because of something that the peer sent. */
-  void refuse(End end, String reason) {
+  void disconnectAndRedial(End end, String reason) {
     if (end.open) {
       world.record(new Event.PeerDisconnected(end.node.name(), end.peer.name(), reason));
       close(end);
       int check = draws(end.node, end.peer).of("redial").below(DIAL_EVERY_MILLIS);
-      dial(end.node, end.peer, REDIAL_MILLIS + check);
+      scheduleConnect(end.node, end.peer, REDIAL_MILLIS + check);
     }
   }
 
@@ -111,17 +111,17 @@ final class Links {
       return;
     }
     end.open = false;
-    end.node.remove(end);
+    end.node.removeConnection(end);
     long millis = Math.max(1, end.lastArrivalMillis - world.time.now());
-    world.time.after(millis, () -> end.peer.process().whenAwake(() -> close(end.other)));
+    world.time.schedule(millis, () -> end.peer.process().runWhenAwake(() -> close(end.other)));
   }
 
   /** Records a message that its sender has no connection for. */
-  void lose(Transmission transmission) {
-    world.record(new Event.MessageLost(sent(transmission), Optional.empty()));
+  void recordLost(Transmission transmission) {
+    world.record(new Event.MessageLost(recordSent(transmission), Optional.empty()));
   }
 
-  private Event.MessageSent sent(Transmission transmission) {
+  private Event.MessageSent recordSent(Transmission transmission) {
     Event.MessageSent sent = new Event.MessageSent(count++, transmission);
     world.record(sent);
     return sent;
@@ -134,10 +134,10 @@ final class Links {
         throw new SimProcess.Exit(
             "it sent a message that cannot be decoded: " + transmission.message());
       }
-      world.time.after(1, () -> reject(end.other, "a message cannot be decoded"));
+      world.time.schedule(1, () -> disconnectWhenAwake(end.other, "a message cannot be decoded"));
       return;
     }
-    Event.MessageSent sent = sent(transmission);
+    Event.MessageSent sent = recordSent(transmission);
     long key = keys.next(transmission);
     Route route = world.plan.route(transmission, key);
     long now = world.time.now();
@@ -148,25 +148,26 @@ final class Links {
       world.record(new Event.MessageLost(sent, route.lostTo()));
     }
     if (route.corrupted()) {
-      world.time.after(latency, () -> reject(end.other, "a message was damaged on the wire"));
+      world.time.schedule(
+          latency, () -> disconnectWhenAwake(end.other, "a message was damaged on the wire"));
     }
     for (long delay : route.delaysMillis()) {
-      world.time.after(latency + delay, () -> arrive(end.other, sent));
+      world.time.schedule(latency + delay, () -> deliver(end.other, sent));
     }
   }
 
-  private void reject(End end, String reason) {
-    end.node.process().whenAwake(() -> refuse(end, reason));
+  private void disconnectWhenAwake(End end, String reason) {
+    end.node.process().runWhenAwake(() -> disconnectAndRedial(end, reason));
   }
 
-  private void arrive(End end, Event.MessageSent sent) {
+  private void deliver(End end, Event.MessageSent sent) {
     if (!end.open) {
       world.record(new Event.MessageLost(sent, Optional.empty()));
     } else if (end.node.process().isFrozen()) {
-      end.node.process().whenAwake(() -> arrive(end, sent));
+      end.node.process().runWhenAwake(() -> deliver(end, sent));
     } else {
       world.record(new Event.MessageDelivered(sent));
-      end.node.arrived(sent.transmission());
+      end.node.onMessageArrived(sent.transmission());
     }
   }
 

@@ -48,25 +48,26 @@ final class SimChain {
     this.ledger = new SimLedger(world.genesis.origin(name), alpha.map(a -> a.ledger), world.cache);
     this.sync = new SimSync(world, node, this);
 
-    home.place();
-    load();
+    home.ensureSignState();
+    replayStoredBlocks();
     FileSignState signState = home.signState();
     Optional<OwnMessage> lastSigned = signState.load().flatMap(SignRecord::last);
     this.voter =
         node.isMember()
-            ? Optional.of(new SimVoter(world, node, this, home.log(), signState))
+            ? Optional.of(new SimVoter(world, node, this, home.openConsensusLog(), signState))
             : Optional.empty();
-    home.stored(head().height());
+    home.recordHeight(head().height());
     world.record(new Event.ChainOpened(node.name(), name, head().height(), lastSigned));
     // After a restart, a proposer does not wait: the others' timers are already running.
     advancedAtMillis = world.time.now() - (head().height() > 0 ? world.emptyBlockMillis(name) : 0);
   }
 
   /** Replays the stored blocks. */
-  private void load() {
-    for (StoredBlock stored : home.blocks()) {
+  private void replayStoredBlocks() {
+    for (StoredBlock stored : home.readBlocks()) {
       restore(
-          new CertifiedBlock(world.cache.block(stored.body()).orElseThrow(), stored.certificate()));
+          new CertifiedBlock(
+              world.cache.decodeBlock(stored.body()).orElseThrow(), stored.certificate()));
     }
   }
 
@@ -78,14 +79,16 @@ final class SimChain {
   }
 
   private void recordStored(CertifiedBlock block) {
-    home.stored(head().height());
+    home.recordHeight(head().height());
     world.record(new Event.BlockStored(node.name(), name, block));
   }
 
   /** Begins to take part, once the chain is loaded. */
   void start() {
     voter.ifPresent(
-        v -> v.seeOwn(new OwnSignatures(node::holds).newest(ledger.store(), head().height())));
+        v ->
+            v.passOwnVotesToEngine(
+                new OwnSignatures(node::hasKey).readNewest(ledger.store(), head().height())));
     startHeight();
   }
 
@@ -106,7 +109,7 @@ final class SimChain {
   }
 
   /** Returns the time that some work at the current height takes, from 0 to {@code most - 1}. */
-  int jitter(String work, int most) {
+  int jitterMillis(String work, int most) {
     return draws.of(work).of(head().height()).below(most);
   }
 
@@ -116,13 +119,13 @@ final class SimChain {
     return advancedAtMillis + (urgent ? 0 : world.emptyBlockMillis(name));
   }
 
-  void connected(Links.End end) {
-    sync.connected(end);
+  void onConnected(Links.End end) {
+    sync.onConnected(end);
     voter.ifPresent(v -> v.handle(new EngineInput.MeetPeer(v.identity(end))));
   }
 
-  void disconnected(Links.End end) {
-    sync.disconnected(end);
+  void onDisconnected(Links.End end) {
+    sync.onDisconnected(end);
     voter.ifPresent(v -> v.handle(new EngineInput.ForgetPeer(end.peer.name())));
   }
 
@@ -134,45 +137,48 @@ final class SimChain {
         }
       }
       case CompactMessage compact -> {} // a simulated node asks for the whole block
-      case PeerMessage.ChainStatus status -> sync.claimed(from, status.height());
-      case PeerMessage.BlocksRequest request -> sync.serve(from, request);
-      case PeerMessage.BlocksResponse response -> sync.answered(from, response);
+      case PeerMessage.ChainStatus status -> sync.onPeerHeight(from, status.height());
+      case PeerMessage.BlocksRequest request -> sync.serveBlocks(from, request);
+      case PeerMessage.BlocksResponse response -> sync.onBlocksResponse(from, response);
     }
   }
 
   void tick() {
     sync.tick();
 
-    voter.ifPresent(SimVoter::judgeWaiting);
+    voter.ifPresent(SimVoter::validatePostponed);
   }
 
   /** Retries the Delta work that was waiting for an Alpha block. */
-  private void alphaAdvanced() {
-    sync.takeOffered();
-    voter.ifPresent(SimVoter::judgeWaiting);
-    voter.ifPresent(SimVoter::gather);
+  private void onAlphaAdvanced() {
+    sync.applyDownloadedBlocks();
+    voter.ifPresent(SimVoter::validatePostponed);
+    voter.ifPresent(SimVoter::buildBlockIfDue);
     if (head().height() == 0) {
       startHeight();
     }
   }
 
   /** Stores a block that block sync has delivered. */
-  void synced(LedgerStep.Applied step) {
+  void storeSyncedBlock(LedgerStep.Applied step) {
     voter.ifPresent(
-        v -> v.seeOwn(new OwnSignatures(node::holds).in(step.batch().last().certificate())));
+        v ->
+            v.passOwnVotesToEngine(
+                new OwnSignatures(node::hasKey).findIn(step.batch().last().certificate())));
     store(step);
     voter.ifPresent(v -> v.handle(new EngineInput.HeightSynced(head().height())));
   }
 
   /** Executes and stores a block that this node's consensus has decided. */
-  void decided(Effect.Decided decided) {
+  void onDecided(Effect.Decided decided) {
     if (decided.height() != head().nextHeight()) {
       return;
     }
-    Block block = world.cache.block(decided.body()).orElseThrow();
-    switch (ledger.decided(block, decided.certificate())) {
+    Block block = world.cache.decodeBlock(decided.body()).orElseThrow();
+    switch (ledger.executeDecided(block, decided.certificate())) {
       case LedgerStep.Applied applied -> store(applied);
-      case LedgerStep.Waits waits -> sync.keep(new CertifiedBlock(block, decided.certificate()));
+      case LedgerStep.Waits waits ->
+          sync.holdUntilAnchored(new CertifiedBlock(block, decided.certificate()));
       case LedgerStep.Refused refused ->
           throw new SimProcess.Exit(
               "its ledger refuses a decided block: " + refused.rejection().sentence());
@@ -183,16 +189,17 @@ final class SimChain {
 
   private void store(LedgerStep.Applied applied) {
     home.append(applied.batch().last());
-    ledger.advance(applied);
+    ledger.commit(applied);
     advancedAtMillis = world.time.now();
     recordStored(applied.batch().last());
 
-    sync.advanced();
+    sync.onBlockStored();
     SimProcess process = node.process();
     // The next height starts only when the block is on disk. Late messages can arrive until then.
-    process.later(process.stallMillis() + 1 + jitter("start", MAX_START_MILLIS), this::startHeight);
+    process.schedule(
+        process.stallMillis() + 1 + jitterMillis("start", MAX_START_MILLIS), this::startHeight);
     if (name.kind() == ChainKind.ALPHA) {
-      node.chain(ChainName.DELTA).ifPresent(delta -> process.later(1, delta::alphaAdvanced));
+      node.chain(ChainName.DELTA).ifPresent(delta -> process.schedule(1, delta::onAlphaAdvanced));
     }
   }
 

@@ -44,7 +44,7 @@ final class SimFaults implements Machines {
   public void inject(HostFault fault, Rule rule, Draws draws) {
     Occurrence occurrence = new Occurrence(fault, rule, draws);
     active.put(rule.id(), occurrence);
-    occurrence.begin();
+    occurrence.injectWhenRunning();
   }
 
   @Override
@@ -68,44 +68,47 @@ final class SimFaults implements Machines {
       this.rule = rule;
       this.draws = draws;
       this.node = world.node(rule.node().orElseThrow());
-      this.home = endsSigner() ? node.remoteSigner().orElseThrow().home() : node.home();
+      this.home = targetsSigner() ? node.remoteSigner().orElseThrow().home() : node.home();
     }
 
-    private boolean endsSigner() {
+    private boolean targetsSigner() {
       return fault == HostFault.SIGNER_KILL || fault == HostFault.SIGNER_POWER_LOSS;
     }
 
     /** Strikes as soon as the node runs. */
-    void begin() {
+    void injectWhenRunning() {
       if (over) {
         return;
       }
-      if (node.process().runs() || endsSigner()) {
-        strike();
+      if (node.process().isRunning() || targetsSigner()) {
+        injectNow();
       } else if (fault == HostFault.KILL || fault == HostFault.POWER_LOSS) {
-        home.hold(rule.id());
-        fired("keeps the node down");
+        home.blockStart(rule.id());
+        recordFired("keeps the node down");
       } else {
-        world.time.after(RETRY_MILLIS, this::begin);
+        world.time.schedule(RETRY_MILLIS, this::injectWhenRunning);
       }
     }
 
-    private void strike() {
+    private void injectNow() {
       switch (fault) {
-        case KILL, SIGNER_KILL -> crash(Event.StopCause.KILLED);
-        case POWER_LOSS, SIGNER_POWER_LOSS -> crash(Event.StopCause.POWER_LOSS);
+        case KILL, SIGNER_KILL -> scheduleCrash(Event.StopCause.KILLED);
+        case POWER_LOSS, SIGNER_POWER_LOSS -> scheduleCrash(Event.StopCause.POWER_LOSS);
         case PAUSE -> pause();
-        case RESTART_STORM -> storm();
-        case CLOCK_JUMP -> jump(rule.arguments().duration("by").orElse(JUMP_BY).toMillis());
+        case RESTART_STORM -> killRepeatedly();
+        case CLOCK_JUMP -> jumpClock(rule.arguments().duration("by").orElse(JUMP_BY).toMillis());
         case FULL_DISK ->
-            fail(FaultyDisk.Fault.FULL, op -> op.equals("write") || op.equals("create"));
-        case IO_ERROR -> fail(FaultyDisk.Fault.IO_ERROR, op -> true);
-        case FAILED_FSYNC -> fail(FaultyDisk.Fault.IO_ERROR, op -> op.startsWith("sync"));
-        case SLOW_FSYNC -> slow(rule.arguments().duration("by").orElse(FSYNC_DELAY).toMillis());
-        case TORN_WRITE -> tear();
-        case FLIPPED_BIT -> node.process().interrupt(this::flip);
-        case RESTORED_DISK -> backUp();
-        case LOST_DISK -> node.process().interrupt(this::erase);
+            failDiskOperations(
+                FaultyDisk.Fault.FULL, op -> op.equals("write") || op.equals("create"));
+        case IO_ERROR -> failDiskOperations(FaultyDisk.Fault.IO_ERROR, op -> true);
+        case FAILED_FSYNC ->
+            failDiskOperations(FaultyDisk.Fault.IO_ERROR, op -> op.startsWith("sync"));
+        case SLOW_FSYNC ->
+            delaySyncs(rule.arguments().duration("by").orElse(FSYNC_DELAY).toMillis());
+        case TORN_WRITE -> scheduleTornWrite();
+        case FLIPPED_BIT -> node.process().interrupt(this::killAndFlipBit);
+        case RESTORED_DISK -> backUpForRestore();
+        case LOST_DISK -> node.process().interrupt(this::killAndEraseDisk);
         default -> throw new IllegalStateException(fault.label() + " needs whole nodes");
       }
     }
@@ -113,12 +116,12 @@ final class SimFaults implements Machines {
     void end() {
       undo.run();
       over = true;
-      home.stopInterfering(rule.id());
-      home.release(rule.id());
+      home.removeInterference(rule.id());
+      home.unblockStart(rule.id());
       node.restartAfter(1);
     }
 
-    private void fired(String action) {
+    private void recordFired(String action) {
       world.record(new Event.RuleFired(rule.id(), node.name(), action, Optional.empty()));
     }
 
@@ -126,9 +129,9 @@ final class SimFaults implements Machines {
      * Ends the process. A trigger that names a signature is obeyed exactly. Otherwise the crash
      * waits for a disk operation, because a crash between two writes is the dangerous one.
      */
-    private void crash(Event.StopCause cause) {
+    private void scheduleCrash(Event.StopCause cause) {
       if (rule.arguments().flag("after-next-signature")) {
-        crashAt(cause, FaultyDisk.Fault.CRASH_AFTER, this::syncsSignature);
+        crashAt(cause, FaultyDisk.Fault.CRASH_AFTER, this::tryArmLossAtSignatureSync);
       } else if (rule.at().flatMap(Trigger::signs).isPresent()) {
         kill(cause);
         return;
@@ -139,58 +142,59 @@ final class SimFaults implements Machines {
             cause,
             before ? FaultyDisk.Fault.CRASH_BEFORE : FaultyDisk.Fault.CRASH_AFTER,
             (operation, file) -> ++operations == nth);
-        world.time.after(SOON_MILLIS, () -> killUnlessStruck(cause));
+        world.time.schedule(SOON_MILLIS, () -> killUnlessStruck(cause));
       }
       undo = () -> killUnlessStruck(cause);
     }
 
-    private boolean syncsSignature(String operation, Path file) {
+    private boolean tryArmLossAtSignatureSync(String operation, Path file) {
       boolean signature =
           operation.equals("sync") && file.startsWith(SimulatedHome.LAYOUT.signing());
       if (signature) {
-        home.disk().loseAllUnsynced();
+        home.disk().loseAllUnsyncedOnPowerLoss();
       }
       return signature;
     }
 
     private void killUnlessStruck(Event.StopCause cause) {
-      if (!over && home.stopInterfering(rule.id())) {
+      if (!over && home.removeInterference(rule.id())) {
         kill(cause);
       }
     }
 
     private void kill(Event.StopCause cause) {
-      home.hold(rule.id());
-      fired(cause == Event.StopCause.KILLED ? "kills the process" : "cuts the power");
-      if (endsSigner()) {
-        world.time.after(0, () -> node.remoteSigner().orElseThrow().die(cause));
+      home.blockStart(rule.id());
+      recordFired(cause == Event.StopCause.KILLED ? "kills the process" : "cuts the power");
+      if (targetsSigner()) {
+        world.time.schedule(0, () -> node.remoteSigner().orElseThrow().crash(cause));
       } else {
-        node.process().interrupt(() -> node.die(cause, rule.does()));
+        node.process().interrupt(() -> node.crashAndRestart(cause, rule.does()));
       }
     }
 
     private void crashAt(
         Event.StopCause cause, FaultyDisk.Fault how, BiPredicate<String, Path> when) {
-      home.interfere(
+      home.addInterference(
           rule.id(),
           (operation, file) -> {
             if (!when.test(operation, file)) {
               return Optional.empty();
             }
-            home.stopInterfering(rule.id());
-            return hit(cause, how, "strikes at a " + operation + " of " + file.getFileName());
+            home.removeInterference(rule.id());
+            return recordFatalFault(
+                cause, how, "strikes at a " + operation + " of " + file.getFileName());
           });
     }
 
-    private Optional<FaultyDisk.Fault> hit(
+    private Optional<FaultyDisk.Fault> recordFatalFault(
         Event.StopCause cause, FaultyDisk.Fault how, String action) {
-      home.hold(rule.id());
-      home.blame(cause);
-      fired(action);
+      home.blockStart(rule.id());
+      home.recordStopCause(cause);
+      recordFired(action);
       return Optional.of(how);
     }
 
-    private void tear() {
+    private void scheduleTornWrite() {
       int nth = 1 + draws.below(SOON_WRITES);
       crashAt(
           Event.StopCause.KILLED,
@@ -198,25 +202,25 @@ final class SimFaults implements Machines {
           (operation, file) -> operation.equals("write") && ++operations == nth);
     }
 
-    private void fail(FaultyDisk.Fault how, Predicate<String> affected) {
+    private void failDiskOperations(FaultyDisk.Fault how, Predicate<String> affected) {
       int spared = draws.below(SOON_WRITES);
-      home.interfere(
+      home.addInterference(
           rule.id(),
           (operation, file) ->
               affected.test(operation) && operations++ >= spared
-                  ? hit(
+                  ? recordFatalFault(
                       Event.StopCause.DISK_FAULT,
                       how,
                       "fails a " + operation + " of " + file.getFileName())
                   : Optional.empty());
     }
 
-    private void slow(long millis) {
-      home.interfere(
+    private void delaySyncs(long millis) {
+      home.addInterference(
           rule.id(),
           (operation, file) -> {
             if (operation.startsWith("sync") && node.process().isBusy()) {
-              fired("delays a sync of " + file.getFileName());
+              recordFired("delays a sync of " + file.getFileName());
               node.process().stall(millis);
             }
             return Optional.empty();
@@ -224,35 +228,35 @@ final class SimFaults implements Machines {
     }
 
     private void pause() {
-      fired("freezes the process");
+      recordFired("freezes the process");
       node.process().pause(rule.id());
       undo = () -> node.process().resume(rule.id());
     }
 
-    private void storm() {
+    private void killRepeatedly() {
       if (over) {
         return;
       }
-      if (node.process().runs()) {
-        fired("kills the process");
-        node.process().interrupt(() -> node.die(Event.StopCause.KILLED, rule.does()));
+      if (node.process().isRunning()) {
+        recordFired("kills the process");
+        node.process().interrupt(() -> node.crashAndRestart(Event.StopCause.KILLED, rule.does()));
       }
       long every = rule.arguments().duration("every").orElse(STORM_EVERY).toMillis();
-      world.time.after(SimNode.RESTART_MILLIS + Math.max(1, every), this::storm);
+      world.time.schedule(SimNode.RESTART_MILLIS + Math.max(1, every), this::killRepeatedly);
     }
 
-    private void jump(long millis) {
-      fired("sets the clock by " + millis + " ms");
+    private void jumpClock(long millis) {
+      recordFired("sets the clock by " + millis + " ms");
       node.clock().jump(millis);
       undo = () -> node.clock().jump(-millis);
     }
 
     /** Kills the process, and flips a bit in a signing state or a consensus log. */
-    private void flip() {
+    private void killAndFlipBit() {
       if (!over) {
-        home.hold(rule.id());
+        home.blockStart(rule.id());
       }
-      node.die(Event.StopCause.KILLED, rule.does());
+      node.crashAndRestart(Event.StopCause.KILLED, rule.does());
       FaultyDisk disk = home.disk();
       List<Path> files =
           disk.files().stream()
@@ -269,31 +273,31 @@ final class SimFaults implements Machines {
           file.startsWith(SimulatedHome.LAYOUT.signing())
               ? draws.of("half").below(2) * size / 2 + draws.of("byte").below(RECORD_BYTES)
               : draws.of("byte").below(size);
-      disk.flip(file, Math.min(position, size - 1), draws.of("bit").below(Byte.SIZE));
-      fired("flips a bit in " + file.getFileName());
-      node.damage();
+      disk.flipBit(file, Math.min(position, size - 1), draws.of("bit").below(Byte.SIZE));
+      recordFired("flips a bit in " + file.getFileName());
+      node.recordDiskDamage();
     }
 
-    private void backUp() {
+    private void backUpForRestore() {
       FaultyDisk backup = home.disk().copy();
-      undo = () -> node.process().interrupt(() -> restore(backup));
+      undo = () -> node.process().interrupt(() -> killAndRestoreDisk(backup));
     }
 
-    private void restore(FaultyDisk backup) {
-      node.die(Event.StopCause.KILLED, rule.does());
-      home.replace(backup);
-      fired("restores the disk from its copy");
-      node.rolledBack();
+    private void killAndRestoreDisk(FaultyDisk backup) {
+      node.crashAndRestart(Event.StopCause.KILLED, rule.does());
+      home.replaceDisk(backup);
+      recordFired("restores the disk from its copy");
+      node.recordDiskRollback();
     }
 
-    private void erase() {
+    private void killAndEraseDisk() {
       if (!over) {
-        home.hold(rule.id());
+        home.blockStart(rule.id());
       }
-      node.die(Event.StopCause.KILLED, rule.does());
+      node.crashAndRestart(Event.StopCause.KILLED, rule.does());
       home.erase();
-      fired("erases the disk");
-      node.rolledBack();
+      recordFired("erases the disk");
+      node.recordDiskRollback();
     }
   }
 }

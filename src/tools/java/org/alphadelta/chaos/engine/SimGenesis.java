@@ -36,11 +36,11 @@ final class SimGenesis {
                 .map(
                     name ->
                         new Member(
-                            Roster.keysOf(name).publicKey(),
+                            Roster.deriveKeys(name).publicKey(),
                             network.governors().contains(name) ? Role.GOVERNOR : Role.PUBLIC))
                 .toList());
     this.pair =
-        GenesisGenerator.pair(
+        GenesisGenerator.generatePair(
             parameters(ChainKind.ALPHA, network, members),
             parameters(ChainKind.DELTA, network, members),
             Optional.empty());

@@ -45,51 +45,51 @@ final class SimLedger {
     return store;
   }
 
-  BlockExecutor.Verdict judge(BlockExecutor.Candidate candidate, long nowMillis) {
+  BlockExecutor.Verdict validate(BlockExecutor.Candidate candidate, long nowMillis) {
     return cache
-        .block(candidate.body())
-        .map(block -> executor.judge(candidate, block, head, nowMillis))
-        .orElseGet(() -> executor.judge(candidate, head, nowMillis));
+        .decodeBlock(candidate.body())
+        .map(block -> executor.validate(candidate, block, head, nowMillis))
+        .orElseGet(() -> executor.validate(candidate, head, nowMillis));
   }
 
   /** Removes and returns the proposed blocks that could not be validated yet. */
-  List<BlockExecutor.Postponed> held() {
-    return executor.held();
+  List<BlockExecutor.Postponed> takePostponed() {
+    return executor.drainPostponed();
   }
 
   /** Builds an empty block, or returns empty if none can be built yet. */
-  Optional<Block> build(PublicKey self, long nowMillis) {
+  Optional<Block> buildEmptyBlock(PublicKey self, long nowMillis) {
     return executor.build(head, self, List.of(), nowMillis) instanceof BuiltBlock.Built built
         ? Optional.of(built.block())
         : Optional.empty();
   }
 
-  LedgerStep step(BlockBatch batch) {
+  LedgerStep execute(BlockBatch batch) {
     return Ledger.apply(head, batch, alpha, cache);
   }
 
   /** Executes a block that this node decided, reusing the result of its validation. */
-  LedgerStep decided(Block block, CommitCertificate certificate) {
+  LedgerStep executeDecided(Block block, CommitCertificate certificate) {
     return executor
-        .known(head, certificate)
+        .applyCached(head, certificate)
         .<LedgerStep>map(applied -> applied)
-        .orElseGet(() -> step(BlockBatch.of(new CertifiedBlock(block, certificate))));
+        .orElseGet(() -> execute(BlockBatch.of(new CertifiedBlock(block, certificate))));
   }
 
-  void advance(LedgerStep.Applied applied) {
+  void commit(LedgerStep.Applied applied) {
     head = applied.storeIn(store);
-    executor.advanced(head);
-    cache.remember(head);
+    executor.onHeadAdvanced(head);
+    cache.putHead(head);
   }
 
   /** Applies a block that was read from disk at startup. */
   void restore(CertifiedBlock block) {
-    Optional<ChainHead> known = cache.head(block.block().hash());
+    Optional<ChainHead> known = cache.findHead(block.block().hash());
     if (known.isPresent()) {
       store.append(block, known.get().committee(), known.get().state());
       head = known.get();
-    } else if (step(BlockBatch.of(block)) instanceof LedgerStep.Applied applied) {
-      advance(applied);
+    } else if (execute(BlockBatch.of(block)) instanceof LedgerStep.Applied applied) {
+      commit(applied);
     } else {
       throw new SimProcess.Exit("it cannot replay its block " + block.block().height());
     }

@@ -49,10 +49,10 @@ final class SimNode {
     this.world = world;
     this.identity = identity;
     Draws draws = world.draws.of(identity.name());
-    this.process = new SimProcess(world.time, this::failed);
+    this.process = new SimProcess(world.time, this::onProcessFailed);
     this.home = new SimulatedHome(draws);
     this.clock = new WallClock(world.time, draws);
-    this.signer = world.cache.signer(Roster.keysOf(world.roster.nameOf(identity.key())));
+    this.signer = world.cache.cachingSigner(Roster.deriveKeys(world.roster.nameOf(identity.key())));
     for (ChainName chain : List.of(ChainName.ALPHA, ChainName.DELTA)) {
       if (chain == ChainName.ALPHA || world.scenario.network().deltaGate().isPresent()) {
         homes.put(chain, new ChainHome(this, chain, world.genesis.origin(chain).chain()));
@@ -72,7 +72,7 @@ final class SimNode {
     return identity.key();
   }
 
-  boolean holds(PublicKey key) {
+  boolean hasKey(PublicKey key) {
     return identity.keys().contains(key);
   }
 
@@ -89,7 +89,7 @@ final class SimNode {
   }
 
   /** Returns whether the node has refused to continue, so that only its operator could help. */
-  boolean isGone() {
+  boolean hasStoppedForGood() {
     return gone;
   }
 
@@ -124,30 +124,30 @@ final class SimNode {
     return open.values();
   }
 
-  boolean serves() {
+  boolean isServing() {
     return open.containsKey(ChainName.ALPHA);
   }
 
-  void interceptBy(Interceptor adversary) {
+  void setInterceptor(Interceptor adversary) {
     interceptor = Optional.of(adversary);
   }
 
   /** Starts the node after this time, unless a fault holds it down then. */
   void restartAfter(long millis) {
-    world.time.after(
+    world.time.schedule(
         millis,
         () -> {
-          if (!gone && !process.runs() && !home.isHeld()) {
-            run();
+          if (!gone && !process.isRunning() && !home.isStartBlocked()) {
+            startProcess();
           }
         });
   }
 
-  private void run() {
+  private void startProcess() {
     process.start();
     world.record(new Event.NodeStarted(name()));
     process.execute(this::openChains);
-    process.later(TICK_MILLIS, this::tick);
+    process.schedule(TICK_MILLIS, this::tick);
   }
 
   private void openChains() throws IOException {
@@ -162,12 +162,12 @@ final class SimNode {
   }
 
   private void tick() {
-    process.later(TICK_MILLIS, this::tick);
+    process.schedule(TICK_MILLIS, this::tick);
     open.values().forEach(SimChain::tick);
   }
 
   /** Records that a fault has changed the disk, so that the node may rightly refuse to run. */
-  void damage() {
+  void recordDiskDamage() {
     damaged = true;
     world.record(new Event.DiskDamaged(name()));
   }
@@ -176,36 +176,36 @@ final class SimNode {
    * Records that the node has an older disk or an empty one. With a remote signer, that is no
    * damage.
    */
-  void rolledBack() {
+  void recordDiskRollback() {
     if (remoteSigner.isPresent()) {
       world.record(new Event.NodeRebuilt(name()));
     } else {
-      damage();
+      recordDiskDamage();
     }
   }
 
   /** Ends a process whose code cannot continue. It has crashed unless a fault explains that. */
-  private void failed(String reason) {
+  private void onProcessFailed(String reason) {
     Optional<Event.StopCause> injected = home().takeCause();
     if (injected.isPresent()) {
-      die(injected.get(), reason);
+      crashAndRestart(injected.get(), reason);
     } else {
       gone = !isByzantine();
-      die(damaged ? Event.StopCause.DISK_FAULT : Event.StopCause.CRASHED, reason);
+      crashAndRestart(damaged ? Event.StopCause.DISK_FAULT : Event.StopCause.CRASHED, reason);
     }
   }
 
   /** Ends the process, which starts again as soon as no fault holds its machine down. */
-  void die(Event.StopCause cause, String detail) {
-    if (process.runs()) {
-      end(cause, detail);
+  void crashAndRestart(Event.StopCause cause, String detail) {
+    if (process.isRunning()) {
+      endProcess(cause, detail);
       home.crash(cause == Event.StopCause.POWER_LOSS);
       restartAfter(RESTART_MILLIS);
     }
   }
 
   /** Discards everything that the process has in memory, and closes its connections. */
-  private void end(Event.StopCause cause, String detail) {
+  private void endProcess(Event.StopCause cause, String detail) {
     process.end();
     open.clear();
     List.copyOf(connections()).forEach(world.links::close);
@@ -221,17 +221,17 @@ final class SimNode {
     return Optional.ofNullable(connections.get(peer));
   }
 
-  void add(Links.End end) {
+  void addConnection(Links.End end) {
     connections.put(end.peer.name(), end);
   }
 
-  void connected(Links.End end) {
-    chains().forEach(chain -> chain.connected(end));
+  void onConnected(Links.End end) {
+    chains().forEach(chain -> chain.onConnected(end));
   }
 
-  void remove(Links.End end) {
+  void removeConnection(Links.End end) {
     connections.remove(end.peer.name());
-    process.later(0, () -> chains().forEach(chain -> chain.disconnected(end)));
+    process.schedule(0, () -> chains().forEach(chain -> chain.onDisconnected(end)));
   }
 
   /** Sends a message of the honest node, unless the connection has closed. */
@@ -242,16 +242,16 @@ final class SimNode {
     }
     Transmission outgoing = new Transmission(name(), to, PairName.SOURCE, message);
     if (interceptor.isPresent()) {
-      interceptor.get().sending(outgoing);
+      interceptor.get().onOutgoing(outgoing);
     } else {
       world.links.transmit(end, outgoing);
     }
   }
 
   /** Handles a message that has come off the wire. */
-  void arrived(Transmission incoming) {
+  void onMessageArrived(Transmission incoming) {
     if (interceptor.isPresent()) {
-      interceptor.get().receiving(incoming);
+      interceptor.get().onIncoming(incoming);
     } else {
       deliver(incoming);
     }
@@ -260,13 +260,13 @@ final class SimNode {
   /** Hands a message to the honest node. */
   void deliver(Transmission incoming) {
     if (process.isBusy()) {
-      process.later(0, () -> route(incoming));
+      process.schedule(0, () -> routeToChain(incoming));
     } else {
-      process.execute(() -> route(incoming));
+      process.execute(() -> routeToChain(incoming));
     }
   }
 
-  private void route(Transmission incoming) {
+  private void routeToChain(Transmission incoming) {
     Links.End from = connections.get(incoming.from());
     if (from == null) {
       return;

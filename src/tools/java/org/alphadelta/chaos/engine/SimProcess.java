@@ -47,7 +47,7 @@ final class SimProcess {
     this.failed = failed;
   }
 
-  boolean runs() {
+  boolean isRunning() {
     return running;
   }
 
@@ -66,7 +66,7 @@ final class SimProcess {
     pauses.clear();
     stalledUntilMillis = 0;
     afterStall.clear();
-    time.after(0, this::thaw);
+    time.schedule(0, this::runBacklog);
   }
 
   /** Runs code now, or as soon as the process is no longer frozen. */
@@ -75,9 +75,9 @@ final class SimProcess {
   }
 
   /** Schedules code. It is dropped if the process exits first. */
-  void later(long millis, Body body) {
+  void schedule(long millis, Body body) {
     int mine = incarnation;
-    time.after(millis, () -> execute(mine, body));
+    time.schedule(millis, () -> execute(mine, body));
   }
 
   private void execute(int mine, Body body) {
@@ -105,19 +105,19 @@ final class SimProcess {
   /**
    * Returns an action that schedules this code, and that does nothing once the process has exited.
    */
-  Runnable waker(Body body) {
+  Runnable toCallback(Body body) {
     int mine = incarnation;
-    return () -> time.after(0, () -> execute(mine, body));
+    return () -> time.schedule(0, () -> execute(mine, body));
   }
 
-  /** Runs an action that ends the process, at its next {@link #checkpoint} if it is busy. */
+  /** Runs an action that ends the process, at its next {@link #exitIfInterrupted} if it is busy. */
   void interrupt(Runnable action) {
     interrupts.add(action);
-    time.after(0, this::runInterrupts);
+    time.schedule(0, this::runInterrupts);
   }
 
   /** Marks a place between two actions of the node at which a fault may kill it. */
-  void checkpoint() {
+  void exitIfInterrupted() {
     if (!interrupts.isEmpty()) {
       throw new Exit("interrupted");
     }
@@ -143,7 +143,7 @@ final class SimProcess {
   }
 
   /** Runs an action outside the node's code, as soon as the process is not frozen. */
-  void whenAwake(Runnable action) {
+  void runWhenAwake(Runnable action) {
     if (isFrozen()) {
       backlog.add(action);
     } else {
@@ -157,21 +157,21 @@ final class SimProcess {
 
   void resume(String rule) {
     pauses.remove(rule);
-    time.after(0, this::thaw);
+    time.schedule(0, this::runBacklog);
   }
 
   /** Blocks the process for this much longer, as a slow system call does. */
   void stall(long millis) {
     stalledUntilMillis = Math.max(stalledUntilMillis, time.now()) + millis;
-    time.after(stalledUntilMillis - time.now(), this::thaw);
+    time.schedule(stalledUntilMillis - time.now(), this::runBacklog);
   }
 
   /** Continues with this code when the blocking call returns, before any other work. */
-  void afterStall(Body body) {
+  void runAfterStall(Body body) {
     afterStall.add(() -> execute(body));
   }
 
-  private void thaw() {
+  private void runBacklog() {
     while (!isFrozen() && !(afterStall.isEmpty() && backlog.isEmpty())) {
       (afterStall.isEmpty() ? backlog : afterStall).remove().run();
     }

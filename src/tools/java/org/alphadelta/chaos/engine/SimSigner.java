@@ -46,36 +46,36 @@ final class SimSigner {
    * Returns a link for one chain of one process. Its requests can arrive after that process has
    * ended.
    */
-  SignerChannels link(ChainName chain) {
+  SignerChannels createChannels(ChainName chain) {
     return new SignerChannels(
-        new Link(chain)::session, () -> TimeUnit.MILLISECONDS.toNanos(world.time.now()));
+        new Link(chain)::tryConnect, () -> TimeUnit.MILLISECONDS.toNanos(world.time.now()));
   }
 
   /** Ends the signer's process. It starts again as soon as no fault holds its machine down. */
-  void die(Event.StopCause cause) {
+  void crash(Event.StopCause cause) {
     guards.clear();
     home.crash(cause == Event.StopCause.POWER_LOSS);
     connections.forEach(Connection::close);
     connections.clear();
   }
 
-  private ChainGuard guard(ChainName name) throws IOException {
+  private ChainGuard ensureGuard(ChainName name) throws IOException {
     ChainGuard guard = guards.get(name);
     if (guard == null) {
       ChainId chain = world.genesis.origin(name).chain();
       FileSignState state =
           new FileSignState(home.disk(), SimulatedHome.LAYOUT, chain, new ValidatorId(node.key()));
-      state.ensure();
+      state.createIfAbsent();
       guard =
           new ChainGuard(
               state,
               new FollowedCommittee(home.disk(), SimulatedHome.LAYOUT, chain),
-              new ChainGuard.Keys(node::holds, key -> false),
+              new ChainGuard.Keys(node::hasKey, key -> false),
               world.cache,
-              this::suspend);
+              this::failIfHonest);
       guards.put(name, guard);
       guard
-          .record()
+          .signingState()
           .last()
           .ifPresent(last -> world.record(new Event.SignerSigned(node.name(), name, last)));
     }
@@ -85,7 +85,7 @@ final class SimSigner {
   /**
    * No fault rolls this signer back, so only a Byzantine node's own behaviours can sign past it.
    */
-  private void suspend(Rejection proof) {
+  private void failIfHonest(Rejection proof) {
     if (!node.isByzantine()) {
       throw new IllegalStateException(proof.message());
     }
@@ -93,13 +93,14 @@ final class SimSigner {
 
   private SignerMessage answer(ChainName chain, SignerMessage request) throws IOException {
     if (!(request instanceof SignerMessage.SignConsensus asked)) {
-      return guard(chain).recall((SignerMessage.Recall) request);
+      return ensureGuard(chain).onRecall((SignerMessage.Recall) request);
     }
 
-    SignerMessage answer = guard(chain).sign(asked, node.signer());
+    SignerMessage answer = ensureGuard(chain).sign(asked, node.signer());
     if (answer instanceof SignerMessage.Signed signed) {
       world.record(
-          new Event.SignerSigned(node.name(), chain, asked.request().signed(signed.signature())));
+          new Event.SignerSigned(
+              node.name(), chain, asked.request().toSignedMessage(signed.signature())));
     }
 
     return answer;
@@ -113,9 +114,9 @@ final class SimSigner {
       this.chain = chain;
     }
 
-    Optional<Connection> session() {
+    Optional<Connection> tryConnect() {
       current = current.filter(connection -> connection.open);
-      if (current.isEmpty() && !home.isHeld()) {
+      if (current.isEmpty() && !home.isStartBlocked()) {
         current = Optional.of(new Connection(chain));
         connections.add(current.get());
       }
@@ -145,15 +146,15 @@ final class SimSigner {
         SignerMessage answer = answer(chain, request);
         transmit(() -> awaited.remove().complete(answer));
       } catch (FaultyDisk.Crash crash) {
-        die(home.takeCause().orElseThrow());
+        crash(home.takeCause().orElseThrow());
       } catch (IOException | RuntimeException bug) {
-        node.die(Event.StopCause.CRASHED, "its signer has stopped: " + bug);
-        die(Event.StopCause.CRASHED);
+        node.crashAndRestart(Event.StopCause.CRASHED, "its signer has stopped: " + bug);
+        crash(Event.StopCause.CRASHED);
       }
     }
 
     private void transmit(Runnable arrival) {
-      world.time.after(
+      world.time.schedule(
           world.scenario.network().signers().distance().toMillis(),
           () -> {
             if (open) {

@@ -53,9 +53,9 @@ public class SimStore implements BlockStore {
       throw new IllegalStateException(
           "expected height " + (height() + 1) + ", found " + batch.first().height());
     }
-    for (CommittedBlock one : batch.committed()) {
+    for (CommittedBlock one : batch.toCommittedBlocks()) {
       blocks.add(one);
-      subtrees.add(BlockTree.completedBy(BlockId.of(one.block().header()), this::subtrees));
+      subtrees.add(BlockTree.subtreesCompletedBy(BlockId.of(one.block().header()), this::subtrees));
     }
     CertifiedBlock block = batch.last();
     split = split.or(() -> SplitProof.of(block, next, state));
@@ -80,7 +80,7 @@ public class SimStore implements BlockStore {
   }
 
   @Override
-  public Optional<Bytes> encoded(long height) {
+  public Optional<Bytes> encodedBlock(long height) {
     return block(height).map(CommittedBlock::canonical);
   }
 
@@ -90,7 +90,7 @@ public class SimStore implements BlockStore {
   }
 
   @Override
-  public Optional<AncestorProof> prove(long height, long under) {
+  public Optional<AncestorProof> proveAncestor(long height, long under) {
     return header(under)
         .filter(known -> height < under)
         .flatMap(

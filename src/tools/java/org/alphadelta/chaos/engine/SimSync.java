@@ -37,16 +37,16 @@ final class SimSync {
     this.chain = chain;
     this.announcedMillis = world.time.now();
     this.sync =
-        new BlockSync<>(node::holds, end -> !end.peer.isMember(), end -> end, world.time.now());
+        new BlockSync<>(node::hasKey, end -> !end.peer.isMember(), end -> end, world.time.now());
   }
 
-  void connected(Links.End end) {
-    sync.joined(end);
+  void onConnected(Links.End end) {
+    sync.onPeerJoined(end);
     send(end, status());
   }
 
-  void disconnected(Links.End end) {
-    sync.left(end);
+  void onDisconnected(Links.End end) {
+    sync.onPeerLeft(end);
   }
 
   private void send(Links.End to, PeerMessage message) {
@@ -59,46 +59,46 @@ final class SimSync {
         head.kind(), head.height(), head.hash(), Math.max(0, node.clock().millis()));
   }
 
-  void claimed(Links.End from, long height) {
-    sync.claimed(from, height);
+  void onPeerHeight(Links.End from, long height) {
+    sync.onHeightClaimed(from, height);
     if (height > chain.head().nextHeight()) {
-      ask();
+      requestBlocksIfDue();
     }
   }
 
-  void serve(Links.End to, PeerMessage.BlocksRequest request) {
+  void serveBlocks(Links.End to, PeerMessage.BlocksRequest request) {
     BlockStore store = chain.ledger().store();
     List<Bytes> blocks =
-        LongStream.range(0, store.answer(request.from(), request.count()).size())
-            .mapToObj(i -> store.encoded(request.from() + i).orElseThrow())
+        LongStream.range(0, store.readSyncResponse(request.from(), request.count()).size())
+            .mapToObj(i -> store.encodedBlock(request.from() + i).orElseThrow())
             .toList();
     send(to, new PeerMessage.BlocksResponse(request.chain(), blocks));
   }
 
-  void answered(Links.End from, PeerMessage.BlocksResponse response) {
+  void onBlocksResponse(Links.End from, PeerMessage.BlocksResponse response) {
     if (!sync.awaits(from)) {
       return;
     }
     Optional<List<CommittedBlock>> blocks = response.decode().toOptional();
-    sync.answered(from, blocks.orElse(List.of()), chain.head(), world.time.now());
+    sync.onResponse(from, blocks.orElse(List.of()), chain.head(), world.time.now());
     if (blocks.isEmpty()) {
-      world.links.refuse(from, "a block cannot be decoded");
+      world.links.disconnectAndRedial(from, "a block cannot be decoded");
     }
-    takeOffered();
-    ask();
+    applyDownloadedBlocks();
+    requestBlocksIfDue();
   }
 
   void tick() {
     if (unannounced || world.time.now() - announcedMillis >= REPEAT_MILLIS) {
-      announce();
+      broadcastStatus();
     }
-    takeOffered();
-    ask();
+    applyDownloadedBlocks();
+    requestBlocksIfDue();
   }
 
-  private void ask() {
+  private void requestBlocksIfDue() {
     ChainHead head = chain.head();
-    sync.due(head, world.time.now())
+    sync.takeDueRequest(head, world.time.now())
         .ifPresent(
             ask ->
                 send(
@@ -107,49 +107,50 @@ final class SimSync {
   }
 
   /** Keeps a decided Delta block until the Alpha block that it refers to is available. */
-  void keep(CertifiedBlock decided) {
-    sync.keep(decided);
+  void holdUntilAnchored(CertifiedBlock decided) {
+    sync.bufferDecidedBlock(decided);
   }
 
-  void takeOffered() {
-    Optional<BlockBatch> next = sync.next(chain.head());
-    while (next.isPresent() && take(next.get())) {
-      next = sync.next(chain.head());
+  void applyDownloadedBlocks() {
+    Optional<BlockBatch> next = sync.nextBatch(chain.head());
+    while (next.isPresent() && tryApplyBatch(next.get())) {
+      next = sync.nextBatch(chain.head());
     }
   }
 
-  private boolean take(BlockBatch batch) {
-    LedgerStep step = chain.ledger().step(batch);
+  private boolean tryApplyBatch(BlockBatch batch) {
+    LedgerStep step = chain.ledger().execute(batch);
     if (step instanceof LedgerStep.Applied && !batch.linked().isEmpty()) {
-      sync.refused(world.time.now());
+      sync.onBatchRejected(world.time.now());
       return false;
     }
     switch (step) {
-      case LedgerStep.Applied applied -> chain.synced(applied);
-      case LedgerStep.Refused refused -> refuse(batch.last(), refused.rejection());
+      case LedgerStep.Applied applied -> chain.storeSyncedBlock(applied);
+      case LedgerStep.Refused refused -> rejectAndDisconnect(batch.last(), refused.rejection());
       case LedgerStep.Waits waits -> {}
       case LedgerStep.Contradicted wrong -> throw new SimProcess.Exit(wrong.rejection().sentence());
     }
     return step instanceof LedgerStep.Applied;
   }
 
-  private void refuse(CertifiedBlock block, Rejection why) {
-    SyncRule.evidence(chain.head(), block.certificate(), world.cache)
+  private void rejectAndDisconnect(CertifiedBlock block, Rejection why) {
+    SyncRule.findDepartedSignatures(chain.head(), block.certificate(), world.cache)
         .forEach(
             found -> world.record(new Event.EvidenceRecorded(node.name(), chain.name(), found)));
-    sync.refused(world.time.now()).ifPresent(from -> world.links.refuse(from, why.sentence()));
+    sync.onBatchRejected(world.time.now())
+        .ifPresent(from -> world.links.disconnectAndRedial(from, why.sentence()));
   }
 
   /** Announces a new block, but at most once for each tick. */
-  void advanced() {
-    sync.advanced(chain.head(), world.time.now());
+  void onBlockStored() {
+    sync.onHeadAdvanced(chain.head(), world.time.now());
     unannounced = true;
     if (world.time.now() - announcedMillis >= SimNode.TICK_MILLIS) {
-      announce();
+      broadcastStatus();
     }
   }
 
-  private void announce() {
+  private void broadcastStatus() {
     announcedMillis = world.time.now();
     unannounced = false;
     PeerMessage status = status();

@@ -65,10 +65,10 @@ final class SimVoter {
             .map(
                 remote ->
                     remote
-                        .link(chain.name())
+                        .createChannels(chain.name())
                         .open(chain.head().origin(), new OpenStore(chain.ledger().store())));
-    Runnable answered = node.process().waker(() -> handle(new EngineInput.AskSigner()));
-    signer.ifPresent(channel -> channel.onAnswer(answered));
+    Runnable answered = node.process().toCallback(() -> handle(new EngineInput.AskSigner()));
+    signer.ifPresent(channel -> channel.setReplyListener(answered));
     this.engine =
         world.engines.create(
             new EngineConfig(
@@ -79,7 +79,7 @@ final class SimVoter {
                 Timeouts.STANDARD),
             new Engine.Storage(log, signState, signer.map(channel -> channel)),
             world.cache,
-            world.cache::names,
+            world.cache::isBodyOf,
             Optional.of(ValidatorKeys.of(node.signer())));
   }
 
@@ -91,7 +91,7 @@ final class SimVoter {
    * Shows the engine this validator's precommit in a certificate, so that it notices a signature
    * that it has forgotten. A Byzantine node must not see what its behaviours have signed.
    */
-  void seeOwn(List<SignedVote> votes) {
+  void passOwnVotesToEngine(List<SignedVote> votes) {
     if (!node.isByzantine()) {
       votes.forEach(vote -> handle(new EngineInput.SeeOwn(vote)));
     }
@@ -99,10 +99,10 @@ final class SimVoter {
 
   /** Passes an input to the engine, and carries out its effects when its writes have returned. */
   void handle(EngineInput input) {
-    List<Effect> effects = effectsOf(input);
+    List<Effect> effects = runEngine(input);
     pollSigner();
     if (node.process().isStalled()) {
-      node.process().afterStall(() -> perform(effects));
+      node.process().runAfterStall(() -> perform(effects));
     } else {
       perform(effects);
     }
@@ -112,7 +112,7 @@ final class SimVoter {
     if (engine.awaitsSigner() && !pollsSigner) {
       pollsSigner = true;
       node.process()
-          .later(
+          .schedule(
               SIGNER_POLL_MILLIS,
               () -> {
                 pollsSigner = false;
@@ -121,7 +121,7 @@ final class SimVoter {
     }
   }
 
-  private List<Effect> effectsOf(EngineInput input) {
+  private List<Effect> runEngine(EngineInput input) {
     try {
       return engine.handle(input);
     } catch (RuntimeException bug) {
@@ -132,40 +132,41 @@ final class SimVoter {
   private void perform(List<Effect> effects) {
     for (Effect effect : effects) {
       perform(effect);
-      node.process().checkpoint();
+      node.process().exitIfInterrupted();
     }
   }
 
   private void perform(Effect effect) {
     switch (effect) {
       case Effect.Broadcast e -> broadcast(e.message());
-      case Effect.Send e -> node.send(e.to().name(), frame(e.message()));
-      case Effect.RequestBody e -> sendTo(e.holder(), frame(e.message()));
+      case Effect.Send e -> node.send(e.to().name(), toFrame(e.message()));
+      case Effect.RequestBody e -> sendTo(e.holder(), toFrame(e.message()));
       case Effect.Schedule e -> schedule(e.timeout(), e.millis());
       case Effect.BuildBlock e -> {
         gathering = Optional.of(e);
         node.process()
-            .later(Math.max(0, chain.emptyBlockDueMillis() - world.time.now()), this::gather);
-        gather();
+            .schedule(
+                Math.max(0, chain.emptyBlockDueMillis() - world.time.now()), this::buildBlockIfDue);
+        buildBlockIfDue();
       }
       case Effect.ValidateBlock e ->
           node.process()
-              .later(
-                  chain.jitter("validate", MAX_VALIDATION_MILLIS),
+              .schedule(
+                  chain.jitterMillis("validate", MAX_VALIDATION_MILLIS),
                   () ->
-                      judge(
+                      validate(
                           new BlockExecutor.Candidate(e.height(), e.value(), e.body(), e.fresh())));
       case Effect.Decided e -> {
         timers.clear();
-        signer.ifPresent(channel -> channel.decided(e.certificate()));
-        chain.decided(e);
+        signer.ifPresent(channel -> channel.onDecided(e.certificate()));
+        chain.onDecided(e);
       }
       case Effect.Marked e -> throw new IllegalStateException("no validator leaves a chain here");
       case Effect.EvidenceFound e ->
           world.record(new Event.EvidenceRecorded(node.name(), chain.name(), e.evidence()));
       case Effect.PeerRefused e ->
           node.connection(e.peer().name())
-              .ifPresent(end -> world.links.refuse(end, e.reason().sentence()));
+              .ifPresent(end -> world.links.disconnectAndRedial(end, e.reason().sentence()));
       case Effect.SigningRefused e -> {}
       case Effect.Withheld e -> {}
       case Effect.SafetyStop e ->
@@ -173,8 +174,8 @@ final class SimVoter {
     }
   }
 
-  private PeerMessage frame(ConsensusMessage message) {
-    return PeerMessage.ConsensusFrame.fitting(chain.name().kind(), message);
+  private PeerMessage toFrame(ConsensusMessage message) {
+    return PeerMessage.ConsensusFrame.truncatedToFrame(chain.name().kind(), message);
   }
 
   /**
@@ -182,19 +183,19 @@ final class SimVoter {
    * the checker sees every signature. Outsiders overhear it, but get no block.
    */
   private void broadcast(ConsensusMessage message) {
-    PeerMessage frame = frame(message);
+    PeerMessage frame = toFrame(message);
     for (SimNode peer : world.nodes()) {
       if (peer.key().equals(node.key())) {
         continue;
       }
       if (!peer.isMember()) {
         if (peer.isByzantine()) {
-          node.send(peer.name(), frame(withoutBlock(message)));
+          node.send(peer.name(), toFrame(withoutBlock(message)));
         }
       } else if (node.isByzantine() || node.connection(peer.name()).isPresent()) {
         node.send(peer.name(), frame);
       } else {
-        world.links.lose(new Transmission(node.name(), peer.name(), PairName.SOURCE, frame));
+        world.links.recordLost(new Transmission(node.name(), peer.name(), PairName.SOURCE, frame));
       }
     }
   }
@@ -207,7 +208,7 @@ final class SimVoter {
 
   private void sendTo(PublicKey member, PeerMessage frame) {
     for (SimNode peer : world.nodes()) {
-      if (peer.holds(member)) {
+      if (peer.hasKey(member)) {
         node.send(peer.name(), frame);
       }
     }
@@ -218,7 +219,7 @@ final class SimVoter {
     long due = world.time.now() + millis;
     timers.put(timeout, due);
     node.process()
-        .later(
+        .schedule(
             millis,
             () -> {
               if (timers.remove(timeout, due)) {
@@ -228,7 +229,7 @@ final class SimVoter {
   }
 
   /** Builds the requested block once the wait for a transaction is over. */
-  void gather() {
+  void buildBlockIfDue() {
     gathering = gathering.filter(wanted -> wanted.height() == chain.head().nextHeight());
     if (gathering.isEmpty()) {
       return;
@@ -236,32 +237,33 @@ final class SimVoter {
     Effect.BuildBlock wanted = gathering.get();
     if (!wanted.mayWait() || world.time.now() >= chain.emptyBlockDueMillis()) {
       gathering = Optional.empty();
-      node.process().later(chain.jitter("build", MAX_BUILD_MILLIS), () -> build(wanted));
+      node.process()
+          .schedule(chain.jitterMillis("build", MAX_BUILD_MILLIS), () -> buildBlock(wanted));
     }
   }
 
-  private void build(Effect.BuildBlock wanted) {
+  private void buildBlock(Effect.BuildBlock wanted) {
     long height = wanted.height();
     if (height == chain.head().nextHeight()) {
 
       chain
           .ledger()
-          .build(node.key(), node.clock().millis())
+          .buildEmptyBlock(node.key(), node.clock().millis())
           .map(b -> new EngineInput.ValueBuilt(height, wanted.round(), b.hash(), b.canonical()))
           .ifPresent(this::handle);
     }
   }
 
-  void judgeWaiting() {
-    chain.ledger().held().forEach(held -> judge(held.candidate()));
+  void validatePostponed() {
+    chain.ledger().takePostponed().forEach(held -> validate(held.candidate()));
   }
 
-  private void judge(BlockExecutor.Candidate candidate) {
+  private void validate(BlockExecutor.Candidate candidate) {
     long height = candidate.height();
     if (height != chain.head().nextHeight()) {
       return;
     }
-    switch (chain.ledger().judge(candidate, node.clock().millis())) {
+    switch (chain.ledger().validate(candidate, node.clock().millis())) {
       case BlockExecutor.Verdict.Valid valid ->
           handle(new EngineInput.ValueValidated(height, candidate.id(), Optional.empty()));
       case BlockExecutor.Verdict.Invalid invalid ->

@@ -32,7 +32,7 @@ final class SimulatedHome {
   void erase() {
     FaultyDisk empty = new FaultyDisk();
     empty.mkdirs(LAYOUT.signing());
-    replace(empty);
+    replaceDisk(empty);
   }
 
   /** Returns the current disk. Do not keep the result, because a crash replaces it. */
@@ -40,15 +40,15 @@ final class SimulatedHome {
     return disk;
   }
 
-  void replace(FaultyDisk other) {
+  void replaceDisk(FaultyDisk other) {
     disk = other;
-    disk.interfere(this::before);
+    disk.setInterference(this::chooseFault);
   }
 
-  private Optional<FaultyDisk.Fault> before(String operation, Path file) {
+  private Optional<FaultyDisk.Fault> chooseFault(String operation, Path file) {
     if (!interferences.isEmpty()) {
       for (FaultyDisk.Interference interference : List.copyOf(interferences.values())) {
-        Optional<FaultyDisk.Fault> fault = interference.before(operation, file);
+        Optional<FaultyDisk.Fault> fault = interference.chooseFault(operation, file);
         if (fault.isPresent()) {
           return fault;
         }
@@ -57,30 +57,30 @@ final class SimulatedHome {
     return Optional.empty();
   }
 
-  void interfere(String rule, FaultyDisk.Interference interference) {
+  void addInterference(String rule, FaultyDisk.Interference interference) {
     interferences.put(rule, interference);
   }
 
   /** Removes a rule's interference. Returns false if it had none. */
-  boolean stopInterfering(String rule) {
+  boolean removeInterference(String rule) {
     return interferences.remove(rule) != null;
   }
 
   /** Keeps the machine's process from starting until the rule is released. */
-  void hold(String rule) {
+  void blockStart(String rule) {
     holders.add(rule);
   }
 
-  void release(String rule) {
+  void unblockStart(String rule) {
     holders.remove(rule);
   }
 
-  boolean isHeld() {
+  boolean isStartBlocked() {
     return !holders.isEmpty();
   }
 
   /** Notes that an injected fault is about to end the process. */
-  void blame(Event.StopCause injected) {
+  void recordStopCause(Event.StopCause injected) {
     cause = Optional.of(injected);
   }
 
@@ -96,13 +96,13 @@ final class SimulatedHome {
    */
   void crash(boolean powerLoss) {
     if (!powerLoss) {
-      replace(disk.afterKill());
+      replaceDisk(disk.afterKill());
       return;
     }
     Draws loss = draws.of("power loss").of(powerLosses++);
     if (loss.chance(0.5)) {
-      disk.loseAllUnsynced();
+      disk.loseAllUnsyncedOnPowerLoss();
     }
-    replace(disk.afterPowerLoss(new Random(loss.state())));
+    replaceDisk(disk.afterPowerLoss(new Random(loss.state())));
   }
 }

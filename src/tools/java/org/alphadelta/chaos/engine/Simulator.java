@@ -55,17 +55,17 @@ public final class Simulator {
   /**
    * Runs a scenario to its end. The history must still be empty.
    *
-   * @throws IllegalArgumentException if the scenario has {@link #refusals}
+   * @throws IllegalArgumentException if the scenario has {@link #listRefusals}
    */
   public static void run(
       Scenario scenario, Behaviors behaviors, RunHistory history, Options options) {
-    List<String> refusals = refusals(scenario);
+    List<String> refusals = listRefusals(scenario);
     if (!refusals.isEmpty()) {
       throw new IllegalArgumentException(String.join("; ", refusals));
     }
     Simulator simulator = new Simulator(new World(scenario, history, options), options.stop());
     simulator.start(behaviors);
-    Event.EndCause cause = simulator.loop();
+    Event.EndCause cause = simulator.runEventLoop();
     simulator.adversaries.forEach(Adversary::stop);
     history.record(new Event.RunEnded(cause));
   }
@@ -79,17 +79,19 @@ public final class Simulator {
         Adversary adversary =
             new Adversary(
                 new SimHost(world, node), world.scenario, behaviors, world.plan.schedule());
-        node.interceptBy(adversary);
+        node.setInterceptor(adversary);
         adversaries.add(adversary);
-        world.time.after(0, adversary::start);
+        world.time.schedule(0, adversary::start);
       }
     }
-    world.time.after(0, world.plan::begin);
+    world.time.schedule(0, world.plan::begin);
   }
 
-  private Event.EndCause loop() {
+  private Event.EndCause runEventLoop() {
     long limitMillis = world.scenario.end().atMost().toMillis();
-    for (long events = 0; events < MAX_EVENTS && world.time.stepUntil(limitMillis); events++) {
+    for (long events = 0;
+        events < MAX_EVENTS && world.time.tryRunNextEvent(limitMillis);
+        events++) {
       if (stop.getAsBoolean()) {
         return Event.EndCause.VIOLATION;
       }
@@ -102,7 +104,7 @@ public final class Simulator {
   }
 
   /** Returns one sentence for each part of the scenario that the simulator cannot run. */
-  public static List<String> refusals(Scenario scenario) {
+  public static List<String> listRefusals(Scenario scenario) {
     List<String> refusals = new ArrayList<>();
     if (scenario.validators().size() > MAX_VALIDATORS) {
       refusals.add("the simulator runs at most " + MAX_VALIDATORS + " validators");
@@ -116,7 +118,7 @@ public final class Simulator {
       refusals.add("A cluster needs whole nodes. Use --on sim.");
     }
     for (Rule rule : scenario.rules()) {
-      refusal(scenario, rule).ifPresent(why -> refusals.add(rule.id() + ": " + why));
+      findRefusal(scenario, rule).ifPresent(why -> refusals.add(rule.id() + ": " + why));
     }
 
     for (String name : scenario.byzantine()) {
@@ -128,7 +130,7 @@ public final class Simulator {
     return refusals;
   }
 
-  private static Optional<String> refusal(Scenario scenario, Rule rule) {
+  private static Optional<String> findRefusal(Scenario scenario, Rule rule) {
 
     Optional<HostFault> fault = Labeled.of(HostFault.class, rule.does());
     String node = rule.node().orElse("");

@@ -75,6 +75,6 @@ record StoredBlock(Bytes body, CommitCertificate certificate) {
   }
 
   private static int checksum(byte[] record) {
-    return Checksum.of(Bytes.between(record, Integer.BYTES, record.length));
+    return Checksum.of(Bytes.copyOfRange(record, Integer.BYTES, record.length));
   }
 }

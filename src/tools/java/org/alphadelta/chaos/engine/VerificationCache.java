@@ -45,7 +45,7 @@ public final class VerificationCache implements SignatureVerifier {
         : verifier.verify(key, message, signature);
   }
 
-  public Signer signer(Signer real) {
+  public Signer cachingSigner(Signer real) {
     return new Signer() {
       @Override
       public PublicKey publicKey() {
@@ -54,12 +54,12 @@ public final class VerificationCache implements SignatureVerifier {
 
       @Override
       public Signature sign(Bytes message) {
-        return caching ? remembered(real, message) : real.sign(message);
+        return caching ? signAndCache(real, message) : real.sign(message);
       }
     };
   }
 
-  private Signature remembered(Signer real, Bytes message) {
+  private Signature signAndCache(Signer real, Bytes message) {
     Signature signature =
         signatures.computeIfAbsent(
             new SigningRequest(real.publicKey(), message), w -> real.sign(message));
@@ -68,27 +68,29 @@ public final class VerificationCache implements SignatureVerifier {
   }
 
   /** Decodes a block, or returns empty if the bytes are malformed. */
-  Optional<Block> block(Bytes body) {
-    return caching ? blocks.computeIfAbsent(body, VerificationCache::decoded) : decoded(body);
+  Optional<Block> decodeBlock(Bytes body) {
+    return caching
+        ? blocks.computeIfAbsent(body, VerificationCache::decodeUncached)
+        : decodeUncached(body);
   }
 
-  private static Optional<Block> decoded(Bytes body) {
+  private static Optional<Block> decodeUncached(Bytes body) {
     return Block.CODEC.decode(body).toOptional();
   }
 
   /** Returns whether the bytes encode the block with this hash. */
-  boolean names(Hash value, Bytes body) {
-    return block(body).filter(b -> b.hash().equals(value)).isPresent();
+  boolean isBodyOf(Hash value, Bytes body) {
+    return decodeBlock(body).filter(b -> b.hash().equals(value)).isPresent();
   }
 
-  void remember(ChainHead head) {
+  void putHead(ChainHead head) {
     if (caching) {
       heads.put(head.hash(), head);
     }
   }
 
   /** Returns the chain head after the block with this hash, if any node has executed it. */
-  Optional<ChainHead> head(Hash block) {
+  Optional<ChainHead> findHead(Hash block) {
     return Optional.ofNullable(heads.get(block));
   }
 }

@@ -26,12 +26,12 @@ final class VirtualTime implements Scheduler {
   }
 
   @Override
-  public void after(long millis, Runnable action) {
+  public void schedule(long millis, Runnable action) {
     events.add(new Event(now + Math.max(0, millis), scheduled++, action));
   }
 
   /** Runs the next event. Returns false if there is none up to this time. */
-  boolean stepUntil(long limitMillis) {
+  boolean tryRunNextEvent(long limitMillis) {
     Event next = events.poll();
     if (next == null || next.at() > limitMillis) {
       now = limitMillis;

@@ -42,15 +42,15 @@ final class World {
     this.engines = options.engines();
     this.draws = new Draws(scenario.seed()).of("simulator");
     this.genesis = new SimGenesis(scenario.network());
-    this.roster = roster(scenario);
+    this.roster = createRoster(scenario);
 
     this.plan = new FaultPlan(scenario, time, history, new SimFaults(this));
     this.links = new Links(this);
-    history.timeBy(time);
+    history.setClock(time);
     roster.nodes().forEach(node -> nodes.put(node.name(), new SimNode(this, node)));
   }
 
-  private static Roster roster(Scenario scenario) {
+  private static Roster createRoster(Scenario scenario) {
     Map<String, Roster.Part> parts = new LinkedHashMap<>();
     scenario.network().governors().forEach(name -> parts.put(name, Roster.Part.GOVERNOR));
     scenario.network().validators().forEach(name -> parts.put(name, Roster.Part.VALIDATOR));
@@ -59,7 +59,7 @@ final class World {
     List<Roster.Node> all = new ArrayList<>();
     parts.forEach(
         (name, part) -> {
-          PublicKey key = Roster.keysOf(name).publicKey();
+          PublicKey key = Roster.deriveKeys(name).publicKey();
           all.add(new Roster.Node(name, part, key, scenario.byzantine().contains(name)));
           if (scenario.rulesOf(name).stream()
               .anyMatch(rule -> rule.does().equals(Adversary.TWIN))) {

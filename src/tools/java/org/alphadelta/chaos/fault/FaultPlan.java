@@ -70,8 +70,8 @@ public final class FaultPlan implements RuleSchedule.Listener {
       Labeled.of(NetworkFault.class, rule.does())
           .ifPresent(fault -> messageFaults.add(new MessageFault(fault, rule, draws(rule))));
     }
-    selectCurrent();
-    history.subscribe(entry -> follow(entry.event()));
+    updateCurrentFaults();
+    history.subscribe(entry -> onEvent(entry.event()));
   }
 
   /**
@@ -88,19 +88,19 @@ public final class FaultPlan implements RuleSchedule.Listener {
    * @param waitedMillis the time so far that does not count towards {@code calm.at-latest}
    */
   public void begin(LongSupplier waitedMillis) {
-    scenario.calm().ifPresent(calm -> calmAfter(calm.atLatest().toMillis(), 0, waitedMillis));
-    schedule.reached(ChainName.ALPHA, 1);
+    scenario.calm().ifPresent(calm -> scheduleCalm(calm.atLatest().toMillis(), 0, waitedMillis));
+    schedule.onHeightReached(ChainName.ALPHA, 1);
   }
 
-  private void calmAfter(long millis, long granted, LongSupplier waitedMillis) {
-    scheduler.after(
+  private void scheduleCalm(long millis, long granted, LongSupplier waitedMillis) {
+    scheduler.schedule(
         millis,
         () -> {
           long waited = waitedMillis.getAsLong();
           if (waited > granted) {
-            calmAfter(waited - granted, waited, waitedMillis);
+            scheduleCalm(waited - granted, waited, waitedMillis);
           } else {
-            calm();
+            beginCalm();
           }
         });
   }
@@ -110,34 +110,34 @@ public final class FaultPlan implements RuleSchedule.Listener {
     return schedule;
   }
 
-  private void follow(Event event) {
+  private void onEvent(Event event) {
     if (event instanceof Event.MessageSent(long id, Transmission sent)) {
       sent.position()
           .filter(position -> roster.isSigner(sent) && !isNilPrecommit(sent))
           .ifPresent(
               position ->
-                  names(sent.from())
+                  machineAndNodeNames(sent.from())
                       .forEach(
-                          node -> schedule.signed(node, sent.chain().orElseThrow(), position)));
+                          node -> schedule.onSigned(node, sent.chain().orElseThrow(), position)));
     } else if (event instanceof Event.SignerSigned signed && !isNilPrecommit(signed.message())) {
-      schedule.signed(signed.node(), signed.chain(), signed.message().position());
+      schedule.onSigned(signed.node(), signed.chain(), signed.message().position());
     } else if (event instanceof Event.BlockStored stored && roster.isHonest(stored.node())) {
       heightsOn(stored.chain()).put(stored.node(), stored.block().block().height());
-      reached(stored.chain(), stored.block().block().height() + 1);
+      onHeightReached(stored.chain(), stored.block().block().height() + 1);
     } else if (event instanceof Event.ChainOpened opened) {
-      opened(opened);
+      onChainOpened(opened);
     } else if (event instanceof Event.UpgradeStepReached(String node, UpgradeStep step)) {
-      names(node).forEach(name -> schedule.reached(name, step));
+      machineAndNodeNames(node).forEach(name -> schedule.onUpgradeStep(name, step));
     } else if (event instanceof Event.ChangeScheduled change) {
-      schedule.scheduled(change.chain(), change.effectiveHeight());
+      schedule.onChangeScheduled(change.chain(), change.effectiveHeight());
     } else if (event instanceof Event.OperationStarted(int number)) {
-      schedule.operating(number);
+      schedule.onOperationStarted(number);
     }
-    roster = roster.after(event);
+    roster = roster.afterEvent(event);
   }
 
   /** A trigger that names a cluster waits for any of its machines. */
-  private Stream<String> names(String machine) {
+  private Stream<String> machineAndNodeNames(String machine) {
     return Stream.of(machine, scenario.nodeOf(machine)).distinct();
   }
 
@@ -156,12 +156,12 @@ public final class FaultPlan implements RuleSchedule.Listener {
         && signed.vote().value().isEmpty();
   }
 
-  private void opened(Event.ChainOpened opened) {
+  private void onChainOpened(Event.ChainOpened opened) {
     if (roster.isHonest(opened.node())) {
       heightsOn(opened.chain()).put(opened.node(), opened.height());
     }
     if (opened.chain() != ChainName.ALPHA) {
-      reached(opened.chain(), 1);
+      onHeightReached(opened.chain(), 1);
     }
   }
 
@@ -171,25 +171,25 @@ public final class FaultPlan implements RuleSchedule.Listener {
   }
 
   /** Reports that a chain is deciding this height, if that is known before its blocks show it. */
-  public void reached(ChainName chain, long height) {
+  public void onHeightReached(ChainName chain, long height) {
     if (chain == ChainName.ALPHA
         && scenario.calm().filter(calm -> height >= calm.height()).isPresent()) {
-      calm();
+      beginCalm();
     }
-    schedule.reached(chain, height);
+    schedule.onHeightReached(chain, height);
   }
 
   /** Begins the calm period, unless it has begun. */
-  public void calm() {
+  public void beginCalm() {
     if (!schedule.isCalm()) {
-      schedule.calm();
+      schedule.beginCalm();
       history.record(new Event.CalmStarted());
     }
   }
 
   @Override
-  public void started(Rule rule) {
-    selectCurrent();
+  public void onRuleStarted(Rule rule) {
+    updateCurrentFaults();
     Draws draws = draws(rule).of(starts.merge(rule.id(), 1, Integer::sum));
     Optional<HostFault> fault = HostFault.of(rule);
     if (fault.isPresent() && !draws.chance(rule.chance())) {
@@ -202,20 +202,20 @@ public final class FaultPlan implements RuleSchedule.Listener {
     if (fault.equals(Optional.of(HostFault.RESTORED_DISK))
         && rule.isOpenEnded()
         && scenario.calm().isEmpty()) {
-      scheduler.after(RESTORE_AFTER.toMillis(), () -> schedule.finish(rule));
+      scheduler.schedule(RESTORE_AFTER.toMillis(), () -> schedule.endForGood(rule));
     }
   }
 
   @Override
-  public void ended(Rule rule) {
-    selectCurrent();
+  public void onRuleEnded(Rule rule) {
+    updateCurrentFaults();
     if (injected.remove(rule.id())) {
       history.record(new Event.RuleEnded(rule.id()));
       HostFault.of(rule).ifPresent(kind -> machines.lift(kind, rule));
     }
   }
 
-  private void selectCurrent() {
+  private void updateCurrentFaults() {
     current = messageFaults.stream().filter(fault -> schedule.mayApply(fault.rule())).toList();
   }
 
@@ -233,7 +233,7 @@ public final class FaultPlan implements RuleSchedule.Listener {
     for (MessageFault candidate : current) {
       Rule rule = candidate.rule();
       if (schedule.applies(rule, transmission)
-          && selects(candidate, transmission)
+          && matchesMessage(candidate, transmission)
           && candidate.draws().of(key).chance(rule.chance())) {
         history.record(
             new Event.RuleFired(
@@ -258,16 +258,16 @@ public final class FaultPlan implements RuleSchedule.Listener {
         copies.add(copies.getLast());
         yield new Route(Optional.empty(), false, copies);
       }
-      case DELAY -> delayed(route, arguments.duration("by").orElse(DELAY_BY).toMillis());
+      case DELAY -> withDelay(route, arguments.duration("by").orElse(DELAY_BY).toMillis());
       case REORDER -> {
         long most = arguments.duration("within").orElse(REORDER_WITHIN).toMillis();
-        yield delayed(route, draws.below(1 + Math.toIntExact(most)));
+        yield withDelay(route, draws.below(1 + Math.toIntExact(most)));
       }
-      case LIMIT_BANDWIDTH -> delayed(route, queueMillis(rule, transmission));
+      case LIMIT_BANDWIDTH -> withDelay(route, enqueueOnLink(rule, transmission));
     };
   }
 
-  private static Route delayed(Route route, long millis) {
+  private static Route withDelay(Route route, long millis) {
     return new Route(
         Optional.empty(),
         false,
@@ -275,7 +275,7 @@ public final class FaultPlan implements RuleSchedule.Listener {
   }
 
   /** Puts a message into its link's queue, and returns the time until its last byte has left. */
-  private long queueMillis(Rule rule, Transmission transmission) {
+  private long enqueueOnLink(Rule rule, Transmission transmission) {
     long rate = Math.max(1, rule.arguments().number("per-second").orElse(BYTES_PER_SECOND));
     long now = scheduler.nowMillis();
     List<String> link = List.of(rule.id(), transmission.from(), transmission.to());
@@ -287,8 +287,8 @@ public final class FaultPlan implements RuleSchedule.Listener {
   }
 
   /** Returns whether a fault may act on a message now. */
-  public boolean strikes(Transmission transmission) {
-    return current.stream().anyMatch(fault -> selects(fault, transmission));
+  public boolean mayAffect(Transmission transmission) {
+    return current.stream().anyMatch(fault -> matchesMessage(fault, transmission));
   }
 
   /**
@@ -302,15 +302,15 @@ public final class FaultPlan implements RuleSchedule.Listener {
             .anyMatch(scenario.deployment().allSentries()::contains);
   }
 
-  private boolean selects(MessageFault fault, Transmission transmission) {
+  private boolean matchesMessage(MessageFault fault, Transmission transmission) {
     Arguments arguments = fault.rule().arguments();
     List<String> kinds = arguments.list("kind");
-    return allows(arguments.list("from"), transmission.from())
-        && allows(arguments.list("to"), transmission.to())
+    return matchesNode(arguments.list("from"), transmission.from())
+        && matchesNode(arguments.list("to"), transmission.to())
         && (!(transmission.message() instanceof TunnelMessage) || reachesTunnels(fault))
         && (kinds.isEmpty() || kinds.contains(transmission.kind().label()))
         && (!arguments.flag("ahead") || touchesNodeAhead(transmission))
-        && (fault.fault() != NetworkFault.PARTITION || cuts(fault.rule(), transmission));
+        && (fault.fault() != NetworkFault.PARTITION || cutsLink(fault.rule(), transmission));
   }
 
   private boolean touchesNodeAhead(Transmission transmission) {
@@ -322,15 +322,15 @@ public final class FaultPlan implements RuleSchedule.Listener {
     return heights.values().stream().anyMatch(height -> height < higher);
   }
 
-  private static boolean allows(List<String> names, String name) {
+  private static boolean matchesNode(List<String> names, String name) {
     return names.isEmpty() || names.contains(name);
   }
 
-  private boolean cuts(Rule partition, Transmission transmission) {
+  private boolean cutsLink(Rule partition, Transmission transmission) {
     Arguments arguments = partition.arguments();
     List<List<String>> sides = arguments.sides("sides");
-    int from = side(sides, transmission.from());
-    int to = side(sides, transmission.to());
+    int from = sideIndex(sides, transmission.from());
+    int to = sideIndex(sides, transmission.to());
     long age = scheduler.nowMillis() - startMillis.getOrDefault(partition.id(), 0L);
     boolean healed =
         arguments
@@ -347,7 +347,7 @@ public final class FaultPlan implements RuleSchedule.Listener {
   /**
    * Returns the index of a node's side, or -1 if it has none. A single side faces all other nodes.
    */
-  private static int side(List<List<String>> sides, String node) {
+  private static int sideIndex(List<List<String>> sides, String node) {
     for (int i = 0; i < sides.size(); i++) {
       if (sides.get(i).contains(node)) {
         return i;

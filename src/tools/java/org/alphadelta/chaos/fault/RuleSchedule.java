@@ -27,9 +27,9 @@ import org.alphadelta.runtime.UpgradeStep;
 public final class RuleSchedule {
   /** Is told when a rule is switched on or off. */
   public interface Listener {
-    void started(Rule rule);
+    void onRuleStarted(Rule rule);
 
-    void ended(Rule rule);
+    void onRuleEnded(Rule rule);
   }
 
   private enum State {
@@ -100,9 +100,9 @@ public final class RuleSchedule {
     long height =
         transmission
             .consensus()
-            .filter(message -> chain.equals(Optional.of(window.counted())))
+            .filter(message -> chain.equals(Optional.of(window.heightChain())))
             .map(ConsensusMessage::height)
-            .orElseGet(() -> height(window.counted()));
+            .orElseGet(() -> height(window.heightChain()));
     return inRound && window.heights().contains(height);
   }
 
@@ -117,37 +117,37 @@ public final class RuleSchedule {
   }
 
   /** Reports that a chain is deciding this height. Lower heights than before are ignored. */
-  public void reached(ChainName chain, long height) {
+  public void onHeightReached(ChainName chain, long height) {
     if (height <= height(chain)) {
       return;
     }
     heights.put(chain, height);
-    follow(chain, height);
+    startAndEndRules(chain, height);
   }
 
   /** Reports the first Alpha height of the committee that a change brings. */
-  public void scheduled(ChainName chain, long effectiveHeight) {
+  public void onChangeScheduled(ChainName chain, long effectiveHeight) {
     if (changeHeights.put(chain, effectiveHeight)) {
-      follow(chain, height(chain));
+      startAndEndRules(chain, height(chain));
     }
   }
 
   /** Reports that an operation of the life has begun. */
-  public void operating(int number) {
+  public void onOperationStarted(int number) {
     operation = number;
     rules.stream()
         .filter(rule -> rule.duration().isEmpty() && number > rule.during().orElse(Span.ALL).last())
-        .forEach(this::finish);
-    heights.forEach(this::follow);
+        .forEach(this::endForGood);
+    heights.forEach(this::startAndEndRules);
   }
 
-  private void follow(ChainName chain, long height) {
+  private void startAndEndRules(ChainName chain, long height) {
     for (Rule rule : rules) {
-      if (rule.window().counted() != chain) {
+      if (rule.window().heightChain() != chain) {
         continue;
       }
       boolean byHeight = !awaitsSignature(rule) && rule.at().flatMap(Trigger::step).isEmpty();
-      if (byHeight && height >= startHeight(rule) && isDue(rule)) {
+      if (byHeight && height >= startHeight(rule) && coversCurrentOperation(rule)) {
         start(rule);
       }
       if (height > rule.window().heights().last()) {
@@ -157,9 +157,9 @@ public final class RuleSchedule {
   }
 
   /** Reports that a node has sent a proposal or vote of its own. */
-  public void signed(String node, ChainName chain, Position position) {
+  public void onSigned(String node, ChainName chain, Position position) {
     for (Rule rule : awaitingSignatures) {
-      if (rule.window().counted() == chain
+      if (rule.window().heightChain() == chain
           && rule.window().heights().contains(position.height())
           && states.get(rule.id()) == State.WAITING
           && isTriggeredBy(rule, node, position)) {
@@ -175,20 +175,21 @@ public final class RuleSchedule {
         && position.round() >= at.round().orElse(0)
         && position.height() >= startHeight(rule)
         && position.compareTo(lastTriggers.getOrDefault(rule.id(), Position.NONE)) > 0
-        && counts(rule, node);
+        && canBeTriggeredBy(rule, node);
   }
 
   /** Reports that a node has reached a step of the upgrade. */
-  public void reached(String node, UpgradeStep step) {
+  public void onUpgradeStep(String node, UpgradeStep step) {
     for (Rule rule : rules) {
-      if (rule.at().flatMap(Trigger::step).equals(Optional.of(step)) && counts(rule, node)) {
+      if (rule.at().flatMap(Trigger::step).equals(Optional.of(step))
+          && canBeTriggeredBy(rule, node)) {
         start(rule);
       }
     }
   }
 
   /** Ends all rules for good, except those that {@linkplain Rule#outlastsCalm outlast the calm}. */
-  public void calm() {
+  public void beginCalm() {
     calm = true;
     rules.stream().filter(rule -> !rule.outlastsCalm()).forEach(rule -> end(rule, State.OVER));
   }
@@ -205,23 +206,24 @@ public final class RuleSchedule {
     if (near.isEmpty()) {
       return firstHeight(rule);
     }
-    return changeHeights.get(rule.window().counted()).stream()
+    return changeHeights.get(rule.window().heightChain()).stream()
         .skip(near.get().number() - 1L)
         .findFirst()
         .map(effective -> Math.max(firstHeight(rule), effective + near.get().offset()))
         .orElse(Long.MAX_VALUE);
   }
 
-  private boolean isDue(Rule rule) {
+  private boolean coversCurrentOperation(Rule rule) {
     return rule.during().orElse(Span.ALL).contains(operation);
   }
 
-  private boolean counts(Rule rule, String node) {
-    return isDue(rule) && rule.at().flatMap(Trigger::by).or(rule::node).orElse(node).equals(node);
+  private boolean canBeTriggeredBy(Rule rule, String node) {
+    return coversCurrentOperation(rule)
+        && rule.at().flatMap(Trigger::by).or(rule::node).orElse(node).equals(node);
   }
 
   /** Ends a rule for good, for example because the schedule of another process has ended it. */
-  public void finish(Rule rule) {
+  public void endForGood(Rule rule) {
     end(rule, State.OVER);
   }
 
@@ -231,9 +233,9 @@ public final class RuleSchedule {
       return;
     }
     states.put(rule.id(), State.ON);
-    listener.started(rule);
+    listener.onRuleStarted(rule);
     State next = rule.at().filter(Trigger::repeats).isPresent() ? State.WAITING : State.OVER;
-    rule.duration().ifPresent(time -> scheduler.after(time.toMillis(), () -> end(rule, next)));
+    rule.duration().ifPresent(time -> scheduler.schedule(time.toMillis(), () -> end(rule, next)));
   }
 
   private void end(Rule rule, State next) {
@@ -242,7 +244,7 @@ public final class RuleSchedule {
       states.put(rule.id(), next);
     }
     if (before == State.ON) {
-      listener.ended(rule);
+      listener.onRuleEnded(rule);
     }
   }
 }

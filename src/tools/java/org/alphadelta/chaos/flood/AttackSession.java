@@ -82,24 +82,24 @@ final class AttackSession {
    * Waits after {@code bytes} bytes have been sent, so that the attacker stays within {@link
    * #MAX_BYTES_PER_SECOND}.
    */
-  void pace(long bytes) throws InterruptedException {
+  void throttle(long bytes) throws InterruptedException {
     pause(bytes * 1000 / MAX_BYTES_PER_SECOND);
   }
 
   /** Records that the attacked node has handled {@code count} more messages or connections. */
-  void handled(long count) {
+  void recordHandled(long count) {
     score.handled().addAndGet(count);
   }
 
   /** Records whether the attacked node has defended itself, unless the flood has ended. */
-  void defence(boolean held, String detail) {
+  void recordDefence(boolean held, String detail) {
     if (isActive()) {
       score.defences().add(new FloodBurst.Defence(victim.name(), held, detail));
     }
   }
 
   /** Creates a socket that is bound to an attacker's address. {@link #disconnect} closes it. */
-  private Socket socket(InetAddress from) throws IOException {
+  private Socket createSocket(InetAddress from) throws IOException {
     sockets.removeIf(Socket::isClosed);
     Socket socket = new Socket();
     sockets.add(socket);
@@ -115,7 +115,7 @@ final class AttackSession {
 
   /** Opens a plain TCP connection to a port of the attacked node. */
   Socket connect(InetSocketAddress port) throws IOException {
-    Socket socket = socket(attacker.from());
+    Socket socket = createSocket(attacker.from());
     socket.setTcpNoDelay(true);
     socket.connect(port, CONNECT_MILLIS);
     return socket;
@@ -124,13 +124,17 @@ final class AttackSession {
   /** Connects to the attacked node's peer port and completes the handshake. */
   WireClient handshake() throws IOException {
     return WireClient.dial(
-        socket(attacker.from()), victim.p2p(), wanted, attacker.nodeKey(), attacker.validator());
+        createSocket(attacker.from()),
+        victim.p2p(),
+        wanted,
+        attacker.nodeKey(),
+        attacker.validator());
   }
 
   /** Like {@link #handshake}, but as a node that the victim has never met. */
   WireClient handshakeWithNewKey() throws IOException {
     return WireClient.dial(
-        socket(attacker.from()),
+        createSocket(attacker.from()),
         victim.p2p(),
         wanted,
         KeyPair.generate(new SecureRandom()),
@@ -140,7 +144,7 @@ final class AttackSession {
   /** Like {@link #handshake}, but from another address and without a validator key. */
   WireClient handshakeAsUntrusted(InetAddress from, KeyPair nodeKey, Wanted asked)
       throws IOException {
-    return WireClient.dial(socket(from), victim.p2p(), asked, nodeKey, Optional.empty());
+    return WireClient.dial(createSocket(from), victim.p2p(), asked, nodeKey, Optional.empty());
   }
 
   /**
@@ -151,17 +155,17 @@ final class AttackSession {
    * awaited} kind counts as one message. A pong counts as a whole batch, because the attacker
    * follows each batch with a ping whose nonce is the batch size.
    */
-  Thread listen(WireClient connection, FrameKind awaited, long pauseMillis) {
+  Thread startReader(WireClient connection, FrameKind awaited, long pauseMillis) {
     return Thread.ofPlatform()
         .daemon()
         .name("flood-reader")
-        .start(() -> read(connection, awaited, pauseMillis));
+        .start(() -> readUntilClosed(connection, awaited, pauseMillis));
   }
 
-  private void read(WireClient connection, FrameKind awaited, long pauseMillis) {
+  private void readUntilClosed(WireClient connection, FrameKind awaited, long pauseMillis) {
     try {
       while (true) {
-        received(connection, awaited, connection.frame());
+        onFrame(connection, awaited, connection.readFrame());
         pause(pauseMillis);
       }
     } catch (IOException disconnected) {
@@ -171,10 +175,9 @@ final class AttackSession {
     }
   }
 
-  void received(WireClient connection, FrameKind awaited, FrameRead.Whole frame)
-      throws IOException {
+  void onFrame(WireClient connection, FrameKind awaited, FrameRead.Whole frame) throws IOException {
     if (frame.kind() == awaited && awaited != FrameKind.PONG) {
-      handled(1);
+      recordHandled(1);
     }
     if (frame.kind() != FrameKind.PING && frame.kind() != FrameKind.PONG) {
       return;
@@ -183,7 +186,7 @@ final class AttackSession {
       if (ok.value() instanceof PeerMessage.Ping ping) {
         connection.send(new PeerMessage.Pong(ping.nonce()));
       } else if (ok.value() instanceof PeerMessage.Pong pong) {
-        handled(pong.nonce());
+        recordHandled(pong.nonce());
       }
     }
   }

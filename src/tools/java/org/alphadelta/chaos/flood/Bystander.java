@@ -26,7 +26,7 @@ final class Bystander implements FloodAttack {
   }
 
   @Override
-  public void at(AttackSession session) throws InterruptedException {
+  public void run(AttackSession session) throws InterruptedException {
     if (!floodHasBegun.getAsBoolean()) {
       session.pause(START_MILLIS);
       return;
@@ -35,11 +35,11 @@ final class Bystander implements FloodAttack {
     try {
       ping(session);
       failures = 0;
-      session.defence(true, "answered a new peer during the flood");
+      session.recordDefence(true, "answered a new peer during the flood");
     } catch (IOException failure) {
       if (++failures >= MAX_FAILURES) {
         // Equal reports are recorded once, and the checker may excuse an earlier one.
-        session.defence(
+        session.recordDefence(
             false,
             "%s (visit %s: %s)"
                 .formatted(Event.DefenceTested.UNANSWERED, visits, failure.getMessage()));

@@ -10,5 +10,5 @@ interface FloodAttack {
    *
    * @throws IOException if the node refuses or closes the connection
    */
-  void at(AttackSession session) throws IOException, InterruptedException;
+  void run(AttackSession session) throws IOException, InterruptedException;
 }

@@ -62,7 +62,7 @@ final class FloodAttacks {
     this.accounts =
         prepared
             .map(Prepared::accounts)
-            .orElseGet(() -> FloodTransactions.keys(target.seed(), Committee.MAX_MEMBERS));
+            .orElseGet(() -> FloodTransactions.deriveKeys(target.seed(), Committee.MAX_MEMBERS));
     Genesis alpha = target.genesis().alpha();
     this.parameters =
         prepared.map(Prepared::parameters).orElseGet(() -> new Cid(alpha.header().parameters()));
@@ -81,26 +81,30 @@ final class FloodAttacks {
       case UNFINISHED_FRAMES ->
           FloodConnections.unfinishedFrames(
               FrameKind.CERTIFICATES, FrameKind.ENDPOINTS, FrameKind.PROPOSAL);
-      case BLOCKS_REQUESTS -> FloodFrames.requests(blocks(), FrameKind.BLOCKS_RESPONSE, 0);
-      case SLOW_READER -> FloodFrames.requests(blocks(), FrameKind.BLOCKS_RESPONSE, SLOWLY_MILLIS);
+      case BLOCKS_REQUESTS -> FloodFrames.requests(blockRequests(), FrameKind.BLOCKS_RESPONSE, 0);
+      case SLOW_READER ->
+          FloodFrames.requests(blockRequests(), FrameKind.BLOCKS_RESPONSE, SLOWLY_MILLIS);
       case GENESIS_REQUESTS ->
-          repeated(
+          requestFlood(
               new GenesisMessage.AttestationsRequest(
                   target.pair().network(), target.pair().generation()),
               FrameKind.ATTESTATIONS);
       case PARAMETERS_REQUESTS ->
-          repeated(new GenesisMessage.ParametersRequest(parameters), FrameKind.PARAMETERS_RESPONSE);
+          requestFlood(
+              new GenesisMessage.ParametersRequest(parameters), FrameKind.PARAMETERS_RESPONSE);
       case BAD_TRANSACTIONS -> FloodFrames.unsolicited(transactions.badSignatures());
-      case ONE_ACCOUNT_QUEUE -> FloodFrames.unsolicited(transactions.oneQueue());
+      case ONE_ACCOUNT_QUEUE -> FloodFrames.unsolicited(transactions.oneAccountQueue());
       case MANY_ACCOUNTS -> FloodFrames.unsolicited(transactions.manyAccounts());
-      case FUTURE_SEQUENCES -> FloodFrames.unsolicited(transactions.future());
+      case FUTURE_SEQUENCES -> FloodFrames.unsolicited(transactions.futureSequences());
       case UNSIGNED_PROPOSALS ->
           FloodFrames.requests(
-              List.of(new PeerMessage.TransactionGossip(List.of(governance(working).unsigned()))),
+              List.of(
+                  new PeerMessage.TransactionGossip(List.of(governance(working).forgeProposal()))),
               FrameKind.GOODBYE,
               0);
       case UNSIGNED_PROPOSALS_REST ->
-          FloodConnections.forgedPosts("broadcast", governance(working).unsigned().canonical());
+          FloodConnections.forgedPosts(
+              "broadcast", governance(working).forgeProposal().canonical());
       case FORGED_BATCHES -> FloodConnections.forgedPosts("batch", transactions.forgedBatch());
       case WAITING_POSTS -> FloodConnections.waitingPosts(transactions.validBatches());
       case UNFUNDED_BATCHES ->
@@ -117,38 +121,39 @@ final class FloodAttacks {
       case UNTRUSTED_ATTESTATIONS ->
           FloodFrames.unsolicited(statements.attestations(target.impersonated()));
       case PROPOSALS -> FloodFrames.unsolicited(statements.proposals(target.key(), working));
-      case COMPACT_BODIES -> new FloodCompact(target, working).bodies();
-      case MISSING_REQUESTS -> new FloodCompact(target, working).requests();
-      case MISSING_RESPONSES -> new FloodCompact(target, working).responses();
+      case COMPACT_BODIES -> new FloodCompact(target, working).bodyFlood();
+      case MISSING_REQUESTS -> new FloodCompact(target, working).requestFlood();
+      case MISSING_RESPONSES -> new FloodCompact(target, working).responseFlood();
       case FULL_BLOCKS -> new FloodBlocks(fullBlocks.get());
-      case EVERY_FRAME -> everyFrame(working);
+      case EVERY_FRAME -> everyFrameFlood(working);
       case SIZE_LIAR -> FloodDeadlines.oversizedFrames();
       case SLOW_LORIS -> FloodDeadlines.endlessFrames();
       case HALF_OPEN -> FloodDeadlines.unfinishedHandshakes(accounts.getFirst());
       case IDLE_PLACES -> FloodConnections.idleConnections();
       case SLOT_GRAB -> new FloodSlots(target);
-      case HANDSHAKE_STORM -> FloodConnections.handshakes(accounts.getFirst());
-      case BYTE_AT_A_TIME -> FloodConnections.singleBytes(1);
-      case TINY_RECORDS -> FloodConnections.singleBytes(TINY_RECORDS_PER_PAUSE);
-      case REST_REQUESTS -> FloodConnections.requests();
-      case RECONNECT_STORM -> FloodConnections.reconnecting();
+      case HANDSHAKE_STORM -> FloodConnections.handshakeFlood(accounts.getFirst());
+      case BYTE_AT_A_TIME -> FloodConnections.singleByteFlood(1);
+      case TINY_RECORDS -> FloodConnections.singleByteFlood(TINY_RECORDS_PER_PAUSE);
+      case REST_REQUESTS -> FloodConnections.httpRequestFlood();
+      case RECONNECT_STORM -> FloodConnections.reconnectFlood();
       case SLOW_REST -> FloodConnections.slowRequests(Victim::rest);
       case SLOW_ADMIN -> FloodConnections.slowRequests(Victim::admin);
-      case MUTATED_FRAMES -> FloodFrames.unsolicited(FloodMutations.of(samples(), target.seed()));
+      case MUTATED_FRAMES ->
+          FloodFrames.unsolicited(FloodMutations.of(sampleFrames(), target.seed()));
       case FUTURE_HEIGHT, FUTURE_ROUND, GARBAGE, EVIDENCE, ALL ->
-          session -> votes(kind, working, session.victim()).at(session);
+          session -> voteFlood(kind, working, session.victim()).run(session);
     };
   }
 
   /** Returns the attack of one connection on which a committee member sends batches of votes. */
-  private FloodAttack votes(FloodKind kind, ToLongFunction<ChainKind> working, Victim victim) {
+  private FloodAttack voteFlood(FloodKind kind, ToLongFunction<ChainKind> working, Victim victim) {
     long seed = target.seed() + victim.p2p().getPort();
     FloodSource source = new FloodSource(target.pair(), target.key(), working, seed);
-    return new FloodFrames(() -> source.next(kind), FrameKind.PONG, 0);
+    return new FloodFrames(() -> source.nextBatch(kind), FrameKind.PONG, 0);
   }
 
   /** Each burst continues with the kinds that the last one has not reached. */
-  private FloodAttack everyFrame(ToLongFunction<ChainKind> working) {
+  private FloodAttack everyFrameFlood(ToLongFunction<ChainKind> working) {
     if (everyFrame.isEmpty()) {
       everyFrame =
           Optional.of(
@@ -166,11 +171,11 @@ final class FloodAttacks {
     return governance.get();
   }
 
-  private static FloodAttack repeated(PeerMessage request, FrameKind answer) {
+  private static FloodAttack requestFlood(PeerMessage request, FrameKind answer) {
     return FloodFrames.requests(Collections.nCopies(REQUESTS, request), answer, 0);
   }
 
-  private static List<PeerMessage.BlocksRequest> blocks() {
+  private static List<PeerMessage.BlocksRequest> blockRequests() {
     return IntStream.range(0, REQUESTS)
         .mapToObj(
             i -> new PeerMessage.BlocksRequest(ChainKind.values()[i % 2], 1 + i / 2, MAX_BLOCKS))
@@ -178,7 +183,7 @@ final class FloodAttacks {
   }
 
   /** Returns one sample frame for most message kinds that an untrusted peer may send. */
-  private List<byte[]> samples() {
+  private List<byte[]> sampleFrames() {
     Hash hash = Sha256.tagged("adn/flood", Bytes.EMPTY);
     List<PeerMessage> small =
         List.of(
@@ -190,7 +195,8 @@ final class FloodAttacks {
             new GenesisMessage.CertificatesRequest(NetworkId.DEVNET, 0));
     FloodSource votes =
         new FloodSource(target.pair(), accounts.getFirst(), chain -> 7, target.seed());
-    return Stream.concat(small.stream().map(FloodBatch::frame), Stream.of(votes.futureRound()))
+    return Stream.concat(
+            small.stream().map(FloodBatch::encodeFrame), Stream.of(votes.futureRoundVote()))
         .toList();
   }
 }

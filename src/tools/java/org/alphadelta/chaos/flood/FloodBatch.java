@@ -30,7 +30,7 @@ record FloodBatch(byte[] bytes, int messages, int[] forged) {
    * forged.
    */
   static FloodBatch of(List<? extends PeerMessage> messages) {
-    return of(messages.stream().map(FloodBatch::frame), messages.size());
+    return of(messages.stream().map(FloodBatch::encodeFrame), messages.size());
   }
 
   /** Returns a batch of these bytes, which need not be valid frames. */
@@ -42,8 +42,9 @@ record FloodBatch(byte[] bytes, int messages, int[] forged) {
    * Returns a batch that consists of one message with {@code items} entries. The given signatures
    * in the message are randomized each time the batch is sent.
    */
-  static FloodBatch forging(PeerMessage message, int items, List<Signature> signatures) {
-    byte[] bytes = frame(message);
+  static FloodBatch withForgedSignatures(
+      PeerMessage message, int items, List<Signature> signatures) {
+    byte[] bytes = encodeFrame(message);
     int[] forged = new int[signatures.size()];
     for (int i = 0; i < forged.length; i++) {
       forged[i] = Bytes.indexOf(bytes, signatures.get(i).bytes().toArray());
@@ -52,12 +53,12 @@ record FloodBatch(byte[] bytes, int messages, int[] forged) {
     return new FloodBatch(bytes, items, forged);
   }
 
-  static byte[] frame(PeerMessage message) {
+  static byte[] encodeFrame(PeerMessage message) {
     return Frames.encode(message).toArray();
   }
 
   /** Returns the bytes to send next, with newly forged signatures. */
-  byte[] next() {
+  byte[] nextBytes() {
     if (forged.length == 0) {
       return bytes;
     }

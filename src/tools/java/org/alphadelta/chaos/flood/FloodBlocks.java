@@ -19,7 +19,7 @@ record FloodBlocks(FullBlocks chain) implements FloodAttack {
   private static final int MAX_BLOCKS = 50;
 
   @Override
-  public void at(AttackSession session) throws IOException, InterruptedException {
+  public void run(AttackSession session) throws IOException, InterruptedException {
     try (WireClient connection = session.handshake()) {
       long proposed = 0;
       while (session.isActive()) {
@@ -30,14 +30,14 @@ record FloodBlocks(FullBlocks chain) implements FloodAttack {
                   new PeerMessage.BlocksRequest(ChainKind.ALPHA, chain.nextHeight(), MAX_BLOCKS));
           case PeerMessage.BlocksResponse answer
               when answer.decode() instanceof Decoded.Ok<List<CommittedBlock>>(var blocks) ->
-              BlockBatch.split(blocks).forEach(chain::follow);
-          case PeerMessage.Pong pong -> session.handled(pong.nonce());
+              BlockBatch.split(blocks).forEach(chain::applyIfNext);
+          case PeerMessage.Pong pong -> session.recordHandled(pong.nonce());
           default -> {}
         }
         long next = chain.nextHeight();
         if (next > proposed) {
           proposed = next;
-          Optional<PeerMessage> due = chain.proposal();
+          Optional<PeerMessage> due = chain.tryBuildProposal();
           if (due.isPresent()) {
             connection.send(due.get());
             connection.send(new PeerMessage.Ping(FullBlocks.TRANSFERS));

@@ -47,16 +47,16 @@ public final class FloodBurst implements AutoCloseable {
 
   FloodBurst(FloodTarget target, List<Victim> victims, FloodKind kind, FloodAttack attack) {
     Wanted pair = new Wanted.Pair(target.pair());
-    for (Victim victim : victims.stream().filter(kind::reaches).toList()) {
+    for (Victim victim : victims.stream().filter(kind::canReach).toList()) {
       for (int i = 0; i < kind.untrustedPeers(); i++) {
         String from = "127.0.1." + (1 + sessions.size() % UNTRUSTED_ADDRESSES);
-        sessions.add(session(pair, victim, from, Optional.empty()));
+        sessions.add(createSession(pair, victim, from, Optional.empty()));
       }
       for (int i = 0; i < kind.members(); i++) {
-        sessions.add(session(pair, victim, "127.0.2.4", Optional.of(target.key())));
+        sessions.add(createSession(pair, victim, "127.0.2.4", Optional.of(target.key())));
       }
     }
-    sessions.forEach(session -> start(attack, session));
+    sessions.forEach(session -> startAttacker(attack, session));
   }
 
   /**
@@ -73,24 +73,24 @@ public final class FloodBurst implements AutoCloseable {
             target, victims, kind, new FloodAttacks(target, Optional.empty()).of(kind, working));
     Wanted genesis = new Wanted.Unknown(target.pair().network(), target.pair().generation());
     // A validator that waits for its turn to propose has nothing to count yet.
-    BooleanSupplier begun = () -> kind == FloodKind.FULL_BLOCKS || burst.handled() > 0;
+    BooleanSupplier begun = () -> kind == FloodKind.FULL_BLOCKS || burst.countHandled() > 0;
     for (Victim victim : victims.stream().filter(Victim::isLocal).toList()) {
-      AttackSession bystander = burst.session(genesis, victim, "127.0.3.1", Optional.empty());
+      AttackSession bystander = burst.createSession(genesis, victim, "127.0.3.1", Optional.empty());
       burst.sessions.add(bystander);
-      start(new Bystander(begun), bystander);
+      startAttacker(new Bystander(begun), bystander);
     }
     return burst;
   }
 
-  private static void start(FloodAttack attack, AttackSession session) {
+  private static void startAttacker(FloodAttack attack, AttackSession session) {
     Thread.ofPlatform()
         .daemon()
         .name("flood")
         .stackSize(STACK_BYTES)
-        .start(() -> attack(attack, session));
+        .start(() -> attackUntilClosed(attack, session));
   }
 
-  private AttackSession session(
+  private AttackSession createSession(
       Wanted pair, Victim victim, String from, Optional<Signer> validator) {
     var attacker =
         new AttackSession.Attacker(
@@ -98,11 +98,11 @@ public final class FloodBurst implements AutoCloseable {
     return new AttackSession(victim, pair, attacker, over, score);
   }
 
-  private static void attack(FloodAttack attack, AttackSession session) {
+  private static void attackUntilClosed(FloodAttack attack, AttackSession session) {
     try {
       while (session.isActive()) {
         try {
-          attack.at(session);
+          attack.run(session);
         } catch (IOException refused) {
           session.pause(RECONNECT_MILLIS);
         } finally {
@@ -115,7 +115,7 @@ public final class FloodBurst implements AutoCloseable {
   }
 
   /** Returns the number of messages or connections that the attacked nodes have handled so far. */
-  public long handled() {
+  public long countHandled() {
     return score.handled().get();
   }
 

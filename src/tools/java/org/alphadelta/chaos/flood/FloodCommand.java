@@ -142,18 +142,20 @@ public final class FloodCommand extends ToolCommand {
       }
       say("skipped: " + reason);
     }
-    List<FloodVerdict> verdicts = flood(kinds);
+    List<FloodVerdict> verdicts = runFloods(kinds);
     boolean paceRequired = pace == PaceMode.require;
     if (wantsJson()) {
-      print(FloodVerdict.json(verdicts, paceRequired));
+      print(FloodVerdict.toJson(verdicts, paceRequired));
     }
-    return verdicts.stream().allMatch(one -> one.ok(paceRequired)) ? ExitCode.DONE : ExitCode.NO;
+    return verdicts.stream().allMatch(one -> one.hasPassed(paceRequired))
+        ? ExitCode.DONE
+        : ExitCode.NO;
   }
 
   /**
    * Floods share a network, unless they need another setup or the last one has done lasting harm.
    */
-  private List<FloodVerdict> flood(List<FloodKind> kinds) throws IOException {
+  private List<FloodVerdict> runFloods(List<FloodKind> kinds) throws IOException {
     Path directory = homes.directory("adn-flood");
     say("homes and logs: " + directory);
     List<FloodVerdict> verdicts = new ArrayList<>();
@@ -169,21 +171,21 @@ public final class FloodCommand extends ToolCommand {
               FloodTrial.countAttacks(seconds))) {
         FloodTrial trial = new FloodTrial(network, setup);
         while (!left.isEmpty() && left.getFirst().network() == setup && trial.isHealthy()) {
-          verdicts.add(trial.flood(left.removeFirst(), seconds));
-          report(verdicts.getLast());
+          verdicts.add(trial.runFlood(left.removeFirst(), seconds));
+          printVerdict(verdicts.getLast());
         }
       }
     }
     return verdicts;
   }
 
-  private void report(FloodVerdict verdict) {
+  private void printVerdict(FloodVerdict verdict) {
     if (wantsJson()) {
-      say(verdict.text());
+      say(verdict.formatLine());
     } else {
-      print(verdict.text());
+      print(verdict.formatLine());
     }
-    Stream.concat(verdict.problems().stream(), verdict.pace().misses().stream())
+    Stream.concat(verdict.problems().stream(), verdict.pace().describeShortfalls().stream())
         .forEach(problem -> say(verdict.kind() + ": " + problem));
   }
 }

@@ -25,14 +25,16 @@ record FloodCompact(FloodTarget target, ToLongFunction<ChainKind> working) {
   private static final int TRANSFERS = 200;
 
   /** Sends compact blocks full of random ids, for the current and the next height. */
-  FloodAttack bodies() {
+  FloodAttack bodyFlood() {
     Random random = new Random(target.seed());
     return new FloodFrames(
-        () -> FloodBatch.of(List.of(body(0, random), body(1, random))), FrameKind.PONG, 0);
+        () -> FloodBatch.of(List.of(randomBody(0, random), randomBody(1, random))),
+        FrameKind.PONG,
+        0);
   }
 
-  private PeerMessage body(int above, Random random) {
-    Hash any = FloodStatements.anyHash(random);
+  private PeerMessage randomBody(int above, Random random) {
+    Hash any = FloodStatements.randomHash(random);
     long height = Math.max(1, working.applyAsLong(CHAIN)) + above;
     Header header =
         new Header(
@@ -58,7 +60,7 @@ record FloodCompact(FloodTarget target, ToLongFunction<ChainKind> working) {
   }
 
   /** Requests every transaction of a block that does not exist. */
-  FloodAttack requests() {
+  FloodAttack requestFlood() {
     byte[] all = new byte[BlockLimits.MAX_TRANSACTIONS / Byte.SIZE];
     Arrays.fill(all, (byte) 0xff);
     var request = new CompactMessage.MissingRequest(CHAIN, unknownBlock(), Bytes.of(all));
@@ -66,7 +68,7 @@ record FloodCompact(FloodTarget target, ToLongFunction<ChainKind> working) {
   }
 
   /** Supplies transactions for which nobody has asked. */
-  FloodAttack responses() {
+  FloodAttack responseFlood() {
     Signer key = target.key();
     var payload = new Payload.TransferPublic(key.publicKey(), 1);
     var transfer = target.sign(key, 0, payload);
@@ -77,6 +79,6 @@ record FloodCompact(FloodTarget target, ToLongFunction<ChainKind> working) {
   }
 
   private Hash unknownBlock() {
-    return FloodStatements.anyHash(new Random(target.seed()));
+    return FloodStatements.randomHash(new Random(target.seed()));
   }
 }

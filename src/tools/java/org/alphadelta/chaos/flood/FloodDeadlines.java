@@ -39,15 +39,15 @@ final class FloodDeadlines {
     return session -> {
       FrameKind kind = kinds[Math.floorMod(cursor.getAndIncrement(), kinds.length)];
       try (WireClient connection = session.handshake()) {
-        connection.write(FloodConnections.head(kind, CLAIMED_BYTES));
-        session.handled(1);
+        connection.write(FloodConnections.encodeFrameHeader(kind, CLAIMED_BYTES));
+        session.recordHandled(1);
         expectClose(
             session,
             "a frame that claims 1 GiB",
             () -> {
               for (int i = 0; i < MAX_PIECES; i++) {
                 connection.write(piece);
-                session.pace(PIECE);
+                session.throttle(PIECE);
               }
             });
       }
@@ -59,8 +59,9 @@ final class FloodDeadlines {
     return session -> {
       try (WireClient connection = session.handshake()) {
         connection.write(
-            FloodConnections.head(FrameKind.TRANSACTIONS, FrameKind.TRANSACTIONS.cap()));
-        session.handled(1);
+            FloodConnections.encodeFrameHeader(
+                FrameKind.TRANSACTIONS, FrameKind.TRANSACTIONS.maxBytes()));
+        session.recordHandled(1);
         expectClose(
             session,
             "a frame that never ends",
@@ -81,7 +82,7 @@ final class FloodDeadlines {
       try (Socket socket = session.connect(session.victim().p2p())) {
         socket.setSoTimeout(HANDSHAKE_MILLIS);
         socket.getOutputStream().write(hello, 0, hello.length / 2);
-        session.handled(1);
+        session.recordHandled(1);
         expectClose(session, "a handshake that never ends", () -> awaitClose(socket));
       }
     };
@@ -105,9 +106,9 @@ final class FloodDeadlines {
     try {
       abuse.run();
     } catch (IOException closed) {
-      session.defence(true, "closed a connection with " + what);
+      session.recordDefence(true, "closed a connection with " + what);
       throw closed;
     }
-    session.defence(false, "kept a connection with " + what + " open");
+    session.recordDefence(false, "kept a connection with " + what + " open");
   }
 }

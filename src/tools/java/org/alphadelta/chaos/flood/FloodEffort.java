@@ -21,7 +21,7 @@ final class FloodEffort {
   }
 
   /** Measures this process's CPU use from now until {@link Measured#close}. */
-  Measured burst() {
+  Measured startMeasuring() {
     long begin = System.nanoTime();
     long cpu = cpuNanos();
     return () -> {
@@ -31,7 +31,7 @@ final class FloodEffort {
   }
 
   /** Returns the average number of cores that the attackers used while attacking. */
-  private double share() {
+  private double averageCores() {
     return burstNanos == 0 ? 0 : (double) burstCpuNanos / burstNanos;
   }
 
@@ -39,17 +39,17 @@ final class FloodEffort {
    * Burns as much CPU as the attackers use on average during an attack, until the returned object
    * is closed.
    */
-  Measured idle() {
+  Measured startBurningCpu() {
     CountDownLatch over = new CountDownLatch(1);
-    Thread.ofPlatform().daemon().name("flood-idle").start(() -> spend(over));
+    Thread.ofPlatform().daemon().name("flood-idle").start(() -> burnCpu(over));
     return over::countDown;
   }
 
-  private void spend(CountDownLatch over) {
+  private void burnCpu(CountDownLatch over) {
     long begin = System.nanoTime();
     long cpu = cpuNanos();
     while (over.getCount() > 0) {
-      if (cpuNanos() - cpu >= share() * (System.nanoTime() - begin)) {
+      if (cpuNanos() - cpu >= averageCores() * (System.nanoTime() - begin)) {
         Uninterruptibles.sleepUninterruptibly(SLICE);
       }
     }

@@ -43,24 +43,24 @@ final class FloodEveryFrame implements FloodAttack {
     this.generator = generator;
     this.chain = chain;
     for (FrameKind kind : FrameKind.values()) {
-      int length = large(kind).length - Frames.LENGTH_BYTES;
+      int length = largestFrame(kind).length - Frames.LENGTH_BYTES;
       boolean refused =
-          new ExpectedFrames().refuse(Phase.FULL, PeerClass.MEMBER, kind, length).isPresent();
+          new ExpectedFrames().checkAllowed(Phase.FULL, PeerClass.MEMBER, kind, length).isPresent();
       (refused ? forbidden : allowed).add(kind);
     }
   }
 
   @Override
-  public void at(AttackSession session) throws IOException, InterruptedException {
+  public void run(AttackSession session) throws IOException, InterruptedException {
     if (proposers.merge(session.victim(), session, (old, next) -> old.isActive() ? old : next)
         == session) {
-      new FloodBlocks(chain).at(session);
+      new FloodBlocks(chain).run(session);
       return;
     }
     session.pause(5 * PAUSE_MILLIS); // the proposer gets its slot first
     try (WireClient connection = session.handshakeWithNewKey()) {
       if (!(connection.next() instanceof PeerMessage.Goodbye)) {
-        flood(connection, session);
+        sendGeneratedFrames(connection, session);
       }
     } finally {
       // Together, the sessions still dial three times as often as a victim allows.
@@ -68,51 +68,57 @@ final class FloodEveryFrame implements FloodAttack {
     }
   }
 
-  private void flood(WireClient connection, AttackSession session)
+  private void sendGeneratedFrames(WireClient connection, AttackSession session)
       throws IOException, InterruptedException {
     if (ThreadLocalRandom.current().nextBoolean()) {
-      Thread.ofPlatform().daemon().name("flood-reader").start(() -> answer(connection, session));
+      Thread.ofPlatform()
+          .daemon()
+          .name("flood-reader")
+          .start(() -> answerRequests(connection, session));
     }
     for (int kinds = ThreadLocalRandom.current().nextInt(KINDS_PER_CONNECTION + 1);
         kinds > 0;
         kinds--) {
-      FrameKind kind = next(allowed);
+      FrameKind kind = takeNextKind(allowed);
       for (int i = 0; i < BATCHES_PER_KIND; i++) {
-        send(connection, session, i % 2 == 0 ? generator.frame(kind, false) : large(kind));
+        sendBatch(
+            connection,
+            session,
+            i % 2 == 0 ? generator.generateFrame(kind, false) : largestFrame(kind));
       }
     }
-    send(connection, session, large(next(forbidden)));
+    sendBatch(connection, session, largestFrame(takeNextKind(forbidden)));
   }
 
-  private synchronized FrameKind next(Queue<FrameKind> kinds) {
+  private synchronized FrameKind takeNextKind(Queue<FrameKind> kinds) {
     FrameKind kind = kinds.remove();
     kinds.add(kind);
     return kind;
   }
 
-  private byte[] large(FrameKind kind) {
-    return large.computeIfAbsent(kind, first -> generator.frame(first, true));
+  private byte[] largestFrame(FrameKind kind) {
+    return large.computeIfAbsent(kind, first -> generator.generateFrame(first, true));
   }
 
-  private void send(WireClient connection, AttackSession session, byte[] frame)
+  private void sendBatch(WireClient connection, AttackSession session, byte[] frame)
       throws IOException, InterruptedException {
     int copies = Math.ceilDiv(MIN_BATCH_BYTES, frame.length);
     connection.write(FloodBatch.of(chain.requests()).bytes());
     connection.write(FloodBatch.of(Stream.generate(() -> frame).limit(copies), copies).bytes());
     connection.send(new PeerMessage.Ping(copies));
-    session.pace(frame.length);
+    session.throttle(frame.length);
     session.pause(PAUSE_MILLIS);
   }
 
   /** Answers each request of the victim with the largest response, which it now has to accept. */
-  private void answer(WireClient connection, AttackSession session) {
+  private void answerRequests(WireClient connection, AttackSession session) {
     try {
       while (true) {
-        FrameRead.Whole frame = connection.frame();
-        session.received(connection, FrameKind.VALUE_RESPONSE, frame);
+        FrameRead.Whole frame = connection.readFrame();
+        session.onFrame(connection, FrameKind.VALUE_RESPONSE, frame);
         for (FrameKind kind : FrameKind.values()) {
-          if (kind.question().equals(Optional.of(frame.kind()))) {
-            connection.write(large(kind));
+          if (kind.requestKind().equals(Optional.of(frame.kind()))) {
+            connection.write(largestFrame(kind));
           }
         }
       }

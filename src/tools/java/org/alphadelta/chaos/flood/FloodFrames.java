@@ -39,23 +39,24 @@ record FloodFrames(Supplier<FloodBatch> batches, FrameKind awaited, long readPau
   }
 
   @Override
-  public void at(AttackSession session) throws IOException, InterruptedException {
+  public void run(AttackSession session) throws IOException, InterruptedException {
     try (WireClient connection = session.handshake()) {
-      session.listen(connection, awaited, readPauseMillis);
+      session.startReader(connection, awaited, readPauseMillis);
       boolean written = false;
       try {
         while (session.isActive()) {
           FloodBatch batch = batches.get();
-          byte[] bytes = batch.next();
+          byte[] bytes = batch.nextBytes();
           connection.write(bytes);
           if (awaited == FrameKind.PONG) {
             connection.send(new PeerMessage.Ping(batch.messages()));
           }
           written = true;
-          session.pace(bytes.length);
+          session.throttle(bytes.length);
         }
       } catch (IOException refused) {
-        session.handled(written && session.isActive() && awaited != FrameKind.GOODBYE ? 1 : 0);
+        session.recordHandled(
+            written && session.isActive() && awaited != FrameKind.GOODBYE ? 1 : 0);
         throw refused;
       }
     }

@@ -108,7 +108,7 @@ final class FloodGovernance {
   }
 
   /** Returns a proposal in an honest validator's name that is valid except for its signature. */
-  SignedTransaction unsigned() {
+  SignedTransaction forgeProposal() {
     Transaction proposal =
         new Transaction(chain, attacked.impersonated(), 0, new Payload.SubmitProposal(valid));
     return SignedTransaction.sign(proposal, member);
@@ -118,7 +118,7 @@ final class FloodGovernance {
    * Returns the member's next valid proposal, its withdrawal, and a proposal with an invalid key.
    */
   Supplier<FloodBatch> proposals() {
-    return following(
+    return batchesFromNextSequence(
         next ->
             List.of(
                 sign(next, new Payload.SubmitProposal(valid)),
@@ -139,7 +139,7 @@ final class FloodGovernance {
     SignedTransaction proposal =
         attacked.sign(proposer, sequence, new Payload.SubmitProposal(valid));
     Hash id = valid.id(chain, proposer.publicKey(), sequence);
-    return following(
+    return batchesFromNextSequence(
         next -> {
           List<SignedTransaction> all = new ArrayList<>(List.of(proposal));
           for (long i = next; i < next + VOTES; i++) {
@@ -150,11 +150,12 @@ final class FloodGovernance {
   }
 
   /** Signs the transactions anew every few milliseconds, from the member's next sequence number. */
-  private Supplier<FloodBatch> following(LongFunction<List<SignedTransaction>> transactions) {
+  private Supplier<FloodBatch> batchesFromNextSequence(
+      LongFunction<List<SignedTransaction>> transactions) {
     return Suppliers.memoizeWithExpiration(
         () -> {
           List<SignedTransaction> signed = transactions.apply(attacked.nextSequence().getAsLong());
-          return FloodBatch.forging(
+          return FloodBatch.withForgedSignatures(
               new PeerMessage.TransactionGossip(signed), signed.size(), List.of());
         },
         Duration.ofMillis(FRESH_MILLIS));

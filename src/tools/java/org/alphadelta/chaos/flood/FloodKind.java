@@ -240,7 +240,7 @@ public enum FloodKind {
   }
 
   /** Returns whether the attacker knows the port that this flood attacks. */
-  boolean reaches(Victim victim) {
+  boolean canReach(Victim victim) {
     return attacksPublicPort()
         ? victim.rest().isPresent()
         : this != SLOW_ADMIN || victim.admin().isPresent();
@@ -268,7 +268,7 @@ public enum FloodKind {
    * together must handle. A lower rate fails the test, because the flood did not really reach the
    * nodes.
    */
-  int leastPerSecond() {
+  int minHandledPerSecond() {
     return leastPerSecond;
   }
 

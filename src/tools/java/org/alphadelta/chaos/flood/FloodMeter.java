@@ -66,7 +66,7 @@ final class FloodMeter implements ToLongFunction<ChainKind> {
    * Returns the sum of the Alpha and Delta heights at the monitored node, or NaN if that node does
    * not respond.
    */
-  double blocks() {
+  double readTotalHeight() {
     return observer
         .status()
         .map(s -> (double) height(s, ChainKind.ALPHA) + height(s, ChainKind.DELTA))
@@ -78,11 +78,11 @@ final class FloodMeter implements ToLongFunction<ChainKind> {
    * Returns NaN if the monitored node does not respond, so that every check of the block rate
    * fails.
    */
-  double pace(Duration time) {
-    double from = blocks();
+  double measureBlockRate(Duration time) {
+    double from = readTotalHeight();
     long begin = System.nanoTime();
     Waiting.until(time.plusSeconds(1), () -> System.nanoTime() - begin >= time.toNanos());
-    double to = blocks();
+    double to = readTotalHeight();
     return (to - from) * 1e9 / (System.nanoTime() - begin);
   }
 
@@ -90,7 +90,7 @@ final class FloodMeter implements ToLongFunction<ChainKind> {
    * Reads the current Alpha and Delta heights from one node, and returns whether every attacked
    * node exceeds both heights within {@link #CATCH_UP}.
    */
-  boolean bothChainsAdvance() {
+  boolean awaitProgressOnBothChains() {
     long alpha = observer.height(ChainKind.ALPHA);
     long delta = observer.height(ChainKind.DELTA);
     Predicate<LiveMember> advanced =
@@ -100,7 +100,7 @@ final class FloodMeter implements ToLongFunction<ChainKind> {
   }
 
   /** Returns the highest resident memory of any attacked node since {@link #resetPeaks}, in MiB. */
-  long resident() throws IOException {
+  long readPeakResidentMib() throws IOException {
     long most = 0;
     for (LiveMember victim : network.victims()) {
       most = Math.max(most, Memory.of(network.nodes().pid(victim)).mostMib());
@@ -122,7 +122,7 @@ final class FloodMeter implements ToLongFunction<ChainKind> {
   }
 
   /** Returns the largest number of evidence items that any attacked node holds. */
-  long evidence() {
+  long readMaxEvidenceCount() {
     return network.victims().stream()
         .mapToLong(v -> v.status().map(StatusJson::evidence).orElse(0))
         .max()
@@ -133,7 +133,7 @@ final class FloodMeter implements ToLongFunction<ChainKind> {
    * Calls {@code /readyz} and {@code adn status} on every attacked node and returns the slowest
    * call's duration in milliseconds. Adds failed calls to {@code problems}.
    */
-  long status(List<String> problems) {
+  long measureStatusMillis(List<String> problems) {
     long slowest = 0;
     for (LiveMember victim : network.victims()) {
       long begin = System.nanoTime();
@@ -165,8 +165,8 @@ final class FloodMeter implements ToLongFunction<ChainKind> {
    * Starts a new node without a genesis and returns the seconds until it has downloaded and
    * verified the genesis.
    */
-  double joiner(String name) throws IOException {
-    LiveMember joiner = network.nodes().newcomer(name);
+  double measureJoinSeconds(String name) throws IOException {
+    LiveMember joiner = network.nodes().createNewcomer(name);
     long begin = System.nanoTime();
     network.nodes().start(joiner);
     Waiting.until(

@@ -34,8 +34,8 @@ final class FloodMutations {
       List<byte[]> meaningful = new ArrayList<>();
       byte[] malformed = {0, 0, 0, 0};
       while (meaningful.size() < PER_BATCH) {
-        byte[] mutated = mutated(frames.get(random.nextInt(frames.size())), random);
-        if (decodes(mutated)) {
+        byte[] mutated = mutateBytes(frames.get(random.nextInt(frames.size())), random);
+        if (isDecodable(mutated)) {
           meaningful.add(mutated);
         } else {
           malformed = mutated;
@@ -53,7 +53,7 @@ final class FloodMutations {
    * Returns a copy of the frame with up to three bytes changed. The length prefix is left intact,
    * so that the receiver still finds the next frame.
    */
-  private static byte[] mutated(byte[] frame, Random random) {
+  private static byte[] mutateBytes(byte[] frame, Random random) {
     byte[] mutated = frame.clone();
     for (int i = 0; i <= random.nextInt(3); i++) {
       mutated[4 + random.nextInt(mutated.length - 4)] = (byte) random.nextInt();
@@ -61,7 +61,7 @@ final class FloodMutations {
     return mutated;
   }
 
-  private static boolean decodes(byte[] frame) {
+  private static boolean isDecodable(byte[] frame) {
     FrameReader reader = new FrameReader();
     reader.feed(Bytes.of(frame));
     return reader.next(Phase.FULL) instanceof FrameRead.Whole whole

@@ -46,7 +46,7 @@ final class FloodNetwork implements AutoCloseable {
       Path directory, int committee, long blockIntervalMillis, long seed, int attacksPerKind)
       throws IOException {
     List<KeyPair> accounts =
-        FloodTransactions.keys(seed, FloodTransactions.countAccountsFor(attacksPerKind));
+        FloodTransactions.deriveKeys(seed, FloodTransactions.countAccountsFor(attacksPerKind));
     // No pause between blocks or proposals slows the attacker down.
     List<String> timing = new ArrayList<>(LiveNetwork.withoutPause(blockIntervalMillis));
     timing.addAll(List.of("--resubmission-pause", "0"));
@@ -58,7 +58,7 @@ final class FloodNetwork implements AutoCloseable {
       attacker = nodes.members().getLast().validatorKeys();
       played = Optional.empty();
     } else {
-      List<KeyPair> others = FloodTransactions.keys(~seed, committee - 1);
+      List<KeyPair> others = FloodTransactions.deriveKeys(~seed, committee - 1);
       attacker = others.getFirst();
       List<KeyPair> funded = Stream.concat(accounts.stream(), Stream.of(attacker)).toList();
       nodes = PlayedCommittee.found(directory, funded, others, timing);
@@ -73,7 +73,7 @@ final class FloodNetwork implements AutoCloseable {
             nodes.genesis(),
             attacker,
             victims().getFirst().key(),
-            () -> nextSequence(attacker),
+            () -> readNextSequence(attacker),
             seed);
     var prepared =
         new FloodAttacks.Prepared(
@@ -99,7 +99,7 @@ final class FloodNetwork implements AutoCloseable {
   }
 
   /** Returns a sentence for each node that has exited. Throws if a played member has failed. */
-  List<String> exited() {
+  List<String> describeExitedNodes() {
     played.ifPresent(PlayedCommittee::requireSound);
     return nodes.members().stream()
         .filter(node -> nodes.exitCode(node).isPresent())
@@ -108,16 +108,16 @@ final class FloodNetwork implements AutoCloseable {
   }
 
   /** Starts one period of a flood against the victims. */
-  FloodBurst burst(FloodKind kind, FloodAttack attack) {
+  FloodBurst startBurst(FloodKind kind, FloodAttack attack) {
     return new FloodBurst(target, victims().stream().map(Victim::of).toList(), kind, attack);
   }
 
   /** See {@link FloodAttacks#of}. */
-  FloodAttack attack(FloodKind kind, ToLongFunction<ChainKind> working) {
+  FloodAttack createAttack(FloodKind kind, ToLongFunction<ChainKind> working) {
     return attacks.of(kind, working);
   }
 
-  private long nextSequence(KeyPair attacker) {
+  private long readNextSequence(KeyPair attacker) {
     String accounts = "/network/program/credits.alpha/mapping/" + Mappings.ACCOUNT;
     return victims()
         .getFirst()

@@ -49,7 +49,7 @@ final class FloodSlots implements FloodAttack {
   }
 
   @Override
-  public void at(AttackSession session) throws IOException, InterruptedException {
+  public void run(AttackSession session) throws IOException, InterruptedException {
     Map<Integer, Held> held = new HashMap<>();
     for (int round = 0; session.isActive(); round++) {
       for (int number = 0; number < CONNECTIONS; number++) {
@@ -75,8 +75,8 @@ final class FloodSlots implements FloodAttack {
             InetAddresses.forString("127.0." + (4 + number % ADDRESSES) + ".1"),
             sentry,
             new Wanted.Unknown(target.pair().network(), number));
-    session.handled(1);
-    return new Held(connection, session.listen(connection, FrameKind.PONG, 0));
+    session.recordHandled(1);
+    return new Held(connection, session.startReader(connection, FrameKind.PONG, 0));
   }
 
   private SignedEndpoint signRecord() {

@@ -52,13 +52,13 @@ final class FloodSource {
   }
 
   /** Returns the next batch of encoded frames for the attacker to send in this kind of flood. */
-  FloodBatch next(FloodKind kind) {
+  FloodBatch nextBatch(FloodKind kind) {
     return switch (kind) {
-      case FUTURE_HEIGHT -> futureHeights();
-      case FUTURE_ROUND -> batch(this::futureRound);
+      case FUTURE_HEIGHT -> futureHeightVotes();
+      case FUTURE_ROUND -> batch(this::futureRoundVote);
       case GARBAGE -> garbage();
-      case EVIDENCE -> batch(this::twice);
-      case ALL -> next(any());
+      case EVIDENCE -> batch(this::conflictingVotes);
+      case ALL -> nextBatch(randomKind());
       default ->
           throw new IllegalArgumentException(
               "the flood kind " + kind + " does not consist of votes");
@@ -69,7 +69,7 @@ final class FloodSource {
    * Picks the kind of the next batch in a flood that mixes several kinds. {@link FloodKind#GARBAGE}
    * is picked rarely, because it makes the node disconnect the attacker.
    */
-  private FloodKind any() {
+  private FloodKind randomKind() {
     if (random.nextInt(GARBAGE_IN) == 0) {
       return FloodKind.GARBAGE;
     }
@@ -80,10 +80,10 @@ final class FloodSource {
     return FloodBatch.of(Stream.generate(maker).limit(BATCH), BATCH);
   }
 
-  private FloodBatch futureHeights() {
+  private FloodBatch futureHeightVotes() {
     if (ready.isEmpty()) {
       for (int i = 0; i < READY_MADE; i++) {
-        ChainKind kind = anyChain();
+        ChainKind kind = randomChain();
         long above = working.applyAsLong(kind) + 1;
         long height =
             switch (i % 4) {
@@ -92,25 +92,25 @@ final class FloodSource {
               case 2 -> Long.MAX_VALUE - random.nextInt(1_000);
               default -> above + (random.nextLong() >>> 2);
             };
-        ready.add(signed(kind, height, random.nextInt(3)));
+        ready.add(signedVote(kind, height, random.nextInt(3)));
       }
     }
     return batch(() -> ready.get(random.nextInt(ready.size())));
   }
 
   /** Returns one signed vote as an encoded frame. */
-  byte[] futureRound() {
-    ChainKind kind = anyChain();
+  byte[] futureRoundVote() {
+    ChainKind kind = randomChain();
     int round = random.nextBoolean() ? random.nextInt(MAX_ROUND) : random.nextInt(20);
-    return signed(kind, height(kind), round);
+    return signedVote(kind, height(kind), round);
   }
 
   /** Returns two conflicting votes, which count as one message. */
-  private byte[] twice() {
-    ChainKind kind = anyChain();
+  private byte[] conflictingVotes() {
+    ChainKind kind = randomChain();
     long height = height(kind);
     int round = random.nextInt(ROUNDS_WITH_DOUBLES);
-    return Bytes.concat(signed(kind, height, round), signed(kind, height, round));
+    return Bytes.concat(signedVote(kind, height, round), signedVote(kind, height, round));
   }
 
   private FloodBatch garbage() {
@@ -119,17 +119,17 @@ final class FloodSource {
       random.nextBytes(noise);
       return FloodBatch.of(Stream.of(noise), 1);
     }
-    return FloodBatch.of(Stream.generate(this::forged).limit(BATCH), BATCH + 1);
+    return FloodBatch.of(Stream.generate(this::forgedVote).limit(BATCH), BATCH + 1);
   }
 
-  private byte[] forged() {
-    ChainKind kind = anyChain();
+  private byte[] forgedVote() {
+    ChainKind kind = randomChain();
     byte[] signature = new byte[Signature.LENGTH];
     random.nextBytes(signature);
-    return frame(kind, new SignedVote(vote(height(kind), 0), Signature.of(signature)));
+    return encodeFrame(kind, new SignedVote(randomVote(height(kind), 0), Signature.of(signature)));
   }
 
-  private ChainKind anyChain() {
+  private ChainKind randomChain() {
     return random.nextBoolean() ? ChainKind.ALPHA : ChainKind.DELTA;
   }
 
@@ -137,19 +137,19 @@ final class FloodSource {
     return Math.max(1, working.applyAsLong(kind));
   }
 
-  private Vote vote(long height, int round) {
-    Optional<Hash> value = Optional.of(FloodStatements.anyHash(random));
+  private Vote randomVote(long height, int round) {
+    Optional<Hash> value = Optional.of(FloodStatements.randomHash(random));
     VoteType type = random.nextBoolean() ? VoteType.PREVOTE : VoteType.PRECOMMIT;
     return new Vote(type, height, round, value, key.publicKey());
   }
 
-  private byte[] signed(ChainKind kind, long height, int round) {
-    Vote vote = vote(height, round);
-    return frame(kind, new SignedVote(vote, key.sign(vote.signingBytes(pair.chain(kind)))));
+  private byte[] signedVote(ChainKind kind, long height, int round) {
+    Vote vote = randomVote(height, round);
+    return encodeFrame(kind, new SignedVote(vote, key.sign(vote.signingBytes(pair.chain(kind)))));
   }
 
-  private static byte[] frame(ChainKind kind, SignedVote vote) {
-    return FloodBatch.frame(
+  private static byte[] encodeFrame(ChainKind kind, SignedVote vote) {
+    return FloodBatch.encodeFrame(
         new PeerMessage.ConsensusFrame(kind, new ConsensusMessage.VoteMessage(vote)));
   }
 }

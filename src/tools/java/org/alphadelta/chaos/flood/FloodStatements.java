@@ -43,10 +43,10 @@ record FloodStatements(GenesisPairId pair, List<KeyPair> untrustedPeers, Random 
     List<FloodBatch> all = new ArrayList<>();
     for (List<KeyPair> some : Lists.partition(untrustedPeers, PER_FRAME)) {
       GenesisMessage.Endpoints valid = endpoints(some, 1);
-      all.add(FloodBatch.forging(valid, some.size(), List.of()));
+      all.add(FloodBatch.withForgedSignatures(valid, some.size(), List.of()));
       GenesisMessage.Endpoints newer = endpoints(some, Long.MAX_VALUE);
       all.add(
-          FloodBatch.forging(
+          FloodBatch.withForgedSignatures(
               newer,
               some.size(),
               newer.endpoints().stream().map(SignedEndpoint::signature).toList()));
@@ -77,12 +77,12 @@ record FloodStatements(GenesisPairId pair, List<KeyPair> untrustedPeers, Random 
       PublicKey author = random.nextBoolean() ? governor : untrusted.publicKey();
       // A node skips an attestation that it knows, so each names a new pair.
       var other =
-          new GenesisPairId(pair.network(), pair.generation(), anyHash(random), pair.delta());
+          new GenesisPairId(pair.network(), pair.generation(), randomHash(random), pair.delta());
       Attestation attestation = new Attestation(other, author);
       all.add(new SignedAttestation(attestation, untrusted.sign(attestation.signingBytes())));
     }
     return List.of(
-        FloodBatch.forging(
+        FloodBatch.withForgedSignatures(
             new GenesisMessage.Attestations(all),
             all.size(),
             all.stream().map(SignedAttestation::signature).toList()));
@@ -98,10 +98,11 @@ record FloodStatements(GenesisPairId pair, List<KeyPair> untrustedPeers, Random 
       for (int above = 0; above < 4; above++) {
         long height = working.applyAsLong(kind) + above;
         int round = random.nextInt(3);
-        Hash id = anyHash(random);
+        Hash id = randomHash(random);
         byte[] body = new byte[BODY_BYTES];
         random.nextBytes(body);
-        PeerMessage message = proposal(pair.chain(kind), author, height, round, id, Bytes.of(body));
+        PeerMessage message =
+            signProposal(pair.chain(kind), author, height, round, id, Bytes.of(body));
         all.add(FloodBatch.of(List.of(message)));
       }
     }
@@ -109,7 +110,7 @@ record FloodStatements(GenesisPairId pair, List<KeyPair> untrustedPeers, Random 
   }
 
   /** Signs a proposal of a new block, whose {@code id} need not match its {@code body}. */
-  static PeerMessage proposal(
+  static PeerMessage signProposal(
       ChainId chain, Signer key, long height, int round, Hash id, Bytes body) {
     BlockProposal value = new BlockProposal(height, round, id, Optional.empty(), key.publicKey());
     var signed = new SignedProposal(value, key.sign(value.signingBytes(chain)), Optional.empty());
@@ -117,7 +118,7 @@ record FloodStatements(GenesisPairId pair, List<KeyPair> untrustedPeers, Random 
         chain.kind(), new ConsensusMessage.ProposalMessage(signed, Optional.of(body)));
   }
 
-  static Hash anyHash(Random random) {
+  static Hash randomHash(Random random) {
     byte[] hash = new byte[Hash.LENGTH];
     random.nextBytes(hash);
     return Hash.of(hash);

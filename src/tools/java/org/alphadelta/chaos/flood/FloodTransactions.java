@@ -65,7 +65,7 @@ final class FloodTransactions {
   }
 
   /** Returns keys that are derived when they are first used. */
-  static List<KeyPair> keys(long seed, int count) {
+  static List<KeyPair> deriveKeys(long seed, int count) {
     Random random = new Random(seed);
     List<Supplier<KeyPair>> accounts = new ArrayList<>();
     for (int i = 0; i < count; i++) {
@@ -76,18 +76,18 @@ final class FloodTransactions {
     return Lists.transform(accounts, Supplier::get);
   }
 
-  private KeyPair next() {
+  private KeyPair takeNextAccount() {
     return accounts.get(used++ % accounts.size());
   }
 
   /** Returns transfers that are valid except for their signatures. */
   List<FloodBatch> badSignatures() {
-    return batches(transfers(next(), 0, Limits.MAX_GOSSIPED_TRANSACTIONS), true);
+    return toBatches(signTransfers(takeNextAccount(), 0, Limits.MAX_GOSSIPED_TRANSACTIONS), true);
   }
 
   /** Returns a body for the batch route, in which each transfer costs a signature check. */
   Bytes forgedBatch() {
-    Signer from = funded ? next() : target.key();
+    Signer from = funded ? takeNextAccount() : target.key();
     long sequence = funded ? 0 : target.nextSequence().getAsLong();
     Payload payment = new Payload.TransferPublic(accounts.getFirst().publicKey(), 1);
     var forged =
@@ -99,58 +99,61 @@ final class FloodTransactions {
 
   /** Returns bodies for the batch route, each of which is valid once the one before it is final. */
   Supplier<Bytes> validBatches() {
-    KeyPair from = next();
+    KeyPair from = takeNextAccount();
     AtomicLong sequence = new AtomicLong();
-    return () -> BatchBody.encode(transfers(from, sequence.getAndAdd(VALID_BATCH), VALID_BATCH));
+    return () ->
+        BatchBody.encode(signTransfers(from, sequence.getAndAdd(VALID_BATCH), VALID_BATCH));
   }
 
   /** Returns a body for the batch route, in which each transfer costs the lookup of an account. */
   Bytes unfundedBatch() {
     return BatchBody.encode(
-        keys(target.seed() + 1, BatchBody.MAX_TRANSACTIONS).stream()
-            .map(from -> transfers(from, 0, 1).getFirst())
+        deriveKeys(target.seed() + 1, BatchBody.MAX_TRANSACTIONS).stream()
+            .map(from -> signTransfers(from, 0, 1).getFirst())
             .toList());
   }
 
   /** Returns valid transfers from one account, in sequence order. */
-  List<FloodBatch> oneQueue() {
-    return batches(transfers(next(), 0, QUEUE), false);
+  List<FloodBatch> oneAccountQueue() {
+    return toBatches(signTransfers(takeNextAccount(), 0, QUEUE), false);
   }
 
   /** Returns valid transfers that are spread over many accounts. */
   List<FloodBatch> manyAccounts() {
     List<SignedTransaction> all = new ArrayList<>();
     for (int i = 0; i < SENDERS; i++) {
-      all.addAll(transfers(next(), 0, QUEUE / SENDERS));
+      all.addAll(signTransfers(takeNextAccount(), 0, QUEUE / SENDERS));
     }
-    return batches(all, false);
+    return toBatches(all, false);
   }
 
   /** Returns correctly signed transfers whose sequence numbers are too high ever to apply. */
-  List<FloodBatch> future() {
-    return batches(transfers(next(), FAR, QUEUE), false);
+  List<FloodBatch> futureSequences() {
+    return toBatches(signTransfers(takeNextAccount(), FAR, QUEUE), false);
   }
 
-  private List<SignedTransaction> transfers(KeyPair from, long first, int count) {
+  private List<SignedTransaction> signTransfers(KeyPair from, long first, int count) {
     Payload payment = new Payload.TransferPublic(accounts.getFirst().publicKey(), 1);
     return IntStream.range(0, count).mapToObj(i -> target.sign(from, first + i, payment)).toList();
   }
 
-  private List<FloodBatch> batches(List<SignedTransaction> transfers, boolean forged) {
+  private List<FloodBatch> toBatches(List<SignedTransaction> transfers, boolean forged) {
     List<FloodBatch> batches = new ArrayList<>();
     if (!funded) {
-      batches.add(FloodBatch.of(PeerMessage.TransactionGossip.batches(funding(transfers))));
+      batches.add(FloodBatch.of(PeerMessage.TransactionGossip.batches(signFundingFor(transfers))));
     }
     for (PeerMessage.TransactionGossip gossip : PeerMessage.TransactionGossip.batches(transfers)) {
       List<Signature> signatures =
           gossip.transactions().stream().map(SignedTransaction::signature).toList();
-      batches.add(FloodBatch.forging(gossip, signatures.size(), forged ? signatures : List.of()));
+      batches.add(
+          FloodBatch.withForgedSignatures(
+              gossip, signatures.size(), forged ? signatures : List.of()));
     }
     return batches;
   }
 
   /** Returns the attacker's transfers that give each sender just enough for these transfers. */
-  private List<SignedTransaction> funding(List<SignedTransaction> transfers) {
+  private List<SignedTransaction> signFundingFor(List<SignedTransaction> transfers) {
     long each =
         LongMath.saturatedAdd(1, target.genesis().alpha().parameters().chain().fee(0, true));
     Map<PublicKey, Long> costs = new TreeMap<>();

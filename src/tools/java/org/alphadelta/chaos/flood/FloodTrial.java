@@ -49,16 +49,16 @@ final class FloodTrial {
         Waiting.until(
             TIMEOUT,
             () ->
-                (meter.blocks() >= FIRST_BLOCKS && meter.bothChainsAdvance())
-                    || !network.exited().isEmpty());
-    List<String> exited = network.exited();
+                (meter.readTotalHeight() >= FIRST_BLOCKS && meter.awaitProgressOnBothChains())
+                    || !network.describeExitedNodes().isEmpty());
+    List<String> exited = network.describeExitedNodes();
     if (!begun || !exited.isEmpty()) {
       throw new OperatorError(
           ExitCode.FAILURE,
           "The network has not decided its first blocks. See the logs. "
               + String.join("; ", exited));
     }
-    this.reference = meter.pace(RECOVERY_STEP);
+    this.reference = meter.measureBlockRate(RECOVERY_STEP);
   }
 
   /**
@@ -73,7 +73,7 @@ final class FloodTrial {
    * Runs one kind of flood against the network, and measures the block rate under the flood for
    * {@code seconds}.
    */
-  FloodVerdict flood(FloodKind kind, int seconds) throws IOException {
+  FloodVerdict runFlood(FloodKind kind, int seconds) throws IOException {
     FloodEffort effort = new FloodEffort();
     List<String> problems = new ArrayList<>();
     meter.resetPeaks();
@@ -81,31 +81,31 @@ final class FloodTrial {
     long handled;
     double joiner;
     long status;
-    try (FloodBurst flood = network.burst(kind, network.attack(kind, meter));
-        FloodEffort.Measured measured = effort.burst()) {
-      joiner = meter.joiner("joiner-" + kind);
-      status = meter.status(problems);
-      handled = flood.handled();
+    try (FloodBurst flood = network.startBurst(kind, network.createAttack(kind, meter));
+        FloodEffort.Measured measured = effort.startMeasuring()) {
+      joiner = meter.measureJoinSeconds("joiner-" + kind);
+      status = meter.measureStatusMillis(problems);
+      handled = flood.countHandled();
       flood.defences().stream()
           .filter(defence -> !defence.held())
           .forEach(defence -> problems.add(defence.node() + " " + defence.detail()));
     }
     Paces paces = new Paces(0, 0, 0);
     double flooded = (System.nanoTime() - begin) / 1e9;
-    if (network.exited().isEmpty()) {
-      paces = paces(kind, seconds, effort);
+    if (network.describeExitedNodes().isEmpty()) {
+      paces = measureBlockRates(kind, seconds, effort);
       handled += paces.handled();
       flooded += seconds;
     }
-    double after = after(paces.before());
-    inspect(kind, after, problems);
+    double after = measureRecoveryRate(paces.before());
+    checkLastingHarm(kind, after, problems);
     return new FloodVerdict(
         kind,
         network.victims().size(),
         flooded,
         handled,
         new FloodVerdict.Pace(reference, paces.before(), paces.during(), after),
-        meter.resident(),
+        meter.readPeakResidentMib(),
         joiner,
         status,
         problems);
@@ -124,21 +124,21 @@ final class FloodTrial {
 
   private record Paces(double before, double during, long handled) {}
 
-  private Paces paces(FloodKind kind, int seconds, FloodEffort effort) {
+  private Paces measureBlockRates(FloodKind kind, int seconds, FloodEffort effort) {
     int bursts = countMeasuredBursts(seconds);
     Duration burst = Duration.ofSeconds(seconds).dividedBy(bursts);
     double before = 0;
     double during = 0;
     long handled = 0;
     for (int i = 0; i < bursts; i++) {
-      FloodAttack attack = network.attack(kind, meter);
-      try (FloodEffort.Measured idle = effort.idle()) {
-        before += meter.pace(burst) / bursts;
+      FloodAttack attack = network.createAttack(kind, meter);
+      try (FloodEffort.Measured idle = effort.startBurningCpu()) {
+        before += meter.measureBlockRate(burst) / bursts;
       }
-      try (FloodBurst flood = network.burst(kind, attack);
-          FloodEffort.Measured measured = effort.burst()) {
-        during += meter.pace(burst) / bursts;
-        handled += flood.handled();
+      try (FloodBurst flood = network.startBurst(kind, attack);
+          FloodEffort.Measured measured = effort.startMeasuring()) {
+        during += meter.measureBlockRate(burst) / bursts;
+        handled += flood.countHandled();
       }
     }
     return new Paces(before, during, handled);
@@ -148,11 +148,11 @@ final class FloodTrial {
    * Measures the block rate after a flood, and returns the best rate seen. Measuring stops when the
    * rate is close to the earlier rate {@code before}, or when {@link #RECOVERY} has passed.
    */
-  private double after(double before) {
+  private double measureRecoveryRate(double before) {
     long begin = System.nanoTime();
     double pace = 0;
     do {
-      pace = Math.max(pace, meter.pace(RECOVERY_STEP));
+      pace = Math.max(pace, meter.measureBlockRate(RECOVERY_STEP));
     } while (pace < FloodVerdict.MIN_AFTER * before
         && System.nanoTime() - begin + RECOVERY_STEP.toNanos() <= RECOVERY.toNanos());
     return pace;
@@ -162,15 +162,15 @@ final class FloodTrial {
    * Checks that the flood did no lasting harm: no node exited, both chains advance, and no node
    * holds too many items of double-signing evidence. Adds each failure to {@code problems}.
    */
-  private void inspect(FloodKind kind, double after, List<String> problems) {
-    List<String> exited = network.exited();
+  private void checkLastingHarm(FloodKind kind, double after, List<String> problems) {
+    List<String> exited = network.describeExitedNodes();
     problems.addAll(exited);
 
-    boolean together = exited.isEmpty() && meter.bothChainsAdvance();
+    boolean together = exited.isEmpty() && meter.awaitProgressOnBothChains();
     if (!together) {
       problems.add("a victim does not decide new blocks on both chains after the flood");
     }
-    long evidence = meter.evidence();
+    long evidence = meter.readMaxEvidenceCount();
     if (kind == FloodKind.EVIDENCE && evidence == 0) {
       problems.add("no victim recorded evidence of the conflicting votes");
     }

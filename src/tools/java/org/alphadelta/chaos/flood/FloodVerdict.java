@@ -44,53 +44,61 @@ public record FloodVerdict(
    */
   public record Pace(double initial, double before, double during, double after) {
     /** Returns one error line for each block rate that is below its required minimum. */
-    public List<String> misses() {
+    public List<String> describeShortfalls() {
       List<String> misses = new ArrayList<>();
-      compare(misses, "before", before, MIN_DURING * initial);
-      compare(misses, "during", during, MIN_DURING * before);
-      compare(misses, "after", after, MIN_AFTER * before);
+      addProblemIfBelow(misses, "before", before, MIN_DURING * initial);
+      addProblemIfBelow(misses, "during", during, MIN_DURING * before);
+      addProblemIfBelow(misses, "after", after, MIN_AFTER * before);
       return misses;
     }
 
-    private static void compare(List<String> misses, String name, double found, double least) {
-      expect(misses, found >= least, name, found, "at least " + hundredths(least) + " blocks/s");
+    private static void addProblemIfBelow(
+        List<String> misses, String name, double found, double least) {
+      addProblemUnless(
+          misses,
+          found >= least,
+          name,
+          found,
+          "at least " + roundToHundredths(least) + " blocks/s");
     }
   }
 
   public FloodVerdict {
     List<String> all = new ArrayList<>(problems);
-    double least = kind.leastPerSecond() * floodedSeconds * victims / FloodNetwork.REAL_VICTIMS;
-    expect(all, handled >= least, "handled", handled, "at least " + Math.round(least));
-    expect(all, pace.before() > 0, "before", pace.before(), "more than 0 blocks/s");
-    expect(all, pace.during() > 0, "during", pace.during(), "more than 0 blocks/s");
-    expect(all, pace.after() > 0, "after", pace.after(), "more than 0 blocks/s");
+    double least =
+        kind.minHandledPerSecond() * floodedSeconds * victims / FloodNetwork.REAL_VICTIMS;
+    addProblemUnless(all, handled >= least, "handled", handled, "at least " + Math.round(least));
+    addProblemUnless(all, pace.before() > 0, "before", pace.before(), "more than 0 blocks/s");
+    addProblemUnless(all, pace.during() > 0, "during", pace.during(), "more than 0 blocks/s");
+    addProblemUnless(all, pace.after() > 0, "after", pace.after(), "more than 0 blocks/s");
     boolean fits = residentMib > 0 && residentMib < MAX_MIB;
-    expect(all, fits, "resident_mb", residentMib, "less than " + MAX_MIB);
+    addProblemUnless(all, fits, "resident_mb", residentMib, "less than " + MAX_MIB);
     boolean joined = joinerSeconds < MAX_JOINER_SECONDS;
-    expect(all, joined, "joiner_seconds", joinerSeconds, "less than " + MAX_JOINER_SECONDS);
+    addProblemUnless(
+        all, joined, "joiner_seconds", joinerSeconds, "less than " + MAX_JOINER_SECONDS);
     boolean answered = statusMillis < MAX_STATUS_MILLIS;
-    expect(all, answered, "status_ms", statusMillis, "less than " + MAX_STATUS_MILLIS);
+    addProblemUnless(all, answered, "status_ms", statusMillis, "less than " + MAX_STATUS_MILLIS);
     problems = List.copyOf(all);
   }
 
-  private static void expect(
+  private static void addProblemUnless(
       List<String> problems, boolean holds, String name, Number found, String expected) {
     if (!holds) {
       problems.add(name + ": found " + found + ", expected " + expected);
     }
   }
 
-  boolean ok(boolean paceRequired) {
-    return problems.isEmpty() && (!paceRequired || pace.misses().isEmpty());
+  boolean hasPassed(boolean paceRequired) {
+    return problems.isEmpty() && (!paceRequired || pace.describeShortfalls().isEmpty());
   }
 
-  String text() {
+  String formatLine() {
     return String.format(
         Locale.ROOT,
         "%-26s %-6s %8d handled; blocks/s %5.1f before, %5.1f during, %5.1f after;"
             + " %3d MiB; joined in %4.1f s; status in %d ms",
         kind,
-        ok(true) ? "passed" : ok(false) ? "slow" : "FAILED",
+        hasPassed(true) ? "passed" : hasPassed(false) ? "slow" : "FAILED",
         handled,
         pace.before(),
         pace.during(),
@@ -101,8 +109,9 @@ public record FloodVerdict(
   }
 
   /** Returns the JSON report, with one entry per flood. */
-  static String json(List<FloodVerdict> verdicts, boolean paceRequired) {
-    return Json.write(Map.of("kinds", Json.list(verdicts, v -> v.report(paceRequired)))).utf8();
+  static String toJson(List<FloodVerdict> verdicts, boolean paceRequired) {
+    return Json.write(Map.of("kinds", Json.mapList(verdicts, v -> v.toReport(paceRequired))))
+        .utf8();
   }
 
   private record Report(
@@ -117,21 +126,21 @@ public record FloodVerdict(
       @Numeric long statusMs,
       boolean paceOk) {}
 
-  private Report report(boolean paceRequired) {
+  private Report toReport(boolean paceRequired) {
     return new Report(
         kind,
-        ok(paceRequired),
+        hasPassed(paceRequired),
         handled,
-        hundredths(pace.before()),
-        hundredths(pace.during()),
-        hundredths(pace.after()),
+        roundToHundredths(pace.before()),
+        roundToHundredths(pace.during()),
+        roundToHundredths(pace.after()),
         residentMib,
-        hundredths(joinerSeconds),
+        roundToHundredths(joinerSeconds),
         statusMillis,
-        pace.misses().isEmpty());
+        pace.describeShortfalls().isEmpty());
   }
 
-  private static double hundredths(double value) {
+  private static double roundToHundredths(double value) {
     return Math.round(value * 100) / 100.0;
   }
 }

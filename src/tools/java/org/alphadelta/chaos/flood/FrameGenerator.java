@@ -73,25 +73,25 @@ final class FrameGenerator {
     this.pair = target.pair();
     this.file = file;
     this.random = new Random(target.seed());
-    Stream.concat(records(WireMessage.class), records(ConsensusMessage.class))
+    Stream.concat(recordTypes(WireMessage.class), recordTypes(ConsensusMessage.class))
         .filter(type -> type != PeerMessage.ConsensusFrame.class)
-        .forEach(type -> types.put(message(type).frameKind(), type));
+        .forEach(type -> types.put(generateMessage(type).frameKind(), type));
   }
 
-  private static Stream<Class<?>> records(Class<?> type) {
+  private static Stream<Class<?>> recordTypes(Class<?> type) {
     return type.isRecord()
         ? Stream.of(type)
-        : Stream.of(type.getPermittedSubclasses()).flatMap(FrameGenerator::records);
+        : Stream.of(type.getPermittedSubclasses()).flatMap(FrameGenerator::recordTypes);
   }
 
   /** Returns a frame. A {@code large} one is filled as far as its kind allows. */
-  synchronized byte[] frame(FrameKind kind, boolean large) {
-    chain = any(List.of(ChainKind.values()));
+  synchronized byte[] generateFrame(FrameKind kind, boolean large) {
+    chain = pickRandom(List.of(ChainKind.values()));
     height = Math.max(1, working.applyAsLong(chain)) + random.nextInt(2);
-    for (int size = large ? Math.max(0, kind.cap() - 2 * Codec.SMALL_BYTES) : 0; ; size /= 2) {
+    for (int size = large ? Math.max(0, kind.maxBytes() - 2 * Codec.SMALL_BYTES) : 0; ; size /= 2) {
       room = size;
       try {
-        return Frames.encode(message(Objects.requireNonNull(types.get(kind)))).toArray();
+        return Frames.encode(generateMessage(Objects.requireNonNull(types.get(kind)))).toArray();
       } catch (IllegalStateException tooLarge) {
         if (size == 0) {
           throw tooLarge;
@@ -100,14 +100,14 @@ final class FrameGenerator {
     }
   }
 
-  private WireMessage message(Class<?> type) {
-    Object value = value(type, "");
+  private WireMessage generateMessage(Class<?> type) {
+    Object value = generateValue(type, "");
     return value instanceof ConsensusMessage inner
         ? new PeerMessage.ConsensusFrame(chain, inner)
         : (WireMessage) value;
   }
 
-  private Object value(Class<?> type, String name) {
+  private Object generateValue(Class<?> type, String name) {
     if (type == long.class || type == Long.class) {
       return name.equals("height")
           ? height
@@ -115,13 +115,13 @@ final class FrameGenerator {
               ? height << 16 | random.nextInt(1 << 16)
               : 1L + random.nextInt(16);
     } else if (type == int.class || type == Integer.class) {
-      return any(List.of(0, 0, 1, 2, 50));
+      return pickRandom(List.of(0, 0, 1, 2, 50));
     } else if (type == PublicKey.class) {
       return name.equals("target")
-          ? any(target.genesis().committee().keys())
+          ? pickRandom(target.genesis().committee().keys())
           : target.key().publicKey();
     } else if (type == Bytes.class) {
-      return Bytes.of(new byte[room > 0 ? takeRoom() : any(List.of(0, 8, 16, 32))]);
+      return Bytes.of(new byte[room > 0 ? takeRoom() : pickRandom(List.of(0, 8, 16, 32))]);
     }
     Object[] known = {
       chain,
@@ -130,7 +130,7 @@ final class FrameGenerator {
       pair.chain(chain),
       file,
       "flood",
-      FloodStatements.anyHash(random),
+      FloodStatements.randomHash(random),
       Signature.of(new byte[Signature.LENGTH]),
       new ListenAddress("127.0.1.1", 9),
       random.nextBoolean()
@@ -138,10 +138,14 @@ final class FrameGenerator {
     return Stream.of(known)
         .filter(Primitives.wrap(type)::isInstance)
         .findFirst()
-        .orElseGet(() -> type.isEnum() ? any(List.of(type.getEnumConstants())) : signed(type));
+        .orElseGet(
+            () ->
+                type.isEnum()
+                    ? pickRandom(List.of(type.getEnumConstants()))
+                    : generateComposite(type));
   }
 
-  private Object signed(Class<?> type) {
+  private Object generateComposite(Class<?> type) {
     Signer key = target.key();
     ChainId id = pair.chain(chain);
     if (type == SignedTransaction.class) {
@@ -149,22 +153,22 @@ final class FrameGenerator {
       return SignedTransaction.sign(
           new Transaction(id, key.publicKey(), random.nextInt(16), transfer), key);
     } else if (type == SignedEndpoint.class) {
-      return SignedEndpoint.sign(draw(Endpoint.class), key);
+      return SignedEndpoint.sign(generateRecord(Endpoint.class), key);
     } else if (type == AncestorQuery.class) {
       return new AncestorQuery(
-          id, 1, new BlockId(Math.max(2, height - 2), FloodStatements.anyHash(random)));
+          id, 1, new BlockId(Math.max(2, height - 2), FloodStatements.randomHash(random)));
     } else if (type == SignedVote.class) {
-      Vote vote = draw(Vote.class);
+      Vote vote = generateRecord(Vote.class);
       return new SignedVote(vote, key.sign(vote.signingBytes(id)));
     } else if (type == SignedProposal.class) {
-      BlockProposal proposal = draw(BlockProposal.class);
+      BlockProposal proposal = generateRecord(BlockProposal.class);
       return new SignedProposal(proposal, key.sign(proposal.signingBytes(id)), Optional.empty());
     }
     checkState(type.isRecord() || type.isSealed(), "cannot generate a %s", type);
-    return draw(any(records(type).toList()));
+    return generateRecord(pickRandom(recordTypes(type).toList()));
   }
 
-  private <T> T draw(Class<T> type) {
+  private <T> T generateRecord(Class<T> type) {
     RecordComponent[] components = type.getRecordComponents();
     int before = room;
     for (int i = 0; i < MAX_DRAWS; i++) {
@@ -172,7 +176,7 @@ final class FrameGenerator {
       try {
         return type.getConstructor(
                 Stream.of(components).map(RecordComponent::getType).toArray(Class<?>[]::new))
-            .newInstance(Stream.of(components).map(this::component).toArray());
+            .newInstance(Stream.of(components).map(this::generateComponent).toArray());
       } catch (InvocationTargetException refused) {
         // These values break a rule of the record, so draw others.
       } catch (ReflectiveOperationException e) {
@@ -182,20 +186,20 @@ final class FrameGenerator {
     throw new IllegalStateException("no generated values fit " + type);
   }
 
-  private Object component(RecordComponent component) {
+  private Object generateComponent(RecordComponent component) {
     if (!(component.getGenericType() instanceof ParameterizedType container)) {
-      return value(component.getType(), component.getName());
+      return generateValue(component.getType(), component.getName());
     }
     Class<?> element = (Class<?>) container.getActualTypeArguments()[0];
     if (component.getType() == Optional.class) {
       return (element == Bytes.class || element == Hash.class || element == BlockId.class)
               && random.nextBoolean()
-          ? Optional.of(value(element, ""))
+          ? Optional.of(generateValue(element, ""))
           : Optional.empty();
     }
     int size = element == Bytes.class ? 0 : takeRoom();
     try {
-      Object one = value(element, "");
+      Object one = generateValue(element, "");
       int each =
           8 + (one instanceof Canonical encoded ? encoded.canonical().length() : Hash.LENGTH);
       int count =
@@ -213,7 +217,7 @@ final class FrameGenerator {
     return all;
   }
 
-  private <T> T any(List<T> choices) {
+  private <T> T pickRandom(List<T> choices) {
     return choices.get(random.nextInt(choices.size()));
   }
 }

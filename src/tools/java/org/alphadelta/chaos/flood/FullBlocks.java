@@ -65,7 +65,7 @@ final class FullBlocks {
     this.head = ChainHead.genesis(origin);
     this.alpha = new StoredAlphaView(origin, store);
     store.initialize(origin);
-    this.transfers = sign();
+    this.transfers = signTransfers();
   }
 
   synchronized long nextHeight() {
@@ -76,15 +76,15 @@ final class FullBlocks {
    * Applies the block to the attacker's copy of the chain if the block has the next height. Other
    * blocks are ignored.
    */
-  synchronized void follow(BlockBatch batch) {
+  synchronized void applyIfNext(BlockBatch batch) {
     if (batch.first().height() != head.nextHeight()
         || !(Ledger.apply(head, batch, alpha, TRUSTING) instanceof LedgerStep.Applied applied)) {
       return;
     }
     head = applied.storeIn(store);
     proposal = Optional.empty();
-    if (areStale()) {
-      transfers = sign(); // sign ahead for the member's next proposal
+    if (areTransfersStale()) {
+      transfers = signTransfers(); // sign ahead for the member's next proposal
     }
   }
 
@@ -92,14 +92,14 @@ final class FullBlocks {
    * Returns a proposal with a block of maximum size for the next height, or empty if the attacker
    * is not the proposer of round 0.
    */
-  synchronized Optional<PeerMessage> proposal() {
+  synchronized Optional<PeerMessage> tryBuildProposal() {
     PublicKey proposer = Proposers.ROTATING.proposer(head.nextHeight(), 0, head.committee());
     if (proposal.isEmpty() && proposer.equals(author.publicKey())) {
-      transfers = areStale() ? sign() : transfers;
+      transfers = areTransfersStale() ? signTransfers() : transfers;
       proposal =
           BlockBuilder.build(head, alpha, author.publicKey(), 0, transfers, TRUSTING)
                   instanceof BuiltBlock.Built built
-              ? Optional.of(message(built.block()))
+              ? Optional.of(signProposalAndUpdateRequests(built.block()))
               : Optional.empty();
     }
     return proposal;
@@ -110,7 +110,7 @@ final class FullBlocks {
     return requests;
   }
 
-  private PeerMessage message(Block block) {
+  private PeerMessage signProposalAndUpdateRequests(Block block) {
     BitSet all = new BitSet();
     all.set(0, TRANSFERS);
     requests =
@@ -121,16 +121,16 @@ final class FullBlocks {
                 ChainKind.ALPHA, block.hash(), Bytes.of(all.toByteArray())),
             new PeerMessage.BlocksRequest(ChainKind.ALPHA, block.height(), 1));
 
-    return FloodStatements.proposal(
+    return FloodStatements.signProposal(
         head.chain(), author, block.height(), 0, block.hash(), block.canonical());
   }
 
-  private boolean areStale() {
+  private boolean areTransfersStale() {
     return transfers.getFirst().transaction().sequence()
         != head.state().account(author.publicKey()).nextSequence();
   }
 
-  private List<SignedTransaction> sign() {
+  private List<SignedTransaction> signTransfers() {
     long first = head.state().account(author.publicKey()).nextSequence();
     List<SignedTransaction> all = new ArrayList<>();
     for (int i = 0; i < TRANSFERS; i++) {

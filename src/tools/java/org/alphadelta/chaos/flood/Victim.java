@@ -20,12 +20,12 @@ public record Victim(
   static Victim of(LiveMember node) {
     return new Victim(
         node.name(),
-        local(node.p2pPort()),
-        Optional.of(local(node.restPort())),
-        Optional.of(local(node.adminPort())));
+        loopbackAddress(node.p2pPort()),
+        Optional.of(loopbackAddress(node.restPort())),
+        Optional.of(loopbackAddress(node.adminPort())));
   }
 
-  private static InetSocketAddress local(int port) {
+  private static InetSocketAddress loopbackAddress(int port) {
     return new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
   }
 

@@ -32,15 +32,15 @@ final class EarlierLines {
   private long characters;
 
   /** Returns the fields of the next line. */
-  ObjectNode write(Event event) {
-    ObjectNode line = HistoryJson.named(event);
+  ObjectNode encodeNext(Event event) {
+    ObjectNode line = HistoryJson.objectWithEventName(event);
     if (event instanceof Event.MessageDelivered(Event.MessageSent sent)
         && sent.equals(messages.get(sent.id()))) {
       Transmission message = sent.transmission();
       return line.put(SENT_ID, sent.id()).put("from", message.from()).put("to", message.to());
     }
     remember(event);
-    line.setAll(HistoryJson.fields(event));
+    line.setAll(HistoryJson.toJson(event));
     for (JsonNode holder : line.findParents(BYTES)) {
       String body = holder.path(BYTES).asText();
       if (body.length() > INLINE_CHARACTERS && holder instanceof ObjectNode value) {
@@ -61,24 +61,24 @@ final class EarlierLines {
    *
    * @throws IllegalArgumentException if a field is malformed, or refers to a missing line
    */
-  Event read(ObjectNode line) {
+  Event decodeNext(ObjectNode line) {
     if (line.has(SENT_ID)) {
-      return new Event.MessageDelivered(earlier(messages, line.path(SENT_ID).asLong()));
+      return new Event.MessageDelivered(requireKnown(messages, line.path(SENT_ID).asLong()));
     }
     for (JsonNode holder : line.findParents(SHA256)) {
       String name = holder.path(SHA256).asText();
       if (holder.has(BYTES)) {
         remember(name, holder.path(BYTES).asText());
       } else {
-        ((ObjectNode) holder).put(BYTES, earlier(bodies, name));
+        ((ObjectNode) holder).put(BYTES, requireKnown(bodies, name));
       }
     }
-    Event event = HistoryJson.event(line);
+    Event event = HistoryJson.toEvent(line);
     remember(event);
     return event;
   }
 
-  private static <K, V> V earlier(SequencedMap<K, V> known, K key) {
+  private static <K, V> V requireKnown(SequencedMap<K, V> known, K key) {
     V value = known.get(key);
     if (value == null) {
       throw new IllegalArgumentException("it refers to a missing line");

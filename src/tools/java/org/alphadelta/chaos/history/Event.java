@@ -216,7 +216,7 @@ public sealed interface Event {
 
   /**
    * A validator has asked on chain to rotate to a key that the roster lacks. See {@link
-   * Roster#after}.
+   * Roster#afterEvent}.
    */
   record KeyAdded(String node, PublicKey key) implements Event {}
 

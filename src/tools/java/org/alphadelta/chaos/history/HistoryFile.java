@@ -53,7 +53,7 @@ public final class HistoryFile {
               .objectNode()
               .put("index", entry.index())
               .put("millis", entry.millis());
-      line.setAll(earlier.write(entry.event()));
+      line.setAll(earlier.encodeNext(entry.event()));
       try {
         out.write(line.put(DIGEST, digest(line)).toString());
         out.write('\n');
@@ -73,7 +73,7 @@ public final class HistoryFile {
   }
 
   /** Creates or replaces the file. */
-  public static Writer writer(Path file) {
+  public static Writer openWriter(Path file) {
     try {
       return new Writer(
           new BufferedWriter(new OutputStreamWriter(Files.newOutputStream(file), UTF_8)));
@@ -98,7 +98,7 @@ public final class HistoryFile {
       for (String text = in.readLine(); text != null; text = in.readLine()) {
         number++;
         if (!text.isBlank()) {
-          Entry entry = entry(earlier, text, number, nextIndex, millis);
+          Entry entry = parseEntry(earlier, text, number, nextIndex, millis);
           nextIndex = entry.index() + 1;
           millis = entry.millis();
           reader.accept(entry);
@@ -110,7 +110,7 @@ public final class HistoryFile {
   }
 
   /** Reads one line. If it is damaged, the entry has the given index and time. */
-  private static Entry entry(
+  private static Entry parseEntry(
       EarlierLines earlier, String text, long number, long index, long millis) throws IOException {
     Optional<ObjectNode> parsed = HistoryJson.parse(text);
     if (parsed.filter(json -> json.has(DIGEST) || json.has(HistoryJson.EVENT)).isEmpty()) {
@@ -121,7 +121,7 @@ public final class HistoryFile {
     line.remove(DIGEST);
     boolean intact = claimed.equals(digest(line));
     try {
-      Event event = earlier.read(line);
+      Event event = earlier.decodeNext(line);
       return intact
           ? new Entry(line.path("index").asLong(), line.path("millis").asLong(), event)
           : new Entry(index, millis, new Event.LineAltered(number, Optional.of(event)));

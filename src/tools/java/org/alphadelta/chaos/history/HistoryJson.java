@@ -67,7 +67,7 @@ public final class HistoryJson {
                   .streamReadConstraints(
                       StreamReadConstraints.builder().maxStringLength(Integer.MAX_VALUE).build())
                   .build())
-          .addModules(values(), new Jdk8Module())
+          .addModules(createValueModule(), new Jdk8Module())
           .registerSubtypes(Claim.class.getPermittedSubclasses())
           .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
           .enumNamingStrategy(EnumNamingStrategies.KEBAB_CASE)
@@ -82,27 +82,27 @@ public final class HistoryJson {
   private HistoryJson() {}
 
   /** Returns an event as one line, for passing it between processes. */
-  public static String write(Event event) {
-    return named(event).setAll(fields(event)).toString();
+  public static String encode(Event event) {
+    return objectWithEventName(event).setAll(toJson(event)).toString();
   }
 
   /**
-   * Reads the output of {@link #write}.
+   * Reads the output of {@link #encode}.
    *
    * @throws IllegalArgumentException if the text is malformed
    */
-  public static Event read(String text) {
-    return event(parse(text).orElseThrow(() -> new IllegalArgumentException("not JSON")));
+  public static Event decode(String text) {
+    return toEvent(parse(text).orElseThrow(() -> new IllegalArgumentException("not JSON")));
   }
 
   /** Returns the components of an event or a result. */
-  public static ObjectNode fields(Object value) {
+  public static ObjectNode toJson(Object value) {
     return MAPPER.valueToTree(value);
   }
 
   /** Returns an object that has only the name of an event. */
-  static ObjectNode named(Event event) {
-    return object().put(EVENT, EVENTS.inverse().get(event.getClass()));
+  static ObjectNode objectWithEventName(Event event) {
+    return newObject().put(EVENT, EVENTS.inverse().get(event.getClass()));
   }
 
   /** Returns a JSON object, whose strings may have any length, or empty for any other text. */
@@ -116,7 +116,7 @@ public final class HistoryJson {
     }
   }
 
-  static Event event(ObjectNode line) {
+  static Event toEvent(ObjectNode line) {
     Class<?> type = EVENTS.get(line.path(EVENT).asText());
     if (type == null) {
       throw new IllegalArgumentException("it names no known event");
@@ -126,7 +126,7 @@ public final class HistoryJson {
           line.path("number").asInt(), Optional.ofNullable(line.path("failure").textValue()));
     }
     if (type == Event.HealthReported.class && !line.has("blamed")) { // written by 0.2.0
-      return event(line.deepCopy().set("blamed", line.arrayNode()));
+      return toEvent(line.deepCopy().set("blamed", line.arrayNode()));
     }
     if (type == Event.JournalRead.class) {
       for (JsonNode missed : line.findParents("cause")) { // written by 0.3.0
@@ -140,12 +140,16 @@ public final class HistoryJson {
     }
   }
 
-  private static SimpleModule values() {
+  private static SimpleModule createValueModule() {
     SimpleModule module = new SimpleModule();
-    add(module, Hash.class, Hash::hex, json -> Hash.ofHex(json.asText()));
-    add(module, PublicKey.class, PublicKey::hex, json -> PublicKey.ofHex(json.asText()));
-    add(module, Transmission.class, HistoryJson::describe, HistoryJson::transmission);
-    encoded(
+    registerType(module, Hash.class, Hash::hex, json -> Hash.ofHex(json.asText()));
+    registerType(module, PublicKey.class, PublicKey::hex, json -> PublicKey.ofHex(json.asText()));
+    registerType(
+        module,
+        Transmission.class,
+        HistoryJson::encodeTransmission,
+        HistoryJson::decodeTransmission);
+    registerCodec(
         module,
         Block.class,
         Block.CODEC,
@@ -153,27 +157,27 @@ public final class HistoryJson {
             json.put("height", block.height())
                 .put("hash", block.hash().hex())
                 .put("transactions", block.transactions().size()));
-    encoded(
+    registerCodec(
         module,
         CommitCertificate.class,
         CommitCertificate.CODEC,
         (commit, json) -> json.put("round", commit.round()));
-    encoded(
+    registerCodec(
         module,
         Evidence.class,
         Evidence.CODEC,
         (evidence, json) -> json.put("height", evidence.height()).put("round", evidence.round()));
-    encoded(
+    registerCodec(
         module,
         GenesisPair.class,
         GenesisPair.CODEC,
         (pair, json) -> json.put("id", pair.id().toString()));
-    encoded(
+    registerCodec(
         module,
         OwnMessage.class,
         OwnMessage.CODEC,
         (signed, json) -> json.put("position", signed.position().toString()));
-    encoded(
+    registerCodec(
         module,
         SignedTransaction.class,
         SignedTransaction.CODEC,
@@ -181,9 +185,9 @@ public final class HistoryJson {
     return module;
   }
 
-  private static ObjectNode describe(Transmission sent) {
+  private static ObjectNode encodeTransmission(Transmission sent) {
     ObjectNode json =
-        object()
+        newObject()
             .put("from", sent.from())
             .put("to", sent.to())
             .put("pair", sent.pair().label())
@@ -198,29 +202,29 @@ public final class HistoryJson {
     return withBytes(json, new Envelope(sent.message()).canonical());
   }
 
-  private static Transmission transmission(JsonNode json) {
+  private static Transmission decodeTransmission(JsonNode json) {
     FrameKind frame = FrameKind.valueOf(json.path("frame").asText());
     return new Transmission(
         json.path("from").asText(),
         json.path("to").asText(),
         Labeled.of(PairName.class, json.path("pair").asText()).orElseThrow(),
-        (PeerMessage) Envelope.decode(frame, bytes(json)).orThrow());
+        (PeerMessage) Envelope.decode(frame, decodeBytes(json)).orThrow());
   }
 
-  private static <T> void encoded(
+  private static <T> void registerCodec(
       SimpleModule module, Class<T> type, Codec<T> codec, BiConsumer<T, ObjectNode> summary) {
-    add(
+    registerType(
         module,
         type,
         value -> {
-          ObjectNode json = object();
+          ObjectNode json = newObject();
           summary.accept(value, json);
           return withBytes(json, codec.encode(value));
         },
-        json -> codec.decode(bytes(json)).orThrow());
+        json -> codec.decode(decodeBytes(json)).orThrow());
   }
 
-  private static <T> void add(
+  private static <T> void registerType(
       SimpleModule module, Class<T> type, Function<T, Object> write, Function<JsonNode, T> read) {
     module.addSerializer(
         type,
@@ -245,11 +249,11 @@ public final class HistoryJson {
     return json.put(BYTES, Base64.getEncoder().encodeToString(bytes.toArray()));
   }
 
-  private static Bytes bytes(JsonNode json) {
+  private static Bytes decodeBytes(JsonNode json) {
     return Bytes.of(Base64.getDecoder().decode(json.path(BYTES).asText()));
   }
 
-  private static ObjectNode object() {
+  private static ObjectNode newObject() {
     return JsonNodeFactory.instance.objectNode();
   }
 }

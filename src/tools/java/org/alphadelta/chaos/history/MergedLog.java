@@ -53,7 +53,7 @@ public record MergedLog(List<Line> lines) {
   }
 
   /** Reads {@code logs/} in a run's directory. Without the runner's log, the result is empty. */
-  public static MergedLog of(Path run) throws IOException {
+  public static MergedLog readAll(Path run) throws IOException {
     Path logs = run.resolve("logs");
     Path runner = logs.resolve(RUNNER + ".log");
     if (!Files.exists(runner)) {
@@ -63,7 +63,7 @@ public record MergedLog(List<Line> lines) {
     try (BufferedReader in = open(runner)) {
       zero =
           in.lines()
-              .flatMap(text -> stamped(RUNNER, text, 0).stream())
+              .flatMap(text -> parseLine(RUNNER, text, 0).stream())
               .reduce((one, later) -> one.text().equals(CLOCK_STARTED) ? one : later)
               .map(Line::millis)
               .orElse(0L);
@@ -71,28 +71,28 @@ public record MergedLog(List<Line> lines) {
     List<Line> lines = new ArrayList<>();
     try (Stream<Path> files = Files.list(logs)) {
       for (Path file : files.filter(one -> one.toString().endsWith(".log")).sorted().toList()) {
-        lines.addAll(read(file, zero));
+        lines.addAll(readLines(file, zero));
       }
     }
     return new MergedLog(lines.stream().sorted(Comparator.comparingLong(Line::millis)).toList());
   }
 
   /** A line without a time, such as the JVM's own, gets the time of the line before it. */
-  private static Collection<Line> read(Path file, long zero) throws IOException {
+  private static Collection<Line> readLines(Path file, long zero) throws IOException {
     String source = MoreFiles.getNameWithoutExtension(file);
     Queue<Line> lines = EvictingQueue.create(MAX_LINES_PER_LOG);
     long millis;
     try (BufferedReader in = open(file)) {
       millis =
           in.lines()
-              .flatMap(text -> stamped(source, text, zero).stream())
+              .flatMap(text -> parseLine(source, text, zero).stream())
               .findFirst()
               .map(Line::millis)
               .orElse(0L);
     }
     try (BufferedReader in = open(file)) {
       for (String text = in.readLine(); text != null; text = in.readLine()) {
-        Line line = stamped(source, text, zero).orElse(new Line(millis, source, "", text));
+        Line line = parseLine(source, text, zero).orElse(new Line(millis, source, "", text));
         millis = line.millis();
         lines.add(line);
       }
@@ -106,7 +106,7 @@ public record MergedLog(List<Line> lines) {
         new InputStreamReader(Files.newInputStream(file), StandardCharsets.UTF_8));
   }
 
-  private static Optional<Line> stamped(String source, String text, long zero) {
+  private static Optional<Line> parseLine(String source, String text, long zero) {
     Matcher parts = STAMPED.matcher(text);
     if (!parts.matches()) {
       return Optional.empty();

@@ -57,9 +57,9 @@ public final class ObservedLife {
     return keys;
   }
 
-  /** Takes each event of the history. Blocks count only through {@link #advance}. */
-  public void follow(Event event) {
-    roster = roster.after(event);
+  /** Takes each event of the history. Blocks count only through {@link #onBlock}. */
+  public void onEvent(Event event) {
+    roster = roster.afterEvent(event);
     switch (event) {
       case Event.OperationStarted(int number) -> {
         current =
@@ -74,7 +74,7 @@ public final class ObservedLife {
       // A history of 0.2.0 has no event for the place of a late follower.
       case Event.OperationEnded ended when ended.outcome() == OperationOutcome.DONE ->
           current
-              .filter(one -> one.asks(Request.Follow.class))
+              .filter(one -> one.hasRequest(Request.Follow.class))
               .ifPresent(one -> stage = stage.afterFollowing(one.node(), stage.pair()));
       case Event.GenesisCreated(PairName name, GenesisPair genesis) -> onGenesis(name, genesis);
       default -> {}
@@ -86,38 +86,40 @@ public final class ObservedLife {
     Optional<Request.Restart> restart = current.flatMap(one -> one.request(Request.Restart.class));
     if (name == PairName.SOURCE) {
       keys = genesis.committee();
-    } else if (restart.isPresent() && genesis.alpha().parameters().restart().isPresent()) {
+    } else if (restart.isPresent() && genesis.alpha().parameters().relaunch().isPresent()) {
       stage = stage.afterRestart(restart.get().founders());
-      seat(genesis.committee());
+      installCommittee(genesis.committee());
     }
-    publishProposals();
+    updateStageProposals();
   }
 
   /** Takes the next final block of a chain. */
-  public void advance(ChainName chain, Block block) {
+  public void onBlock(ChainName chain, Block block) {
     if (chain != ChainName.of(stage.pair(), ChainKind.ALPHA)) {
       return;
     }
     Header header = block.header();
-    block.transactions().forEach(signed -> note(signed.transaction(), header.height()));
+    block
+        .transactions()
+        .forEach(signed -> recordTransaction(signed.transaction(), header.height()));
     if (header.upgrade().isPresent()) {
       header
           .upgrade()
           .map(open::get)
           .filter(any -> stage.pair().next().isPresent())
-          .ifPresent(this::split);
+          .ifPresent(this::applyUpgrade);
     } else if (!header.committee().equals(header.nextCommittee())) {
       asked.stream()
-          .flatMap(change -> applied(change).stream())
+          .flatMap(change -> findResultingCommittee(change).stream())
           .filter(next -> next.hash().equals(header.nextCommittee()))
           .findFirst()
-          .ifPresent(this::seat);
+          .ifPresent(this::installCommittee);
     }
     open.values().removeIf(one -> one.terms().activationHeight() <= header.height());
-    publishProposals();
+    updateStageProposals();
   }
 
-  private void note(Transaction sent, long height) {
+  private void recordTransaction(Transaction sent, long height) {
     if (sent.payload() instanceof Payload.ProposeChange(ValidatorChange change)) {
       asked.add(change);
     } else if (sent.payload() instanceof Payload.SubmitProposal(ProposalTerms terms)) {
@@ -140,10 +142,11 @@ public final class ObservedLife {
   }
 
   /** Returns empty if a change no longer fits the committee. */
-  private Optional<Committee> applied(ValidatorChange change) {
+  private Optional<Committee> findResultingCommittee(ValidatorChange change) {
     try {
       return Optional.of(
-              change.naming(key -> roster.find(key).map(node -> node.keyIn(keys)).orElse(key)))
+              change.mapMemberKey(
+                  key -> roster.find(key).map(node -> node.keyIn(keys)).orElse(key)))
           .filter(one -> one.member().stream().allMatch(keys::contains))
           .map(one -> one.applyTo(keys));
     } catch (IllegalArgumentException outdated) {
@@ -152,7 +155,7 @@ public final class ObservedLife {
   }
 
   /** A proposal ends with the committee in which it was made. */
-  private void seat(Committee next) {
+  private void installCommittee(Committee next) {
     keys = next;
     stage = stage.afterChange(names(Role.GOVERNOR), names(Role.PUBLIC));
     open.clear();
@@ -165,12 +168,12 @@ public final class ObservedLife {
         .toList();
   }
 
-  private void split(Stage.Proposal upgrade) {
+  private void applyUpgrade(Stage.Proposal upgrade) {
     stage = stage.afterSplit(upgrade.terms().targetNetwork(), upgrade.yes());
-    seat(upgrade.terms().successor());
+    installCommittee(upgrade.terms().successor());
   }
 
-  private void publishProposals() {
+  private void updateStageProposals() {
     Optional<Hash> next =
         stage.pair().next().map(geneses::get).map(genesis -> genesis.alpha().hash());
     stage =

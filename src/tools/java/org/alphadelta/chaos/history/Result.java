@@ -175,7 +175,7 @@ public record Result(
   }
 
   /** Returns this result with a diagnosis, unless it is valid. */
-  public Result with(Optional<Diagnosis> found) {
+  public Result withDiagnosis(Optional<Diagnosis> found) {
     return new Result(
         verdict,
         summary,
@@ -189,7 +189,7 @@ public record Result(
   }
 
   /** Returns the violated properties, the most serious first. */
-  public List<PropertyResult> violated() {
+  public List<PropertyResult> violatedProperties() {
     return properties.stream().filter(property -> property.verdict() == Verdict.INVALID).toList();
   }
 
@@ -201,8 +201,8 @@ public record Result(
         .toList();
   }
 
-  public long violations(String property) {
-    return violated().stream()
+  public long countViolations(String property) {
+    return violatedProperties().stream()
         .filter(one -> one.name().equals(property))
         .mapToLong(one -> one.findings().size())
         .sum();

@@ -41,7 +41,7 @@ public record Roster(List<Node> nodes) {
       this(name, part, List.of(key), byzantine);
     }
 
-    private Node with(PublicKey next) {
+    private Node withKey(PublicKey next) {
       return new Node(
           name, part, Stream.concat(keys.stream(), Stream.of(next)).toList(), byzantine);
     }
@@ -79,7 +79,7 @@ public record Roster(List<Node> nodes) {
    * Returns the keys of a node or client in both modes. They depend only on the name, so validators
    * propose in the same order in every run. Anybody can derive them.
    */
-  public static KeyPair keysOf(String name) {
+  public static KeyPair deriveKeys(String name) {
     return KeyPair.ofSeed(Sha256.tagged("sim/key", Bytes.utf8(name)).bytes());
   }
 
@@ -87,11 +87,11 @@ public record Roster(List<Node> nodes) {
    * Returns the roster that holds after an event. A new key belongs to all machines of its
    * validator.
    */
-  public Roster after(Event event) {
+  public Roster afterEvent(Event event) {
     if (event instanceof Event.KeyAdded(String name, PublicKey key)) {
       PublicKey first = find(name).orElseThrow().key();
       return new Roster(
-          nodes.stream().map(node -> node.key().equals(first) ? node.with(key) : node).toList());
+          nodes.stream().map(node -> node.key().equals(first) ? node.withKey(key) : node).toList());
     }
     return event instanceof Event.RunStarted started ? started.roster() : this;
   }

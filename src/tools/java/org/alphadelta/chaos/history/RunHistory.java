@@ -27,7 +27,7 @@ public final class RunHistory {
   }
 
   /** Sets the source of the entries' times. Until then, the time is 0. */
-  public void timeBy(Scheduler scheduler) {
+  public void setClock(Scheduler scheduler) {
     clock = scheduler::nowMillis;
   }
 

@@ -9,5 +9,5 @@ public interface Scheduler {
   long nowMillis();
 
   /** Runs an action after this many milliseconds. It never runs before this call returns. */
-  void after(long millis, Runnable action);
+  void schedule(long millis, Runnable action);
 }

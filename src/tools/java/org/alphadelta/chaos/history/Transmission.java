@@ -61,7 +61,7 @@ public record Transmission(String from, String to, PairName pair, PeerMessage me
   }
 
   /** Returns another message on the same connection. */
-  public Transmission carrying(PeerMessage other) {
+  public Transmission withMessage(PeerMessage other) {
     return new Transmission(from, to, pair, other);
   }
 }

@@ -85,6 +85,6 @@ final class ActivateOperation implements LifeOperation {
   @Override
   public void perform(Operator operator, Arguments given) {
     given.text("fails-over").ifPresent(cluster -> new SwapFailover(operator, cluster).run());
-    operator.governance().activate();
+    operator.governance().awaitActivation();
   }
 }

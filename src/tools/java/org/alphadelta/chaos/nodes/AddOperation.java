@@ -52,7 +52,8 @@ final class AddOperation extends CommitteeOperation {
     return unless(
         !given.flag("early")
             || earlier.stream()
-                .noneMatch(one -> one.upgrade().isPresent() || one.asks(Request.Restart.class)),
+                .noneMatch(
+                    one -> one.upgrade().isPresent() || one.hasRequest(Request.Restart.class)),
         "A node that starts with the founders would miss the upgrade. Remove 'early'.");
   }
 
@@ -72,6 +73,6 @@ final class AddOperation extends CommitteeOperation {
     Path application =
         writeApplication(operator, change.node(), HomeSetup.nameOptions(change.node()));
     List<Object> words = List.of("add-validator", application, "--role", change.role().label());
-    return () -> operator.governance().elect(change, words);
+    return () -> operator.governance().proposeAndVote(change, words);
   }
 }

@@ -27,19 +27,19 @@ record Arrivals(RunContext run, Nodes nodes, HeightBarrier barrier, RuleSchedule
 
   /** Call this whenever a node or the height of a chain may have changed. */
   void update() {
-    run.scenario().faults().forEach(this::aim);
+    run.scenario().faults().forEach(this::updateVoteHold);
     for (Scenario.Joiner joiner : run.scenario().joiners()) {
       SupervisedNode node = nodes.get(joiner.name());
       if (node.isHeldDownBy(Nodes.UNBORN)
           && schedule.height(joiner.chain()) >= Math.max(1, joiner.height())) {
-        run.say(joiner.name() + " joins");
+        run.reportProgress(joiner.name() + " joins");
         node.release(Nodes.UNBORN);
       }
     }
     for (SupervisedNode node : nodes.all()) {
       for (ChainName chain : ChainName.values()) {
         String reason = node.home().name() + " on " + chain;
-        lastHeight(node, chain)
+        findHoldHeight(node, chain)
             .ifPresentOrElse(
                 height -> barrier.hold(reason, new HeightBarrier.AtHeight(chain, height)),
                 () -> barrier.release(reason));
@@ -48,7 +48,7 @@ record Arrivals(RunContext run, Nodes nodes, HeightBarrier barrier, RuleSchedule
   }
 
   /** Prepares for a host fault that waits for its node's vote at a height. */
-  private void aim(Rule rule) {
+  private void updateVoteHold(Rule rule) {
     Optional<SigningStep> step =
         rule.at()
             .filter(at -> at.height().isPresent() && at.by().or(rule::node).equals(rule.node()))
@@ -58,14 +58,14 @@ record Arrivals(RunContext run, Nodes nodes, HeightBarrier barrier, RuleSchedule
       barrier.release(rule.id());
       return;
     }
-    ChainName chain = rule.window().counted();
+    ChainName chain = rule.window().heightChain();
     Position before = new Position(RuleSchedule.firstHeight(rule), 0, SigningStep.NONE);
     Position signed = Comparators.max(before, nodes.get(rule.node().get()).lastSigned(chain));
     barrier.hold(
         rule.id(), new HeightBarrier.BeforeVote(rule.node().get(), chain, step.get(), signed));
   }
 
-  private OptionalLong lastHeight(SupervisedNode node, ChainName chain) {
+  private OptionalLong findHoldHeight(SupervisedNode node, ChainName chain) {
     if (!isArriving(node) || !nodes.faultsOf(node).isEmpty()) {
       return OptionalLong.empty();
     }
@@ -73,7 +73,7 @@ record Arrivals(RunContext run, Nodes nodes, HeightBarrier barrier, RuleSchedule
     LongStream faults =
         run.scenario().faults().stream()
             .filter(rule -> rule.node().equals(Optional.of(node.home().name())))
-            .filter(rule -> rule.window().counted() == chain)
+            .filter(rule -> rule.window().heightChain() == chain)
             .mapToLong(RuleSchedule::firstHeight);
     LongStream calm =
         run.scenario().calm().filter(any -> chain == ChainName.ALPHA && !schedule.isCalm()).stream()
@@ -82,7 +82,7 @@ record Arrivals(RunContext run, Nodes nodes, HeightBarrier barrier, RuleSchedule
         run.scenario().rules().stream()
             .filter(
                 rule -> node.home().node().part() == Roster.Part.JOINER && rule.actor().isPresent())
-            .filter(rule -> rule.window().counted() == chain)
+            .filter(rule -> rule.window().heightChain() == chain)
             .mapToLong(rule -> rule.window().heights().last())
             .filter(last -> last < Long.MAX_VALUE)
             .map(last -> last + 1);
@@ -102,6 +102,6 @@ record Arrivals(RunContext run, Nodes nodes, HeightBarrier barrier, RuleSchedule
     return node.home().node().part() == Roster.Part.JOINER
         ? node.ageMillis() < MAX_SEARCH_MILLIS
             && node.record().heights().values().stream().allMatch(height -> height == 0)
-        : node.starts() > 1 && !node.hasSigned() && node.ageMillis() < MAX_CATCH_UP_MILLIS;
+        : node.startCount() > 1 && !node.hasSigned() && node.ageMillis() < MAX_CATCH_UP_MILLIS;
   }
 }

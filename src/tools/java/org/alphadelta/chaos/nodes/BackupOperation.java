@@ -84,8 +84,11 @@ final class BackupOperation implements LifeOperation {
     if (given.flag("copy")) {
       copyHome(operator, node);
     } else {
-      operator.maintenance(given.node()).backUp(node.beside("backup"));
-      operator.terminal().on(node.build()).adn("backup verify %s", node.beside("backup"));
+      operator.maintenance(given.node()).backUp(node.siblingPath("backup"));
+      operator
+          .terminal()
+          .on(node.buildNetwork())
+          .adn("backup verify %s", node.siblingPath("backup"));
     }
   }
 
@@ -99,7 +102,9 @@ final class BackupOperation implements LifeOperation {
     operator.driver().stop(node);
     operator
         .terminal()
-        .shell("rm -rf %s; cp -a %s %s", node.beside("copy"), node.path(), node.beside("copy"));
+        .shell(
+            "rm -rf %s; cp -a %s %s",
+            node.siblingPath("copy"), node.path(), node.siblingPath("copy"));
     operator.driver().start(node);
   }
 }

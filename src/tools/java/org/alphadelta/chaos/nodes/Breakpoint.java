@@ -33,12 +33,13 @@ public record Breakpoint(long millis, Function<Diagnosis, Object> ending) implem
   public static final String STACKS = "stacks";
 
   @Override
-  public void started(Scene scene) {
+  public void onRunStarted(Scene scene) {
     Simulation.stopAfter(
-        Duration.ofMillis(millis), living -> ending.apply(inspect(scene.run(), living)));
+        Duration.ofMillis(millis),
+        living -> ending.apply(dumpStacksAndStatuses(scene.run(), living)));
   }
 
-  private Diagnosis inspect(RunContext run, List<Simulation.Stopped> living) {
+  private Diagnosis dumpStacksAndStatuses(RunContext run, List<Simulation.Stopped> living) {
     Map<Long, String> names = new HashMap<>();
     names.put(living.getFirst().process().pid(), MergedLog.RUNNER);
     for (String name : run.processes().names()) {
@@ -47,10 +48,10 @@ public record Breakpoint(long millis, Function<Diagnosis, Object> ending) implem
     List<Runnable> questions = new ArrayList<>();
     for (Simulation.Stopped one : living) {
       String name = names.getOrDefault(one.process().pid(), "command-" + one.process().pid());
-      write(run, STACKS, name + ".txt", stacks(one.process()));
+      write(run, STACKS, name + ".txt", formatStacks(one.process()));
       run.homes().nodes().stream()
           .filter(node -> node.name().equals(name) && !one.wasFrozen())
-          .forEach(node -> questions.add(() -> ask(run, node, one.process())));
+          .forEach(node -> questions.add(() -> queryStatus(run, node, one.process())));
     }
     questions.stream()
         .map(Thread::startVirtualThread)
@@ -60,22 +61,22 @@ public record Breakpoint(long millis, Function<Diagnosis, Object> ending) implem
         .statuses()
         .forEach(
             (node, status) ->
-                write(run, STATUSES, node + ".json", Json.tree(status).toPrettyString()));
+                write(run, STATUSES, node + ".json", Json.toTree(status).toPrettyString()));
     return run.logbook().diagnosis(millis);
   }
 
   /** Lets a node run until it has answered, which usually takes about a millisecond. */
-  private static void ask(RunContext run, NodeHome node, SimulatedProcess process) {
+  private static void queryStatus(RunContext run, NodeHome node, SimulatedProcess process) {
     LiveMember old = node.member(); // its connections belong to the paused runner
     process.pause(false);
     LiveMember.of(old.name(), old.home(), old.p2pPort(), old.restPort(), old.address())
         .status()
-        .ifPresent(status -> run.logbook().answered(node.name(), status));
+        .ifPresent(status -> run.logbook().onStatus(node.name(), status));
     process.pause(true);
   }
 
   /** Threads with the same stack, such as those of an idle pool, are listed together. */
-  private static String stacks(SimulatedProcess process) {
+  private static String formatStacks(SimulatedProcess process) {
     Map<String, String> namesByStack = new LinkedHashMap<>();
     for (Thread thread : process.threads()) {
       String stack =

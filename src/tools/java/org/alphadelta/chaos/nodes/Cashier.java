@@ -59,11 +59,11 @@ final class Cashier {
    * again.
    */
   int pay(Bill bill, String node, Duration timeout, StringWriter err) {
-    PairName pair = driver.place(node);
+    PairName pair = driver.pairOf(node);
     PairName first =
         bill.key().map(key -> keysSince.computeIfAbsent(key, unused -> pair)).orElse(pair);
-    return keepers.inherits(pair, first) || keepers.pinned(pair) == keepers.pinned(first)
-        ? pay(bill, node, pair, keepers.pinned(pair), timeout, err)
+    return keepers.inherits(pair, first) || keepers.pinnedPair(pair) == keepers.pinnedPair(first)
+        ? pay(bill, node, pair, keepers.pinnedPair(pair), timeout, err)
         : ExitCode.CANNOT_TELL;
   }
 
@@ -76,7 +76,7 @@ final class Cashier {
             TRANSFER,
             keyFile(bill.from()),
             url(node),
-            run.homes().pins(pinned),
+            run.homes().pinFile(pinned),
             bill.chain().label(),
             new Address(network, bill.to().key()),
             bill.credits(),
@@ -114,7 +114,7 @@ final class Cashier {
     String account =
         "/network/program/%s/mapping/%s/%s"
             .formatted(Mappings.program(kind), Mappings.ACCOUNT, cheat);
-    driver.bringAbout(
+    driver.retryUntilEffect(
         "a deposit after the split",
         () ->
             run.homes()
@@ -133,19 +133,19 @@ final class Cashier {
                     address(Trader.EXCHANGE, node)));
   }
 
-  Terminal.Outcome history(String node, PairName pinned, Optional<String> cursor) {
+  Terminal.Outcome readHistory(String node, PairName pinned, Optional<String> cursor) {
     return run.terminal()
         .type(
             HISTORY + " %s",
             address(Trader.EXCHANGE, node),
             url(node),
-            run.homes().pins(pinned),
+            run.homes().pinFile(pinned),
             cursor.map(at -> Terminal.words(CURSOR, at)).orElse(List.of()));
   }
 
-  Terminal.Outcome balance(String node, PairName pinned) {
+  Terminal.Outcome readBalance(String node, PairName pinned) {
     return run.terminal()
-        .type(BALANCE, address(Trader.EXCHANGE, node), url(node), run.homes().pins(pinned));
+        .type(BALANCE, address(Trader.EXCHANGE, node), url(node), run.homes().pinFile(pinned));
   }
 
   /** Returns the newest block of a chain that a successful payment has named, or 0. */
@@ -154,7 +154,7 @@ final class Cashier {
   }
 
   ChainName chain(JsonNode genesisHash) {
-    return run.homes().chain(Hash.ofHex(genesisHash.asText())).orElseThrow();
+    return run.homes().findChain(Hash.ofHex(genesisHash.asText())).orElseThrow();
   }
 
   /** Records that a payment begins through a node, and returns its number. */
@@ -174,10 +174,10 @@ final class Cashier {
   }
 
   private Address address(Trader trader, String node) {
-    return new Address(run.homes().pair(driver.place(node)).network(), trader.key());
+    return new Address(run.homes().pair(driver.pairOf(node)).network(), trader.key());
   }
 
   private URI url(String node) {
-    return run.homes().node(node).rest();
+    return run.homes().node(node).restUri();
   }
 }

@@ -49,11 +49,11 @@ final class ChainWatch {
   ChainWatch(RunContext run) {
     this.run = run;
     this.life = new ObservedLife(run.scenario());
-    run.subscribe(this::follow);
+    run.subscribe(this::onEvent);
   }
 
-  private synchronized void follow(Event event) {
-    life.follow(event);
+  private synchronized void onEvent(Event event) {
+    life.onEvent(event);
     Roster roster = run.homes().roster();
     if (event instanceof Event.OperationStarted) {
       forgetTransactions();
@@ -72,20 +72,20 @@ final class ChainWatch {
       if (header.height() > height(chain)) {
         heights.put(chain, header.height());
         stored
-            .certified()
+            .toCertified()
             .ifPresent(
                 certified -> {
                   heads.put(chain, certified);
                   firsts.putIfAbsent(chain, certified);
                 });
-        advance(chain, stored.block(), roster);
-        life.advance(chain, stored.block());
+        onNewBlock(chain, stored.block(), roster);
+        life.onBlock(chain, stored.block());
         announceGenesis();
       }
     }
   }
 
-  private void advance(ChainName chain, Block block, Roster roster) {
+  private void onNewBlock(ChainName chain, Block block, Roster roster) {
     Header header = block.header();
 
     if (header.upgrade().isPresent() && chain.kind() == ChainKind.ALPHA) {
@@ -115,7 +115,7 @@ final class ChainWatch {
         .ifPresent(
             next ->
                 stage().open().stream()
-                    .flatMap(one -> run.homes().draft(one.terms().alphaExpectedHash()).stream())
+                    .flatMap(one -> run.homes().findDraft(one.terms().alphaExpectedHash()).stream())
                     .findFirst()
                     .filter(genesis -> !genesis.equals(run.homes().pairs().get(next)))
                     .ifPresent(genesis -> run.record(new Event.GenesisCreated(next, genesis))));
@@ -131,12 +131,12 @@ final class ChainWatch {
   }
 
   /** Returns the ids of all changes that were proposed on a pair. */
-  synchronized List<Hash> changes(PairName pair) {
+  synchronized List<Hash> proposedChangeIds(PairName pair) {
     return List.copyOf(changes.get(pair));
   }
 
   /** Returns the proposal that has upgraded a pair. */
-  synchronized Optional<Hash> approved(PairName pair) {
+  synchronized Optional<Hash> findApprovedProposal(PairName pair) {
     return Optional.ofNullable(activations.get(pair)).flatMap(Header::upgrade);
   }
 
@@ -145,19 +145,19 @@ final class ChainWatch {
   }
 
   /** Returns the first and the newest certified block of a chain, or nothing if it has none. */
-  synchronized List<CertifiedBlock> ends(ChainName chain) {
+  synchronized List<CertifiedBlock> firstAndNewestBlocks(ChainName chain) {
     return Stream.of(firsts, heads)
         .flatMap(blocks -> Stream.ofNullable(blocks.get(chain)))
         .toList();
   }
 
   /** Returns the Alpha block that has named the present committee of a chain, or 0. */
-  synchronized long lastChange(ChainName chain) {
+  synchronized long lastChangeHeight(ChainName chain) {
     return changed.getOrDefault(chain, 0L);
   }
 
   /** Returns the newest block that a validator has proposed or certified, or 0. */
-  synchronized long signed(ChainName chain, String node) {
+  synchronized long lastSignedHeight(ChainName chain, String node) {
     return signed.getOrDefault(new Signer(chain, node), 0L);
   }
 
@@ -178,7 +178,7 @@ final class ChainWatch {
    * Returns a validator's newest final transaction of this kind during the present operation,
    * unless it is forgotten.
    */
-  synchronized Optional<Transaction> included(String node, Class<? extends Payload> kind) {
+  synchronized Optional<Transaction> findIncluded(String node, Class<? extends Payload> kind) {
     return ofValidators.reversed().stream()
         .filter(
             sent ->

@@ -118,10 +118,10 @@ final class Clients implements AutoCloseable {
         Stream.concat(
                 run.homes().clients().stream(),
                 IntStream.range(0, UNFUNDED_CLIENTS)
-                    .mapToObj(i -> Roster.keysOf("new client " + i)))
+                    .mapToObj(i -> Roster.deriveKeys("new client " + i)))
             .toList();
     this.keys = clients.stream().map(KeyPair::publicKey).toList();
-    run.subscribe(this::follow);
+    run.subscribe(this::onEvent);
   }
 
   /**
@@ -133,7 +133,7 @@ final class Clients implements AutoCloseable {
   }
 
   /** Adds a transfer to each of the next ticks. Any thread may call this. */
-  void surge() {
+  void startSurge() {
     run.loop().execute(() -> surgeLeft = SURGE_TRANSFERS);
   }
 
@@ -142,7 +142,7 @@ final class Clients implements AutoCloseable {
    * for the block interval. Call this as often as you like. It leaves Alpha alone while its
    * transfers are paused, and does nothing if the scenario has no load.
    */
-  void hurry(PairName pair, Map<ChainName, Long> goals) {
+  void hurryChains(PairName pair, Map<ChainName, Long> goals) {
     long now = run.loop().nowMillis();
     if (goals.isEmpty()
         || now - hurriedMillis < HURRY_MILLIS
@@ -155,24 +155,27 @@ final class Clients implements AutoCloseable {
       List<Server> serving = servers(kind).stream().filter(one -> one.chain() == chain).toList();
       // Each open transfer will bring about a block.
       if (!serving.isEmpty()
-          && books(chain).height() + waiting(chain).count() < goals.getOrDefault(chain, 0L)) {
+          && books(chain).height() + firstOpenTransfers(chain).count()
+              < goals.getOrDefault(chain, 0L)) {
         Draws draws = new Draws(run.scenario().seed()).of("hurry").of(now);
-        idle(chain, draws)
+        drawIdleClient(chain, draws)
             .ifPresent(
                 client ->
-                    send(draws.of("node").among(serving), List.of(client.sign(plain(client)))));
+                    send(
+                        draws.of("node").among(serving),
+                        List.of(client.sign(plainTransfer(client)))));
       }
     }
   }
 
   /** In a life, Alpha gets only as many transfers as Delta while a starting node needs the CPU. */
-  private boolean isSpared(long turn) {
+  private boolean shouldSkipTurn(long turn) {
     return run.scenario().isLife()
         && turn % DELTA_EVERY != 1
         && nodes.all().stream().anyMatch(SupervisedNode::isAwaited);
   }
 
-  void begin() {
+  void sendPeriodically() {
     if (senders.isShutdown() || run.homes().clients().isEmpty() || finishingMillis.isPresent()) {
       return;
     }
@@ -186,11 +189,11 @@ final class Clients implements AutoCloseable {
       List<Server> servers = servers(turns % DELTA_EVERY == 0 ? ChainKind.DELTA : ChainKind.ALPHA);
       if (!servers.isEmpty()
           && inFlight < MAX_IN_FLIGHT
-          && (turns % DELTA_EVERY == 0 || !(alphaPaused || isSpared(turns)))) {
-        take(draws.of("node").among(servers), draws);
+          && (turns % DELTA_EVERY == 0 || !(alphaPaused || shouldSkipTurn(turns)))) {
+        sendNextTransfers(draws.of("node").among(servers), draws);
       }
     }
-    run.loop().after(TICK_MILLIS, this::begin);
+    run.loop().schedule(TICK_MILLIS, this::sendPeriodically);
   }
 
   /** Returns the newest chains of the honest nodes that run. Observers count while they keep up. */
@@ -220,22 +223,22 @@ final class Clients implements AutoCloseable {
     return facts.books(chain).orElseThrow();
   }
 
-  private void take(Server server, Draws draws) {
-    waiting(server.chain())
+  private void sendNextTransfers(Server server, Draws draws) {
+    firstOpenTransfers(server.chain())
         .filter(this::isOverdue)
         .findFirst()
         .ifPresent(late -> resend(late, server));
-    idle(server.chain(), draws).ifPresent(client -> send(server, next(client)));
+    drawIdleClient(server.chain(), draws).ifPresent(client -> send(server, nextTransfers(client)));
     if (draws.of("malformed").below(MALFORMED_EVERY) == 0) {
       Malformed flaw = draws.of("flaw").among(List.of(Malformed.values()));
       ClientPort port = port(server);
-      idle(server.chain(), draws)
+      drawIdleClient(server.chain(), draws)
           .map(flaw::signedBy)
           .ifPresent(bytes -> senders.execute(() -> port.submit(flaw, bytes)));
     }
   }
 
-  private List<SignedTransaction> next(Client client) {
+  private List<SignedTransaction> nextTransfers(Client client) {
     try {
       List<SignedTransaction> transfers = List.copyOf(workload.next(client));
       Preconditions.checkArgument(
@@ -248,22 +251,22 @@ final class Clients implements AutoCloseable {
   }
 
   /** Draws a client that has no open transfer, and can pay for a new one. */
-  private Optional<Client> idle(ChainName chain, Draws draws) {
+  private Optional<Client> drawIdleClient(ChainName chain, Draws draws) {
     Books books = books(chain);
     int first = draws.of("sender").below(clients.size());
     return IntStream.range(first, first + clients.size())
         .mapToObj(i -> clients.get(i % clients.size()))
         .filter(one -> !open.containsKey(new Account(chain, one.publicKey())))
         .map(one -> new Client(one, books, keys, draws.of("workload")))
-        .filter(client -> client.account().credits() > books.fee(plain(client)))
+        .filter(client -> client.account().credits() > books.fee(plainTransfer(client)))
         .findFirst();
   }
 
-  private static TransferPublic plain(Client client) {
+  private static TransferPublic plainTransfer(Client client) {
     return new TransferPublic(client.clients().getFirst(), 1);
   }
 
-  private Stream<Open> waiting(ChainName chain) {
+  private Stream<Open> firstOpenTransfers(ChainName chain) {
     return open.entrySet().stream()
         .filter(one -> one.getKey().chain() == chain)
         .map(one -> one.getValue().getFirst());
@@ -278,26 +281,26 @@ final class Clients implements AutoCloseable {
       Account account = new Account(server.chain(), transfer.transaction().sender());
       List<Open> queue = open.computeIfAbsent(account, first -> new ArrayList<>());
       queue.add(new Open(transfer, server.node()));
-      stamp(queue.getLast(), server);
-      if (prune(account, queue)) {
+      markSent(queue.getLast(), server);
+      if (dropLeadingInvalid(account, queue)) {
         open.remove(account);
       }
     }
-    post(server, transfers);
+    submitInOrder(server, transfers);
   }
 
   private void resend(Open one, Server server) {
-    stamp(one, server);
-    post(server, List.of(one.transfer));
+    markSent(one, server);
+    submitInOrder(server, List.of(one.transfer));
   }
 
-  private void stamp(Open one, Server server) {
+  private void markSent(Open one, Server server) {
     one.node = server.node();
     one.sentMillis = run.loop().nowMillis();
   }
 
   /** Removes transfers until the first one is valid, and returns whether none is left. */
-  private boolean prune(Account account, List<Open> queue) {
+  private boolean dropLeadingInvalid(Account account, List<Open> queue) {
     while (!queue.isEmpty() && !isValid(account.chain(), queue.getFirst().transfer)) {
       queue.removeFirst();
     }
@@ -308,7 +311,7 @@ final class Clients implements AutoCloseable {
     return books(chain).defects(transfer, books(chain).height()).isEmpty();
   }
 
-  private void post(Server server, List<SignedTransaction> transfers) {
+  private void submitInOrder(Server server, List<SignedTransaction> transfers) {
     if (transfers.isEmpty() || senders.isShutdown()) {
       return;
     }
@@ -325,13 +328,13 @@ final class Clients implements AutoCloseable {
           run.loop()
               .execute(
                   () -> {
-                    posted(server, id, answer);
-                    post(server, transfers.subList(1, transfers.size()));
+                    onSubmitted(server, id, answer);
+                    submitInOrder(server, transfers.subList(1, transfers.size()));
                   });
         });
   }
 
-  private void posted(Server server, long id, Optional<Event.ClientInformed> answer) {
+  private void onSubmitted(Server server, long id, Optional<Event.ClientInformed> answer) {
     inFlight--;
     answer.ifPresent(run::record);
     if (answer.filter(told -> told.reply() == Reply.ACCEPTED).isEmpty()
@@ -345,7 +348,7 @@ final class Clients implements AutoCloseable {
     return new ClientPort(run, run.homes().node(server.node()), server.chain());
   }
 
-  private void follow(Event event) {
+  private void onEvent(Event event) {
     if (event instanceof Event.BlockStored stored
         && !senders.isShutdown()
         && facts.books(stored.chain()).isPresent()) {
@@ -355,7 +358,8 @@ final class Clients implements AutoCloseable {
         open.entrySet()
             .removeIf(
                 one ->
-                    one.getKey().chain() == stored.chain() && prune(one.getKey(), one.getValue()));
+                    one.getKey().chain() == stored.chain()
+                        && dropLeadingInvalid(one.getKey(), one.getValue()));
       }
       Server server = new Server(stored.node(), stored.chain());
       long height = Math.min(books.height(), stored.block().block().height());
@@ -365,12 +369,13 @@ final class Clients implements AutoCloseable {
           .removeIf(
               one ->
                   !nodes.get(server.node()).isUp()
-                      || decide(server, one.getKey(), one.getValue(), height));
+                      || tryResolveRequest(server, one.getKey(), one.getValue(), height));
     }
   }
 
   /** Returns whether a node's blocks up to a height hold a transfer, or have made it invalid. */
-  private boolean decide(Server server, long id, SignedTransaction transfer, long height) {
+  private boolean tryResolveRequest(
+      Server server, long id, SignedTransaction transfer, long height) {
     Books books = books(server.chain());
     Optional<Long> at = books.heightOf(transfer.id());
     boolean isDecided =
@@ -400,7 +405,7 @@ final class Clients implements AutoCloseable {
    * transfers are sent again. Call this until it returns true, which it does when they are all
    * decided or the patience is used up.
    */
-  boolean finish() {
+  boolean tryFinish() {
     long now = run.loop().nowMillis();
     finishingMillis = OptionalLong.of(finishingMillis.orElse(now));
     boolean isDone = true;
@@ -408,14 +413,14 @@ final class Clients implements AutoCloseable {
       List<Server> working = servers(kind).stream().filter(this::mustServe).toList();
       for (Server server : working) {
         if (!probed.contains(server)) {
-          idle(server.chain(), new Draws(requests))
+          drawIdleClient(server.chain(), new Draws(requests))
               .ifPresent(
                   client -> {
                     probed.add(server);
-                    send(server, List.of(client.sign(plain(client))));
+                    send(server, List.of(client.sign(plainTransfer(client))));
                   });
         }
-        for (Open one : waiting(server.chain()).toList()) {
+        for (Open one : firstOpenTransfers(server.chain()).toList()) {
           isDone = false;
           // Another node must not make up for the one that has the transfer.
           if (!working.contains(new Server(one.node, server.chain()))
@@ -432,13 +437,13 @@ final class Clients implements AutoCloseable {
   }
 
   /** Starts a thread that records the supply and a few accounts on each chain of a node. */
-  Thread readBalances(SupervisedNode node) {
+  Thread startBalanceReader(SupervisedNode node) {
     List<ClientPort> ports =
         node.record().heights().keySet().stream()
             .map(chain -> new ClientPort(run, node.home(), chain))
             .toList();
     return run.loop()
-        .inBackground(
+        .runInBackground(
             "balances of " + node.home().name(),
             () -> {
               for (ClientPort port : ports) {

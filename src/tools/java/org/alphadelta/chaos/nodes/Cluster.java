@@ -92,7 +92,7 @@ final class Cluster implements AutoCloseable {
     this.ports = Ports.free(machines.size(), database.port());
     for (int port : ports) {
       if (needsRelays(HostFault::reroutesDatabase)) {
-        toDatabase.add(Relay.to(port(machines.get(toDatabase.size()))));
+        toDatabase.add(Relay.to(databasePort(machines.get(toDatabase.size()))));
       }
       if (needsRelays(HostFault.MACHINES_CUT::equals)) {
         // A relay tells the machines apart by their addresses.
@@ -102,13 +102,13 @@ final class Cluster implements AutoCloseable {
   }
 
   private boolean needsRelays(Predicate<HostFault> kind) {
-    return suffers(kind)
+    return hasFaultRule(kind)
         || run.scenario().life().stream()
             .anyMatch(one -> one.fault().filter(kind).isPresent() && one.node().equals(name()));
   }
 
   /** Returns whether a rule has such a fault for this cluster. */
-  private boolean suffers(Predicate<HostFault> kind) {
+  private boolean hasFaultRule(Predicate<HostFault> kind) {
     return run.scenario().faults().stream()
         .anyMatch(
             rule ->
@@ -121,7 +121,7 @@ final class Cluster implements AutoCloseable {
   }
 
   /** Returns the port of the present database server for a machine. */
-  private int port(NodeHome machine) {
+  private int databasePort(NodeHome machine) {
     return database.port(machine.name());
   }
 
@@ -129,22 +129,23 @@ final class Cluster implements AutoCloseable {
   void form() {
     if (run.installations().launcher(name()).isPresent()) {
       ((Postgres) database).dropSchema();
-      migrate();
+      migrateSchema();
     }
     NodeHome first = machines.getFirst();
     run.terminal()
         .configure(
-            first.path(), List.of("adn.cluster.machines=" + machines.size(), advertised(first)));
+            first.path(),
+            List.of("adn.cluster.machines=" + machines.size(), advertisedPortSetting(first)));
     run.terminal()
-        .on(first.build())
+        .on(first.buildNetwork())
         .adn(
             "cluster init --home %s --machine %s --no-tls --database %s --listen %s",
-            first.path(), first.name(), server(first), address(first));
-    machines.stream().skip(1).forEach(machine -> add(machine, first).orThrow());
+            first.path(), first.name(), databaseAddress(first), address(first));
+    machines.stream().skip(1).forEach(machine -> addMachine(machine, first).orThrow());
   }
 
   /** Gives the database the schema of the first machine's release. */
-  void migrate() {
+  void migrateSchema() {
     run.terminal(name())
         .adn("cluster schema --no-tls --database %s", "127.0.0.1:" + database.port());
   }
@@ -158,15 +159,15 @@ final class Cluster implements AutoCloseable {
   }
 
   /** Returns the validator's journal and files as the database has them. */
-  String contents() {
+  String readJournalAndFiles() {
     return database.query(JOURNAL)
         + database.query(
             "SELECT name, size, position, last FROM adn.file ORDER BY 1; TABLE adn.block ORDER BY 1, 2");
   }
 
   /** Creates a machine's home from that of another one. */
-  Terminal.Outcome add(NodeHome machine, NodeHome from) {
-    List<String> settings = new ArrayList<>(run.homes().advertised(machine.name()));
+  Terminal.Outcome addMachine(NodeHome machine, NodeHome from) {
+    List<String> settings = new ArrayList<>(run.homes().advertisedSettings(machine.name()));
     settings.add("adn.p2p.port=" + machine.member().p2pPort());
     settings.add("adn.rest.port=" + machine.member().restPort());
     if (run.scenario().deployment().relays()
@@ -175,11 +176,13 @@ final class Cluster implements AutoCloseable {
       settings.add("adn.p2p.peers=" + String.join(",", run.homes().peers(machine.name())));
     }
     settings.addAll(
-        List.of("adn.cluster.database.servers=" + server(machine), advertised(machine)));
+        List.of(
+            "adn.cluster.database.servers=" + databaseAddress(machine),
+            advertisedPortSetting(machine)));
     signer.ifPresent(
-        host -> settings.addAll(List.of("adn.signer.host=127.0.0.1", host.port(machine))));
+        host -> settings.addAll(List.of("adn.signer.host=127.0.0.1", host.portSetting(machine))));
     return run.terminal()
-        .on(from.build())
+        .on(from.buildNetwork())
         .type(
             "cluster add %s --home %s --out %s --listen %s %s",
             machine.name(),
@@ -199,18 +202,18 @@ final class Cluster implements AutoCloseable {
   }
 
   synchronized void startDatabase() {
-    database.begin();
+    database.startServer();
     isDown = false;
   }
 
-  synchronized void save(Copy copy) {
+  synchronized void saveDatabase(Copy copy) {
     switch (copy) {
       case DUMP -> database.saveDump();
-      case SNAPSHOT -> database.save();
+      case SNAPSHOT -> database.saveBaseBackup();
       case DISK -> database.saveDisk();
       case PROMOTION -> {
         try (Relay replication = Relay.to(database.port())) {
-          standby = Optional.of(database.standby(replication.port()));
+          standby = Optional.of(database.startStandby(replication.port()));
         } catch (IOException e) {
           throw new UncheckedIOException(e);
         }
@@ -219,8 +222,8 @@ final class Cluster implements AutoCloseable {
   }
 
   /** Returns to the saved copy. A promotion first kills the old server for good. */
-  synchronized void restore(Copy copy) {
-    readJournal();
+  synchronized void restoreDatabase(Copy copy) {
+    recordJournal();
     switch (copy) {
       case DUMP -> database.restoreDump();
       case SNAPSHOT, DISK -> database.restore();
@@ -229,7 +232,7 @@ final class Cluster implements AutoCloseable {
         database = standby.orElseThrow();
         standby = Optional.empty();
         database.promote();
-        machines.forEach(one -> toDatabase(one).redirect(port(one)));
+        machines.forEach(one -> databaseRelay(one).redirect(databasePort(one)));
       }
     }
     restores++;
@@ -239,7 +242,7 @@ final class Cluster implements AutoCloseable {
    * Reads the seat, unless the server is down or the validator has left it. That takes no simulated
    * time.
    */
-  synchronized Optional<Event.SeatRead> read() {
+  synchronized Optional<Event.SeatRead> readSeat() {
     List<String> row = Splitter.on('|').splitToList(isDown ? "" : database.query(SEAT).strip());
     if (row.size() == 1) {
       return Optional.empty();
@@ -258,7 +261,7 @@ final class Cluster implements AutoCloseable {
                     file ->
                         run
                             .homes()
-                            .chain(Hash.ofHex(file.group(1)))
+                            .findChain(Hash.ofHex(file.group(1)))
                             .map(
                                 chain ->
                                     new Event.SeatRead.Watermark(
@@ -268,7 +271,7 @@ final class Cluster implements AutoCloseable {
   }
 
   /** Records the shared journal of a simulated cluster, unless the server is down. */
-  synchronized void readJournal() {
+  synchronized void recordJournal() {
     if (Simulation.isActive() && !isDown) {
       List<JournalRecord> records =
           Splitter.on(' ')
@@ -278,12 +281,12 @@ final class Cluster implements AutoCloseable {
                   hex ->
                       JournalRecord.CODEC.decode(Bytes.of(HexFormat.of().parseHex(hex))).orThrow())
               .toList();
-      run.loop().execute(() -> journal.read(records, /* shared= */ true));
+      run.loop().execute(() -> journal.recordNewClaims(records, /* shared= */ true));
     }
   }
 
   /** Makes the database reachable again, for a run that has ended in the middle of a fault. */
-  synchronized void reconnect() {
+  synchronized void reconnectDatabase() {
     if (isDown) {
       startDatabase();
     }
@@ -292,7 +295,9 @@ final class Cluster implements AutoCloseable {
 
   /** Returns whether a timed fault has left the database unchecked, or signing paused. */
   synchronized boolean isRecovering() {
-    return suffers(HostFault::strikesServer) && !isDown && !database.query(RECOVERING).isBlank();
+    return hasFaultRule(HostFault::strikesServer)
+        && !isDown
+        && !database.query(RECOVERING).isBlank();
   }
 
   /** Spoils one of a machine's next writes under the seat, and returns how to call that off. */
@@ -305,7 +310,7 @@ final class Cluster implements AutoCloseable {
         };
     AtomicInteger left = new AtomicInteger(spared);
     return ((SimulatedDatabase) database)
-        .disturb(
+        .addFault(
             request -> {
               if (request.machine().equals(machine.name())
                   && request.hasSeat()
@@ -320,47 +325,48 @@ final class Cluster implements AutoCloseable {
 
   /** Tells the simulated server nothing of the end of a machine's connections. */
   void losePower(String machine) {
-    ((SimulatedDatabase) database).vanish(machine);
+    ((SimulatedDatabase) database).hideDisconnectsOf(machine);
   }
 
   /** Leads a machine to a promoted copy of the database, or back to the first primary. */
   synchronized void splitPrimaries(NodeHome machine, boolean split) {
     secondPrimary.ifPresent(ClusterDatabase::close);
     try {
-      secondPrimary = split ? Optional.of(database.standby(database.port())) : Optional.empty();
+      secondPrimary =
+          split ? Optional.of(database.startStandby(database.port())) : Optional.empty();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
     secondPrimary.ifPresent(ClusterDatabase::promote);
-    toDatabase(machine)
-        .redirect(secondPrimary.map(ClusterDatabase::port).orElseGet(() -> port(machine)));
+    databaseRelay(machine)
+        .redirect(secondPrimary.map(ClusterDatabase::port).orElseGet(() -> databasePort(machine)));
   }
 
   /** Leads a machine through PgBouncer, or straight to the database again. */
-  synchronized void pool(NodeHome machine, boolean pooled) {
+  synchronized void setPooled(NodeHome machine, boolean pooled) {
     if (pooled) {
       try {
-        PgBouncer pooler = PgBouncer.before(database.port());
+        PgBouncer pooler = PgBouncer.startInFrontOf(database.port());
         poolers.put(machine, pooler);
-        toDatabase(machine).redirect(pooler.port());
+        databaseRelay(machine).redirect(pooler.port());
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
     } else {
-      toDatabase(machine).redirect(port(machine));
+      databaseRelay(machine).redirect(databasePort(machine));
       Objects.requireNonNull(poolers.remove(machine)).close();
     }
   }
 
   /** Copies the home of a machine, which must be frozen meanwhile. */
   void copyHome(NodeHome machine) {
-    Path copy = machine.beside("again");
+    Path copy = machine.siblingPath("again");
     run.terminal().shell("rm -rf %s; cp -a %s %s", copy, machine.path(), copy);
   }
 
   /** Starts the result of {@link #copyHome} on other ports. */
   void startCopy(NodeHome machine) {
-    Path copy = machine.beside("again");
+    Path copy = machine.siblingPath("again");
     run.terminal()
         .configure(
             copy,
@@ -376,8 +382,8 @@ final class Cluster implements AutoCloseable {
     secondStart =
         Optional.of(
             run.terminal()
-                .on(machine.build())
-                .start(run.processes(), name, run.log(name), "start --home %s", copy));
+                .on(machine.buildNetwork())
+                .start(run.processes(), name, run.logFile(name), "start --home %s", copy));
   }
 
   static String copyName(NodeHome machine) {
@@ -391,14 +397,14 @@ final class Cluster implements AutoCloseable {
 
   /** Returns the clock of a machine, which it obeys if it was started with that environment. */
   static SettableClock clock(NodeHome machine) {
-    return SettableClock.at(machine.beside("clock")).orElseThrow();
+    return SettableClock.at(machine.siblingPath("clock")).orElseThrow();
   }
 
   void cutDatabase(NodeHome machine, boolean cut) {
     if (cut) {
-      toDatabase(machine).cut();
+      databaseRelay(machine).cut();
     } else {
-      toDatabase(machine).heal();
+      databaseRelay(machine).heal();
     }
   }
 
@@ -409,50 +415,52 @@ final class Cluster implements AutoCloseable {
       isolated.remove(machine);
     }
     fromMachines.forEach(Relay::heal);
-    isolated.forEach(one -> fromMachines.forEach(relay -> relay.cutFrom(fromMachines(one).host())));
-    isolated.forEach(one -> fromMachines(one).cut());
+    isolated.forEach(one -> fromMachines.forEach(relay -> relay.cutFrom(machineRelay(one).host())));
+    isolated.forEach(one -> machineRelay(one).cut());
   }
 
   ClusterDatabase database() {
     return database;
   }
 
-  private Relay toDatabase(NodeHome machine) {
+  private Relay databaseRelay(NodeHome machine) {
     return toDatabase.get(machines.indexOf(machine));
   }
 
-  private Relay fromMachines(NodeHome machine) {
+  private Relay machineRelay(NodeHome machine) {
     return fromMachines.get(machines.indexOf(machine));
   }
 
   /**
-   * Moves a stopped machine's home to a small disk, until {@link #unmount} or the end of the run.
+   * Moves a stopped machine's home to a small disk, until {@link #unmountSmallDisk} or the end of
+   * the run.
    */
-  synchronized void mount(NodeHome machine) {
+  synchronized void mountSmallDisk(NodeHome machine) {
     run.terminal().configure(machine.path(), List.of("adn.disk.warn-below-mib=64"));
-    disk = Optional.of(SmallDisk.under(machine.path()));
+    disk = Optional.of(SmallDisk.mountAt(machine.path()));
   }
 
   synchronized void fillDisk() {
     disk.orElseThrow().fill();
   }
 
-  synchronized void unmount() {
+  synchronized void unmountSmallDisk() {
     disk.ifPresent(SmallDisk::close);
     disk = Optional.empty();
   }
 
-  private String server(NodeHome machine) {
-    return "127.0.0.1:" + (toDatabase.isEmpty() ? port(machine) : toDatabase(machine).port());
+  private String databaseAddress(NodeHome machine) {
+    return "127.0.0.1:"
+        + (toDatabase.isEmpty() ? databasePort(machine) : databaseRelay(machine).port());
   }
 
-  private String advertised(NodeHome machine) {
+  private String advertisedPortSetting(NodeHome machine) {
     return "adn.cluster.advertised-port="
-        + (fromMachines.isEmpty() ? 0 : fromMachines(machine).port());
+        + (fromMachines.isEmpty() ? 0 : machineRelay(machine).port());
   }
 
   private String address(NodeHome machine) {
-    String host = fromMachines.isEmpty() ? "127.0.0.1" : fromMachines(machine).host();
+    String host = fromMachines.isEmpty() ? "127.0.0.1" : machineRelay(machine).host();
     return host + ":" + ports.get(machines.indexOf(machine));
   }
 
@@ -470,8 +478,8 @@ final class Cluster implements AutoCloseable {
   }
 
   /** Returns the command of a process that owns the database from now on. */
-  List<String> keeper() {
-    return ((Postgres) database).keeper();
+  List<String> databaseKeeperCommand() {
+    return ((Postgres) database).detachToKeeperCommand();
   }
 
   @Override
@@ -482,6 +490,6 @@ final class Cluster implements AutoCloseable {
     secondPrimary.ifPresent(ClusterDatabase::close);
     standby.ifPresent(ClusterDatabase::close);
     database.close();
-    unmount();
+    unmountSmallDisk();
   }
 }

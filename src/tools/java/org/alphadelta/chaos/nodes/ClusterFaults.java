@@ -59,11 +59,11 @@ final class ClusterFaults implements Machines {
   }
 
   /** Returns what this computer lacks for a fault, if anything. */
-  static Optional<String> lacks(HostFault fault) {
+  static Optional<String> findMissingPrerequisite(HostFault fault) {
     if (fault == HostFault.POOLER && !Files.exists(PgBouncer.PROGRAM)) {
       return Optional.of("the Debian package pgbouncer");
     }
-    if (fault == HostFault.CLOCK && SettableClock.installed().isEmpty()) {
+    if (fault == HostFault.CLOCK && SettableClock.findLibrary().isEmpty()) {
       return Optional.of("the Debian package faketime");
     }
     if (fault == HostFault.SMALL_DISK && !SystemCommand.isRoot()) {
@@ -79,25 +79,25 @@ final class ClusterFaults implements Machines {
         machines(node).forEach(one -> one.release(Nodes.UNBORN));
       }
       if (Simulation.isActive()) {
-        watch(services.cluster(node));
+        pollSeat(services.cluster(node));
       }
     }
   }
 
-  private void watch(Cluster cluster) {
+  private void pollSeat(Cluster cluster) {
     if (!over) {
-      cluster.read().ifPresent(run::record);
-      run.loop().after(READ_MILLIS, () -> watch(cluster));
+      cluster.readSeat().ifPresent(run::record);
+      run.loop().schedule(READ_MILLIS, () -> pollSeat(cluster));
     }
   }
 
   /** Ends all faults, because the audit needs the databases. */
-  void end() {
+  void endAllFaults() {
     over = true;
-    List.copyOf(endings.keySet()).forEach(this::end);
+    List.copyOf(endings.keySet()).forEach(this::endFault);
   }
 
-  private void end(Rule rule) {
+  private void endFault(Rule rule) {
     Optional.ofNullable(endings.remove(rule)).ifPresent(Runnable::run);
   }
 
@@ -106,17 +106,17 @@ final class ClusterFaults implements Machines {
   }
 
   /** Returns a fault with the machine that it strikes now, or empty if no machine has its role. */
-  Optional<Rule> aim(HostFault fault, Rule rule, Draws draws) {
-    Optional<String> role = run.scenario().aim(rule);
+  Optional<Rule> chooseTargetMachine(HostFault fault, Rule rule, Draws draws) {
+    Optional<String> role = run.scenario().targetRole(rule);
     if (role.isEmpty() || fault.needsSigner()) {
       return Optional.of(rule);
     }
     String node = run.scenario().nodeOf(rule.node().orElseThrow());
     return role.get().equals("holder")
-        ? Optional.of(rule.on(holder(node)))
+        ? Optional.of(rule.withNode(holder(node)))
         : Optional.of(standbys(node))
             .filter(some -> !some.isEmpty())
-            .map(some -> rule.on(draws.of("machine").among(some).home().name()));
+            .map(some -> rule.withNode(draws.of("machine").among(some).home().name()));
   }
 
   private List<SupervisedNode> machines(String node) {
@@ -135,7 +135,7 @@ final class ClusterFaults implements Machines {
   /** A real database would block the loop, so there the newest status decides. */
   private String holder(String node) {
     Cluster cluster = services.cluster(node);
-    Optional<Event.SeatRead> seat = Simulation.isActive() ? cluster.read() : Optional.empty();
+    Optional<Event.SeatRead> seat = Simulation.isActive() ? cluster.readSeat() : Optional.empty();
     return seat.flatMap(Event.SeatRead::holder)
         .or(
             () ->
@@ -165,11 +165,11 @@ final class ClusterFaults implements Machines {
     }
     switch (fault) {
       case DATABASE_RESTART -> {
-        fired(rule, "restarts the database");
-        work(cluster::restartDatabase, () -> occupied.remove(cluster));
+        recordFired(rule, "restarts the database");
+        runInBackground(cluster::restartDatabase, () -> occupied.remove(cluster));
       }
       case DATABASE_KILL ->
-          occupyServer(
+          startServerFault(
               rule,
               "kills the database",
               on -> {
@@ -179,37 +179,39 @@ final class ClusterFaults implements Machines {
                   cluster.startDatabase();
                 }
               });
-      case DATABASE_ROLLBACK -> rollBack(rule, copy.get(), List.of(), List.of());
-      case DATABASE_RESTORE -> rollBack(rule, copy.get(), standbys(node), machines(node));
-      case DATABASE_FAILOVER -> rollBack(rule, Cluster.Copy.PROMOTION, List.of(), List.of());
-      case DISK_SNAPSHOT -> rollBack(rule, Cluster.Copy.DISK, List.of(), List.of());
+      case DATABASE_ROLLBACK -> scheduleRollback(rule, copy.get(), List.of(), List.of());
+      case DATABASE_RESTORE -> scheduleRollback(rule, copy.get(), standbys(node), machines(node));
+      case DATABASE_FAILOVER ->
+          scheduleRollback(rule, Cluster.Copy.PROMOTION, List.of(), List.of());
+      case DISK_SNAPSHOT -> scheduleRollback(rule, Cluster.Copy.DISK, List.of(), List.of());
       case HOLDER_AND_PRIMARY ->
-          rollBack(rule, Cluster.Copy.PROMOTION, List.of(), List.of(process));
+          scheduleRollback(rule, Cluster.Copy.PROMOTION, List.of(), List.of(process));
       case STANDBY_LOST ->
-          occupyServer(
+          startServerFault(
               rule,
               "lets commits wait for a lost standby",
-              on -> cluster.database().waitFor(on ? "lost" : ""));
+              on -> cluster.database().setSynchronousStandby(on ? "lost" : ""));
       case TWO_PRIMARIES ->
-          occupyServer(
+          startServerFault(
               rule,
               "leads the machine to a second primary",
               on -> cluster.splitPrimaries(machine, on));
       case POOLER ->
-          hold(
+          enableUntilRuleEnds(
               rule,
               "leads the machine through a pooler",
-              on -> work(() -> cluster.pool(machine, on), () -> {}));
+              on -> runInBackground(() -> cluster.setPooled(machine, on), () -> {}));
       case SECOND_START -> startCopy(rule, process);
       case CLOCK -> {
         Duration by = rule.arguments().duration("by").orElseThrow();
-        hold(rule, "sets the clock", on -> Cluster.clock(machine).set(on ? by : Duration.ZERO));
+        enableUntilRuleEnds(
+            rule, "sets the clock", on -> Cluster.clock(machine).set(on ? by : Duration.ZERO));
       }
       case SMALL_DISK -> {
         process.expectExit(ExitCode.NO_ROOM);
         process.holdDown(rule.id());
-        fired(rule, "fills the disk");
-        work(cluster::fillDisk, () -> {});
+        recordFired(rule, "fills the disk");
+        runInBackground(cluster::fillDisk, () -> {});
       }
       case DATABASE_WRITE_ERROR -> {
         String outcome = word.apply("outcome");
@@ -220,29 +222,33 @@ final class ClusterFaults implements Machines {
                 outcome,
                 draws.of("write").below(SPARED_WRITES),
                 () ->
-                    run.loop().execute(() -> fired(rule, "breaks a write, which is " + outcome))));
+                    run.loop()
+                        .execute(() -> recordFired(rule, "breaks a write, which is " + outcome))));
       }
       case DATABASE_CLOCK_JUMP -> {
         Duration by = rule.arguments().duration("by").orElse(Duration.ofHours(1));
-        hold(
+        enableUntilRuleEnds(
             rule,
             "shifts the database's clock",
-            on -> work(() -> cluster.database().setClock(on ? by : Duration.ZERO), () -> {}));
+            on ->
+                runInBackground(
+                    () -> cluster.database().setClock(on ? by : Duration.ZERO), () -> {}));
       }
       case DATABASE_CUT ->
-          hold(rule, "cuts the link to the database", on -> cluster.cutDatabase(machine, on));
+          enableUntilRuleEnds(
+              rule, "cuts the link to the database", on -> cluster.cutDatabase(machine, on));
       case MACHINES_CUT ->
-          hold(
+          enableUntilRuleEnds(
               rule, "cuts the links to the other machines", on -> cluster.cutMachines(machine, on));
-      case PEERS_CUT -> hold(rule, "cuts the links to the peers", process::cutOff);
-      case SEAT_MOVE -> move(rule, machine);
+      case PEERS_CUT -> enableUntilRuleEnds(rule, "cuts the links to the peers", process::cutOff);
+      case SEAT_MOVE -> moveSeat(rule, machine);
       default -> throw new IllegalArgumentException(fault.label() + " is no fault of a cluster");
     }
   }
 
   @Override
   public void lift(HostFault fault, Rule rule) {
-    end(rule);
+    endFault(rule);
   }
 
   private Cluster cluster(Rule rule) {
@@ -250,7 +256,7 @@ final class ClusterFaults implements Machines {
   }
 
   /** Switches a fault on, and off when its last rule on that machine ends. */
-  private void hold(Rule rule, String action, Consumer<Boolean> fault) {
+  private void enableUntilRuleEnds(Rule rule, String action, Consumer<Boolean> fault) {
     BooleanSupplier isAlone =
         () ->
             endings.keySet().stream()
@@ -266,36 +272,42 @@ final class ClusterFaults implements Machines {
             fault.accept(false);
           }
         });
-    fired(rule, action);
+    recordFired(rule, action);
   }
 
   /** Switches a fault of the server on and off. That may block. */
-  private void occupyServer(Rule rule, String action, Consumer<Boolean> fault) {
-    fired(rule, action);
-    work(() -> fault.accept(true), () -> {});
-    endings.put(rule, () -> work(() -> fault.accept(false), () -> occupied.remove(cluster(rule))));
+  private void startServerFault(Rule rule, String action, Consumer<Boolean> fault) {
+    recordFired(rule, action);
+    runInBackground(() -> fault.accept(true), () -> {});
+    endings.put(
+        rule,
+        () -> runInBackground(() -> fault.accept(false), () -> occupied.remove(cluster(rule))));
   }
 
   private void startCopy(Rule rule, SupervisedNode original) {
     Cluster cluster = cluster(rule);
     String copying = "copying for " + rule.id();
     original.freeze(copying);
-    work(() -> cluster.copyHome(original.home()), () -> original.thaw(copying));
-    work(() -> cluster.startCopy(original.home()), () -> fired(rule, "starts a copy of the home"));
+    runInBackground(() -> cluster.copyHome(original.home()), () -> original.thaw(copying));
+    runInBackground(
+        () -> cluster.startCopy(original.home()),
+        () -> recordFired(rule, "starts a copy of the home"));
     endings.put(
         rule,
-        () -> work(() -> cluster.secondStart().ifPresent(Process::destroyForcibly), () -> {}));
+        () ->
+            runInBackground(
+                () -> cluster.secondStart().ifPresent(Process::destroyForcibly), () -> {}));
   }
 
-  private void move(Rule rule, NodeHome machine) {
+  private void moveSeat(Rule rule, NodeHome machine) {
     unfinished++;
-    fired(rule, "asks for the seat");
+    recordFired(rule, "asks for the seat");
     run.loop()
-        .inBackground(
+        .runInBackground(
             "move of the seat",
             () -> {
               run.terminal()
-                  .on(machine.build())
+                  .on(machine.buildNetwork())
                   .type("cluster seat move %s --home %s", machine.name(), machine.path());
               run.loop().execute(() -> unfinished--);
             });
@@ -307,7 +319,7 @@ final class ClusterFaults implements Machines {
    * @param stale the machines that are down from the copy until the restore
    * @param dying the machines that die at the restore. Unless stale, they start 8 s after it.
    */
-  private void rollBack(
+  private void scheduleRollback(
       Rule rule, Cluster.Copy copy, List<SupervisedNode> stale, List<SupervisedNode> dying) {
     Cluster cluster = cluster(rule);
     String reason = "the restore of " + rule.id();
@@ -317,17 +329,17 @@ final class ClusterFaults implements Machines {
           one.kill();
         };
     stale.forEach(kill);
-    fired(rule, "copies the database for a " + copy.label());
-    work(() -> cluster.save(copy), () -> {});
+    recordFired(rule, "copies the database for a " + copy.label());
+    runInBackground(() -> cluster.saveDatabase(copy), () -> {});
     Runnable restored =
         () -> {
           if (Simulation.isActive()) {
-            cluster.read().ifPresent(run::record);
+            cluster.readSeat().ifPresent(run::record);
           }
           stale.forEach(one -> one.release(reason));
           unfinished++;
           run.loop()
-              .after(
+              .schedule(
                   dying.isEmpty() ? 0 : STALE_MILLIS,
                   () -> {
                     dying.forEach(one -> one.release(reason));
@@ -340,15 +352,15 @@ final class ClusterFaults implements Machines {
         () -> {
           if (!over) {
             dying.forEach(kill);
-            work(() -> cluster.restore(copy), restored);
+            runInBackground(() -> cluster.restoreDatabase(copy), restored);
           }
         });
   }
 
   /** Does blocking work on another thread, and {@code then} on this one. */
-  private void work(Runnable work, Runnable then) {
+  private void runInBackground(Runnable work, Runnable then) {
     unfinished++;
-    services.inBackground(
+    services.runInBackground(
         () -> {
           work.run();
           run.loop()
@@ -360,7 +372,7 @@ final class ClusterFaults implements Machines {
         });
   }
 
-  private void fired(Rule rule, String action) {
+  private void recordFired(Rule rule, String action) {
     run.terminal().comment(rule.node().orElseThrow() + ": " + rule.id() + " " + action);
     Nodes.recordFired(run, rule, action);
   }

@@ -114,7 +114,7 @@ abstract class CommitteeOperation implements LifeOperation {
 
   @Override
   public boolean isSafe(Arguments given, SafetyMargin margin) {
-    return (change(given).kind().isRequest() && !given.flag("races")) || margin.elects();
+    return (change(given).kind().isRequest() && !given.flag("races")) || margin.canApprove();
   }
 
   @Override
@@ -128,7 +128,7 @@ abstract class CommitteeOperation implements LifeOperation {
     change.newcomer().ifPresent(node -> startNewcomer(operator, node));
     operator
         .governance()
-        .change(
+        .changeCommittee(
             change,
             () -> prepareCommand(operator, change),
             given.flag("races")
@@ -143,18 +143,18 @@ abstract class CommitteeOperation implements LifeOperation {
 
   private static void startNewcomer(Operator operator, String node) {
     PairName place = operator.stage().place(node);
-    operator.maintenance(node).startNew(place, operator.run().homes().pins(place));
-    if (!operator.run().homes().isFirst(node)) {
+    operator.maintenance(node).startNew(place, operator.run().homes().pinFile(place));
+    if (!operator.run().homes().startsWithRun(node)) {
       operator.driver().awaitWorking(List.of(node));
     }
   }
 
   /** Lets a newcomer write its application, and returns the file. */
   static Path writeApplication(Operator operator, String node, List<String> options) {
-    Path file = operator.home(node).beside("application.json");
+    Path file = operator.home(node).siblingPath("application.json");
     operator
         .driver()
-        .insist(
+        .retryUntilSuccess(
             "the application of " + node,
             () -> operator.driver().type(node, "validator apply --out %s %s", file, options));
     return file;

@@ -41,9 +41,9 @@ final class Computers implements Terminal.Host {
   /** Decides when the power fails. It is called on the threads of processes and operators. */
   interface Listener {
     /** Returns whether the power fails at this sync. */
-    boolean syncing(Place place, Computer.Sync sync);
+    boolean onSync(Place place, Computer.Sync sync);
 
-    void succeeded(Place place, List<String> command);
+    void onCommandSucceeded(Place place, List<String> command);
   }
 
   private final Path directory;
@@ -64,7 +64,7 @@ final class Computers implements Terminal.Host {
               fault ->
                   fault == HostFault.TOTAL_POWER_LOSS
                       ? Homes.names(scenario).stream()
-                      : scenario.targets(rule).stream())
+                      : scenario.targetMachines(rule).stream())
           .flatMap(node -> Stream.of(new Place(node, false), new Place(node, true)))
           .forEach(place -> computers.computeIfAbsent(place, this::create));
     }
@@ -72,10 +72,10 @@ final class Computers implements Terminal.Host {
 
   private Computer create(Place place) {
     return new Computer(
-        directory, sync -> listener.isPresent() && listener.get().syncing(place, sync));
+        directory, sync -> listener.isPresent() && listener.get().onSync(place, sync));
   }
 
-  void listen(Listener next) {
+  void setListener(Listener next) {
     listener = Optional.of(next);
   }
 
@@ -91,7 +91,7 @@ final class Computers implements Terminal.Host {
    * Puts a process that has just been started on the computer of a home, if that can lose power.
    */
   void plugIn(Path home, Process process) {
-    place(home).map(computers::get).ifPresent(computer -> computer.plugIn(process));
+    findPlace(home).map(computers::get).ifPresent(computer -> computer.plugIn(process));
   }
 
   /** Cuts the power, records the writes that were lost, and returns the names of their files. */
@@ -99,7 +99,7 @@ final class Computers implements Terminal.Host {
     SortedMap<Path, String> lost = computer(place).cutPower(draws.state());
     List<Event.WritesLost.Write> writes =
         lost.entrySet().stream()
-            .map(one -> new Event.WritesLost.Write(name(one.getKey()), one.getValue()))
+            .map(one -> new Event.WritesLost.Write(stableFileName(one.getKey()), one.getValue()))
             .distinct()
             .sorted(
                 Comparator.comparing(Event.WritesLost.Write::path)
@@ -108,11 +108,11 @@ final class Computers implements Terminal.Host {
     if (!writes.isEmpty()) {
       history.record(new Event.WritesLost(place.node(), place.isSigner(), writes));
     }
-    return lost.keySet().stream().map(this::name).distinct().toList();
+    return lost.keySet().stream().map(this::stableFileName).distinct().toList();
   }
 
   /** Names a file alike in every replay, without hashes and the digits of temporary names. */
-  String name(Path file) {
+  String stableFileName(Path file) {
     return directory
         .resolve("homes")
         .relativize(file.normalize())
@@ -125,7 +125,7 @@ final class Computers implements Terminal.Host {
     return Objects.requireNonNull(computers.get(place));
   }
 
-  private Optional<Place> place(Path home) {
+  private Optional<Place> findPlace(Path home) {
     return Optional.of(owner(home)).filter(computers::containsKey);
   }
 
@@ -140,7 +140,7 @@ final class Computers implements Terminal.Host {
   }
 
   /** Returns the files and directories of the run that a command names. */
-  Stream<Path> paths(List<String> command) {
+  Stream<Path> pathsNamedIn(List<String> command) {
     return command.stream()
         .filter(word -> word.startsWith("/"))
         .map(Path::of)
@@ -148,8 +148,8 @@ final class Computers implements Terminal.Host {
   }
 
   /** Returns the machines and signers whose files a command names. */
-  Stream<String> hosts(List<String> command) {
-    return paths(command)
+  Stream<String> hostsNamedIn(List<String> command) {
+    return pathsNamedIn(command)
         .filter(path -> path.normalize().startsWith(directory.resolve("homes")))
         .map(this::owner)
         .map(place -> place.isSigner() ? Release.signerOf(place.node()) : place.node());
@@ -181,16 +181,16 @@ final class Computers implements Terminal.Host {
   private Terminal.Outcome runThroughCuts(
       Terminal terminal, List<String> words, Function<List<String>, Terminal.Outcome> command) {
     int home = words.indexOf("--home") + 1;
-    Optional<Place> place = home == 0 ? Optional.empty() : place(Path.of(words.get(home)));
+    Optional<Place> place = home == 0 ? Optional.empty() : findPlace(Path.of(words.get(home)));
     if (place.isEmpty()) {
       return command.apply(words);
     }
-    List<Path> outputs = paths(words).filter(Files::notExists).toList();
+    List<Path> outputs = pathsNamedIn(words).filter(Files::notExists).toList();
     Optional<Terminal.Outcome> outcome =
         computer(place.get()).run(words, () -> command.apply(words));
     if (outcome.isPresent()) {
       if (outcome.get().exitCode() == ExitCode.DONE) {
-        listener.ifPresent(one -> one.succeeded(place.get(), words));
+        listener.ifPresent(one -> one.onCommandSucceeded(place.get(), words));
       }
       return outcome.get();
     }

@@ -83,7 +83,7 @@ record DiskDamage(Homes homes, NodeHome node) {
         .filter(chain -> homes.pairs().containsKey(chain.pair()))
         .forEach(this::removeIfDamaged);
     List<String> nodes =
-        others.stream().flatMap(other -> Stream.of("--node", other.rest().toString())).toList();
+        others.stream().flatMap(other -> Stream.of("--node", other.restUri().toString())).toList();
     return Optional.of(
             homes.terminal().type("signer recover --yes --home %s %s", node.path(), nodes))
         .filter(outcome -> outcome.exitCode() != ExitCode.DONE)

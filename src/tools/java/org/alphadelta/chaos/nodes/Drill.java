@@ -70,17 +70,17 @@ final class Drill {
     List<String> kept = honest.subList(0, quorum);
     stop(node -> members.contains(node) && !kept.contains(node));
     if (members.size() > quorum) {
-      kept.forEach(node -> demand(node, this::marginLost));
+      kept.forEach(node -> checkStatusEventually(node, this::requireMarginLost));
     }
     String last = kept.getLast();
     List<String> witnesses = kept.subList(0, quorum - 1);
     Optional<SignerHost> signer = driver.services().signer(last);
     if (signer.isPresent()) {
       signer.get().holdDown(OperatorDriver.OPERATOR);
-      demand(last, status -> raised(status, "signer-away", ""));
+      checkStatusEventually(last, status -> requireCondition(status, "signer-away", ""));
     }
     stop(last::equals);
-    witnesses.forEach(node -> demand(node, status -> stalled(node, status)));
+    witnesses.forEach(node -> checkStatusEventually(node, status -> requireStalled(node, status)));
     // The standbys of a stalled validator must raise the alarm too.
     witnesses.stream()
         .filter(stage::isClustered)
@@ -89,15 +89,16 @@ final class Drill {
             one ->
                 driver.await(
                     "the alarm of " + one.name(),
-                    () -> OperatorDriver.conditions(one).anyMatch("chain-stalled"::equals)));
+                    () ->
+                        OperatorDriver.readConditionCodes(one).anyMatch("chain-stalled"::equals)));
     // No operator can stop an outsider, which stays a peer.
     if (quorum > 1 && !hasOutsiders() && draws.of("alone").below(running.size()) == 0) {
 
       String alone = kept.getFirst();
       stop(node -> !node.equals(alone));
-      NodeHome holder = driver.holder(alone);
+      NodeHome holder = driver.seatHolder(alone);
       driver.machines(alone).stream().filter(one -> !one.equals(holder)).forEach(driver::stop);
-      demand(alone, Drill::isolated);
+      checkStatusEventually(alone, Drill::requireIsolated);
       driver.machines(alone).forEach(driver::start);
     }
     signer.ifPresent(host -> host.release(OperatorDriver.OPERATOR));
@@ -117,13 +118,13 @@ final class Drill {
     }
   }
 
-  private void demand(String node, Consumer<StatusJson> check) {
+  private void checkStatusEventually(String node, Consumer<StatusJson> check) {
     Runnable ask =
         () ->
             check.accept(
-                driver.holder(node).member().node().get("/v1/node/status", StatusJson.class));
+                driver.seatHolder(node).member().node().get("/v1/node/status", StatusJson.class));
     Duration patience =
-        PATIENCE.plusMillis(PATIENCE_BLOCKS * driver.inForce().blockIntervalMillis());
+        PATIENCE.plusMillis(PATIENCE_BLOCKS * driver.parametersInForce().blockIntervalMillis());
     if (!Waiting.until(patience, POLL, () -> findFlaw(ask).isEmpty())) {
       findFlaw(ask)
           .ifPresent(
@@ -132,7 +133,7 @@ final class Drill {
                       node,
                       "drill.alarms",
                       false,
-                      "it misreported the absence of " + absent() + ": " + why));
+                      "it misreported the absence of " + absentValidators() + ": " + why));
     }
   }
 
@@ -145,13 +146,13 @@ final class Drill {
     }
   }
 
-  private static void expect(String subject, Object found, Object expected) {
+  private static void requireEqual(String subject, Object found, Object expected) {
     if (!found.equals(expected)) {
       throw new MissionFailed(subject + ": found " + found + ", expected " + expected);
     }
   }
 
-  private Set<String> absent() {
+  private Set<String> absentValidators() {
     return new TreeSet<>(members.stream().filter(node -> !running.contains(node)).toList());
   }
 
@@ -161,7 +162,7 @@ final class Drill {
   }
 
   /** Returns a condition that the status must have. {@code subject} may be only the beginning. */
-  static ConditionJson raised(StatusJson status, String codes, String subject) {
+  static ConditionJson requireCondition(StatusJson status, String codes, String subject) {
     return status.conditions().stream()
         .filter(one -> one.code().matches(codes) && one.subject().startsWith(subject))
         .findFirst()
@@ -169,8 +170,8 @@ final class Drill {
             () -> new MissionFailed(("it lacks the condition " + codes + " " + subject).strip()));
   }
 
-  private static void expectNone(StatusJson status, String codes) {
-    expect(
+  private static void requireNoCondition(StatusJson status, String codes) {
+    requireEqual(
         "its conditions without a cause of their own",
         status.conditions().stream()
             .map(ConditionJson::code)
@@ -179,73 +180,73 @@ final class Drill {
         List.of());
   }
 
-  private void expectCounts(ConditionJson condition, String present) {
+  private void requireCounts(ConditionJson condition, String present) {
     for (NumberJson number :
         List.of(
-            new NumberJson(present, (long) members.size() - absent().size()),
+            new NumberJson(present, (long) members.size() - absentValidators().size()),
             new NumberJson("needed", quorum),
             new NumberJson("committee", members.size()))) {
-      expect(
+      requireEqual(
           "a number of " + condition.code(),
           condition.numbers().stream().filter(one -> one.name().equals(number.name())).toList(),
           List.of(number));
     }
-    expect(
+    requireEqual(
         "the absent validators that " + condition.code() + " leaves out",
-        Sets.difference(absent(), names(condition.validators())),
+        Sets.difference(absentValidators(), names(condition.validators())),
         Set.of());
   }
 
-  private static ChainStatusJson chain(StatusJson status, ChainKind kind) {
+  private static ChainStatusJson requireChain(StatusJson status, ChainKind kind) {
     return status.chain(kind).orElseThrow(() -> new MissionFailed("its status lacks " + kind));
   }
 
-  private void marginLost(StatusJson status) {
-    expectCounts(raised(status, "margin-lost", ""), "signing");
-    expectNone(status, "no-committee-peers|too-few-peers|not-signing");
+  private void requireMarginLost(StatusJson status) {
+    requireCounts(requireCondition(status, "margin-lost", ""), "signing");
+    requireNoCondition(status, "no-committee-peers|too-few-peers|not-signing");
     for (ChainKind kind : ChainKind.values()) {
-      expect(
+      requireEqual(
           "the validators that do not sign " + kind,
-          names(chain(status, kind).liveness().notSigning()),
-          absent());
+          names(requireChain(status, kind).liveness().notSigning()),
+          absentValidators());
     }
   }
 
-  private void stalled(String node, StatusJson status) {
+  private void requireStalled(String node, StatusJson status) {
     for (ChainKind kind : ChainKind.values()) {
-      ChainStatusJson chain = chain(status, kind);
-      expectCounts(raised(status, "chain-stalled", kind.label()), "online");
-      expect("its activity on " + kind, chain.activity(), "stalled");
-      expect(
+      ChainStatusJson chain = requireChain(status, kind);
+      requireCounts(requireCondition(status, "chain-stalled", kind.label()), "online");
+      requireEqual("its activity on " + kind, chain.activity(), "stalled");
+      requireEqual(
           "the missing validators of " + kind,
           names(chain.liveness().missing().stream().map(MissingJson::validator).toList()),
-          absent());
+          absentValidators());
     }
-    expectNone(status, "margin-lost|node-behind|no-committee-peers");
-    LiveMember machine = driver.holder(node).member();
-    expect(
+    requireNoCondition(status, "margin-lost|node-behind|no-committee-peers");
+    LiveMember machine = driver.seatHolder(node).member();
+    requireEqual(
         "whether it is ready",
         machine.ask("/readyz", ReadyJson.class).filter(ReadyJson::ready).isPresent(),
         false);
-    expect(
+    requireEqual(
         "whether its journal has the stall",
         machine.events("node").anyMatch(one -> one.sentence().startsWith("chain-stalled")),
         true);
-    expect(
+    requireEqual(
         "whether its log has the stall",
         !stage.deployment().settings().isEmpty()
-            || run.logged(machine.name()).contains("condition.started chain-stalled"),
+            || run.readLog(machine.name()).contains("condition.started chain-stalled"),
         true);
-    expect(
+    requireEqual(
         "the stall in its metrics", Scrape.of(machine).sum("adn_condition", "chain-stalled"), 1L);
   }
 
-  private static void isolated(StatusJson status) {
+  private static void requireIsolated(StatusJson status) {
     String causes = "too-few-peers|other-network|sentry-down";
-    raised(status, causes, "");
-    expect(
+    requireCondition(status, causes, "");
+    requireEqual(
         "whether its stall names a cause",
-        raised(status, "chain-stalled", "").cause().orElse("").matches(causes),
+        requireCondition(status, "chain-stalled", "").cause().orElse("").matches(causes),
         true);
   }
 }

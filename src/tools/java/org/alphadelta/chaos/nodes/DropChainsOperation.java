@@ -55,7 +55,7 @@ final class DropChainsOperation implements LifeOperation {
   public boolean isSafe(Arguments given, SafetyMargin margin) {
     String node = given.node();
     return margin.isHonest(node)
-        && margin.decides(margin.stage().place(node), "")
+        && margin.canDecide(margin.stage().place(node), "")
         && margin.hasSource(node, margin.stage().pair());
   }
 
@@ -85,11 +85,11 @@ final class DropChainsOperation implements LifeOperation {
     Terminal.Outcome outcome =
         operator
             .terminal()
-            .on(operator.home(node).build())
+            .on(operator.home(node).buildNetwork())
             .type("block drop --home %s --yes", machine.path());
     if (outcome.exitCode() == ExitCode.DONE) {
-      PairName kept = driver.place(node);
-      driver.tell(machine, process -> process.record().dropped(kept));
+      PairName kept = driver.pairOf(node);
+      driver.actOnProcess(machine, process -> process.record().onChainsDropped(kept));
     }
     driver.start(machine);
     return outcome;

@@ -36,7 +36,7 @@ final class EventLoop implements Scheduler, Executor {
   private long timerCount;
 
   /** Converts a time since 1970 to the time of the run. */
-  long fromWall(long wallMillis) {
+  long toRunMillis(long wallMillis) {
     return startNanos.isEmpty() ? 0 : Math.clamp(wallMillis - startWallMillis, 0, latestMillis);
   }
 
@@ -60,7 +60,7 @@ final class EventLoop implements Scheduler, Executor {
   }
 
   @Override
-  public void after(long millis, Runnable action) {
+  public void schedule(long millis, Runnable action) {
     timers.add(new Timer(nowMillis() + millis, timerCount++, action));
   }
 
@@ -74,7 +74,7 @@ final class EventLoop implements Scheduler, Executor {
    * Answers a question on the loop's thread. Only another thread may call this, and an interrupt
    * ends its wait.
    */
-  <T> T ask(Supplier<T> question) {
+  <T> T callAndWait(Supplier<T> question) {
     try {
       return CompletableFuture.supplyAsync(question, this).get();
     } catch (InterruptedException runIsOver) {
@@ -85,11 +85,15 @@ final class EventLoop implements Scheduler, Executor {
   }
 
   /** Starts blocking work on a thread of its own. If the work throws, so does the loop. */
-  Thread inBackground(String name, Runnable work) {
-    return Thread.ofPlatform().daemon().name(name).uncaughtExceptionHandler(this::fail).start(work);
+  Thread runInBackground(String name, Runnable work) {
+    return Thread.ofPlatform()
+        .daemon()
+        .name(name)
+        .uncaughtExceptionHandler(this::rethrowOnLoop)
+        .start(work);
   }
 
-  private void fail(Thread thread, Throwable cause) {
+  private void rethrowOnLoop(Thread thread, Throwable cause) {
     execute(
         () -> {
           throw new IllegalStateException(thread.getName() + " has failed: " + cause, cause);

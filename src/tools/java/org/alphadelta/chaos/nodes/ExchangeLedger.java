@@ -48,12 +48,12 @@ final class ExchangeLedger {
   }
 
   /** Call this before the first line of a new feed. */
-  void reopen() {
+  void beginNewFeed() {
     unopened.addAll(List.of(ChainKind.values()));
   }
 
   /** Stores a line of {@code adn account history} together with its cursor. An error has none. */
-  void apply(JsonNode line, String node) {
+  void applyFeedLine(JsonNode line, String node) {
     if (line.has("error")) {
       return;
     }

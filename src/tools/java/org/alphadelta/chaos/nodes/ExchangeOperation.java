@@ -66,6 +66,6 @@ final class ExchangeOperation implements LifeOperation {
 
   @Override
   public void perform(Operator operator, Arguments given) {
-    operator.trading().exchange(given.node(), operator.number());
+    operator.trading().startExchange(given.node(), operator.number());
   }
 }

@@ -50,7 +50,7 @@ final class FailOver {
     driver.await(
         "a machine of " + node + " to take the seat",
         () -> driver.machines(node).stream().anyMatch(Cluster::holdsSeat));
-    this.holder = driver.holder(node);
+    this.holder = driver.seatHolder(node);
     this.standbys = driver.machines(node).stream().filter(one -> !one.equals(holder)).toList();
   }
 
@@ -61,19 +61,20 @@ final class FailOver {
     Runnable settle = fault == HostFault.KILL ? () -> {} : this::awaitJoined;
     settle.run();
     switch (fault) {
-      case KILL, SHUTDOWN, DATABASE_CUT, PEERS_CUT -> strike(fault, holder, this::awaitTakeover);
+      case KILL, SHUTDOWN, DATABASE_CUT, PEERS_CUT ->
+          runWithFault(fault, holder, this::awaitTakeover);
       case PAUSE, SUSPEND ->
           freezeHolder(fault, operation.arguments().duration("pause").orElse(Duration.ZERO));
       case SEAT_MOVE -> {
         // The operator repeats the command if the standby was not ready.
-        strike(fault, standby, () -> driver.seat(standby));
+        runWithFault(fault, standby, () -> driver.moveSeatTo(standby));
         awaitTakeover();
       }
       case MACHINES_CUT -> cutMachines();
-      case DATABASE_RESTART -> strike(fault, holder, this::awaitSignatures);
+      case DATABASE_RESTART -> runWithFault(fault, holder, this::awaitSignatures);
       case DATABASE_ROLLBACK, DISK_SNAPSHOT, DATABASE_FAILOVER -> {
         // The copy must lack signatures.
-        strike(
+        runWithFault(
             fault,
             holder,
             Arguments.NONE.with("by", new Arguments.Text("snapshot")),
@@ -82,11 +83,11 @@ final class FailOver {
       }
       case HOLDER_AND_PRIMARY -> loseHolderAndPrimary(standby);
       case STANDBY_LOST -> {
-        strike(fault, holder, this::awaitSilence);
+        runWithFault(fault, holder, this::awaitSilence);
         awaitSignatures();
       }
       case TWO_PRIMARIES -> {
-        strike(
+        runWithFault(
             fault,
             standby,
             () -> {
@@ -96,7 +97,7 @@ final class FailOver {
         awaitSignatures();
       }
       case POOLER ->
-          strike(
+          runWithFault(
               fault,
               holder,
               () -> {
@@ -104,22 +105,23 @@ final class FailOver {
                 // The public status does not say why the database is refused.
                 driver.await(
                     holder.name() + " to refuse the pooler",
-                    () -> run.logged(holder.name()).contains("connection pooler"));
+                    () -> run.readLog(holder.name()).contains("connection pooler"));
               });
-      case CLOCK -> setClock(standby);
+      case CLOCK -> exerciseClockJumps(standby);
       case SMALL_DISK -> fillDisk(standby);
-      case SECOND_START -> strike(fault, holder, this::checkSecondStart);
+      case SECOND_START -> runWithFault(fault, holder, this::checkSecondStart);
       default -> throw new IllegalArgumentException(fault.label() + " is no fault of a fail-over");
     }
     settle.run();
   }
 
-  private void strike(HostFault fault, NodeHome machine, Runnable meanwhile) {
-    strike(fault, machine, Arguments.NONE, meanwhile);
+  private void runWithFault(HostFault fault, NodeHome machine, Runnable meanwhile) {
+    runWithFault(fault, machine, Arguments.NONE, meanwhile);
   }
 
   /** Keeps a fault on for as long as {@code meanwhile} takes. */
-  private void strike(HostFault fault, NodeHome machine, Arguments arguments, Runnable meanwhile) {
+  private void runWithFault(
+      HostFault fault, NodeHome machine, Arguments arguments, Runnable meanwhile) {
     Rule rule =
         new Rule(
                 RULE_ID,
@@ -130,7 +132,7 @@ final class FailOver {
                 Optional.empty(),
                 1,
                 arguments)
-            .on(machine.name());
+            .withNode(machine.name());
     driver.inject(fault, rule);
     meanwhile.run();
     driver.lift(fault, rule);
@@ -138,7 +140,7 @@ final class FailOver {
 
   private void freezeHolder(HostFault fault, Duration least) {
     long wakeMillis = run.loop().nowMillis() + least.toMillis();
-    strike(
+    runWithFault(
         fault,
         holder,
         () -> {
@@ -149,12 +151,12 @@ final class FailOver {
 
   /** Akka's split-brain resolver removes one side from the cluster. Signing goes on. */
   private void cutMachines() {
-    long before = dropOuts();
+    long before = countDropOuts();
     long endMillis = run.loop().nowMillis() + SILENCE_MILLIS;
     // Simulated machines have no membership.
     BooleanSupplier hasDroppedOut =
-        () -> Simulation.isActive() ? run.loop().nowMillis() > endMillis : dropOuts() > before;
-    strike(
+        () -> Simulation.isActive() ? run.loop().nowMillis() > endMillis : countDropOuts() > before;
+    runWithFault(
         HostFault.MACHINES_CUT,
         holder,
         () -> {
@@ -163,25 +165,25 @@ final class FailOver {
         });
   }
 
-  private long dropOuts() {
+  private long countDropOuts() {
     return driver.machines(node).stream()
-        .flatMap(one -> run.logged(one.name()).lines())
+        .flatMap(one -> run.readLog(one.name()).lines())
         .filter(line -> line.contains("has dropped out of its cluster"))
         .count();
   }
 
   /** The holder stays down until another machine signs, so it cannot vouch for the database. */
   private void loseHolderAndPrimary(NodeHome survivor) {
-    strike(
+    runWithFault(
         HostFault.HOLDER_AND_PRIMARY,
         holder,
         () -> {
           awaitSignatures();
-          driver.tell(holder, one -> one.holdDown(OperatorDriver.OPERATOR));
+          driver.actOnProcess(holder, one -> one.holdDown(OperatorDriver.OPERATOR));
         });
     // A signer has every signature, so nothing needs to be recovered.
     if (!driver.stage().hasSigner(node)) {
-      new Maintenance(run, driver, survivor).recover();
+      new Maintenance(run, driver, survivor).recoverSigningState();
     }
     awaitTakeover();
     driver.start(holder);
@@ -191,17 +193,17 @@ final class FailOver {
    * Only a stopped machine can get another clock or disk. So a standby does, and then gets the
    * seat.
    */
-  private void startSeated(NodeHome machine) {
+  private void startAndTakeSeat(NodeHome machine) {
     driver.start(machine);
     driver.awaitWorking(List.of(node));
-    driver.seat(machine);
+    driver.moveSeatTo(machine);
     awaitSignatures();
   }
 
-  private void setClock(NodeHome machine) {
+  private void exerciseClockJumps(NodeHome machine) {
     driver.stop(machine);
     run.processes().setVariables(machine.name(), Cluster.clock(machine).environment());
-    startSeated(machine);
+    startAndTakeSeat(machine);
     Runnable signWithNewTime =
         () -> {
           Waiting.until(SettableClock.LAG, () -> false);
@@ -209,7 +211,7 @@ final class FailOver {
         };
     for (int hours : List.of(1, -1)) {
       Arguments by = Arguments.NONE.with("by", new Arguments.Time(Duration.ofHours(hours)));
-      strike(HostFault.CLOCK, machine, by, signWithNewTime);
+      runWithFault(HostFault.CLOCK, machine, by, signWithNewTime);
     }
     signWithNewTime.run();
     run.processes().setVariables(machine.name(), Map.of());
@@ -217,15 +219,15 @@ final class FailOver {
 
   private void fillDisk(NodeHome machine) {
     driver.stop(machine);
-    cluster.mount(machine);
-    startSeated(machine);
-    strike(
+    cluster.mountSmallDisk(machine);
+    startAndTakeSeat(machine);
+    runWithFault(
         HostFault.SMALL_DISK,
         machine,
         () -> {
-          driver.end(machine, any -> {}); // it must exit by itself
+          driver.signalAndAwaitExit(machine, any -> {}); // it must exit by itself
           awaitSignatures();
-          cluster.unmount();
+          cluster.unmountSmallDisk();
         });
     driver.start(machine);
   }
@@ -235,7 +237,7 @@ final class FailOver {
     String name = Cluster.copyName(holder);
     driver.await("the exit of " + name, () -> !again.isAlive());
     awaitSignatures();
-    String words = Processes.exitReason(run.log(name));
+    String words = Processes.readExitReason(run.logFile(name));
     operator.check(
         holder.name(),
         "cluster.second-start-refused",
@@ -266,7 +268,7 @@ final class FailOver {
   }
 
   private ChainName alpha() {
-    return ChainName.of(driver.place(node), ChainKind.ALPHA);
+    return ChainName.of(driver.pairOf(node), ChainKind.ALPHA);
   }
 
   private void awaitSignatures() {
@@ -275,8 +277,8 @@ final class FailOver {
         node + " to sign",
         () ->
             !driver.isMember(node)
-                || !driver.canDecide(driver.place(node), "")
-                || driver.signed(alpha(), node) >= due.getOrDefault(alpha(), 1L));
+                || !driver.canDecide(driver.pairOf(node), "")
+                || driver.lastSignedHeight(alpha(), node) >= due.getOrDefault(alpha(), 1L));
   }
 
   private void awaitSilence() {
@@ -284,7 +286,7 @@ final class FailOver {
     driver.await(
         node + " to stop signing",
         () -> {
-          long signed = driver.signed(alpha(), node);
+          long signed = driver.lastSignedHeight(alpha(), node);
           long now = run.loop().nowMillis();
           return driver.chains().height(alpha()) > signed + BLOCKS
               || now - firstSeenMillis.computeIfAbsent(signed, any -> now) > SILENCE_MILLIS;

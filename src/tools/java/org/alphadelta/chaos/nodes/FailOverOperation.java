@@ -96,10 +96,10 @@ final class FailOverOperation implements LifeOperation {
     String node = given.node();
     PairName place = margin.stage().place(node);
     List<String> members = margin.stage().members(place);
-    return margin.decides(place, "")
+    return margin.canDecide(place, "")
         && switch (fault(given).orElseThrow()) {
           case PEERS_CUT -> members.contains(node) && members.size() > 1;
-          case HOLDER_AND_PRIMARY -> members.contains(node) && margin.decides(place, node);
+          case HOLDER_AND_PRIMARY -> members.contains(node) && margin.canDecide(place, node);
           default -> true;
         };
   }

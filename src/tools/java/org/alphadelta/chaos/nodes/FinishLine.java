@@ -21,10 +21,10 @@ final class FinishLine {
     this.run = run;
     this.nodes = nodes;
 
-    run.subscribe(this::follow);
+    run.subscribe(this::onEvent);
   }
 
-  private void follow(Event event) {
+  private void onEvent(Event event) {
 
     if (event instanceof Event.CalmStarted
         && run.scenario().rules().stream().noneMatch(Rule::outlastsCalm)) {

@@ -90,12 +90,14 @@ final class FollowOperation implements LifeOperation {
     OperatorDriver driver = operator.driver();
     Maintenance maintenance = operator.maintenance(node);
     if (now.place(node) == now.pair()) {
-      driver.insist(
+      driver.retryUntilSuccess(
           node + " to follow",
-          () -> driver.ask(node, any -> true, () -> maintenance.typeFollow(driver.stage())));
+          () ->
+              driver.typeOrEndIfRefused(
+                  node, any -> true, () -> maintenance.typeFollow(driver.stage())));
     } else {
       maintenance.recoverIfBarred(now.place(node), now.pair(), false);
-      maintenance.cross();
+      maintenance.followUpgrade();
     }
   }
 }

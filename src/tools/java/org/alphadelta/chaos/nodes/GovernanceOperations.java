@@ -131,13 +131,13 @@ final class GovernanceOperations {
   }
 
   /** Lets the chain decide the changes of stalled or refused operations, as soon as it can. */
-  void catchUp() {
+  void finishLeftoverChanges() {
     if (hasLeftovers && driver.stage().hasQuorum()) {
       hasLeftovers = false;
       pair = driver.stage().pair();
       driver.awaitHeight(alpha(pair), height() + MARGIN_BLOCKS);
-      for (Hash id : driver.chains().changes(pair)) {
-        decision(id).flatMap(ChangeJson::effectiveHeight).ifPresent(this::awaitCommittee);
+      for (Hash id : driver.chains().proposedChangeIds(pair)) {
+        awaitDecision(id).flatMap(ChangeJson::effectiveHeight).ifPresent(this::awaitCommittee);
       }
     }
     rotating.forEach(node -> maintenance(node).saveKeys());
@@ -149,7 +149,7 @@ final class GovernanceOperations {
     return new Maintenance(run, driver, run.homes().node(node));
   }
 
-  private void begin() {
+  private void beginOperation() {
     pair = driver.stage().pair();
     hasLeftovers |= !driver.stage().hasQuorum();
     if (driver.stage().signing().isEmpty()) {
@@ -163,55 +163,59 @@ final class GovernanceOperations {
    * @param prepare returns how to put the change on chain with all its votes, which yields its id
    * @param rivalFee a transfer fee that wins its vote first, and may lapse the change
    */
-  void change(Change change, Supplier<Supplier<Hash>> prepare, OptionalLong rivalFee) {
-    begin();
+  void changeCommittee(Change change, Supplier<Supplier<Hash>> prepare, OptionalLong rivalFee) {
+    beginOperation();
     Supplier<Hash> asking = prepare.get();
     if (rivalFee.isEmpty()) {
-      awaitEffect(decision(asking.get()));
+      awaitEffect(awaitDecision(asking.get()));
       return;
     }
     String rival = voters("").getLast();
     Hash fee =
-        elect(rival, parameters(List.of("--transfer-fee", rivalFee.getAsLong())), Optional.empty());
+        proposeAndVote(
+            rival,
+            setParametersCommand(List.of("--transfer-fee", rivalFee.getAsLong())),
+            Optional.empty());
     // A validator has one open change at a time, so it cannot race against itself.
     boolean sameSender = List.of(change.node(), voters(change.node()).getFirst()).contains(rival);
-    if (!sameSender && closed(fee).isEmpty()) {
-      Optional<ChangeJson> raced = decision(asking.get());
+    if (!sameSender && findClosedChange(fee).isEmpty()) {
+      Optional<ChangeJson> raced = awaitDecision(asking.get());
       if (raced.stream().noneMatch(one -> one.status() == ChangeStatus.LAPSED)) {
         awaitEffect(raced);
         return;
       }
     }
     // The chain accepts no other change until the approved one is in effect.
-    awaitEffect(decision(fee));
-    awaitEffect(decision(asking.get()));
+    awaitEffect(awaitDecision(fee));
+    awaitEffect(awaitDecision(asking.get()));
   }
 
   /** Returns when both chains have the new values. Some transfers wait while they take effect. */
   void setParameters(List<Object> options) {
-    begin();
+    beginOperation();
     Optional<ChangeJson> decided =
-        decision(elect(voters("").getFirst(), parameters(options), Optional.empty()));
-    clients.surge();
+        awaitDecision(
+            proposeAndVote(voters("").getFirst(), setParametersCommand(options), Optional.empty()));
+    clients.startSurge();
     awaitEffect(decided);
   }
 
-  private static List<Object> parameters(List<Object> options) {
+  private static List<Object> setParametersCommand(List<Object> options) {
     return Stream.concat(Stream.<Object>of("set-parameters"), options.stream()).toList();
   }
 
   /** Asks the first validator that knows the answer, and a liar only if no other runs. */
-  private <T> Optional<T> read(String path, Class<T> type) {
+  private <T> Optional<T> queryValidators(String path, Class<T> type) {
     List<String> all = driver.stage().signing();
     List<String> honest = all.stream().filter(run.homes().roster()::isHonest).toList();
     return (honest.isEmpty() ? all : honest)
         .stream()
-            .flatMap(node -> driver.holder(node).member().ask(path, type).stream())
+            .flatMap(node -> driver.seatHolder(node).member().ask(path, type).stream())
             .findFirst();
   }
 
-  private Optional<ChangeJson> closed(Hash id) {
-    return read("/v1/validators/changes/" + id.hex(), ChangeDetailJson.class)
+  private Optional<ChangeJson> findClosedChange(Hash id) {
+    return queryValidators("/v1/validators/changes/" + id.hex(), ChangeDetailJson.class)
         .map(ChangeDetailJson::change)
         .filter(change -> change.status() != ChangeStatus.OPEN);
   }
@@ -221,22 +225,22 @@ final class GovernanceOperations {
   }
 
   /** Returns a change once it is closed, or empty if an upgrade has overtaken it. */
-  private Optional<ChangeJson> decision(Hash id) {
+  private Optional<ChangeJson> awaitDecision(Hash id) {
     clients.pauseAlpha(false);
     List<ChangeJson> seen = new ArrayList<>();
     BooleanSupplier isOver =
-        () -> hasSplit() || !seen.isEmpty() || closed(id).map(seen::add).isPresent();
+        () -> hasSplit() || !seen.isEmpty() || findClosedChange(id).map(seen::add).isPresent();
     pending.forEach(upgrade -> runToDecision(upgrade, isOver));
-    runTo(
+    awaitHeightOrCondition(
         alpha(pair),
-        height() + driver.inForce().votingPeriod() + driver.inForce().notice(),
+        height() + driver.parametersInForce().votingPeriod() + driver.parametersInForce().notice(),
         isOver);
     driver.await("the decision on the change", isOver);
     return seen.stream().findFirst();
   }
 
   /** Waits for a height or a condition, with new patience for each block. */
-  private void runTo(ChainName chain, long height, BooleanSupplier enough) {
+  private void awaitHeightOrCondition(ChainName chain, long height, BooleanSupplier enough) {
     while (driver.chains().height(chain) < height && !enough.getAsBoolean()) {
       long next = driver.chains().height(chain) + 1;
       driver.hurryTo(
@@ -248,28 +252,28 @@ final class GovernanceOperations {
     }
   }
 
-  private static NotDone overtaken() {
+  private static NotDone overtakenByUpgrade() {
     return new NotDone(OperationOutcome.LAPSED, "an upgrade was approved first");
   }
 
   /** Waits until the blocks show the change or the upgrade that was approved first. */
-  private NotDone lapsed(PairName chains, long latestApproval) {
-    runTo(
+  private NotDone awaitLapseCause(PairName chains, long latestApproval) {
+    awaitHeightOrCondition(
         alpha(chains),
         latestApproval + ChangeRules.DELAY_BLOCKS,
-        () -> driver.chains().lastChange(alpha(chains)) >= latestApproval);
+        () -> driver.chains().lastChangeHeight(alpha(chains)) >= latestApproval);
     return driver.chains().isUpgraded(chains)
-        ? overtaken()
+        ? overtakenByUpgrade()
         : new NotDone(
             OperationOutcome.LAPSED,
             "a change of the committee or its parameters was approved first");
   }
 
   private void awaitEffect(Optional<ChangeJson> decided) {
-    ChangeJson change = decided.orElseThrow(GovernanceOperations::overtaken);
+    ChangeJson change = decided.orElseThrow(GovernanceOperations::overtakenByUpgrade);
     switch (change.status()) {
       case SCHEDULED, EFFECTIVE -> awaitCommittee(change.effectiveHeight().orElseThrow());
-      case LAPSED -> throw lapsed(pair, change.closedAtHeight().orElseThrow());
+      case LAPSED -> throw awaitLapseCause(pair, change.closedAtHeight().orElseThrow());
       case EXPIRED ->
           throw new NotDone(
               OperationOutcome.EXPIRED,
@@ -285,12 +289,12 @@ final class GovernanceOperations {
       ChainName chain = ChainName.of(pair, kind);
       driver.await(
           "the new committee of " + chain.words(),
-          () -> driver.chains().lastChange(chain) >= effective - 1);
+          () -> driver.chains().lastChangeHeight(chain) >= effective - 1);
     }
   }
 
   /** A node that sees no quorum for a change may see one later, unless the operators run none. */
-  Predicate<Terminal.Outcome> endangers(Change change) {
+  Predicate<Terminal.Outcome> isFinalQuorumRefusal(Change change) {
     return OperatorDriver.hasCode(ChangeOutlook.NO_QUORUM)
         .and(any -> !driver.stage().runsQuorumOf(change));
   }
@@ -313,33 +317,37 @@ final class GovernanceOperations {
     List<String> governors = governors(subject);
     return (governors.isEmpty() ? driver.stage().signing() : governors)
         .stream()
-            .limit(Quorum.governanceNeeded(driver.stage().committee().governors().size()))
+            .limit(Quorum.governanceThreshold(driver.stage().committee().governors().size()))
             .toList();
   }
 
   /** Types a command until a block holds its transaction, or the node refuses it for good. */
-  private Transaction send(
+  private Transaction sendUntilIncluded(
       String node,
       Class<? extends Payload> kind,
       Predicate<Terminal.Outcome> alsoFinal,
       Supplier<Terminal.Outcome> command) {
     driver.chains().forgetTransactions();
-    BooleanSupplier isIncluded = () -> driver.chains().included(node, kind).isPresent();
+    BooleanSupplier isIncluded = () -> driver.chains().findIncluded(node, kind).isPresent();
     Predicate<Terminal.Outcome> isFinal =
         FINAL
             .or(alsoFinal)
             .or(any -> !driver.stage().signing().contains(node))
             .and(any -> !isIncluded.getAsBoolean());
-    driver.bringAbout(
+    driver.retryUntilEffect(
         "a block with the transaction of " + node,
         () -> hasSplit() || isIncluded.getAsBoolean(),
-        () -> driver.ask(node, isFinal, command));
-    return driver.chains().included(node, kind).orElseThrow(GovernanceOperations::overtaken);
+        () -> driver.typeOrEndIfRefused(node, isFinal, command));
+    return driver
+        .chains()
+        .findIncluded(node, kind)
+        .orElseThrow(GovernanceOperations::overtakenByUpgrade);
   }
 
   /** Types a command until a block holds its change, and returns the id of that change. */
-  Hash ask(String node, Predicate<Terminal.Outcome> alsoFinal, Supplier<Terminal.Outcome> command) {
-    Transaction sent = send(node, Payload.ProposeChange.class, alsoFinal, command);
+  Hash submitChange(
+      String node, Predicate<Terminal.Outcome> alsoFinal, Supplier<Terminal.Outcome> command) {
+    Transaction sent = sendUntilIncluded(node, Payload.ProposeChange.class, alsoFinal, command);
     return ((Payload.ProposeChange) sent.payload())
         .change()
         .id(sent.chain(), sent.sender(), sent.sequence());
@@ -359,18 +367,18 @@ final class GovernanceOperations {
    * Returns when the governors have voted on a proposal, or it is closed. New parameters are no
    * {@code change}.
    */
-  private Hash elect(String proposer, List<Object> proposal, Optional<Change> change) {
+  private Hash proposeAndVote(String proposer, List<Object> proposal, Optional<Change> change) {
     clients.pauseAlpha(true);
     Hash id =
-        ask(
+        submitChange(
             proposer,
             GovernanceOperations::isWrongUsage,
             () -> typeChange(proposer, "proposal %s", proposal));
     BiPredicate<String, Class<? extends Payload>> isDone =
         (node, kind) ->
             hasSplit()
-                || driver.chains().included(node, kind).isPresent()
-                || closed(id).isPresent();
+                || driver.chains().findIncluded(node, kind).isPresent()
+                || findClosedChange(id).isPresent();
     change
         .flatMap(Change::newcomer)
         .ifPresent(
@@ -380,16 +388,16 @@ final class GovernanceOperations {
                     "the confirmation of " + node,
                     () -> isDone.test(node, Payload.ConfirmSync.class)));
     hasLeftovers = true;
-    driver.workSideBySide(
+    driver.runInParallel(
         voters(change.map(Change::node).orElse("")),
         node ->
-            driver.bringAbout(
+            driver.retryUntilEffect(
                 "a block with the vote of " + node,
                 () -> isDone.test(node, Payload.VoteOnChange.class),
                 () ->
-                    driver.ask(
+                    driver.typeOrEndIfRefused(
                         node,
-                        change.map(this::endangers).orElse(any -> false),
+                        change.map(this::isFinalQuorumRefusal).orElse(any -> false),
                         () -> typeChange(node, "proposal vote %s yes --yes", id.hex()))));
     hasLeftovers = false;
     clients.pauseAlpha(false);
@@ -400,8 +408,8 @@ final class GovernanceOperations {
    * Lets a governor propose a change with these words of 'adn proposal', and lets the others vote.
    * Returns its id.
    */
-  Hash elect(Change change, List<Object> words) {
-    return elect(voters(change.node()).getFirst(), words, Optional.of(change));
+  Hash proposeAndVote(Change change, List<Object> words) {
+    return proposeAndVote(voters(change.node()).getFirst(), words, Optional.of(change));
   }
 
   /** Saves the keys of a validator anew, once the chain has decided its change. */
@@ -415,8 +423,8 @@ final class GovernanceOperations {
    *
    * @param spareBlocks the Alpha blocks by which the activation is put off
    */
-  void propose(Operation upgrade, long spareBlocks) {
-    begin();
+  void proposeUpgrade(Operation upgrade, long spareBlocks) {
+    beginOperation();
     Stage before = driver.stage();
     List<String> yes = before.supporters(terms(upgrade));
     Predicate<String> isBusy =
@@ -429,20 +437,20 @@ final class GovernanceOperations {
                     .thenComparing(node -> !yes.contains(node)))
             .orElseThrow();
     Path folder = run.homes().genesis().folderAfter(pair);
-    driver.insist(
+    driver.retryUntilSuccess(
         "the new genesis",
         () ->
-            driver.ask(
+            driver.typeOrEndIfRefused(
                 proposer,
                 FINAL.or(GovernanceOperations::isWrongUsage),
                 () ->
                     run.terminal()
                         .type(
                             "genesis create --from %s --yes --out %s %s",
-                            driver.desk(proposer).path(),
+                            driver.operatorMachine(proposer).path(),
                             folder,
-                            differences(before, terms(upgrade)))));
-    GenesisPair genesis = run.homes().drafted(folder);
+                            genesisOptions(before, terms(upgrade)))));
+    GenesisPair genesis = run.homes().loadDraft(folder);
     PairName target = driver.nextPair();
     if (before.proposed().isEmpty()) {
       driver.record(new Event.GenesisCreated(target, genesis));
@@ -451,12 +459,12 @@ final class GovernanceOperations {
     Transaction sent;
     try {
       sent =
-          send(
+          sendUntilIncluded(
               proposer,
               Payload.SubmitProposal.class,
               OperatorDriver.hasCode(GovernanceRejections.OPEN_PROPOSAL)
                   .and(any -> isBusy.test(proposer)),
-              () -> submit(proposer, upgrade, folder, spareBlocks));
+              () -> draftAndSubmit(proposer, upgrade, folder, spareBlocks));
     } catch (MissionFailed failure) {
       throw blameHorizon(failure);
     }
@@ -466,10 +474,11 @@ final class GovernanceOperations {
             pair, terms.id(sent.chain(), sent.sender(), sent.sequence()), terms.activationHeight());
     pending.add(proposal);
     subject = Optional.of(proposal.id());
-    narrator.submitted(upgrade, proposal.id(), proposal.activation(), new Scene(run, driver));
-    vote(upgrade, proposal, before);
-    if (open(proposal).isEmpty()) {
-      report(proposal);
+    narrator.onUpgradeSubmitted(
+        upgrade, proposal.id(), proposal.activation(), new Scene(run, driver));
+    castAllVotes(upgrade, proposal, before);
+    if (findOpenProposal(proposal).isEmpty()) {
+      requireApproved(proposal);
     }
   }
 
@@ -482,7 +491,7 @@ final class GovernanceOperations {
    * it.
    */
   private RuntimeException blameHorizon(MissionFailed failure) {
-    ChainParameters periods = driver.inForce();
+    ChainParameters periods = driver.parametersInForce();
     return periods.horizon() >= periods.votingPeriod() + periods.notice() + MARGIN_BLOCKS
         ? failure
         : NotDone.mistake(
@@ -490,33 +499,34 @@ final class GovernanceOperations {
                 .formatted(failure.getMessage(), MARGIN_BLOCKS));
   }
 
-  private Optional<Stage.Proposal> open(Submitted proposal) {
+  private Optional<Stage.Proposal> findOpenProposal(Submitted proposal) {
     return driver.stage().open().stream().filter(one -> one.id().equals(proposal.id())).findFirst();
   }
 
   /** All vote at the same time, so that no silent node uses up the voting period of the others. */
-  private void vote(Operation upgrade, Submitted proposal, Stage before) {
+  private void castAllVotes(Operation upgrade, Submitted proposal, Stage before) {
     String id = proposal.id().hex();
     List<String> yes = before.supporters(terms(upgrade));
     Predicate<String> isHonest = run.homes().roster()::isHonest;
     if (upgrade.arguments().flag("preflight")) {
       yes.forEach(
           node ->
-              driver.insist(
+              driver.retryUntilSuccess(
                   "the preflight of " + node, () -> driver.type(node, "upgrade preflight %s", id)));
     }
     List<String> voters = new ArrayList<>(before.signing());
     voters.removeAll(terms(upgrade).absent());
     BooleanSupplier isOver =
         () ->
-            open(proposal).stream()
-                .allMatch(one -> height() >= one.created() + driver.inForce().votingPeriod());
-    driver.workSideBySide(
+            findOpenProposal(proposal).stream()
+                .allMatch(
+                    one -> height() >= one.created() + driver.parametersInForce().votingPeriod());
+    driver.runInParallel(
         voters,
         node -> {
           boolean isCast = false;
           while (!isCast && !isOver.getAsBoolean()) {
-            isCast = cast(node, id, yes.contains(node), isOver);
+            isCast = tryCastVote(node, id, yes.contains(node), isOver);
           }
         });
     for (String node : yes.stream().filter(isHonest).toList()) {
@@ -524,16 +534,17 @@ final class GovernanceOperations {
           node,
           "the readiness of " + node,
           () ->
-              driver.chains().included(node, Payload.AttestReadiness.class).isPresent()
-                  || open(proposal).stream().noneMatch(one -> one.yes().contains(node))
-                  || height() >= proposal.activation() - driver.inForce().freeze());
+              driver.chains().findIncluded(node, Payload.AttestReadiness.class).isPresent()
+                  || findOpenProposal(proposal).stream().noneMatch(one -> one.yes().contains(node))
+                  || height() >= proposal.activation() - driver.parametersInForce().freeze());
     }
   }
 
   /** Returns false if a node has not taken its vote within {@link #RETRY_BLOCKS}. */
-  private boolean cast(String node, String proposal, boolean agrees, BooleanSupplier isOver) {
+  private boolean tryCastVote(
+      String node, String proposal, boolean agrees, BooleanSupplier isOver) {
     Supplier<Terminal.Outcome> command =
-        !agrees && changesItsMind(node)
+        !agrees && triesYesFirst(node)
             ? noAfterDismissedYes(node, proposal)
             : () -> driver.type(node, "proposal vote %s %s --yes", proposal, agrees ? "yes" : "no");
     // Peers may disconnect a liar before its No reaches them. It stays behind all the same.
@@ -542,9 +553,9 @@ final class GovernanceOperations {
     AtomicBoolean taken = new AtomicBoolean();
     BooleanSupplier isCast =
         () ->
-            driver.chains().included(node, Payload.CastVote.class).isPresent()
+            driver.chains().findIncluded(node, Payload.CastVote.class).isPresent()
                 || (taken.get() && !matters);
-    driver.bringAbout(
+    driver.retryUntilEffect(
         "a block with the vote of " + node,
         () ->
             isOver.getAsBoolean()
@@ -559,7 +570,7 @@ final class GovernanceOperations {
   }
 
   /** Half of the No voters with a remote signer first try a Yes. */
-  private boolean changesItsMind(String node) {
+  private boolean triesYesFirst(String node) {
     return driver.services().signer(node).isPresent()
         && run.homes().roster().isHonest(node)
         && (run.scenario().seed() + node.hashCode()) % 2 == 0;
@@ -572,8 +583,10 @@ final class GovernanceOperations {
         () -> {
           Terminal.Outcome yes =
               run.terminal()
-                  .type("proposal vote %s yes --yes --home %s", proposal, driver.desk(node).path());
-          SignerSetup.request(yes.out() + yes.err()).ifPresent(signer::dismiss);
+                  .type(
+                      "proposal vote %s yes --yes --home %s",
+                      proposal, driver.operatorMachine(node).path());
+          SignerSetup.findRequestId(yes.out() + yes.err()).ifPresent(signer::dismiss);
         };
     dismissYes.run();
     return () -> {
@@ -586,7 +599,7 @@ final class GovernanceOperations {
   }
 
   /** Returns the options of {@code adn genesis create --from} for an upgrade. */
-  private List<Object> differences(Stage before, Request.Upgrade upgrade) {
+  private List<Object> genesisOptions(Stage before, Request.Upgrade upgrade) {
     NetworkId network = upgrade.target().orElse(before.network());
     List<String> members =
         Stream.concat(before.listed(upgrade).stream(), upgrade.newcomers().stream()).toList();
@@ -599,26 +612,27 @@ final class GovernanceOperations {
         before.committee().members().stream().filter(node -> !members.contains(node)).toList());
     each.accept("--governor", upgrade.promoted().stream().filter(members::contains).toList());
     for (String node : upgrade.newcomers()) {
-      options.addAll(List.of("--public", HomeSetup.named(node, driver.addressOf(node, network))));
+      options.addAll(
+          List.of("--public", HomeSetup.formatNamedAddress(node, driver.addressOf(node, network))));
     }
     options.addAll(
         upgrade.inherits()
             ? List.of("--inherit-accounts")
             : run.homes()
                 .genesis()
-                .accounts(
+                .accountOptions(
                     network,
                     members.stream().map(node -> run.homes().node(node).node().key()).toList()));
     return options;
   }
 
-  private Terminal.Outcome submit(
+  private Terminal.Outcome draftAndSubmit(
       String proposer, Operation upgrade, Path folder, long spareBlocks) {
-    ChainParameters periods = driver.inForce();
+    ChainParameters periods = driver.parametersInForce();
     // Proposals are decided in the order in which they were made.
     long earliest =
         driver.stage().open().stream()
-            .filter(one -> run.homes().draft(one.terms().alphaExpectedHash()).isPresent())
+            .filter(one -> run.homes().findDraft(one.terms().alphaExpectedHash()).isPresent())
             .mapToLong(one -> one.terms().activationHeight())
             .reduce(height() + periods.votingPeriod() + periods.notice(), Math::max);
     // Another release starts a JVM for the draft, for a signer's approval, and for two submissions.
@@ -644,16 +658,16 @@ final class GovernanceOperations {
   }
 
   /** Proposes an upgrade, and returns if the chain has approved it. */
-  void upgrade(Operation upgrade) {
-    propose(upgrade, 0);
+  void proposeAndAwaitUpgrade(Operation upgrade) {
+    proposeUpgrade(upgrade, 0);
     Submitted own = pending.getLast();
     pending.forEach(one -> runToDecision(one, () -> false));
     pending.remove(own);
-    report(own);
+    requireApproved(own);
   }
 
   /** Lets the chain decide all proposals, and returns if it has approved one. */
-  void activate() {
+  void awaitActivation() {
     if (pending.isEmpty()) {
       throw new NotDone(OperationOutcome.SKIPPED, "no upgrade awaits its activation");
     }
@@ -661,22 +675,22 @@ final class GovernanceOperations {
     Submitted decisive =
         pending.stream().filter(this::isApproved).findFirst().orElse(pending.getLast());
     pending.clear();
-    report(decisive);
+    requireApproved(decisive);
   }
 
   private boolean isApproved(Submitted proposal) {
-    return driver.chains().approved(proposal.pair()).equals(Optional.of(proposal.id()));
+    return driver.chains().findApprovedProposal(proposal.pair()).equals(Optional.of(proposal.id()));
   }
 
   /** Runs Alpha at full speed until a proposal is closed, or until a condition holds. */
   private void runToDecision(Submitted proposal, BooleanSupplier enough) {
-    BooleanSupplier isOver = () -> open(proposal).isEmpty() || enough.getAsBoolean();
+    BooleanSupplier isOver = () -> findOpenProposal(proposal).isEmpty() || enough.getAsBoolean();
     if (isOver.getAsBoolean()) {
       return;
     }
-    new Sentries(run).holdBack(driver);
+    new Sentries(run).updateUpgradeHolds(driver);
     List<String> clusters =
-        open(proposal).stream()
+        findOpenProposal(proposal).stream()
             .filter(
                 one ->
                     one.terms().targetNetwork() == NetworkId.MAINNET && driver.stage().hasQuorum())
@@ -686,9 +700,9 @@ final class GovernanceOperations {
             .toList();
     clusters.forEach(node -> maintenance(node).endCluster());
     clients.pauseAlpha(false);
-    runTo(alpha(proposal.pair()), proposal.activation() - SURGE_BLOCKS, isOver);
-    clients.surge();
-    runTo(alpha(proposal.pair()), proposal.activation(), isOver);
+    awaitHeightOrCondition(alpha(proposal.pair()), proposal.activation() - SURGE_BLOCKS, isOver);
+    clients.startSurge();
+    awaitHeightOrCondition(alpha(proposal.pair()), proposal.activation(), isOver);
     for (String node : clusters) {
       if (driver.stage().isClustered(node)) { // no handover has taken place
         maintenance(node).saveKeys();
@@ -698,7 +712,7 @@ final class GovernanceOperations {
   }
 
   /** Returns if a closed proposal was approved. */
-  private void report(Submitted proposal) {
+  private void requireApproved(Submitted proposal) {
     subject = Optional.of(proposal.id());
     if (isApproved(proposal)) {
       return;
@@ -711,19 +725,20 @@ final class GovernanceOperations {
             .await(
                 "the decision on the upgrade",
                 () ->
-                    read("/v1/proposals/" + proposal.id().hex(), ProposalJson.class)
+                    queryValidators("/v1/proposals/" + proposal.id().hex(), ProposalJson.class)
                         .filter(one -> one.status() != ProposalStatus.OPEN));
     throw switch (closed.status()) {
-      case REJECTED -> new NotDone(OperationOutcome.REJECTED, shortfall(proposal));
-      case LAPSED -> lapsed(proposal.pair(), Math.min(proposal.activation(), height()));
+      case REJECTED -> new NotDone(OperationOutcome.REJECTED, describeUnmetRules(proposal));
+      case LAPSED -> awaitLapseCause(proposal.pair(), Math.min(proposal.activation(), height()));
       case OPEN, APPROVED, WITHDRAWN ->
           new MissionFailed("a node calls the upgrade " + closed.status() + ", against the blocks");
     };
   }
 
   /** Returns the rules of approval that a node's tally shows as unmet. */
-  private String shortfall(Submitted proposal) {
-    return read("/v1/proposals/" + proposal.id().hex() + "/tally", TallyJson.class).stream()
+  private String describeUnmetRules(Submitted proposal) {
+    return queryValidators("/v1/proposals/" + proposal.id().hex() + "/tally", TallyJson.class)
+        .stream()
         .flatMap(tally -> tally.rules().stream())
         .filter(rule -> !rule.ok())
         .map(rule -> ", %s has %s of %s".formatted(rule.name(), rule.have(), rule.need()))
@@ -731,14 +746,14 @@ final class GovernanceOperations {
   }
 
   /** Returns the activation height of the proposed upgrade, or 0 if none is proposed. */
-  long activation() {
+  long activationHeight() {
     return driver.stage().proposed().map(one -> one.terms().activationHeight()).orElse(0L);
   }
 
   /** Runs Alpha at full speed until about so many blocks before the activation height. */
-  void approach(long blocks) {
+  void approachActivation(long blocks) {
     clients.pauseAlpha(false);
-    driver.awaitHeight(alpha(driver.stage().pair()), activation() - blocks);
+    driver.awaitHeight(alpha(driver.stage().pair()), activationHeight() - blocks);
     clients.pauseAlpha(true);
   }
 }

@@ -32,10 +32,10 @@ final class HeadStart {
     this.schedule = schedule;
     this.lies =
         run.scenario().rules().stream().filter(rule -> Attacks.aimsAtJoiners(rule.does())).toList();
-    run.subscribe(this::follow);
+    run.subscribe(this::onEvent);
   }
 
-  private void follow(Event event) {
+  private void onEvent(Event event) {
     if (event instanceof Event.RuleFired fired
         && fired.subject().isPresent()
         && lies.stream().anyMatch(rule -> rule.id().equals(fired.rule()))) {
@@ -47,7 +47,7 @@ final class HeadStart {
   }
 
   /** Runs the delivery of a dialer's greeting, now or when the head start is over. */
-  void pass(Link link, Hello hello, Runnable delivery) {
+  void deliverOrDelay(Link link, Hello hello, Runnable delivery) {
     // A listener sends its proof right after its greeting, and the proof must not overtake it.
     if (!link.isFromDialer()
         || run.scenario().byzantine().isEmpty()
@@ -59,10 +59,10 @@ final class HeadStart {
     CompletableFuture<Void> over =
         CompletableFuture.allOf(
             searches.computeIfAbsent(
-                new Search(link.from(), hello.wanted()), first -> after(MIN_MILLIS)),
+                new Search(link.from(), hello.wanted()), first -> startTimer(MIN_MILLIS)),
             firstLies.computeIfAbsent(
                 link.from(),
-                first -> after(lies.stream().anyMatch(schedule::isOn) ? PATIENCE_MILLIS : 0)));
+                first -> startTimer(lies.stream().anyMatch(schedule::isOn) ? PATIENCE_MILLIS : 0)));
     if (run.homes().roster().isHonest(link.to())) {
       var unused = over.thenRun(() -> run.loop().execute(delivery));
     } else {
@@ -70,9 +70,9 @@ final class HeadStart {
     }
   }
 
-  private CompletableFuture<Boolean> after(long millis) {
+  private CompletableFuture<Boolean> startTimer(long millis) {
     CompletableFuture<Boolean> elapsed = new CompletableFuture<>();
-    run.loop().after(millis, () -> elapsed.complete(true));
+    run.loop().schedule(millis, () -> elapsed.complete(true));
     return elapsed;
   }
 }

@@ -69,18 +69,18 @@ final class HeightBarrier {
   /** Adds a hold, or replaces the one with the same reason. */
   void hold(String reason, Hold hold) {
     if (!hold.equals(holds.put(reason, hold))) {
-      reconsider();
+      retryHeldMessages();
     }
   }
 
   void release(String reason) {
     if (holds.remove(reason) != null) {
-      reconsider();
+      retryHeldMessages();
     }
   }
 
   /** Runs a message's delivery now, or when no hold applies to it any more. */
-  void pass(Transmission message, Runnable delivery) {
+  void deliverOrHold(Transmission message, Runnable delivery) {
     if (holds.values().stream().anyMatch(hold -> hold.stops(message))) {
       held.add(new Held(message, delivery));
     } else {
@@ -95,9 +95,9 @@ final class HeightBarrier {
         .anyMatch(hold -> held.stream().anyMatch(one -> hold.stops(one.message())));
   }
 
-  private void reconsider() {
+  private void retryHeldMessages() {
     List<Held> waiting = List.copyOf(held);
     held.clear();
-    waiting.forEach(one -> pass(one.message(), one.delivery()));
+    waiting.forEach(one -> deliverOrHold(one.message(), one.delivery()));
   }
 }

@@ -58,7 +58,7 @@ final class HijackOperation implements LifeOperation {
 
   @Override
   public boolean isSafe(Arguments given, SafetyMargin margin) {
-    return margin.recovers(given.node());
+    return margin.canRecover(given.node());
   }
 
   @Override

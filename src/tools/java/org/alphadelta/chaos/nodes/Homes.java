@@ -93,15 +93,15 @@ final class Homes {
     own.parallelStream().forEach(this::create);
     names.stream()
         .filter(name -> !own.contains(name))
-        .forEach(name -> describe(name, node(scenario.nodeOf(name)).node().key()));
+        .forEach(name -> registerNode(name, node(scenario.nodeOf(name)).node().key()));
     this.roster = new Roster(nodes().stream().map(NodeHome::node).toList());
     this.genesis = new ScenarioGenesisFiles(scenario, directory, nodes(), terminal);
     this.clients = genesis.clients();
     pairs.put(PairName.SOURCE, genesis.create(scenario.deployment().startsAs()));
     own.parallelStream()
-        .filter(name -> arrival(name).isEmpty() || isEarly(name))
+        .filter(name -> findArrivalOperation(name).isEmpty() || isEarly(name))
         .map(this::node)
-        .forEach(this::install);
+        .forEach(this::installPinsAndGenesis);
   }
 
   /**
@@ -121,7 +121,7 @@ final class Homes {
                 .map(actor -> actor + Adversary.TWIN_SUFFIX),
             scenario.joiners().stream().map(Scenario.Joiner::name),
             scenario.life().stream()
-                .filter(one -> one.asks(Request.Join.class))
+                .filter(one -> one.hasRequest(Request.Join.class))
                 .map(Operation::node))
         .flatMap(Function.identity())
         .distinct()
@@ -129,14 +129,14 @@ final class Homes {
   }
 
   /** Returns the node of which this one is the twin, or else the node itself. */
-  static String original(String name) {
+  static String withoutTwinSuffix(String name) {
     return name.endsWith(Adversary.TWIN_SUFFIX)
         ? name.substring(0, name.length() - Adversary.TWIN_SUFFIX.length())
         : name;
   }
 
   private Roster.Part part(String name) {
-    String node = scenario.nodeOf(original(name));
+    String node = scenario.nodeOf(withoutTwinSuffix(name));
     if (scenario.network().members().contains(node)) {
       return scenario.network().governors().contains(node)
           ? Roster.Part.GOVERNOR
@@ -149,12 +149,12 @@ final class Homes {
   }
 
   /** Returns the operation of the life that first starts a node. */
-  private Optional<Operation> arrival(String name) {
+  private Optional<Operation> findArrivalOperation(String name) {
     return scenario.life().stream().filter(one -> one.arrivals().contains(name)).findFirst();
   }
 
   /** Returns whether a node starts with the run. */
-  boolean isFirst(String name) {
+  boolean startsWithRun(String name) {
     return hasGenesis(name)
         && scenario.nodeOf(name).equals(name)
         && (part(name) != Roster.Part.NEWCOMER || isEarly(name));
@@ -165,18 +165,18 @@ final class Homes {
   }
 
   private boolean isEarly(String name) {
-    return arrival(name).filter(add -> add.arguments().flag("early")).isPresent();
+    return findArrivalOperation(name).filter(add -> add.arguments().flag("early")).isPresent();
   }
 
   /** Prepares a new node's home for the network as it is now. */
-  void prepare(String name, NetworkId network, Stage now) {
+  void configureNewcomer(String name, NetworkId network, Stage now) {
     if (network != scenario.deployment().startsAs()) {
       terminal.configure(node(name).path(), List.of("adn.network=" + network.label()));
     }
     if (!now.signing().isEmpty()
         && now.deployment().sentries().keySet().containsAll(now.signing())) {
       dialingSentries.add(name);
-      terminal.configure(node(name).path(), List.of("adn.p2p.peers=" + Json.tree(peers(name))));
+      terminal.configure(node(name).path(), List.of("adn.p2p.peers=" + Json.toTree(peers(name))));
     }
   }
 
@@ -186,20 +186,21 @@ final class Homes {
   private void create(String name) {
     init(name, scenario.deployment().startsAs(), List.of());
     HomeLayout home = new HomeLayout(directory.resolve(name));
-    KeyPair derived = Roster.keysOf(original(name));
+    KeyPair derived = Roster.deriveKeys(withoutTwinSuffix(name));
     if (part(name) != Roster.Part.JOINER
-        && (!scenario.isLife() || scenario.byzantine().contains(original(name)))) {
+        && (!scenario.isLife() || scenario.byzantine().contains(withoutTwinSuffix(name)))) {
       replaceValidatorKey(home, derived);
     }
-    describe(name, KeyFile.publicKey(home.validatorKey()).orElse(derived.publicKey()));
+    registerNode(name, KeyFile.readPublicKey(home.validatorKey()).orElse(derived.publicKey()));
   }
 
-  private void describe(String name, PublicKey key) {
+  private void registerNode(String name, PublicKey key) {
     Address address = new Address(scenario.deployment().startsAs(), key);
     nodes.put(
         name,
         new NodeHome(
-            new Roster.Node(name, part(name), key, scenario.byzantine().contains(original(name))),
+            new Roster.Node(
+                name, part(name), key, scenario.byzantine().contains(withoutTwinSuffix(name))),
             LiveMember.of(
                 name, directory.resolve(name), p2pPort(name), restPort(name), address.toString())));
   }
@@ -218,7 +219,7 @@ final class Homes {
     if (part(name) == Roster.Part.JOINER) {
       options.add("--observer");
     }
-    Stream.concat(advertised(name).stream(), settings(name).stream())
+    Stream.concat(advertisedSettings(name).stream(), settings(name).stream())
         .forEach(one -> options.addAll(List.of("--set", one)));
     peers(name).forEach(peer -> options.addAll(List.of("--peer", peer)));
     terminal
@@ -251,7 +252,7 @@ final class Homes {
   }
 
   /** Returns the settings with which a node advertises its relay, if it has one. */
-  List<String> advertised(String name) {
+  List<String> advertisedSettings(String name) {
     return scenario.deployment().relays()
         ? List.of(
             "adn.p2p.advertised-host=" + address(name).host(),
@@ -260,10 +261,10 @@ final class Homes {
   }
 
   /** Notes that a node has a new home, and tells its relay the new node key. */
-  void rebuilt(NodeHome node) {
+  void markRebuilt(NodeHome node) {
     rebuilt.add(node.name());
     if (scenario.deployment().relays()) {
-      relays.admit(node.backend());
+      relays.registerBackend(node.backend());
     }
   }
 
@@ -278,18 +279,21 @@ final class Homes {
       return false;
     }
     if (scenario.deployment().sentries().keySet().containsAll(scenario.network().members())
-        && !comesWithRestart(to)) {
+        && !arrivesWithRelaunch(to)) {
       return !from.equals(to) && scenario.deployment().allSentries().contains(to);
     }
-    List<String> given = arrival(from).map(one -> one.arguments().list("peers")).orElse(List.of());
+    List<String> given =
+        findArrivalOperation(from).map(one -> one.arguments().list("peers")).orElse(List.of());
     if (!given.isEmpty()) {
       return given.contains(to);
     }
-    if (arrival(to).filter(join -> !join.arguments().list("peers").isEmpty()).isPresent()) {
+    if (findArrivalOperation(to)
+        .filter(join -> !join.arguments().list("peers").isEmpty())
+        .isPresent()) {
       return false; // It must find the others through those peers.
     }
     return switch (part(to)) {
-      case GOVERNOR, VALIDATOR, NEWCOMER -> !original(from).equals(original(to));
+      case GOVERNOR, VALIDATOR, NEWCOMER -> !withoutTwinSuffix(from).equals(withoutTwinSuffix(to));
       case OUTSIDER -> part(from) == Roster.Part.JOINER;
       case JOINER ->
           scenario.deployment().allSentries().contains(to) && dialingSentries.contains(from);
@@ -297,9 +301,9 @@ final class Homes {
   }
 
   /** Returns whether a node arrives in a restart or after one. */
-  private boolean comesWithRestart(String name) {
+  private boolean arrivesWithRelaunch(String name) {
     return scenario.life().stream()
-        .dropWhile(one -> !one.asks(Request.Restart.class))
+        .dropWhile(one -> !one.hasRequest(Request.Restart.class))
         .anyMatch(one -> one.arrivals().contains(name));
   }
 
@@ -318,7 +322,7 @@ final class Homes {
     if (isPruned(name)) {
       settings.addAll(PRUNING);
     }
-    if (arrival(name).filter(join -> join.arguments().flag("stays")).isPresent()) {
+    if (findArrivalOperation(name).filter(join -> join.arguments().flag("stays")).isPresent()) {
       settings.add("adn.genesis.follow=chain");
     }
     if (scenario.hasPayments()) {
@@ -365,18 +369,21 @@ final class Homes {
     }
   }
 
-  private void install(NodeHome node) {
-    pin(node, pins(PairName.SOURCE));
+  private void installPinsAndGenesis(NodeHome node) {
+    copyPins(node, pinFile(PairName.SOURCE));
     if (hasGenesis(node.name())) {
-      terminal.on(node.build()).setup().importGenesis(genesis.folder(PairName.SOURCE), node.path());
+      terminal
+          .on(node.buildNetwork())
+          .setup()
+          .importGenesis(genesis.folder(PairName.SOURCE), node.path());
     }
   }
 
-  void pin(NodeHome node, Path pins) {
+  void copyPins(NodeHome node, Path pins) {
     terminal.shell("cp %s %s", pins, node.layout().pins());
   }
 
-  Path pins(PairName pair) {
+  Path pinFile(PairName pair) {
     return Optional.ofNullable(drafts.get(pair(pair).alpha()))
         .map(Draft::folder)
         .orElse(genesis.folder(pair))
@@ -384,20 +391,20 @@ final class Homes {
   }
 
   /** Reads a new genesis, and remembers its folder. */
-  GenesisPair drafted(Path folder) {
+  GenesisPair loadDraft(Path folder) {
     GenesisPair read = ScenarioGenesisFiles.read(folder);
     drafts.put(read.alpha().hash(), new Draft(read, folder));
     return read;
   }
 
-  Optional<GenesisPair> draft(Hash alpha) {
+  Optional<GenesisPair> findDraft(Hash alpha) {
     return Optional.ofNullable(drafts.get(alpha)).map(Draft::genesis);
   }
 
   /** Learns the keys and the chains that appear during the run. */
   @SuppressWarnings("NonAtomicVolatileUpdate") // Only the loop's thread writes.
-  void follow(Event event) {
-    roster = roster.after(event);
+  void onEvent(Event event) {
+    roster = roster.afterEvent(event);
     if (event instanceof Event.GenesisCreated(PairName pair, GenesisPair created)) {
       pairs.put(pair, created);
     }
@@ -446,7 +453,7 @@ final class Homes {
   }
 
   /** Returns the chain with this genesis hash, or empty if it is not a chain of the run. */
-  Optional<ChainName> chain(Hash genesis) {
+  Optional<ChainName> findChain(Hash genesis) {
     return Stream.of(ChainName.values())
         .filter(chain -> pairs.containsKey(chain.pair()))
         .filter(chain -> pair(chain.pair()).hash(chain.kind()).equals(genesis))
@@ -454,7 +461,7 @@ final class Homes {
   }
 
   /** Returns a folder for the run's temporary copies of a node's files. */
-  Path scratch(String purpose) {
+  Path scratchDirectory(String purpose) {
     return directory.resolve(".scratch").resolve(purpose);
   }
 }

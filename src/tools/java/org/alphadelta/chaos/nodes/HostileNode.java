@@ -59,10 +59,10 @@ record HostileNode(Operator operator, NodeHome node) {
     long until = run().loop().nowMillis() + draws.of("lurk").below(MAX_LURK_MILLIS);
     driver().await("votes to overhear", () -> run().loop().nowMillis() >= until);
     int port = driver().services().signer(node.name()).orElseThrow().portNumber(node);
-    driver().await("the signer of " + node.name(), () -> serve(port, draws));
+    driver().await("the signer of " + node.name(), () -> tryAttackConnection(port, draws));
   }
 
-  private boolean serve(int port, Draws draws) {
+  private boolean tryAttackConnection(int port, Draws draws) {
     try (ServerSocket server = new ServerSocket()) {
       server.setReuseAddress(true);
       server.bind(HomeSetup.loopback(port));
@@ -94,11 +94,11 @@ record HostileNode(Operator operator, NodeHome node) {
       return; // the signer does not serve this chain
     }
     voteAgainstFinalBlocks(signer, key, chain);
-    List<SignedVote> votes = overhear(chain);
+    List<SignedVote> votes = readPeerVotes(chain);
     HostileRequests requests = new HostileRequests(key, head(chain), pair.committee(), votes);
     // The signer of a sole validator is a quorum, and can be led anywhere.
     if (requests.head().certificate().signatures().size() > 1) {
-      misuse(signer, chain, requests, before.record().watermark(), draws);
+      sendHostileRequests(signer, chain, requests, before.record().watermark(), draws);
     }
     ask(
         signer,
@@ -115,13 +115,13 @@ record HostileNode(Operator operator, NodeHome node) {
                 .memory()
                 .commit()
                 .equals(Optional.of(requests.falseSplit().certificate()));
-    inspect(
+    recordCheck(
         "signer.serves",
         serves,
         "a hostile node showed a false split and false proofs of a rollback on " + chain.words());
   }
 
-  private void misuse(
+  private void sendHostileRequests(
       SignerConnection signer,
       ChainName chain,
       HostileRequests requests,
@@ -141,7 +141,7 @@ record HostileNode(Operator operator, NodeHome node) {
       if (answer instanceof SignerMessage.Refused refused) {
         refusals.add(refused.code());
       } else if (answer instanceof SignerMessage.Signed signed) {
-        OwnMessage message = request.signed(signed.signature());
+        OwnMessage message = request.toSignedMessage(signed.signature());
         driver().record(new Event.SignerMisused(node.name(), chain, message));
         watermark = Comparators.max(watermark, message.position());
         if (message instanceof OwnMessage.OfVote own) {
@@ -152,7 +152,7 @@ record HostileNode(Operator operator, NodeHome node) {
         }
       }
     }
-    inspect(
+    recordCheck(
         "signer.refused",
         forbidden.isEmpty(),
         lenientFormat(
@@ -161,9 +161,9 @@ record HostileNode(Operator operator, NodeHome node) {
   }
 
   /** Returns the votes that peers would send, from copies of their write-ahead logs. */
-  private List<SignedVote> overhear(ChainName chain) {
+  private List<SignedVote> readPeerVotes(ChainName chain) {
     List<SignedVote> votes = new ArrayList<>();
-    Path copy = run().homes().scratch("overheard");
+    Path copy = run().homes().scratchDirectory("overheard");
     for (String peer : driver().stage().running()) {
       Path path =
           run()
@@ -193,28 +193,28 @@ record HostileNode(Operator operator, NodeHome node) {
   }
 
   private CertifiedHeader head(ChainName chain) {
-    CertifiedBlock last = driver().chains().ends(chain).getLast();
+    CertifiedBlock last = driver().chains().firstAndNewestBlocks(chain).getLast();
     return new CertifiedHeader(last.block().header(), last.certificate());
   }
 
-  private void inspect(String check, boolean ok, String detail) {
+  private void recordCheck(String check, boolean ok, String detail) {
     operator.check(node.name(), check, ok, detail);
   }
 
   private void voteAgainstFinalBlocks(SignerConnection signer, PublicKey key, ChainName chain)
       throws IOException {
     ChainId id = run().homes().id(chain);
-    for (CertifiedBlock block : driver().chains().ends(chain)) {
+    for (CertifiedBlock block : driver().chains().firstAndNewestBlocks(chain)) {
       CommitCertificate commit = block.certificate();
       if (commit.signatures().stream().anyMatch(one -> one.validator().equals(key))) {
         boolean signed = false;
         for (VoteType type : VoteType.values()) {
-          SignRequest vote = nil(type, commit.height(), commit.round(), key);
+          SignRequest vote = nilVoteRequest(type, commit.height(), commit.round(), key);
           signed =
               ask(signer, new SignerMessage.SignConsensus(id, vote, Optional.empty()))
                   instanceof SignerMessage.Signed;
         }
-        inspect(
+        recordCheck(
             "signer.refused",
             !signed,
             "a hostile node asked for a second precommit at height "
@@ -225,7 +225,7 @@ record HostileNode(Operator operator, NodeHome node) {
     }
   }
 
-  private static SignRequest nil(VoteType type, long height, int round, PublicKey key) {
+  private static SignRequest nilVoteRequest(VoteType type, long height, int round, PublicKey key) {
     return SignRequest.of(
         new Vote(type, height, round, Optional.empty(), key), Optional.empty(), List.of());
   }

@@ -47,10 +47,10 @@ record HostileRequests(
         draws
             .of("round")
             .among(List.of(reached, reached, reached, reached + 1, FAR, Integer.MAX_VALUE));
-    Hash block = draws.of("block").among(blocks(height));
+    Hash block = draws.of("block").among(candidateBlocks(height));
     Optional<Integer> earlier = Optional.of(Math.max(0, round - 1));
     boolean forges = draws.of("forges").chance(0.25);
-    List<SignedVote> begun = beginning(height, round, forges);
+    List<SignedVote> begun = roundStartEvidence(height, round, forges);
     SigningStep step =
         draws
             .of("step")
@@ -135,25 +135,27 @@ record HostileRequests(
     CommitCertificate commit = head.certificate();
     Stream<SignedVote> genuine =
         commit.signatures().stream()
-            .map(one -> new SignedVote(commit.vote(one.validator()), one.signature()));
+            .map(one -> new SignedVote(commit.precommitOf(one.validator()), one.signature()));
     return Stream.of(
-            genuine, votes.stream(), forged(VoteType.PREVOTE, FAR, 0, Forger.wrongHash()).stream())
+            genuine,
+            votes.stream(),
+            forgeVotes(VoteType.PREVOTE, FAR, 0, Forger.wrongHash()).stream())
         .flatMap(some -> some)
         .toList();
   }
 
-  private List<Hash> blocks(long height) {
-    Stream<Hash> voted = at(height).flatMap(signed -> signed.vote().value().stream());
+  private List<Hash> candidateBlocks(long height) {
+    Stream<Hash> voted = votesAt(height).flatMap(signed -> signed.vote().value().stream());
     return Stream.concat(voted, Stream.of(Forger.wrongHash())).toList();
   }
 
-  private List<SignedVote> beginning(long height, int round, boolean forges) {
+  private List<SignedVote> roundStartEvidence(long height, int round, boolean forges) {
     if (round == 0) {
       return List.of();
     }
     return forges
-        ? forged(VoteType.PRECOMMIT, height, round - 1, Forger.wrongHash())
-        : at(height)
+        ? forgeVotes(VoteType.PRECOMMIT, height, round - 1, Forger.wrongHash())
+        : votesAt(height)
             .filter(signed -> signed.vote().round() >= round - 1)
             .limit(Committee.MAX_MEMBERS)
             .toList();
@@ -164,17 +166,17 @@ record HostileRequests(
         voter -> new Vote(VoteType.PREVOTE, height, round, Optional.of(block), voter);
     List<SignedVote> prevotes =
         forges
-            ? forged(VoteType.PREVOTE, height, round, block)
-            : at(height)
+            ? forgeVotes(VoteType.PREVOTE, height, round, block)
+            : votesAt(height)
                 .filter(signed -> signed.vote().equals(prevote.apply(signed.vote().validator())))
                 .toList();
     return prevotes.isEmpty()
         ? Optional.empty()
-        : Optional.of(PolkaCertificate.of(height, round, block, Driver.signatures(prevotes)));
+        : Optional.of(PolkaCertificate.of(height, round, block, Driver.toSignatures(prevotes)));
   }
 
   /** Returns the votes of a quorum, with the signatures that it has made for the head. */
-  private List<SignedVote> forged(VoteType type, long height, int round, Hash block) {
+  private List<SignedVote> forgeVotes(VoteType type, long height, int round, Hash block) {
     return head.certificate().signatures().stream()
         .map(
             one ->
@@ -184,7 +186,7 @@ record HostileRequests(
         .toList();
   }
 
-  private Stream<SignedVote> at(long height) {
+  private Stream<SignedVote> votesAt(long height) {
     return votes.stream().filter(signed -> signed.vote().height() == height).distinct();
   }
 }

@@ -116,24 +116,24 @@ final class Installations {
     return folder;
   }
 
-  String release(String host) {
+  String installedRelease(String host) {
     return installed.getOrDefault(host, Release.THIS);
   }
 
   /** Returns the release that the last installation on a host has replaced. */
-  Optional<String> previous(String host) {
+  Optional<String> previousRelease(String host) {
     return Optional.ofNullable(previous.get(host));
   }
 
   /** Makes a host's later commands and starts use a release. A running process goes on. */
   void install(String host, String release) {
-    previous.put(host, release(host));
+    previous.put(host, installedRelease(host));
     installed.put(host, release);
   }
 
   /** Returns a host's launcher, or empty if it has this release. */
   Optional<Path> launcher(String host) {
-    return Optional.ofNullable(launchers.get(release(host)));
+    return Optional.ofNullable(launchers.get(installedRelease(host)));
   }
 
   /**
@@ -142,7 +142,7 @@ final class Installations {
    */
   Optional<Path> launcherFor(List<String> command) {
     return Stream.concat(
-            computers.hosts(command.subList(command.indexOf("--home") + 1, command.size())),
+            computers.hostsNamedIn(command.subList(command.indexOf("--home") + 1, command.size())),
             scenario.network().governors().stream()
                 .filter(any -> command.getFirst().equals("genesis")))
         .findFirst()

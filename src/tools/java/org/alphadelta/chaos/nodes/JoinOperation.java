@@ -110,7 +110,7 @@ final class JoinOperation implements LifeOperation {
     String node = join.node();
     Maintenance maintenance = operator.maintenance(node);
     if (join.stays()) {
-      maintenance.listArchives();
+      maintenance.addArchivePeers();
     }
     if (given.flag("snapshot")) {
       operator.stage().signing().forEach(validator -> awaitSnapshot(operator, validator));
@@ -119,13 +119,13 @@ final class JoinOperation implements LifeOperation {
     if (given.flag("snapshot")) {
       operator.driver().awaitWorking(List.of(node));
       boolean hasOne =
-          operator.run().logged(node).contains(LogCode.GENESIS_SNAPSHOT_FETCHED.code());
+          operator.run().readLog(node).contains(LogCode.GENESIS_SNAPSHOT_FETCHED.code());
       operator.check(
           node, "join.snapshot", hasOne, hasOne ? "" : "it took none of its peers' snapshots");
     }
     if (operator.stage().joinsBehind(join)) {
       operator.driver().awaitLeftBehind(node);
-      maintenance.cross();
+      maintenance.followUpgrade();
     }
   }
 
@@ -147,25 +147,25 @@ final class JoinOperation implements LifeOperation {
     OperatorDriver driver = operator.driver();
     PairName pair = driver.stage().pair();
     if (!join.pins().equals("recent")) {
-      return run.homes().pins(driver.stage().pinned(join));
+      return run.homes().pinFile(driver.stage().pinned(join));
     }
     if (driver.stage().running().stream()
-        .noneMatch(node -> !node.equals(join.node()) && driver.place(node) == pair)) {
+        .noneMatch(node -> !node.equals(join.node()) && driver.pairOf(node) == pair)) {
       throw NotDone.mistake("No node runs that could give a recent pin. Start one first.");
     }
-    Path file = run.homes().node(join.node()).beside("pins.json");
-    driver.insist(
+    Path file = run.homes().node(join.node()).siblingPath("pins.json");
+    driver.retryUntilSuccess(
         "a recent pin",
         () ->
             run.terminal()
                 .type(
                     "genesis pin %s --pins %s --node %s",
                     file,
-                    run.homes().pins(pair),
+                    run.homes().pinFile(pair),
                     driver
-                        .witnesses(driver.place(join.node()))
+                        .witnesses(driver.pairOf(join.node()))
                         .limit(1)
-                        .map(NodeHome::rest)
+                        .map(NodeHome::restUri)
                         .toList()));
     return file;
   }

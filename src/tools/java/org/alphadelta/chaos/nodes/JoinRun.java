@@ -110,13 +110,13 @@ public final class JoinRun {
    */
   public List<SignRecord> run() throws IOException, InterruptedException {
     Path log = Files.createDirectories(options.directory().resolve("logs")).resolve(name + ".log");
-    List<Contact> contacts = options.probesPeers() ? contacts() : List.of();
+    List<Contact> contacts = options.probesPeers() ? probePeers() : List.of();
     ChaosNodeSetup setup =
         new ChaosNodeSetup(name, validator.layout().root(), scenario, contacts, options.jars());
     List<SignRecord> raised = List.of();
-    try (NodeAgent agent = NodeAgent.openGuest(setup, e -> loop.execute(() -> reported(e)))) {
-      history.timeBy(loop);
-      history.subscribe(entry -> tell(agent, entry.event()));
+    try (NodeAgent agent = NodeAgent.openGuest(setup, e -> loop.execute(() -> onAgentEvent(e)))) {
+      history.setClock(loop);
+      history.subscribe(entry -> forwardToAgent(agent, entry.event()));
       history.record(new Event.RunStarted(Mode.REAL, roster));
       history.record(new Event.GenesisCreated(PairName.SOURCE, validator.genesis()));
       List<String> command = new ArrayList<>(IGNORING_CTRL_C);
@@ -124,24 +124,24 @@ public final class JoinRun {
       Process process = Launch.start(command, System.getenv(), log);
       try {
         history.record(new Event.NodeStarted(name));
-        follow(process, log);
+        superviseNode(process, log);
       } finally {
-        Processes.end(List.of(process.toHandle()), STOPPING_TIME);
-        raised = release();
+        Processes.terminateOrKill(List.of(process.toHandle()), STOPPING_TIME);
+        raised = releaseWatermarks();
       }
     }
     return raised;
   }
 
   /** The node switches its rules by itself, so it is not told what it has reported. */
-  private static void tell(NodeAgent agent, Event event) {
+  private static void forwardToAgent(NodeAgent agent, Event event) {
     if (!(event instanceof Event.RuleStarted || event instanceof Event.RuleEnded)) {
-      agent.follow(event);
+      agent.onEvent(event);
     }
   }
 
   /** A node that never got the home's lock has signed nothing, and another process may hold it. */
-  private List<SignRecord> release() {
+  private List<SignRecord> releaseWatermarks() {
     if (!watermarks.isHeld()) {
       return List.of();
     }
@@ -150,7 +150,7 @@ public final class JoinRun {
     }
   }
 
-  private void follow(Process process, Path log) throws InterruptedException {
+  private void superviseNode(Process process, Path log) throws InterruptedException {
     BooleanSupplier cut = () -> !process.isAlive() || options.stop().getAsBoolean();
     Duration atMost = scenario.end().atMost();
     loop.runUntil(
@@ -160,12 +160,14 @@ public final class JoinRun {
       loop.runUntil(atMost, () -> isFinished() || cut.getAsBoolean());
     }
     if (!process.isAlive()) {
-      stopped(process.exitValue(), log);
+      onProcessExited(process.exitValue(), log);
     }
     over = true;
-    history.record(new Event.RunEnded(cause(cut.getAsBoolean())));
+    history.record(new Event.RunEnded(endCause(cut.getAsBoolean())));
     long end = loop.nowMillis() + SETTLING_TIME.toMillis();
-    while (process.isAlive() && loop.nowMillis() < end && !watermarks.missing().isEmpty()) {
+    while (process.isAlive()
+        && loop.nowMillis() < end
+        && !watermarks.missingSigningStates().isEmpty()) {
       loop.runUntil(POLL, () -> false);
     }
   }
@@ -174,15 +176,15 @@ public final class JoinRun {
     return before.isPresent() && announced >= before.getAsLong() + scenario.end().height();
   }
 
-  private Event.EndCause cause(boolean cut) {
+  private Event.EndCause endCause(boolean cut) {
     if (isFinished()) {
       return Event.EndCause.FINISHED;
     }
     return cut ? Event.EndCause.INTERRUPTED : Event.EndCause.TIME_LIMIT;
   }
 
-  private void stopped(int exitCode, Path log) {
-    String words = Processes.exitReason(log);
+  private void onProcessExited(int exitCode, Path log) {
+    String words = Processes.readExitReason(log);
     history.record(new Event.NodeStopped(name, Event.StopCause.CRASHED, words));
     if (before.isEmpty() && !options.stop().getAsBoolean()) {
       throw new OperatorError(
@@ -191,21 +193,21 @@ public final class JoinRun {
     }
   }
 
-  private void reported(Event event) {
+  private void onAgentEvent(Event event) {
     if (over) {
       return;
     }
     if (event instanceof Event.ChainOpened opened && opened.chain() == ChainName.ALPHA) {
-      joined(opened.height());
+      onJoined(opened.height());
     }
     history.record(event);
     if (event instanceof Event.MessageSent sent && sent.transmission().to().equals(name)) {
       history.record(new Event.MessageDelivered(sent));
-      received(sent.transmission());
+      onMessageReceived(sent.transmission());
     }
   }
 
-  private void joined(long height) {
+  private void onJoined(long height) {
     before = OptionalLong.of(height);
     loop.startClock();
     options
@@ -218,7 +220,7 @@ public final class JoinRun {
                 + ".");
   }
 
-  private void received(Transmission message) {
+  private void onMessageReceived(Transmission message) {
     if (message.message() instanceof PeerMessage.ChainStatus status
         && status.chain() == ChainKind.ALPHA) {
       announced = Math.max(announced, status.height());
@@ -228,7 +230,7 @@ public final class JoinRun {
   /**
    * Connects once to each configured peer, to learn which node it is. Peers may still be starting.
    */
-  private List<Contact> contacts() {
+  private List<Contact> probePeers() {
     List<Contact> contacts = new ArrayList<>();
     List<PeerAddress> silent = new ArrayList<>(validator.config().p2p().peers());
     boolean unused =
@@ -250,7 +252,7 @@ public final class JoinRun {
     KeyPair outsider = KeyPair.generate(new SecureRandom());
     InetSocketAddress to = new InetSocketAddress(peer.address().host(), peer.address().port());
     try (WireClient client = WireClient.dial(new Socket(), to, pair, outsider, Optional.empty())) {
-      HandshakeResult found = client.handshake();
+      HandshakeResult found = client.handshakeResult();
       String known =
           roster.nameOf(found.validatorKeys().stream().findFirst().orElse(found.nodeKey()));
       return peer.nodeKey().orElse(found.nodeKey()).equals(found.nodeKey())

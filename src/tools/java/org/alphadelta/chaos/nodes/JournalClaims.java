@@ -30,7 +30,7 @@ import org.alphadelta.store.disk.HomeLayout;
  * it.
  */
 final class JournalClaims {
-  private static final EventCodecs CODECS = NodeEvents.codecs().and(Upgrades.codecs());
+  private static final EventCodecs CODECS = NodeEvents.codecs().withCodecs(Upgrades.codecs());
 
   private final RunContext run;
   private final NodeHome node;
@@ -42,8 +42,8 @@ final class JournalClaims {
   }
 
   /** Reads the home of a process that has just ended, before an operator can change it. */
-  void readHome() {
-    List<JournalRecord> own = records(node.layout());
+  void recordHomeClaims() {
+    List<JournalRecord> own = readRecords(node.layout());
     // A validator that leaves its cluster takes the records of all its holders along.
     long lastTerm =
         own.stream()
@@ -52,11 +52,11 @@ final class JournalClaims {
             .max()
             .orElse(0);
     own.removeIf(one -> one.stream().equals(Streams.NODE) && one.sequence() <= lastTerm);
-    own.addAll(0, records(node.layout().follower()));
-    read(own, /* shared= */ false);
+    own.addAll(0, readRecords(node.layout().machineLayout()));
+    recordNewClaims(own, /* shared= */ false);
   }
 
-  private static List<JournalRecord> records(HomeLayout home) {
+  private static List<JournalRecord> readRecords(HomeLayout home) {
     List<JournalRecord> all = new ArrayList<>();
     if (Files.exists(home.journal().resolve("CURRENT"))) {
       RecordSource source = StoppedJournal.of(home.journal()).source();
@@ -65,47 +65,48 @@ final class JournalClaims {
           .forEach(
               stream ->
                   source
-                      .page(stream, 1, Integer.MAX_VALUE)
-                      .forEach(entry -> entry.readable().ifPresent(all::add)));
+                      .readPage(stream, 1, Integer.MAX_VALUE)
+                      .forEach(entry -> entry.asRecord().ifPresent(all::add)));
     }
     return all;
   }
 
-  void read(List<JournalRecord> records, boolean shared) {
+  void recordNewClaims(List<JournalRecord> records, boolean shared) {
     List<Claim> claims = new ArrayList<>();
     for (JournalRecord record : records) {
-      if (seen.add(record.link()) && CODECS.read(record) instanceof EventReading.Known known) {
-        claims.addAll(claims(record, known));
+      if (seen.add(record.link()) && CODECS.decode(record) instanceof EventReading.Known known) {
+        claims.addAll(toClaims(record, known));
       }
     }
     run.record(new Event.JournalRead(node.name(), shared, claims));
   }
 
-  private List<Claim> claims(JournalRecord record, EventReading.Known known) {
-    String kind = EventCodecs.kind(record.manifest());
-    long millis = run.loop().fromWall(CODECS.occurredMillis(record));
+  private List<Claim> toClaims(JournalRecord record, EventReading.Known known) {
+    String kind = EventCodecs.kindOf(record.manifest());
+    long millis = run.loop().toRunMillis(CODECS.occurredMillis(record));
     return switch (known.event()) {
       case NodeEvent.NodeStarted e ->
-          List.of(new Claim.Started(e.build(), e.version(), stable(e.lastEnd())));
-      case NodeEvent.NodeStopped e -> List.of(new Claim.Stopped(e.exitCode(), stable(e.reason())));
+          List.of(new Claim.Started(e.build(), e.version(), normalizeForReplay(e.lastEnd())));
+      case NodeEvent.NodeStopped e ->
+          List.of(new Claim.Stopped(e.exitCode(), normalizeForReplay(e.reason())));
       case NodeEvent.SeatTaken e ->
-          List.of(new Claim.Seat(millis, e.machine(), true, stable(e.reason())));
+          List.of(new Claim.Seat(millis, e.machine(), true, normalizeForReplay(e.reason())));
       case NodeEvent.SeatLost e ->
-          List.of(new Claim.Seat(millis, e.machine(), false, stable(e.reason())));
+          List.of(new Claim.Seat(millis, e.machine(), false, normalizeForReplay(e.reason())));
       case NodeEvent.ConditionStarted e ->
-          List.of(new Claim.ConditionStarted(millis, e.code(), stable(e.subject())));
+          List.of(new Claim.ConditionStarted(millis, e.code(), normalizeForReplay(e.subject())));
       case NodeEvent.ConditionEnded e ->
           List.of(
               new Claim.ConditionEnded(
-                  millis, e.code(), stable(e.subject()), e.lastedMillis().orElse(0L)));
+                  millis, e.code(), normalizeForReplay(e.subject()), e.lastedMillis().orElse(0L)));
       case HomeEvent.Restored e -> List.of(new Claim.Maintained(millis, kind));
       case HomeEvent.Recovered e -> List.of(new Claim.Maintained(millis, kind + " " + e.kind()));
       case HomeEvent.Moved e -> List.of(new Claim.Maintained(millis, kind + " " + e.kind()));
       case AdminEvent.AdminRequested e -> List.of(new Claim.Requested(millis, e.operation()));
       case DutyEvent e ->
           run.homes()
-              .chain(e.chain().genesis())
-              .map(chain -> claims(kind, chain, e))
+              .findChain(e.chain().genesis())
+              .map(chain -> toClaims(kind, chain, e))
               .orElse(List.of());
       case FromBlock e ->
           List.of(new Claim.BlockTime(kind, e.place(), known.blockMillis().orElse(0L)));
@@ -113,7 +114,7 @@ final class JournalClaims {
     };
   }
 
-  private List<Claim> claims(String kind, ChainName chain, DutyEvent duty) {
+  private List<Claim> toClaims(String kind, ChainName chain, DutyEvent duty) {
     Hash alpha = run.homes().pair(chain.pair()).alpha();
     return List.of(
         new Claim.Missed(
@@ -133,12 +134,12 @@ final class JournalClaims {
             duty.lastBlockMillis()));
   }
 
-  private String stable(String text) {
-    return stable(run, text);
+  private String normalizeForReplay(String text) {
+    return normalizeForReplay(run, text);
   }
 
   /** Long numbers, such as free bytes or a database's positions, may differ in a replay. */
-  static String stable(RunContext run, String text) {
-    return run.relative(text).replaceAll("\\b[0-9]{5,}\\b", "N");
+  static String normalizeForReplay(RunContext run, String text) {
+    return run.relativizePaths(text).replaceAll("\\b[0-9]{5,}\\b", "N");
   }
 }

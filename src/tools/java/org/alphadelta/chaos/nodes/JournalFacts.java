@@ -24,7 +24,7 @@ record JournalFacts(Homes homes, NodeHome node) {
 
   /** Decodes an event of any version. Returns empty for the steps of an upgrade. */
   static Optional<Canonical> decode(EventJson record) {
-    return switch (CODECS.read(record.manifest(), record.payload())) {
+    return switch (CODECS.decode(record.manifest(), record.payload())) {
       case EventReading.Known known -> Optional.of(known.event());
       case EventReading.Unknown unknown -> Optional.empty();
       case EventReading.Malformed malformed ->
@@ -33,33 +33,33 @@ record JournalFacts(Homes homes, NodeHome node) {
   }
 
   /** Returns the event for a record, or empty if the history has no use for it. */
-  Optional<Event> event(EventJson record) {
+  Optional<Event> toEvent(EventJson record) {
     String manifest = record.manifest();
     if (manifest.startsWith(Streams.SUCCESSION + ".")) {
-      String kind = EventCodecs.kind(manifest);
+      String kind = EventCodecs.kindOf(manifest);
       return (kind.equals("blocked")
               ? Optional.of(UpgradeStep.ANNOUNCED)
               : Labeled.of(UpgradeStep.class, kind))
           .map(step -> new Event.UpgradeStepReached(node.name(), step));
     }
-    return decode(record).flatMap(this::event);
+    return decode(record).flatMap(this::toEvent);
   }
 
-  private Optional<Event> event(Canonical journaled) {
+  private Optional<Event> toEvent(Canonical journaled) {
     String name = node.name();
     return switch (journaled) {
       case Offence offence ->
           homes
-              .chain(offence.chain().genesis())
+              .findChain(offence.chain().genesis())
               .map(chain -> new Event.EvidenceRecorded(name, chain, offence.evidence()));
       case NodeEvent.SignStateEnded ended
           when ended.lastHeight() > 0 -> // 0 is a stop for a restart
           homes
-              .chain(ended.chain().genesis())
+              .findChain(ended.chain().genesis())
               .map(chain -> new Event.ChainLeft(name, chain, ended.lastHeight()));
       case ChangeEvent.ChangeScheduled scheduled ->
           homes
-              .chain(scheduled.chain())
+              .findChain(scheduled.chain())
               .map(chain -> new Event.ChangeScheduled(name, chain, scheduled.effectiveHeight()));
       case RatifierEvent.ProposalApproved approved ->
           Optional.of(new Event.ProposalDecided(name, approved.proposal(), true));

@@ -28,10 +28,10 @@ final class Keepers {
   Keepers(RunContext run, OperatorDriver driver) {
     this.run = run;
     this.driver = driver;
-    run.subscribe(this::follow);
+    run.subscribe(this::onEvent);
   }
 
-  private synchronized void follow(Event event) {
+  private synchronized void onEvent(Event event) {
     if (event instanceof Event.BlockStored e) {
       if (e.block().block().height() == 1) {
         begun.put(e.node(), e.chain());
@@ -49,7 +49,7 @@ final class Keepers {
   }
 
   /** Returns the honest running nodes of the newest chains, or none if these cannot decide. */
-  List<String> current() {
+  List<String> currentNodes() {
     Stage now = driver.stage();
     return now.running().stream()
         .filter(
@@ -64,18 +64,18 @@ final class Keepers {
    * Returns the current nodes that have, and can prove with the same pins, all blocks from a pair
    * on.
    */
-  List<String> since(PairName first) {
+  List<String> nodesWithBlocksSince(PairName first) {
     PairName newest = driver.stage().pair();
-    return current().stream()
+    return currentNodes().stream()
         .filter(
             node ->
-                pinned(first) == pinned(newest)
+                pinnedPair(first) == pinnedPair(newest)
                     && !run.homes().isPruned(node)
-                    && keeps(node, first, newest))
+                    && hasAllBlocks(node, first, newest))
         .toList();
   }
 
-  private synchronized boolean keeps(String node, PairName first, PairName newest) {
+  private synchronized boolean hasAllBlocks(String node, PairName first, PairName newest) {
     return Stream.of(ChainName.values())
         .filter(chain -> chain.pair().compareTo(first) >= 0 && chain.pair().compareTo(newest) <= 0)
         .allMatch(
@@ -88,22 +88,22 @@ final class Keepers {
    * Returns the chains whose pin file a payer uses on a pair. It takes a new file after a restart,
    * for mainnet, and for another network with new accounts.
    */
-  PairName pinned(PairName pair) {
+  PairName pinnedPair(PairName pair) {
     GenesisParameters genesis = genesis(pair);
     return pair.previous()
-        .filter(old -> genesis.restart().isEmpty())
+        .filter(old -> genesis.relaunch().isEmpty())
         .filter(
             old ->
                 genesis.network() == genesis(old).network()
                     || (genesis.inherits() && genesis.network() != NetworkId.MAINNET))
-        .map(this::pinned)
+        .map(this::pinnedPair)
         .orElse(pair);
   }
 
   /** Returns whether a later pair has the accounts and receipts of an earlier one. */
   boolean inherits(PairName later, PairName earlier) {
     return later.compareTo(earlier) <= 0
-        || ((genesis(later).inherits() || genesis(later).restart().isPresent())
+        || ((genesis(later).inherits() || genesis(later).relaunch().isPresent())
             && inherits(later.previous().orElseThrow(), earlier));
   }
 

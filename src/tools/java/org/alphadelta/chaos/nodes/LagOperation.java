@@ -75,6 +75,6 @@ final class LagOperation implements LifeOperation {
 
   @Override
   public void perform(Operator operator, Arguments given) {
-    operator.trading().lag(given.node());
+    operator.trading().startLag(given.node());
   }
 }

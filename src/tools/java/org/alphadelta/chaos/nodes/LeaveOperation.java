@@ -41,9 +41,9 @@ final class LeaveOperation extends CommitteeOperation {
   Supplier<Hash> prepareCommand(Operator operator, Change change) {
     GovernanceOperations governance = operator.governance();
     return () ->
-        governance.ask(
+        governance.submitChange(
             change.node(),
-            governance.endangers(change),
+            governance.isFinalQuorumRefusal(change),
             () -> governance.typeChange(change.node(), "validator leave --yes"));
   }
 }

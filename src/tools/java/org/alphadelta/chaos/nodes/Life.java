@@ -53,10 +53,10 @@ final class Life {
    * Returns whether no operation has failed, and all nodes have worked in the calm period, which
    * {@code calm} begins.
    */
-  boolean live(Runnable calm) {
+  boolean runOperations(Runnable calm) {
     try (trading) {
       for (int number = 1; number <= run.scenario().life().size(); number++) {
-        Event.OperationEnded ended = operate(number);
+        Event.OperationEnded ended = runOperation(number);
         driver.record(ended);
         if (ended.failure().isPresent()) {
           return false;
@@ -64,7 +64,7 @@ final class Life {
       }
     }
     run.loop().execute(calm);
-    return attempt(0, this::watchCalm).failure().isEmpty();
+    return runCatchingOutcome(0, this::watchCalm).failure().isEmpty();
   }
 
   /**
@@ -80,7 +80,7 @@ final class Life {
   }
 
   /** Only a {@link MissionFailed} of a command or a wait can be a node's fault. */
-  private Event.OperationEnded attempt(int number, Runnable work) {
+  private Event.OperationEnded runCatchingOutcome(int number, Runnable work) {
     OperationOutcome outcome = OperationOutcome.DONE;
     String reason = "";
     try {
@@ -100,10 +100,10 @@ final class Life {
           e instanceof NotDone || e instanceof MissionFailed
               ? String.valueOf(e.getMessage())
               : e + " at " + Stream.of(e.getStackTrace()).limit(TRACE_FRAMES).toList();
-      run.say(outcome.label() + ": " + reason);
+      run.reportProgress(outcome.label() + ": " + reason);
     }
     return new Event.OperationEnded(
-        number, outcome, reason, driver.awaited(), governance.takeSubject());
+        number, outcome, reason, driver.lastAwaitedNode(), governance.takeSubject());
   }
 
   /** Call this before interrupting the life, so that an interrupted command is not blamed. */
@@ -112,23 +112,24 @@ final class Life {
   }
 
   /** Whatever the chains have decided, the nodes must work afterwards. */
-  private Event.OperationEnded operate(int number) {
+  private Event.OperationEnded runOperation(int number) {
     Operation operation = run.scenario().life().get(number - 1);
-    Event.OperationEnded ended = attempt(number, () -> begin(operation, number));
+    Event.OperationEnded ended =
+        runCatchingOutcome(number, () -> announceAndPerform(operation, number));
     if (ended.failure().isPresent()) {
       return ended;
     }
-    Event.OperationEnded checked = attempt(number, () -> attend(operation));
+    Event.OperationEnded checked = runCatchingOutcome(number, () -> awaitRecovery(operation));
     return checked.failure().isPresent() ? checked : ended;
   }
 
-  private void begin(Operation operation, int number) {
+  private void announceAndPerform(Operation operation, int number) {
     if (number == 1) {
       driver.stage().running().forEach(node -> operator.maintenance(node).startFirstTime());
       driver.awaitWorking(driver.stage().running());
     }
-    narrator.before(operation, scene);
-    run.say(number + "/" + run.scenario().life().size() + " " + operation.describe());
+    narrator.beforeOperation(operation, scene);
+    run.reportProgress(number + "/" + run.scenario().life().size() + " " + operation.describe());
     run.terminal().comment(operation.describe());
     Optional<String> obstacle = operation.findObstacle(driver.stage());
     driver.record(new Event.OperationStarted(number));
@@ -136,16 +137,16 @@ final class Life {
       throw new NotDone(OperationOutcome.SKIPPED, obstacle.get());
     }
     if (operation.has(Trait.NEEDS_BLOCKS)) {
-      driver.onChain(driver.stage().pair(), () -> operator.perform(number));
+      driver.runNeedingQuorum(driver.stage().pair(), () -> operator.perform(number));
     } else {
       operator.perform(number);
     }
   }
 
   /** An upgrade may activate or fail during any operation. */
-  private void attend(Operation operation) {
+  private void awaitRecovery(Operation operation) {
     driver.awaitClusters();
-    governance.catchUp();
+    governance.finishLeftoverChanges();
     Stage before = attended;
     attended = driver.stage();
     if (attended.pair() != before.pair()) {
@@ -160,12 +161,12 @@ final class Life {
                           attended.pair(),
                           before.committee().members().size() == 1));
     }
-    new Sentries(run).handOver(driver);
-    new Sentries(run).holdBack(driver);
+    new Sentries(run).replaceForMainnetHandover(driver);
+    new Sentries(run).updateUpgradeHolds(driver);
     if (!operation.has(Trait.AWAITS_NO_BLOCKS)) {
       driver.awaitWorking(
           driver.stage().running().stream()
-              .filter(node -> !trading.lags(node))
+              .filter(node -> !trading.isLagging(node))
               .filter(
                   node ->
                       operation.node().isEmpty()
@@ -176,6 +177,6 @@ final class Life {
     }
     new Sentries(run).recordLinks(driver);
     driver.awaitClusters(); // a late step of an upgrade may have started one
-    narrator.after(operation, scene);
+    narrator.afterOperation(operation, scene);
   }
 }

@@ -47,7 +47,7 @@ final class Link {
   private static final int MAX_UNHANDLED = 16;
 
   private static final int LARGEST_FRAME =
-      Stream.of(FrameKind.values()).mapToInt(FrameKind::cap).max().orElseThrow();
+      Stream.of(FrameKind.values()).mapToInt(FrameKind::maxBytes).max().orElseThrow();
 
   /** Each frame counts with this much more than its length, for its decoded form. */
   private static final int FRAME_OVERHEAD = 1_024;
@@ -76,11 +76,11 @@ final class Link {
 
   /** Decides what happens to frames. */
   interface Listener {
-    /** Returns the executor that makes the calls of {@link #read}, one after the other. */
+    /** Returns the executor that makes the calls of {@link #onFrame}, one after the other. */
     Executor executor();
 
     /** Must call {@link Link#release} when it is done with the frame, now or later. */
-    void read(Link link, Frame frame);
+    void onFrame(Link link, Frame frame);
   }
 
   private interface Write {
@@ -112,7 +112,8 @@ final class Link {
   }
 
   /** Relays both directions, and returns when one side has hung up. The caller closes both. */
-  static void connect(End dialer, End dialed, Listener listener) throws InterruptedException {
+  static void relayUntilClosed(End dialer, End dialed, Listener listener)
+      throws InterruptedException {
     CompletableFuture<Wanted> wanted = new CompletableFuture<>();
     List<Link> both =
         List.of(
@@ -151,18 +152,18 @@ final class Link {
   }
 
   /** Cuts a tunnel in two, and gives {@code relay} the sender's and the receiver's side. */
-  void tap(long id, BiConsumer<Socket, Socket> relay) {
-    relay.accept(endTunnel(id), back.endTunnel(id));
+  void tapTunnel(long id, BiConsumer<Socket, Socket> relay) {
+    relay.accept(openTunnelEnd(id), back.openTunnelEnd(id));
   }
 
-  private Socket endTunnel(long id) {
+  private Socket openTunnelEnd(long id) {
     TunnelEnd end =
-        new TunnelEnd(id, message -> listener.executor().execute(() -> answer(message)));
+        new TunnelEnd(id, message -> listener.executor().execute(() -> sendBack(message)));
     Optional.ofNullable(tunnels.put(id, end)).ifPresent(TunnelEnd::close);
     return end.socket();
   }
 
-  private void answer(TunnelMessage message) {
+  private void sendBack(TunnelMessage message) {
     if (message instanceof TunnelMessage.TunnelClose close) {
       tunnels.remove(close.id());
     }
@@ -226,7 +227,7 @@ final class Link {
 
   private void run(CountDownLatch ended) {
     try {
-      pump();
+      readFrames();
       // On the listener's thread, so that the frames that it has not seen yet are written first.
       listener.executor().execute(this::finish);
       boolean unused = writer.awaitTermination(LINGER.toMillis(), TimeUnit.MILLISECONDS);
@@ -243,28 +244,28 @@ final class Link {
     tunnels.values().forEach(TunnelEnd::close);
   }
 
-  private void pump() throws InterruptedException {
+  private void readFrames() throws InterruptedException {
     try {
       InputStream in = new BufferedInputStream(from.tls().getInputStream());
       byte[] prefix = in.readNBytes(Frames.LENGTH_BYTES);
-      while (declared(prefix) >= 2 && declared(prefix) <= LARGEST_FRAME) {
-        byte[] frame = Arrays.copyOf(prefix, prefix.length + declared(prefix));
-        if (in.readNBytes(frame, prefix.length, declared(prefix)) < declared(prefix)) {
+      while (declaredLength(prefix) >= 2 && declaredLength(prefix) <= LARGEST_FRAME) {
+        byte[] frame = Arrays.copyOf(prefix, prefix.length + declaredLength(prefix));
+        if (in.readNBytes(frame, prefix.length, declaredLength(prefix)) < declaredLength(prefix)) {
           return;
         }
-        hand(new Frame(Bytes.of(frame), decode(Bytes.of(frame))));
+        passToListener(new Frame(Bytes.of(frame), decode(Bytes.of(frame))));
         prefix = in.readNBytes(Frames.LENGTH_BYTES);
       }
       // No frame has this length, so the rest of the stream has no structure.
       for (byte[] raw = prefix; raw.length > 0; raw = in.readNBytes(Math.max(1, in.available()))) {
-        hand(new Frame(Bytes.of(raw), Optional.empty()));
+        passToListener(new Frame(Bytes.of(raw), Optional.empty()));
       }
     } catch (IOException senderIsGone) {
       // A reset ends the stream like a close.
     }
   }
 
-  private static int declared(byte[] prefix) {
+  private static int declaredLength(byte[] prefix) {
     return prefix.length < Frames.LENGTH_BYTES ? -1 : ByteBuffer.wrap(prefix).getInt();
   }
 
@@ -284,7 +285,7 @@ final class Link {
     return Optional.empty();
   }
 
-  private void hand(Frame frame) throws InterruptedException {
+  private void passToListener(Frame frame) throws InterruptedException {
     while (unwritten.get() > MAX_HELD_BYTES) {
       Thread.sleep(10);
     }
@@ -295,7 +296,7 @@ final class Link {
         .execute(
             () -> {
               unhandled.release();
-              listener.read(this, frame);
+              listener.onFrame(this, frame);
             });
   }
 }

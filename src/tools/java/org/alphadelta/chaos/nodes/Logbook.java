@@ -79,20 +79,20 @@ final class Logbook implements Terminal.Echo {
     this.narrator = narrator;
   }
 
-  synchronized void follow(Entry entry) {
+  synchronized void onEntry(Entry entry) {
     Event event = entry.event();
     if (event instanceof Event.RunStarted e) {
       roster = e.roster();
     } else if (event instanceof Event.KeyAdded e) {
-      roster = roster.after(e);
+      roster = roster.afterEvent(e);
     } else if (event instanceof Event.OperationStarted e) {
-      begin(
+      beginPhase(
           e.number(),
           "Operation " + e.number() + ": " + scenario.life().get(e.number() - 1).describe());
     } else if (event instanceof Event.OperationEnded) {
       afterOperations.put(entry.index(), diagnosis(entry.millis()));
     } else if (event instanceof Event.CalmStarted) {
-      begin(0, "The calm period");
+      beginPhase(0, "The calm period");
     } else if (event instanceof Event.RuleStarted e) {
       log("rule.started " + e.rule());
     } else if (event instanceof Event.RuleEnded e) {
@@ -108,14 +108,14 @@ final class Logbook implements Terminal.Echo {
     }
   }
 
-  private void begin(int number, String title) {
+  private void beginPhase(int number, String title) {
     operation = number;
     command = Optional.empty();
     haveOperatorsTyped = false;
     log(MergedLog.PHASE + title);
   }
 
-  synchronized void answered(String node, StatusJson status) {
+  synchronized void onStatus(String node, StatusJson status) {
     answers.put(node, new Answer(clock.nowMillis(), status));
   }
 
@@ -126,15 +126,15 @@ final class Logbook implements Terminal.Echo {
 
   @Override
   public void typed(String line) {
-    narrator.typed(line);
+    narrator.onCommandTyped(line);
     log("command.typed " + line);
-    remember(line, RUNNING, List::of);
+    rememberCommand(line, RUNNING, List::of);
   }
 
   @Override
   public synchronized void running(StringWriter err) {
     command.ifPresent(
-        last -> remember(last.line(), RUNNING, () -> excerpt(err.toString()).toList()));
+        last -> rememberCommand(last.line(), RUNNING, () -> excerpt(err.toString()).toList()));
   }
 
   @Override
@@ -148,13 +148,13 @@ final class Logbook implements Terminal.Echo {
       lines.add("command.failed " + ending + ": " + outcome.line());
     }
     write(isDone ? "INFO" : "WARN", lines);
-    remember(
+    rememberCommand(
         outcome.line(), outcome.line().endsWith("&") ? "in the background" : ending, () -> output);
   }
 
   private Stream<String> excerpt(String output) {
     List<String> lines =
-        relative(output)
+        relativizePaths(output)
             .lines()
             .filter(line -> !line.isBlank())
             .map(line -> Ascii.truncate(line, MAX_LINE_LENGTH, "..."))
@@ -163,11 +163,12 @@ final class Logbook implements Terminal.Echo {
   }
 
   /** A command of another thread does not displace one of the operators. */
-  private synchronized void remember(String line, String ending, Supplier<List<String>> output) {
+  private synchronized void rememberCommand(
+      String line, String ending, Supplier<List<String>> output) {
     boolean isOperator = Thread.currentThread().getName().equals(OPERATORS);
     haveOperatorsTyped |= isOperator;
     if (operation > 0 && (isOperator || !haveOperatorsTyped)) {
-      command = Optional.of(new Typed(clock.nowMillis(), relative(line), ending, output));
+      command = Optional.of(new Typed(clock.nowMillis(), relativizePaths(line), ending, output));
     }
   }
 
@@ -179,7 +180,9 @@ final class Logbook implements Terminal.Echo {
   private void write(String level, List<String> lines) {
     String head = Instant.now().truncatedTo(ChronoUnit.MILLIS) + " " + level + "  ";
     String text =
-        lines.stream().map(line -> head + relative(line) + "\n").collect(Collectors.joining());
+        lines.stream()
+            .map(line -> head + relativizePaths(line) + "\n")
+            .collect(Collectors.joining());
     try {
       Files.write(
           directory.resolve("logs").resolve(MergedLog.RUNNER + ".log"),
@@ -191,19 +194,19 @@ final class Logbook implements Terminal.Echo {
     }
   }
 
-  private String relative(String text) {
+  private String relativizePaths(String text) {
     return text.replace(directory + "/", "");
   }
 
   /** Notes that the scenario is over. Call it before the nodes are stopped. */
-  synchronized void end() {
+  synchronized void onScenarioEnded() {
     atEnd = Optional.of(diagnosis(clock.nowMillis()));
-    begin(0, "The shutdown and the audit");
+    beginPhase(0, "The shutdown and the audit");
   }
 
   /** Adds the state after the operation that has decided the verdict, or else at the end. */
-  synchronized Result explain(Result result) {
-    return result.with(
+  synchronized Result addDiagnosis(Result result) {
+    return result.withDiagnosis(
         result.properties().stream()
             .filter(property -> property.verdict() == result.verdict())
             .flatMap(property -> property.findings().stream())
@@ -214,7 +217,7 @@ final class Logbook implements Terminal.Echo {
 
   synchronized Diagnosis diagnosis(long millis) {
     List<Diagnosis.Node> nodes = new ArrayList<>();
-    outages.forEach((name, outage) -> nodes.add(node(name, outage, millis)));
+    outages.forEach((name, outage) -> nodes.add(diagnoseNode(name, outage, millis)));
     return new Diagnosis(
         millis,
         operation,
@@ -226,15 +229,15 @@ final class Logbook implements Terminal.Echo {
   }
 
   /** Calls the validators in a condition by their names in the scenario. */
-  private String sentence(ConditionJson condition) {
-    String text = relative(condition.sentence());
+  private String describeCondition(ConditionJson condition) {
+    String text = relativizePaths(condition.sentence());
     for (Address validator : condition.validators()) {
       text = text.replace(validator.toString(), roster.nameOf(validator.key()));
     }
     return text;
   }
 
-  private Diagnosis.Node node(String name, Optional<String> outage, long millis) {
+  private Diagnosis.Node diagnoseNode(String name, Optional<String> outage, long millis) {
     Answer answer = answers.get(name);
     if (answer == null) {
       return new Diagnosis.Node(
@@ -271,7 +274,10 @@ final class Logbook implements Terminal.Echo {
             .map(
                 one ->
                     new Diagnosis.Condition(
-                        one.severity(), one.code(), sentence(one), relative(one.nextStep())))
+                        one.severity(),
+                        one.code(),
+                        describeCondition(one),
+                        relativizePaths(one.nextStep())))
             .toList());
   }
 }

@@ -53,7 +53,7 @@ final class LoseDiskOperation implements LifeOperation {
 
   @Override
   public boolean isSafe(Arguments given, SafetyMargin margin) {
-    return margin.recovers(given.node()) && !margin.isReplaced(given.node());
+    return margin.canRecover(given.node()) && !margin.isReplaced(given.node());
   }
 
   @Override
@@ -63,7 +63,7 @@ final class LoseDiskOperation implements LifeOperation {
 
   @Override
   public void perform(Operator operator, Arguments given) {
-    operator.driver().seat(operator.home(given.node()));
+    operator.driver().moveSeatTo(operator.home(given.node()));
     operator.maintenance(given.node()).rebuild();
   }
 }

@@ -47,7 +47,7 @@ final class LoseSignerOperation implements LifeOperation {
 
   @Override
   public boolean isSafe(Arguments given, SafetyMargin margin) {
-    return margin.recovers(given.node()) && !margin.isReplaced(given.node());
+    return margin.canRecover(given.node()) && !margin.isReplaced(given.node());
   }
 
   @Override

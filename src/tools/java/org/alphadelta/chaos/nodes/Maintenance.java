@@ -55,8 +55,8 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
     return now.isClustered(node) ? now.findStopped(node) : Optional.empty();
   }
 
-  private Terminal build() {
-    return run.terminal().on(node.build());
+  private Terminal buildTerminal() {
+    return run.terminal().on(node.buildNetwork());
   }
 
   Optional<SignerHost> signer() {
@@ -73,17 +73,19 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
 
   /** Copies the keys to a safe place. That is due again whenever they change. */
   void saveKeys() {
-    run.terminal().shell("cp -pRT %s %s", node.path().resolve("keys"), node.beside("saved-keys"));
+    run.terminal()
+        .shell("cp -pRT %s %s", node.path().resolve("keys"), node.siblingPath("saved-keys"));
   }
 
-  void copyKeys() {
-    run.terminal().shell("cp -pRT %s %s", node.beside("saved-keys"), node.path().resolve("keys"));
+  void restoreKeys() {
+    run.terminal()
+        .shell("cp -pRT %s %s", node.siblingPath("saved-keys"), node.path().resolve("keys"));
   }
 
   /** Gives a new node the pin file of some chains, and starts it. */
   void startNew(PairName pinned, Path pins) {
-    run.homes().prepare(node.name(), driver.stage().network(pinned), driver.stage());
-    run.homes().pin(node, pins);
+    run.homes().configureNewcomer(node.name(), driver.stage().network(pinned), driver.stage());
+    run.homes().copyPins(node, pins);
     startFirstTime();
   }
 
@@ -94,8 +96,8 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
 
   /** The new backup shares files with the one that it replaces. */
   void backUp(Path backup) {
-    Path next = node.beside("next-backup");
-    build().adn("backup create %s --home %s", next, node.path());
+    Path next = node.siblingPath("next-backup");
+    buildTerminal().adn("backup create %s --home %s", next, node.path());
     run.terminal().shell("rm -rf %s; mv %s %s", backup, next, backup);
   }
 
@@ -106,36 +108,36 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
   private boolean hasOtherCopy(PairName pair) {
     String own = run.scenario().nodeOf(node.name());
     return driver.stage().running().stream()
-        .anyMatch(other -> !other.equals(own) && driver.place(other) == pair);
+        .anyMatch(other -> !other.equals(own) && driver.pairOf(other) == pair);
   }
 
   void restore(Path backup) {
-    Terminal build = build();
+    Terminal build = buildTerminal();
     driver.wipe(node);
     build.adn("backup restore %s --home %s", backup, node.path());
-    copyKeys();
+    restoreKeys();
   }
 
   /** Adds the archives to the peers of a node that is to read the chains from before a handover. */
-  void listArchives() {
+  void addArchivePeers() {
     List<String> peers = new ArrayList<>(run.homes().peers(node.name()));
     if (peers.addAll(
         0,
         driver.services().archives().values().stream()
             .map(one -> "127.0.0.1:" + one.p2pPort())
             .toList())) {
-      run.terminal().configure(node.path(), List.of("adn.p2p.peers=" + Json.tree(peers)));
+      run.terminal().configure(node.path(), List.of("adn.p2p.peers=" + Json.toTree(peers)));
     }
   }
 
   /** Takes a node that runs older chains to the newest ones. */
-  void cross() {
+  void followUpgrade() {
     Stage next = driver.stage();
     if (isClustered() && next.network() == NetworkId.MAINNET) {
       endCluster();
     }
-    run.terminal().shell("touch %s", followed());
-    driver.insist(node.name() + " to follow", () -> typeFollow(next));
+    run.terminal().shell("touch %s", followedMarker());
+    driver.retryUntilSuccess(node.name() + " to follow", () -> typeFollow(next));
     driver.record(new Event.NodePlaced(node.name(), next.pair()));
     new Sentries(run).replace(node.name(), driver);
     if (next.network() == NetworkId.MAINNET && signer().isPresent()) {
@@ -153,8 +155,8 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
     signer().ifPresent(SignerHost::approveAll);
     List<String> options = new ArrayList<>();
     driver
-        .choose(others(next.pair()))
-        .ifPresent(other -> options.addAll(List.of("--node", other.rest().toString())));
+        .choose(otherWitnesses(next.pair()))
+        .ifPresent(other -> options.addAll(List.of("--node", other.restUri().toString())));
     if (next.network() == NetworkId.MAINNET
         && driver.chains().height(ChainName.of(next.pair(), ChainKind.ALPHA)) > 0) {
       options.add("--skip-closing");
@@ -162,7 +164,7 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
     return driver.type(node.name(), "upgrade follow %s --timeout 5s --yes", options);
   }
 
-  private Stream<NodeHome> others(PairName pair) {
+  private Stream<NodeHome> otherWitnesses(PairName pair) {
     return driver.witnesses(pair).filter(other -> !other.node().key().equals(node.node().key()));
   }
 
@@ -170,25 +172,25 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
     return node.member()
         .status()
         .flatMap(StatusJson::pair)
-        .flatMap(running -> run.homes().chain(running.alpha()))
+        .flatMap(running -> run.homes().findChain(running.alpha()))
         .filter(chain -> chain.pair() == pair)
         .isPresent();
   }
 
   /** Exists once the validator has followed an upgrade late. Older backups lack that choice. */
-  private Path followed() {
-    return node.beside("followed");
+  private Path followedMarker() {
+    return node.siblingPath("followed");
   }
 
   boolean hasFollowed() {
-    return Files.exists(followed());
+    return Files.exists(followedMarker());
   }
 
   /** A cluster hands over on one machine, which here is its first. */
   void endCluster() {
-    driver.seat(node);
+    driver.moveSeatTo(node);
     driver.machines(node.name()).stream().skip(1).forEach(driver::stop);
-    run.terminal().shell("rm -f %s/cluster.key", node.beside("saved-keys"));
+    run.terminal().shell("rm -f %s/cluster.key", node.siblingPath("saved-keys"));
   }
 
   void rebuild() {
@@ -221,32 +223,32 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
   }
 
   private Path pins() {
-    return run.homes().pins(driver.stage().place(node.name()));
+    return run.homes().pinFile(driver.stage().place(node.name()));
   }
 
   /** Gives the node a new home, and leaves it stopped. */
   void replaceHome() {
     driver.wipe(node);
-    signer().filter(SignerHost::isLocal).ifPresent(this::recover);
+    signer().filter(SignerHost::isLocal).ifPresent(this::recoverSigningState);
     if (isClustered()) {
-      NodeHome holder = driver.holder(node.name());
+      NodeHome holder = driver.seatHolder(node.name());
       NodeHome other = holder.equals(node) ? driver.machines(node.name()).get(1) : holder;
-      driver.insist(
+      driver.retryUntilSuccess(
           "a new home for " + node.name(),
-          () -> driver.services().cluster(node.name()).add(node, other));
+          () -> driver.services().cluster(node.name()).addMachine(node, other));
     } else {
       Stage now = driver.stage();
-      init(run.homes().pins(now.place(node.name())), now.network(now.place(node.name())));
+      initHome(run.homes().pinFile(now.place(node.name())), now.network(now.place(node.name())));
     }
     // Sentries and their validator know each other by their node keys.
     if (new Sentries(run).configure(node.name(), driver.stage()) || ownsSigningState()) {
-      copyKeys();
+      restoreKeys();
     }
     if (ownsSigningState()) {
-      recover();
+      recoverSigningState();
     }
     saveKeys();
-    run.homes().rebuilt(node);
+    run.homes().markRebuilt(node);
     signer().ifPresent(this::supplyCertificate);
     signer().ifPresent(SignerHost::serve);
   }
@@ -262,14 +264,14 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
         .map(other -> new CertificateStore(new FileDisk(), other.layout()))
         .flatMap(
             store ->
-                store.all().stream()
+                store.readAll().stream()
                     .filter(one -> UpgradeCertificates.successor(one.terms()).equals(pair.id()))
                     .map(store::path))
         .findFirst()
         .ifPresent(host::approveCertificate);
   }
 
-  private void init(Path pins, NetworkId network) {
+  private void initHome(Path pins, NetworkId network) {
     List<String> options = new ArrayList<>(List.of("--pins", pins.toString()));
     signer()
         .ifPresent(
@@ -283,7 +285,7 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
                         "--set",
                         "adn.signer.host=127.0.0.1",
                         "--set",
-                        host.port(node))));
+                        host.portSetting(node))));
     // The other validators may all be private, and a node without a genesis accepts no dial.
     if (!run.scenario().deployment().sentries().containsKey(node.name())) {
       Stream.concat(run.scenario().deployment().allSentries().stream(), lastKeepers())
@@ -309,7 +311,7 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
   /** Destroys the disk of the node's signer, and recovers the signer from its saved keys. */
   void replaceSigner() {
     SignerHost host = signer().orElseThrow();
-    recover(host);
+    recoverSigningState(host);
     host.serve();
   }
 
@@ -318,14 +320,14 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
     driver.start(node);
     if (isClustered()) {
       driver.awaitWorking(List.of(node.name()));
-      driver.seat(node);
+      driver.moveSeatTo(node);
     }
   }
 
-  void recover() {
-    Terminal.Outcome recovered = recover(this::place);
+  void recoverSigningState() {
+    Terminal.Outcome recovered = recoverSigningState(this::place);
     if (isLastCopy()) {
-      compareWatermarks(recovered);
+      requireSafeWatermarks(recovered);
     }
   }
 
@@ -333,12 +335,12 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
    * Without a witness, a recovery continues where the home's records end. The runbook lets the
    * operator compare those heights first.
    */
-  private void compareWatermarks(Terminal.Outcome recovered) {
+  private void requireSafeWatermarks(Terminal.Outcome recovered) {
     for (MatchResult line :
         WATERMARK.matcher(recovered.out() + recovered.err()).results().toList()) {
       ChainName chain =
           ChainName.of(place(), Labeled.of(ChainKind.class, line.group(1)).orElseThrow());
-      long signed = driver.signed(chain, node.name());
+      long signed = driver.lastSignedHeight(chain, node.name());
       if (signed > Long.parseLong(line.group(2))) {
         throw new MissionFailed(
             "'signer recover' lets it sign %s after height %s, but it has signed height %s"
@@ -348,38 +350,41 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
   }
 
   private PairName place() {
-    return driver.place(run.scenario().nodeOf(node.name()));
+    return driver.pairOf(run.scenario().nodeOf(node.name()));
   }
 
   /** An upgrade may activate between two attempts, so each one asks for the chains. */
-  private Terminal.Outcome recover(Supplier<PairName> pair) {
+  private Terminal.Outcome recoverSigningState(Supplier<PairName> pair) {
     List<Terminal.Outcome> attempts = new ArrayList<>();
-    driver.insist(
+    driver.retryUntilSuccess(
         "the recovery of " + node.name(),
         () -> {
           attempts.add(
-              build().type("signer recover --home %s %s --yes", node.path(), evidence(pair.get())));
-          return endIfReplaced(attempts.getLast());
+              buildTerminal()
+                  .type(
+                      "signer recover --home %s %s --yes",
+                      node.path(), recoveryOptions(pair.get())));
+          return requireNotReplaced(attempts.getLast());
         });
     return attempts.getLast();
   }
 
-  private void recover(SignerHost host) {
+  private void recoverSigningState(SignerHost host) {
     host.loseDisk();
-    recover(host, this::place);
+    recoverSigningState(host, this::place);
   }
 
-  private void recover(SignerHost host, Supplier<PairName> pair) {
-    driver.insist(
+  private void recoverSigningState(SignerHost host, Supplier<PairName> pair) {
+    driver.retryUntilSuccess(
         "the recovery of the signer of " + node.name(),
-        () -> endIfReplaced(host.recover(pins(), evidence(pair.get()))));
+        () -> requireNotReplaced(host.recover(pins(), recoveryOptions(pair.get()))));
   }
 
   /**
    * No second attempt helps once the command has found that another key has taken the validator's
    * place.
    */
-  private Terminal.Outcome endIfReplaced(Terminal.Outcome recovery) {
+  private Terminal.Outcome requireNotReplaced(Terminal.Outcome recovery) {
     boolean isReplaced =
         !driver.isMember(node.name())
             && run.scenario().life().stream()
@@ -406,8 +411,8 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
                     .map(own -> new SigningOrigin(new FileDisk(), node.layout(), own)))
         .filter(
             origin ->
-                (wasAlone && origin.sinceMillis() > 0)
-                    || driver.chains().wasUpgradedBefore(source, origin.sinceMillis()))
+                (wasAlone && origin.recoveryCutoffMillis() > 0)
+                    || driver.chains().wasUpgradedBefore(source, origin.recoveryCutoffMillis()))
         .filter(origin -> !origin.hasStates(id))
         .isEmpty()) {
       return;
@@ -419,20 +424,20 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
         driver.await(
             "the refusal of the signer of " + node.name(),
             () ->
-                shown.all().stream()
+                shown.readAll().stream()
                     .anyMatch(one -> UpgradeCertificates.successor(one.terms()).equals(id)));
       }
       signer().get().stop();
-      recover(signer().get(), () -> target);
+      recoverSigningState(signer().get(), () -> target);
       signer().get().serve();
       return;
     }
     List<NodeHome> machines = driver.machines(node.name());
     machines.reversed().forEach(driver::stop);
     if (isClustered()) {
-      build().type("cluster recover --restored --home %s", node.path());
+      buildTerminal().type("cluster recover --restored --home %s", node.path());
     }
-    recover(() -> target);
+    recoverSigningState(() -> target);
     machines.forEach(driver::start);
   }
 
@@ -440,14 +445,14 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
    * Names another validator. If the chains wait for this one, no position is provably safe, and the
    * operator accepts the risk.
    */
-  private List<String> evidence(PairName pair) {
+  private List<String> recoveryOptions(PairName pair) {
     List<String> options =
         new ArrayList<>(
             driver.canDecide(pair, run.scenario().nodeOf(node.name()))
                 ? List.of()
                 : List.of("--accept-double-signing"));
     awaitWitness(pair)
-        .ifPresent(other -> options.addAll(List.of("--node", other.rest().toString())));
+        .ifPresent(other -> options.addAll(List.of("--node", other.restUri().toString())));
     // A private node cannot dial an archive for the genesis of an earlier upgrade.
     if (isBehindMainnetSentries() && driver.stage().older().size() > 1) {
       driver
@@ -469,8 +474,8 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
         other -> other.member().status().flatMap(StatusJson::pair).map(PairJson::id);
     Waiting.until(
         WITNESS_PATIENCE,
-        () -> !hasOtherCopy(pair) || others(pair).map(runs).anyMatch(Optional::isPresent));
-    return driver.choose(others(pair).filter(other -> runs.apply(other).equals(id)));
+        () -> !hasOtherCopy(pair) || otherWitnesses(pair).map(runs).anyMatch(Optional::isPresent));
+    return driver.choose(otherWitnesses(pair).filter(other -> runs.apply(other).equals(id)));
   }
 
   boolean isBehindMainnetSentries() {

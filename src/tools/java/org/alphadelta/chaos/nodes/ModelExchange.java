@@ -44,7 +44,7 @@ final class ModelExchange {
   }
 
   /** Chooses the node that is always asked first. */
-  void use(String node) {
+  void preferNode(String node) {
     ownNode = node;
   }
 
@@ -56,35 +56,38 @@ final class ModelExchange {
 
   /** Credits new deposits, and returns whether any node has served its feed to the end. */
   boolean creditDeposits() {
-    return nodes().stream().anyMatch(this::read);
+    return nodes().stream().anyMatch(this::tryReadFeed);
   }
 
   /** Like {@link #creditDeposits}, but begins a new feed if no node can continue the old one. */
-  boolean open() {
-    return creditDeposits() || reopen();
+  boolean tryOpenFeed() {
+    return creditDeposits() || tryStartNewFeed();
   }
 
   /** The pin file is renewed once the feed has passed an upgrade. */
-  private PairName pins() {
+  private PairName pinnedPair() {
     return Comparators.min(ledger.pair(), driver.stage().pair());
   }
 
   /**
    * Begins a new feed, unless a node owes the rest of the old one. It must not repeat a deposit.
    */
-  private synchronized boolean reopen() {
+  private synchronized boolean tryStartNewFeed() {
     PairName newest = driver.stage().pair();
-    if (ledger.pair().compareTo(newest) > 0 || !keepers.since(ledger.pair()).isEmpty()) {
+    if (ledger.pair().compareTo(newest) > 0
+        || !keepers.nodesWithBlocksSince(ledger.pair()).isEmpty()) {
       return false;
     }
-    for (String node : Iterables.concat(keepers.since(newest), keepers.current())) {
-      if (!prove(node, newest, ledger::height).isEmpty()) {
-        boolean isWhole = ledger.pair() != newest && keepers.since(newest).contains(node);
+    for (String node :
+        Iterables.concat(keepers.nodesWithBlocksSince(newest), keepers.currentNodes())) {
+      if (!readProvenAccounts(node, newest, ledger::height).isEmpty()) {
+        boolean isWhole =
+            ledger.pair() != newest && keepers.nodesWithBlocksSince(newest).contains(node);
         Terminal.Outcome feed =
-            cashier.history(node, newest, Optional.of(isWhole ? "genesis" : "now"));
+            cashier.readHistory(node, newest, Optional.of(isWhole ? "genesis" : "now"));
         if (feed.exitCode() == ExitCode.DONE) {
-          ledger.reopen();
-          feed.out().lines().forEach(line -> ledger.apply(Json.parse(line), node));
+          ledger.beginNewFeed();
+          feed.out().lines().forEach(line -> ledger.applyFeedLine(Json.parse(line), node));
           return true;
         }
         cashier.record(new Event.FeedRefused(node, feed.err().strip()));
@@ -93,15 +96,19 @@ final class ModelExchange {
     return false;
   }
 
-  private synchronized boolean read(String node) {
-    Terminal.Outcome outcome = cashier.history(node, pins(), ledger.cursor());
+  private synchronized boolean tryReadFeed(String node) {
+    Terminal.Outcome outcome = cashier.readHistory(node, pinnedPair(), ledger.cursor());
     long lines = outcome.out().lines().count();
     if (lines > 2) {
       // A crash loses the second half.
-      outcome.out().lines().limit(lines / 2).forEach(line -> ledger.apply(Json.parse(line), node));
-      outcome = cashier.history(node, pins(), ledger.cursor());
+      outcome
+          .out()
+          .lines()
+          .limit(lines / 2)
+          .forEach(line -> ledger.applyFeedLine(Json.parse(line), node));
+      outcome = cashier.readHistory(node, pinnedPair(), ledger.cursor());
     }
-    outcome.out().lines().forEach(line -> ledger.apply(Json.parse(line), node));
+    outcome.out().lines().forEach(line -> ledger.applyFeedLine(Json.parse(line), node));
     if (outcome.exitCode() != ExitCode.DONE) {
       cashier.record(new Event.FeedRefused(node, outcome.err().strip()));
     }
@@ -134,28 +141,28 @@ final class ModelExchange {
   /**
    * Records the ledger's and the proven balances. Returns false if no node has all payments yet.
    */
-  synchronized boolean reconcile() {
+  synchronized boolean tryReconcile() {
     boolean isRefused = false;
     for (String node : nodes()) {
       Map<ChainName, JsonNode> proven =
-          prove(
+          readProvenAccounts(
               node,
               driver.stage().pair(),
               chain -> Math.max(cashier.paidUpTo(chain), ledger.height(chain)));
-      if (!proven.isEmpty() && read(node)) {
+      if (!proven.isEmpty() && tryReadFeed(node)) {
         proven.forEach((chain, account) -> recordBalances(node, chain, account));
         return true;
       }
       isRefused |= !proven.isEmpty();
     }
     if (isRefused) {
-      reopen();
+      tryStartNewFeed();
     }
     return false;
   }
 
   /** Records that the deposits so far cannot be reconciled, because no node works. */
-  void giveUp() {
+  void recordUnreconciled() {
     Stream.of(ChainName.values())
         .filter(chain -> cashier.paidUpTo(chain) > 0)
         .forEach(chain -> cashier.record(new Event.FeedSkipped(chain, cashier.paidUpTo(chain))));
@@ -165,9 +172,9 @@ final class ModelExchange {
    * Returns the proven accounts on both chains of a pair, or nothing if the node is behind. The
    * least heights stand in for {@code --max-age}, which would depend on the speed of the machine.
    */
-  private Map<ChainName, JsonNode> prove(
+  private Map<ChainName, JsonNode> readProvenAccounts(
       String node, PairName pair, ToLongFunction<ChainName> leastHeight) {
-    Terminal.Outcome shown = cashier.balance(node, pair);
+    Terminal.Outcome shown = cashier.readBalance(node, pair);
     if (shown.exitCode() != ExitCode.DONE) {
       return Map.of();
     }

@@ -54,7 +54,7 @@ final class MoveOperation implements LifeOperation {
     Stage now = margin.stage();
     return margin.isHonest(node)
         && now.runs(node)
-        && (!now.deployment().tokens().contains(node) || margin.decides(now.place(node), node));
+        && (!now.deployment().tokens().contains(node) || margin.canDecide(now.place(node), node));
   }
 
   @Override
@@ -71,7 +71,7 @@ final class MoveOperation implements LifeOperation {
       maintenance.rebuild();
       return;
     }
-    Path backup = node.beside("move");
+    Path backup = node.siblingPath("move");
     if (maintenance.ownsSigningState()) {
       moveWithTicket(maintenance, backup);
     } else {
@@ -88,17 +88,17 @@ final class MoveOperation implements LifeOperation {
   private static void moveWithTicket(Maintenance maintenance, Path backup) {
     RunContext run = maintenance.run();
     NodeHome node = maintenance.node();
-    Terminal build = run.terminal().on(node.build());
-    Path old = node.beside("old");
+    Terminal build = run.terminal().on(node.buildNetwork());
+    Path old = node.siblingPath("old");
     run.terminal().shell("rm -rf %s %s; mv %s %s", old, backup, node.path(), old);
     String ticket = build.adn("backup ticket --home %s", node.path()).path("ticket").asText();
-    maintenance.copyKeys();
+    maintenance.restoreKeys();
     build.adn("backup create %s --home %s --move-to %s --yes", backup, old, ticket);
     String next =
         build.adn("backup restore %s --home %s", backup, node.path()).path("next").asText();
     // A restore that is repeated after a power cut may have used up its ticket.
     if (next.contains("signer recover") && run.computers().hasRepeatedRestore(node.path())) {
-      maintenance.recover();
+      maintenance.recoverSigningState();
     }
   }
 }

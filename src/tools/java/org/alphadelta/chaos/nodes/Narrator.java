@@ -17,31 +17,31 @@ public interface Narrator {
   }
 
   /** Returns whether the run goes on although a property is violated. The history's thread asks. */
-  default boolean persists() {
+  default boolean continuesAfterViolation() {
     return false;
   }
 
   /** Receives each command as it is typed. Any thread may call this. */
-  default void typed(String command) {}
+  default void onCommandTyped(String command) {}
 
   /** Is called when the homes exist, and no node has started. It may only type commands. */
-  default void prepared(Scene scene) {}
+  default void onHomesPrepared(Scene scene) {}
 
   /** Is called on the history's thread when its clock starts. It must not block. */
-  default void started(Scene scene) {}
+  default void onRunStarted(Scene scene) {}
 
   /** Is called before an operation of a life. Before the first, all founders run both chains. */
-  default void before(Operation operation, Scene scene) {}
+  default void beforeOperation(Operation operation, Scene scene) {}
 
   /** Is called when a block holds the proposal of an upgrade, and nobody has voted. */
-  default void submitted(Operation upgrade, Hash proposal, long activation, Scene scene) {}
+  default void onUpgradeSubmitted(Operation upgrade, Hash proposal, long activation, Scene scene) {}
 
   /** Is called after an operation has succeeded. */
-  default void after(Operation operation, Scene scene) {}
+  default void afterOperation(Operation operation, Scene scene) {}
 
   /** Is called when the run is over for any reason, while the nodes still run. */
-  default void ending(Scene scene) {}
+  default void onRunEnding(Scene scene) {}
 
   /** Is called before the last event of a run that has finished. */
-  default void finished(Scene scene) {}
+  default void onRunFinished(Scene scene) {}
 }

@@ -74,21 +74,21 @@ public final class NetworkRun {
   /** Returns one sentence for each part of the scenario that real processes cannot run. */
   public static List<String> refusals(Scenario scenario) {
     List<String> refusals = new ArrayList<>();
-    refusals.addAll(ofDeployment(scenario));
+    refusals.addAll(deploymentRefusals(scenario));
     refusals.addAll(NodeLauncher.refusals(scenario));
 
-    ScenarioGenesisFiles.refusal(scenario).ifPresent(refusals::add);
+    ScenarioGenesisFiles.findRefusal(scenario).ifPresent(refusals::add);
 
     for (Rule rule : scenario.faults()) {
       Labeled.of(HostFault.class, rule.does())
-          .flatMap(fault -> ofFault(fault, rule, scenario))
+          .flatMap(fault -> findFaultRefusal(fault, rule, scenario))
           .ifPresent(why -> refusals.add("'" + rule.id() + "' " + why));
     }
 
     return List.copyOf(refusals);
   }
 
-  private static Optional<String> ofFault(HostFault fault, Rule rule, Scenario scenario) {
+  private static Optional<String> findFaultRefusal(HostFault fault, Rule rule, Scenario scenario) {
     String node = rule.node().orElse("");
     Stage first = scenario.firstStage();
     if (!fault.runsOn(Mode.SIM) && !fault.runsOn(Mode.REAL)) {
@@ -105,7 +105,7 @@ public final class NetworkRun {
         : Optional.empty();
   }
 
-  private static List<String> ofDeployment(Scenario scenario) {
+  private static List<String> deploymentRefusals(Scenario scenario) {
     List<String> refusals = new ArrayList<>();
     Stage first = scenario.firstStage();
 
@@ -141,13 +141,13 @@ public final class NetworkRun {
   }
 
   /** Returns one sentence for each thing that this machine or this build lacks for a scenario. */
-  public static List<String> lacks(Scenario scenario) {
+  public static List<String> missingPrerequisites(Scenario scenario) {
     List<String> lacks = new ArrayList<>();
     if (!scenario.network().clustered().isEmpty() && Postgres.programs().isEmpty()) {
       lacks.add(
           "A cluster needs PostgreSQL in /usr/lib/postgresql. Install the Debian package postgresql.");
     }
-    if (!scenario.deployment().tokens().isEmpty() && SignerSetup.softHsm().isEmpty()) {
+    if (!scenario.deployment().tokens().isEmpty() && SignerSetup.findSoftHsm().isEmpty()) {
       lacks.add("A token needs SoftHSM. Install the Debian package softhsm2.");
     }
     if (networks(scenario).anyMatch(network -> network != NetworkId.DEVNET)
@@ -160,7 +160,7 @@ public final class NetworkRun {
         .distinct()
         .forEach(
             fault ->
-                ClusterFaults.lacks(fault)
+                ClusterFaults.findMissingPrerequisite(fault)
                     .ifPresent(what -> lacks.add(advice.formatted(fault.label(), what))));
     return lacks;
   }
@@ -174,12 +174,13 @@ public final class NetworkRun {
   /**
    * Checks that this machine can run a scenario, and writes nothing.
    *
-   * @throws OperatorError with exit code 2 if there are {@link #refusals} or {@link #lacks}, or if
-   *     a release does not exist
+   * @throws OperatorError with exit code 2 if there are {@link #refusals} or {@link
+   *     #missingPrerequisites}, or if a release does not exist
    */
   public static void requirePossible(Scenario scenario) {
     List<String> reasons =
-        Stream.concat(refusals(scenario).stream(), lacks(scenario).stream()).toList();
+        Stream.concat(refusals(scenario).stream(), missingPrerequisites(scenario).stream())
+            .toList();
     if (!reasons.isEmpty()) {
       throw new OperatorError(ExitCode.USAGE, reasons);
     }
@@ -195,7 +196,7 @@ public final class NetworkRun {
   public static UnaryOperator<Result> run(Scenario scenario, RunHistory history, Options options) {
     requirePossible(scenario);
     try {
-      return supervise(scenario, history, options)::explain;
+      return supervise(scenario, history, options)::addDiagnosis;
     } catch (MissionFailed e) {
       throw new OperatorError(ExitCode.CANNOT_TELL, "Cannot set the network up: " + e.getMessage());
     } catch (IOException e) {
@@ -211,7 +212,7 @@ public final class NetworkRun {
       throws IOException, InterruptedException {
     Path directory = options.directory().toAbsolutePath();
     EventLoop loop = new EventLoop();
-    history.timeBy(loop);
+    history.setClock(loop);
     Files.createDirectories(directory.resolve("logs"));
     Computers computers = new Computers(scenario, directory, loop, history);
     Logbook logbook = new Logbook(scenario, directory, loop, options.narrator());
@@ -257,8 +258,8 @@ public final class NetworkRun {
               installations,
               options.jars(),
               options.facts());
-      history.subscribe(logbook::follow);
-      run.subscribe(homes::follow);
+      history.subscribe(logbook::onEntry);
+      run.subscribe(homes::onEvent);
 
       try (Services services = new Services(run)) {
         services.deploy();
@@ -279,7 +280,7 @@ public final class NetworkRun {
    * Some operations read lines of level INFO, so the caller's {@code ADN_LOG} may only add detail.
    */
   private static Map<String, String> nodeEnvironment() {
-    Map<String, String> environment = OperatorCommands.environment(System.getenv());
+    Map<String, String> environment = OperatorCommands.withoutNodeVariables(System.getenv());
     if (environment.getOrDefault("ADN_LOG", "").matches("(?i)WARN|ERROR|OFF")) {
       environment.remove("ADN_LOG");
     }

@@ -51,27 +51,29 @@ record NewBinary(Operator operator, Arguments given, Optional<String> release) {
   /** Takes the standbys first, then the signing machine, and then the signer. */
   void perform() {
     String node = given.node();
-    NodeHome holder = driver().holder(node);
+    NodeHome holder = driver().seatHolder(node);
     List<NodeHome> machines =
         driver().machines(node).stream()
-            .filter(one -> target(one.name()).isPresent())
+            .filter(one -> findTargetRelease(one.name()).isPresent())
             .sorted(Comparator.comparing(holder::equals))
             .toList();
     Optional<SignerHost> signer =
         driver()
             .services()
             .signer(node)
-            .filter(any -> target(Release.signerOf(node)).isPresent() && !has("refused"));
+            .filter(
+                any ->
+                    findTargetRelease(Release.signerOf(node)).isPresent() && !hasFlag("refused"));
     if (machines.isEmpty() && signer.isEmpty()) {
       throw NotDone.mistake(
           "This would change no release of "
               + node
               + ". Check 'to', 'only', and the release's 'nodes'.");
     }
-    if (has("schema")) {
-      migrate(machines);
+    if (hasFlag("schema")) {
+      migrateCluster(machines);
     } else {
-      machines.forEach(this::replace);
+      machines.forEach(this::replaceRelease);
     }
     signer.ifPresent(
         host -> {
@@ -80,33 +82,33 @@ record NewBinary(Operator operator, Arguments given, Optional<String> release) {
         });
   }
 
-  private boolean has(String flag) {
+  private boolean hasFlag(String flag) {
     return given.flag(flag);
   }
 
   /** Returns the release that a host gets, or empty if it keeps its own. */
-  private Optional<String> target(String host) {
+  private Optional<String> findTargetRelease(String host) {
     if (!covers(given, host)) {
       return Optional.empty();
     }
     return release
-        .or(() -> run().installations().previous(host))
-        .filter(other -> !other.equals(run().installations().release(host)));
+        .or(() -> run().installations().previousRelease(host))
+        .filter(other -> !other.equals(run().installations().installedRelease(host)));
   }
 
   private void install(String host) {
-    String name = target(host).orElseThrow();
+    String name = findTargetRelease(host).orElseThrow();
     run().terminal().comment("Install the release '" + name + "' on " + host + ".");
     run().installations().install(host, name);
   }
 
   private Terminal terminal(NodeHome machine) {
-    return run().terminal(machine.name()).on(machine.build());
+    return run().terminal(machine.name()).on(machine.buildNetwork());
   }
 
-  private void replace(NodeHome machine) {
+  private void replaceRelease(NodeHome machine) {
     if (driver().stage().isClustered(given.node())) {
-      insist(machine, "cluster status");
+      retryUntilSuccess(machine, "cluster status");
     }
     if (release.isPresent()) {
       install(machine.name());
@@ -116,27 +118,27 @@ record NewBinary(Operator operator, Arguments given, Optional<String> release) {
       stop(machine);
       install(machine.name());
     }
-    if (has("refused")) {
+    if (hasFlag("refused")) {
       expectRefusal(machine, ExitCode.WRONG_BUILD);
       install(machine.name()); // goes back once more, to the newer release
     }
     driver().start(machine);
-    confirm(machine);
+    awaitNewVersion(machine);
   }
 
   /** A standby signs first, so that only the database can tell it what has been signed. */
-  private void migrate(List<NodeHome> machines) {
+  private void migrateCluster(List<NodeHome> machines) {
     Cluster cluster = driver().services().cluster(given.node());
     NodeHome first = machines.getFirst();
     machines.forEach(this::stop);
     machines.forEach(machine -> install(machine.name()));
-    String before = cluster.contents();
+    String before = cluster.readJournalAndFiles();
     expectRefusal(first, ExitCode.USAGE);
-    cluster.migrate();
+    cluster.migrateSchema();
     operator.check(
         first.name(),
         "schema.keeps-data",
-        cluster.contents().equals(before),
+        cluster.readJournalAndFiles().equals(before),
         "the migration must keep the journal and the signing state");
     if (cluster.lacksMacs()) {
       terminal(first).adn("cluster trust-records --yes --home %s", first.path());
@@ -144,14 +146,15 @@ record NewBinary(Operator operator, Arguments given, Optional<String> release) {
     driver().start(first);
     driver().await(first.name() + " to take the seat", () -> Cluster.holdsSeat(first));
     machines.forEach(driver()::start);
-    machines.forEach(this::confirm);
+    machines.forEach(this::awaitNewVersion);
   }
 
   private void stop(NodeHome machine) {
-    driver().end(machine, has("kill") ? SupervisedNode::kill : SupervisedNode::stop);
+    driver()
+        .signalAndAwaitExit(machine, hasFlag("kill") ? SupervisedNode::kill : SupervisedNode::stop);
   }
 
-  private void confirm(NodeHome machine) {
+  private void awaitNewVersion(NodeHome machine) {
     String version = terminal(machine).adn("version").path("version").asText();
     driver()
         .await(
@@ -160,13 +163,13 @@ record NewBinary(Operator operator, Arguments given, Optional<String> release) {
             () -> machine.member().status().map(StatusJson::version).equals(Optional.of(version)));
     driver().awaitWorking(List.of(given.node()));
     if (driver().isMember(given.node())) {
-      insist(machine, "signer status");
+      retryUntilSuccess(machine, "signer status");
     }
   }
 
-  private void insist(NodeHome machine, String command) {
+  private void retryUntilSuccess(NodeHome machine, String command) {
     driver()
-        .insist(
+        .retryUntilSuccess(
             "'adn " + command + "' to succeed on " + machine.name(),
             () -> driver().type(machine, command));
   }
@@ -174,13 +177,13 @@ record NewBinary(Operator operator, Arguments given, Optional<String> release) {
   /** Starts a stopped machine, which must exit with one line and leave its home as it was. */
   private void expectRefusal(NodeHome machine, int exitCode) {
     String name = machine.name() + "-refused-" + run().loop().nowMillis();
-    Set<String> before = files(machine.path());
+    Set<String> before = readChecksums(machine.path());
     Process process =
         terminal(machine)
-            .start(run().processes(), name, run().log(name), "start --home %s", machine.path());
+            .start(run().processes(), name, run().logFile(name), "start --home %s", machine.path());
     driver().await(machine.name() + " to refuse its start", () -> !process.isAlive());
-    List<String> lines = run().logged(name).lines().toList();
-    Set<String> changed = Sets.symmetricDifference(before, files(machine.path()));
+    List<String> lines = run().readLog(name).lines().toList();
+    Set<String> changed = Sets.symmetricDifference(before, readChecksums(machine.path()));
     operator.check(
         machine.name(),
         "release.refused",
@@ -189,7 +192,7 @@ record NewBinary(Operator operator, Arguments given, Optional<String> release) {
   }
 
   /** Returns each file's name and checksum. Every start writes its process id into the lock. */
-  private static Set<String> files(Path home) {
+  private static Set<String> readChecksums(Path home) {
     try (Stream<Path> all = Files.walk(home)) {
       Set<String> files = new TreeSet<>();
       for (Path file :

@@ -21,7 +21,7 @@ record NodeFiles(RunContext run, OperatorDriver driver) {
    */
   void verifyBackups() {
     for (Computers.Place place : run.computers().places()) {
-      Path backup = run.homes().node(place.node()).beside("backup");
+      Path backup = run.homes().node(place.node()).siblingPath("backup");
       if (!place.isSigner() && Files.exists(backup)) {
         recordExit(
             place.node(),
@@ -32,30 +32,30 @@ record NodeFiles(RunContext run, OperatorDriver driver) {
   }
 
   /** Verifies the home and the archive of each honest machine, and reads its log. */
-  void readHomes() {
+  void verifyHomes() {
     driver.stage().places().keySet().stream()
         .filter(run.homes().roster()::isHonest)
         .flatMap(node -> driver.machines(node).stream())
         .filter(machine -> !driver.hasUnusedHome(machine))
-        .forEach(this::readHome);
+        .forEach(this::verifyHome);
   }
 
-  private void readHome(NodeHome machine) {
+  private void verifyHome(NodeHome machine) {
     String name = machine.name();
     verifyJournal(name, machine.path());
     HomeLayout archive = machine.layout().archive();
-    if (Files.exists(archive.current())) {
+    if (Files.exists(archive.currentPairFile())) {
       verifyJournal(name, archive.root());
     }
     for (int exitCode : driver.services().listArchiveExits(name)) {
       run.record(new Event.ArchiveExited(name, exitCode));
     }
-    if (Simulation.isActive() && Files.exists(run.log(name))) {
+    if (Simulation.isActive() && Files.exists(run.logFile(name))) {
       String code = LogCode.NODE_THREAD_FAILED.code();
-      run.logged(name)
+      run.readLog(name)
           .lines()
           .filter(line -> line.contains(code))
-          .map(line -> run.relative(line.substring(line.indexOf(code))))
+          .map(line -> run.relativizePaths(line.substring(line.indexOf(code))))
           .forEach(line -> run.record(new Event.ThreadFailed(name, line)));
     }
   }
@@ -72,6 +72,7 @@ record NodeFiles(RunContext run, OperatorDriver driver) {
           outcome.out().lines().filter(line -> !line.startsWith("unchecked")).findFirst();
       complaint = outcome.complaint() + finding.map(line -> "; " + line).orElse("");
     }
-    run.record(new Event.FilesVerified(node, command, outcome.exitCode(), run.relative(complaint)));
+    run.record(
+        new Event.FilesVerified(node, command, outcome.exitCode(), run.relativizePaths(complaint)));
   }
 }

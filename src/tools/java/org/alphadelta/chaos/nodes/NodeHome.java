@@ -29,20 +29,20 @@ record NodeHome(Roster.Node node, LiveMember member) {
 
   /** Reads the node key, which changes when the node is rebuilt. */
   PublicKey nodeKey() {
-    return KeyFile.publicKey(new HomeLayout(path()).nodeKey()).orElseThrow();
+    return KeyFile.readPublicKey(new HomeLayout(path()).nodeKey()).orElseThrow();
   }
 
   /**
    * Returns a network of the build that this home needs now, as {@code deploy/adn-run} decides it.
    */
-  NetworkId build() {
+  NetworkId buildNetwork() {
     return Files.exists(layout().upgradeInfo())
         ? NetworkId.MAINNET
-        : ConfigLoader.peek(new HomeLayout(path()), Map.of(), ConfigKeys.NETWORK);
+        : ConfigLoader.readOneOrDefault(new HomeLayout(path()), Map.of(), ConfigKeys.NETWORK);
   }
 
   /** Returns a path beside the home for other files of this node, such as "saved-keys". */
-  Path beside(String suffix) {
+  Path siblingPath(String suffix) {
     return path().resolveSibling(name() + "." + suffix);
   }
 
@@ -50,7 +50,7 @@ record NodeHome(Roster.Node node, LiveMember member) {
     return new HomeLayout(member.home());
   }
 
-  URI rest() {
+  URI restUri() {
     return URI.create(member.node().toString());
   }
 
@@ -63,6 +63,6 @@ record NodeHome(Roster.Node node, LiveMember member) {
         name(),
         nodeKey(),
         ListenAddress.of(HomeSetup.loopback(member.p2pPort())),
-        Optional.of(rest()));
+        Optional.of(restUri()));
   }
 }

@@ -42,21 +42,21 @@ final class NodeLauncher implements AutoCloseable {
     List<NodeHome> nodes = run.homes().nodes();
     List<ProcessHost.Contact> contacts = nodes.stream().map(NodeHome::contact).toList();
     for (NodeHome node : nodes) {
-      if (node.node().byzantine() || suffers(run.scenario(), node.name(), NodeAgent.FAULTS)) {
+      if (node.node().byzantine() || hasFaultRule(run.scenario(), node.name(), NodeAgent.FAULTS)) {
         NodeAgent agent =
             NodeAgent.open(
                 new ChaosNodeSetup(
                     node.name(), node.member().home(), run.scenario(), contacts, run.jars()),
                 event -> run.loop().execute(() -> run.record(event)));
         agents.put(node.name(), agent);
-        run.subscribe(agent::follow);
+        run.subscribe(agent::onEvent);
       }
     }
     archiveWriter =
         nodes.stream()
             .filter(node -> !agents.containsKey(node.name()))
             .filter(node -> run.installations().launcher(node.name()).isEmpty())
-            .filter(node -> !suffers(run.scenario(), node.name(), DAMAGING))
+            .filter(node -> !hasFaultRule(run.scenario(), node.name(), DAMAGING))
             .findFirst();
   }
 
@@ -78,8 +78,8 @@ final class NodeLauncher implements AutoCloseable {
         .distinct()
         .filter(
             node ->
-                scenario.byzantine().contains(Homes.original(node))
-                    || suffers(scenario, node, NodeAgent.FAULTS))
+                scenario.byzantine().contains(Homes.withoutTwinSuffix(node))
+                    || hasFaultRule(scenario, node, NodeAgent.FAULTS))
         .map(
             node ->
                 node
@@ -87,9 +87,9 @@ final class NodeLauncher implements AutoCloseable {
         .toList();
   }
 
-  private static boolean suffers(Scenario scenario, String node, Set<HostFault> faults) {
+  private static boolean hasFaultRule(Scenario scenario, String node, Set<HostFault> faults) {
     return scenario.faults().stream()
-        .filter(rule -> scenario.targets(rule).contains(node))
+        .filter(rule -> scenario.targetMachines(rule).contains(node))
         .flatMap(rule -> Labeled.of(HostFault.class, rule.does()).stream())
         .anyMatch(faults::contains);
   }
@@ -100,38 +100,38 @@ final class NodeLauncher implements AutoCloseable {
 
   Process start(NodeHome node) {
     List<String> words = List.of("start", "--home", node.path().toString());
-    if (node.build() == NetworkId.MAINNET
+    if (node.buildNetwork() == NetworkId.MAINNET
         || run.installations().launcher(node.name()).isPresent()) {
       // The real mainnet jar takes no tools, so only a simulated node can lie there.
       Optional<NodeAgent> inside = Simulation.isActive() ? agent(node.name()) : Optional.empty();
       if (inside.isPresent()) {
-        run.terminal().on(NetworkId.MAINNET).started(words, log(node));
+        run.terminal().on(NetworkId.MAINNET).started(words, logFile(node));
         return run.processes()
             .start(
                 node.name(),
                 Terminal.words("env ADN_BUILD=mainnet %s", inside.get().command(launch)),
-                log(node));
+                logFile(node));
       }
       return run.terminal()
-          .on(node.build())
-          .start(run.processes(), node.name(), log(node), "%s", words);
+          .on(node.buildNetwork())
+          .start(run.processes(), node.name(), logFile(node), "%s", words);
     }
     List<String> command =
         agent(node.name())
             .map(agent -> agent.command(launch))
             .orElseGet(
                 () -> launch.node(node.member().home(), archiveWriter.equals(Optional.of(node))));
-    run.terminal().started(words, log(node));
-    return run.processes().start(node.name(), command, log(node));
+    run.terminal().started(words, logFile(node));
+    return run.processes().start(node.name(), command, logFile(node));
   }
 
-  private Path log(NodeHome node) {
-    return run.log(node.name());
+  private Path logFile(NodeHome node) {
+    return run.logFile(node.name());
   }
 
   /** Returns the node's reason for stopping, or else the last line of its log. */
-  String logTail(NodeHome node) {
-    return Processes.exitReason(log(node));
+  String readExitReason(NodeHome node) {
+    return Processes.readExitReason(logFile(node));
   }
 
   @Override

@@ -49,22 +49,22 @@ final class NodeRecord {
   }
 
   /** Records that the node has lost its files, so that all its blocks are checked again. */
-  void rebuilt() {
+  void onRebuilt() {
     blocks.clear();
     run.record(new Event.NodeRebuilt(name));
   }
 
   /** Stops expecting the chains before {@code kept} on the node's disk. */
-  void dropped(PairName kept) {
+  void onChainsDropped(PairName kept) {
     blocks.keySet().removeIf(chain -> chain.pair().compareTo(kept) < 0);
   }
 
-  void stopped() {
+  void onStopped() {
     open.clear();
   }
 
   /** Records that the node has opened a chain, unless this is known of the running process. */
-  void opened(ChainName chain, long height, Optional<OwnMessage> lastSigned) {
+  void onChainOpened(ChainName chain, long height, Optional<OwnMessage> lastSigned) {
     if (open.add(chain)) {
       blocksOf(chain).tailMap(height, false).clear();
       run.record(new Event.ChainOpened(name, chain, height, lastSigned));
@@ -72,12 +72,12 @@ final class NodeRecord {
   }
 
   /** Records a chain that the node's status lists, and that was not on its disk at the start. */
-  void listed(ChainName chain) {
-    opened(chain, heights().getOrDefault(chain, 0L), Optional.empty());
+  void onChainListed(ChainName chain) {
+    onChainOpened(chain, heights().getOrDefault(chain, 0L), Optional.empty());
   }
 
   /** Records a block. The first block of a chain comes from a snapshot unless it is block 1. */
-  void stored(ChainName chain, CommittedBlock block) {
+  void onBlockStored(ChainName chain, CommittedBlock block) {
     long height = block.block().height();
     Hash hash = block.block().hash();
     if (blocksOf(chain).isEmpty() && height > 1) {
@@ -92,7 +92,7 @@ final class NodeRecord {
    * Records an event of the journal. Only its {@code payload} tells the same step of two upgrades
    * apart.
    */
-  void journaled(Event event, Bytes payload) {
+  void onJournalEvent(Event event, Bytes payload) {
     if (journaled.add(
         event instanceof Event.UpgradeStepReached ? List.of(event, payload) : List.of(event))) {
       run.record(event);

@@ -76,20 +76,20 @@ final class NodeWatcher implements AutoCloseable {
   /** Starts to follow the node. {@code onDisk} are the chains that it has at its start. */
   void start(List<StoppedChain> onDisk) {
     onDisk.forEach(stored -> fetched.put(stored.chain(), stored.height()));
-    threads.add(run.loop().inBackground("blocks of " + node.name(), this::followBlocks));
-    threads.add(run.loop().inBackground("journal of " + node.name(), this::followJournal));
+    threads.add(run.loop().runInBackground("blocks of " + node.name(), this::watchBlocks));
+    threads.add(run.loop().runInBackground("journal of " + node.name(), this::watchJournal));
     if (run.scenario().expect().observations().contains(new Observation.StaysLive(node.name()))) {
-      threads.add(run.loop().inBackground("liveness of " + node.name(), this::probeLiveness));
+      threads.add(run.loop().runInBackground("liveness of " + node.name(), this::probeLiveness));
     }
   }
 
   /** Reports that the node has this block, or will have it in a moment. */
-  void expect(ChainName chain, long height) {
+  void expectBlock(ChainName chain, long height) {
     Long before = expected.put(chain, height);
     news.release(before == null || height >= before ? 1 : 0);
   }
 
-  private void followBlocks() {
+  private void watchBlocks() {
     try {
       for (long pollDue = System.nanoTime(); !closed; ) {
         if (System.nanoTime() - pollDue >= 0) {
@@ -99,7 +99,7 @@ final class NodeWatcher implements AutoCloseable {
         if (news.tryAcquire(pollDue - System.nanoTime(), TimeUnit.NANOSECONDS)) {
           Thread.sleep(STORE_MILLIS);
           news.drainPermits();
-          listed.forEach(chain -> fetch(chain, expected.getOrDefault(chain, 0L), false));
+          listed.forEach(chain -> fetchBlocks(chain, expected.getOrDefault(chain, 0L), false));
         }
       }
     } catch (InterruptedException closing) {
@@ -110,46 +110,47 @@ final class NodeWatcher implements AutoCloseable {
   private void poll() {
     boolean isDue = polls++ % POLLS_PER_STATUS == 0;
     if (isDue || listed.isEmpty()) {
-      node.member().status().ifPresent(status -> read(status, isDue));
+      node.member().status().ifPresent(status -> onStatus(status, isDue));
     } else {
       PairName newest = Collections.max(listed.stream().map(ChainName::pair).toList());
       listed.stream()
           .filter(chain -> chain.pair() == newest)
-          .forEach(chain -> fetch(chain, Long.MAX_VALUE, false));
+          .forEach(chain -> fetchBlocks(chain, Long.MAX_VALUE, false));
     }
   }
 
-  private void read(StatusJson status, boolean reportsHealth) {
-    run.logbook().answered(node.name(), status);
+  private void onStatus(StatusJson status, boolean reportsHealth) {
+    run.logbook().onStatus(node.name(), status);
     if (!status.chains().isEmpty()
         || node.node().part() == Roster.Part.JOINER
         || (run.scenario().isLife() && fetched.isEmpty())) {
-      post(responds);
+      runOnLoopUnlessClosed(responds);
     }
     if (reportsHealth) {
-      post(() -> run.record(health(status.conditions())));
+      runOnLoopUnlessClosed(() -> run.record(toHealthEvent(status.conditions())));
     }
     for (ChainName chain : List.copyOf(listed)) {
       if (status.chains().stream()
           .noneMatch(json -> json.genesisHash().equals(run.homes().id(chain).genesis()))) {
-        fetch(chain, Long.MAX_VALUE, false); // the last blocks of a chain that the node has left
+        fetchBlocks(
+            chain, Long.MAX_VALUE, false); // the last blocks of a chain that the node has left
         listed.remove(chain);
       }
     }
     for (ChainStatusJson json : status.chains()) {
       run.homes()
-          .chain(json.genesisHash())
+          .findChain(json.genesisHash())
           .ifPresent(
               chain -> {
                 if (listed.add(chain)) {
-                  post(() -> record.listed(chain));
+                  runOnLoopUnlessClosed(() -> record.onChainListed(chain));
                 }
-                fetch(chain, json.height(), true);
+                fetchBlocks(chain, json.height(), true);
               });
     }
   }
 
-  private Event health(List<ConditionJson> conditions) {
+  private Event toHealthEvent(List<ConditionJson> conditions) {
     Roster roster = run.facts().roster();
     return new Event.HealthReported(
         node.name(),
@@ -167,7 +168,7 @@ final class NodeWatcher implements AutoCloseable {
   }
 
   /** Fetches blocks up to a height. {@code certain} says that the node has reached that height. */
-  private void fetch(ChainName chain, long last, boolean certain) {
+  private void fetchBlocks(ChainName chain, long last, boolean certain) {
     ChainId id = run.homes().id(chain);
     try {
       for (long height = fetched.getOrDefault(chain, 0L) + 1; height <= last; height++) {
@@ -178,7 +179,7 @@ final class NodeWatcher implements AutoCloseable {
         if (bytes.isPresent()) {
           CommittedBlock block = CommittedBlock.CODEC.decode(bytes.get()).orThrow();
           fetched.put(chain, height);
-          post(() -> record.stored(chain, block));
+          runOnLoopUnlessClosed(() -> record.onBlockStored(chain, block));
         } else if (!certain || !mayLackFirstBlocks(chain)) {
           return;
         } else if (run.homes().isPruned(node.name())) {
@@ -200,24 +201,30 @@ final class NodeWatcher implements AutoCloseable {
     while (!closed) {
       probe
           .check(PROBE_TIMEOUT)
-          .ifPresent(why -> post(() -> run.record(new Event.LivenessFailed(node.name(), why))));
+          .ifPresent(
+              why ->
+                  runOnLoopUnlessClosed(
+                      () -> run.record(new Event.LivenessFailed(node.name(), why))));
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(PROBE_MILLIS));
     }
   }
 
-  private void followJournal() {
+  private void watchJournal() {
     JournalFacts facts = new JournalFacts(run.homes(), node);
     String cursor = "0";
     while (!closed) {
-      try (EventReader events = node.member().node().events("/v1/events?topics=journal", cursor)) {
+      try (EventReader events =
+          node.member().node().openEventStream("/v1/events?topics=journal", cursor)) {
         while (!closed) {
           EventReader.Message message = events.next();
           cursor = message.id().isEmpty() ? cursor : message.id();
           if (message.type().equals("journal")) {
             EventJson json = Json.read(message.data(), EventJson.class);
             facts
-                .event(json)
-                .ifPresent(event -> post(() -> record.journaled(event, json.payload())));
+                .toEvent(json)
+                .ifPresent(
+                    event ->
+                        runOnLoopUnlessClosed(() -> record.onJournalEvent(event, json.payload())));
           }
         }
       } catch (IOException | OperatorError unreachable) {
@@ -226,7 +233,7 @@ final class NodeWatcher implements AutoCloseable {
     }
   }
 
-  private void post(Runnable action) {
+  private void runOnLoopUnlessClosed(Runnable action) {
     run.loop()
         .execute(
             () -> {

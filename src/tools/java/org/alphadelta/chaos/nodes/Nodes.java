@@ -85,11 +85,11 @@ final class Nodes implements Machines {
     this.power = new PowerCuts(run, this::get, services);
     this.clusters = new ClusterFaults(run, this::get, services);
     for (NodeHome home : run.homes().nodes()) {
-      SupervisedNode node = new SupervisedNode(run, home, launcher, this::explain);
+      SupervisedNode node = new SupervisedNode(run, home, launcher, this::onUnexpectedExit);
       node.holdDown(UNBORN);
       nodes.put(home.name(), node);
     }
-    run.subscribe(this::follow);
+    run.subscribe(this::onEvent);
   }
 
   SupervisedNode get(String name) {
@@ -100,7 +100,7 @@ final class Nodes implements Machines {
     return clusters;
   }
 
-  boolean responds(String machine) {
+  boolean isResponsive(String machine) {
     SupervisedNode node = get(machine);
     return node.isUp() && !node.isFrozen() && faultsOf(node).stream().noneMatch(hanging::contains);
   }
@@ -108,7 +108,7 @@ final class Nodes implements Machines {
   /**
    * Returns whether a cluster still suffers from a timed fault of the operations up to this one.
    */
-  boolean strikesCluster(int operation) {
+  boolean hasActiveClusterFault(int operation) {
     return clusters.isBusy()
         || aimed.keySet().stream()
             .anyMatch(
@@ -138,37 +138,39 @@ final class Nodes implements Machines {
   void endFaults() {
     over = true;
     syncsLeft.clear();
-    power.end();
-    clusters.end();
+    power.cancelWaitingCuts();
+    clusters.endAllFaults();
     all().forEach(node -> node.holdDown(GONE));
   }
 
-  private void follow(Event event) {
+  private void onEvent(Event event) {
     if (event instanceof Event.NodeStarted(String name)) {
       get(name)
           .simulated()
           .ifPresent(
               process -> {
-                process.onSync(file -> syncing(get(name), process, file));
-                process.hangDisk(file -> hangs(get(name), file));
-                process.freezeDisk(() -> !active.isEmpty() && hangsEveryAccess(get(name)));
+                process.onSync(file -> onSync(get(name), process, file));
+                process.hangDisk(file -> tryHangSync(get(name), file));
+                process.freezeDisk(() -> !active.isEmpty() && tryHangAccess(get(name)));
               });
     }
     if (event instanceof Event.RuleFired fired
         && run.scenario().faults().stream()
-            .anyMatch(rule -> rule.id().equals(fired.rule()) && stops(rule))) {
-      troubledStart.put(fired.node(), get(fired.node()).starts());
+            .anyMatch(rule -> rule.id().equals(fired.rule()) && breaksDisk(rule))) {
+      troubledStart.put(fired.node(), get(fired.node()).startCount());
     }
   }
 
-  private static boolean stops(Rule rule) {
+  private static boolean breaksDisk(Rule rule) {
     return HostFault.of(rule).filter(HostFault::breaksDisk).isPresent();
   }
 
   @Override
   public void inject(HostFault fault, Rule rule, Draws draws) {
     if (!over) {
-      clusters.aim(fault, rule, draws).ifPresent(own -> injectAimed(fault, rule, own, draws));
+      clusters
+          .chooseTargetMachine(fault, rule, draws)
+          .ifPresent(own -> injectAimed(fault, rule, own, draws));
     }
   }
 
@@ -194,29 +196,29 @@ final class Nodes implements Machines {
       case KILL -> {
         node.holdDown(rule.id());
         node.kill();
-        struck(node, rule, "kills the process");
+        recordFiredUnlessMissed(node, rule, "kills the process");
       }
       case SHUTDOWN -> {
         node.holdDown(rule.id());
         node.stop();
-        struck(node, rule, "stops the process");
+        recordFiredUnlessMissed(node, rule, "stops the process");
       }
       case SUSPEND -> {
         node.suspend(rule.id());
-        struck(node, rule, "suspends the machine");
+        recordFiredUnlessMissed(node, rule, "suspends the machine");
       }
       case PAUSE -> {
         node.freeze(rule.id());
-        struck(node, rule, "freezes the process");
+        recordFiredUnlessMissed(node, rule, "freezes the process");
       }
       case SIGNER_KILL -> {
-        services.inBackground(
+        services.runInBackground(
             () -> services.signer(node.home().name()).orElseThrow().holdDown(rule.id()));
-        fired(rule, "kills the signer");
+        recordRuleFired(rule, "kills the signer");
       }
       case SIGNER_CUT -> {
-        services.inBackground(services.signer(node.home().name()).orElseThrow()::cut);
-        fired(rule, "cuts the link to the signer");
+        services.runInBackground(services.signer(node.home().name()).orElseThrow()::cutLinks);
+        recordRuleFired(rule, "cuts the link to the signer");
       }
       case DATABASE_RESTART,
           DATABASE_KILL,
@@ -242,7 +244,7 @@ final class Nodes implements Machines {
 
       case KILL_AT_SYNC, FAIL_AT_SYNC ->
           syncsLeft.put(rule, rule.arguments().number("sync").orElse(1));
-      case RESTART_STORM -> storm(rule, node);
+      case RESTART_STORM -> killRepeatedly(rule, node);
       case FLIPPED_BIT -> flipBit(rule, node, draws);
       case RESTORED_DISK -> copyDisk(rule, node);
       case CLOCK_JUMP, FULL_DISK, IO_ERROR, FAILED_FSYNC, SLOW_FSYNC, TORN_WRITE ->
@@ -264,7 +266,7 @@ final class Nodes implements Machines {
     active.remove(rule);
     syncsLeft.remove(rule);
     if (hanging.remove(rule)) {
-      troubledStart.put(node.home().name(), node.starts());
+      troubledStart.put(node.home().name(), node.startCount());
     }
     if (fault.needsCluster()) {
       clusters.lift(fault, rule);
@@ -273,9 +275,9 @@ final class Nodes implements Machines {
     } else if (fault == HostFault.RESTORED_DISK) {
       restoreDisk(rule, node);
     } else if (fault == HostFault.SIGNER_CUT) {
-      services.inBackground(services.signer(node.home().name()).orElseThrow()::reconnect);
+      services.runInBackground(services.signer(node.home().name()).orElseThrow()::reconnect);
     } else if (fault == HostFault.SIGNER_KILL) {
-      services.inBackground(
+      services.runInBackground(
           () -> services.signer(node.home().name()).orElseThrow().release(rule.id()));
     }
     node.thaw(rule.id());
@@ -283,14 +285,14 @@ final class Nodes implements Machines {
   }
 
   /** A fault misses its operation if the operators do not run its node at that time. */
-  private void struck(SupervisedNode node, Rule rule, String action) {
+  private void recordFiredUnlessMissed(SupervisedNode node, Rule rule, String action) {
     if (rule.during().isEmpty()
         || Stream.of(UNBORN, OperatorDriver.OPERATOR).noneMatch(node::isHeldDownBy)) {
-      fired(rule, action);
+      recordRuleFired(rule, action);
     }
   }
 
-  private void fired(Rule rule, String action) {
+  private void recordRuleFired(Rule rule, String action) {
     recordFired(run, rule, action);
   }
 
@@ -307,28 +309,27 @@ final class Nodes implements Machines {
   /**
    * Runs on a thread of the node. That is safe, because the simulator runs one thread at a time.
    */
-  private void syncing(SupervisedNode node, SimulatedProcess process, Path file)
-      throws IOException {
+  private void onSync(SupervisedNode node, SimulatedProcess process, Path file) throws IOException {
     for (Rule rule : faultsOf(node)) {
       if (syncsLeft.containsKey(rule) && syncsLeft.merge(rule, -1L, Long::sum) <= 0) {
         syncsLeft.remove(rule);
         if (active.remove(rule) == HostFault.FAIL_AT_SYNC) {
-          run.loop().execute(() -> fired(rule, "fails to sync " + file.getFileName()));
+          run.loop().execute(() -> recordRuleFired(rule, "fails to sync " + file.getFileName()));
           throw new IOException("Input/output error");
         }
         run.loop()
             .execute(
                 () -> {
                   node.kill();
-                  fired(rule, "kills the process at a sync of " + file.getFileName());
+                  recordRuleFired(rule, "kills the process at a sync of " + file.getFileName());
                 });
         process.pause(true);
       }
     }
   }
 
-  /** Runs on a thread of the node, like {@link #syncing}. */
-  private boolean hangs(SupervisedNode node, Path file) {
+  /** Runs on a thread of the node, like {@link #onSync}. */
+  private boolean tryHangSync(SupervisedNode node, Path file) {
     for (Rule rule : faultsOf(node)) {
       if (!over
           && active.get(rule) == HostFault.HUNG_DISK
@@ -340,7 +341,10 @@ final class Nodes implements Machines {
                       .normalize())) {
         if (hanging.add(rule)) {
           run.loop()
-              .execute(() -> fired(rule, "holds back a sync of " + run.computers().name(file)));
+              .execute(
+                  () ->
+                      recordRuleFired(
+                          rule, "holds back a sync of " + run.computers().stableFileName(file)));
         }
         return true;
       }
@@ -348,12 +352,12 @@ final class Nodes implements Machines {
     return false;
   }
 
-  /** Runs on a thread of the node, like {@link #syncing}. */
-  private boolean hangsEveryAccess(SupervisedNode node) {
+  /** Runs on a thread of the node, like {@link #onSync}. */
+  private boolean tryHangAccess(SupervisedNode node) {
     for (Rule rule : faultsOf(node)) {
       if (!over && rule.arguments().flag("every-access")) {
         if (hanging.add(rule)) {
-          run.loop().execute(() -> fired(rule, "holds back every access to the disk"));
+          run.loop().execute(() -> recordRuleFired(rule, "holds back every access to the disk"));
         }
         return true;
       }
@@ -361,14 +365,14 @@ final class Nodes implements Machines {
     return false;
   }
 
-  private void storm(Rule rule, SupervisedNode node) {
+  private void killRepeatedly(Rule rule, SupervisedNode node) {
     if (active.containsKey(rule) && !isGone(node)) {
       if (node.isRunning()) {
         node.kill();
-        fired(rule, "kills the process");
+        recordRuleFired(rule, "kills the process");
       }
       Duration every = rule.arguments().duration("every").orElse(STORM_EVERY);
-      run.loop().after(Math.max(1, every.toMillis()), () -> storm(rule, node));
+      run.loop().schedule(Math.max(1, every.toMillis()), () -> killRepeatedly(rule, node));
     }
   }
 
@@ -376,22 +380,23 @@ final class Nodes implements Machines {
     ChainName chain = ChainName.of(node.record().newestPair(), ChainKind.ALPHA);
     node.holdDown(rule.id());
     node.kill();
-    node.whenDown(
+    node.runWhenDown(
         () -> {
           if (disk(node).flipBit(rule.window().chain().orElse(chain), draws)) {
-            run.loop().execute(() -> damaged(rule, "flips a bit in the signing state"));
+            run.loop().execute(() -> recordDamage(rule, "flips a bit in the signing state"));
           }
         });
   }
 
   private void copyDisk(Rule rule, SupervisedNode node) {
     String copying = "copying for " + rule.id();
-    Path folder = run.homes().scratch("image " + run.loop().nowMillis() + " " + images.size());
+    Path folder =
+        run.homes().scratchDirectory("image " + run.loop().nowMillis() + " " + images.size());
     CompletableFuture<Path> image = new CompletableFuture<>();
     images.put(rule, image);
     node.freeze(copying);
     run.loop()
-        .inBackground(
+        .runInBackground(
             "image of " + node.home().name(),
             () -> {
               disk(node).copyTo(folder);
@@ -403,17 +408,17 @@ final class Nodes implements Machines {
   private void restoreDisk(Rule rule, SupervisedNode node) {
     CompletableFuture<Path> image = Optional.ofNullable(images.remove(rule)).orElseThrow();
     node.kill();
-    node.whenDown(
+    node.runWhenDown(
         () -> {
           disk(node).restoreFrom(image.join());
-          run.loop().execute(() -> damaged(rule, "restores an old copy of the disk"));
+          run.loop().execute(() -> recordDamage(rule, "restores an old copy of the disk"));
         });
   }
 
-  private void damaged(Rule rule, String action) {
+  private void recordDamage(Rule rule, String action) {
     String name = rule.node().orElseThrow();
     damaged.add(name);
-    fired(rule, action);
+    recordRuleFired(rule, action);
     run.record(new Event.DiskDamaged(name));
   }
 
@@ -421,10 +426,10 @@ final class Nodes implements Machines {
    * Says what the run had done to a process that has exited by itself, and decides whether it
    * starts again. Whether the node was right to exit is for {@code chaos/check/NoCrash} to judge.
    */
-  private StopCause explain(SupervisedNode node, int exitCode) {
+  private StopCause onUnexpectedExit(SupervisedNode node, int exitCode) {
     if (exitCode == ExitCode.OTHER_BUILD
         && run.scenario().isLife()
-        && node.home().build() == NetworkId.MAINNET) {
+        && node.home().buildNetwork() == NetworkId.MAINNET) {
       return StopCause.PLANNED;
     }
     if (over && (exitCode == ExitCode.DONE || exitCode > SIGNALLED)) {
@@ -433,10 +438,10 @@ final class Nodes implements Machines {
     String name = node.home().name();
     List<Rule> faults =
         faultsOf(node).stream()
-            .filter(rule -> stops(rule) || hanging.contains(rule))
+            .filter(rule -> breaksDisk(rule) || hanging.contains(rule))
             .filter(rule -> !syncsLeft.containsKey(rule))
             .toList();
-    if (!faults.isEmpty() || troubledStart.getOrDefault(name, 0) == node.starts()) {
+    if (!faults.isEmpty() || troubledStart.getOrDefault(name, 0) == node.startCount()) {
       faults.forEach(rule -> node.holdDown(rule.id()));
       return StopCause.DISK_FAULT;
     }
@@ -461,7 +466,7 @@ final class Nodes implements Machines {
             .toList();
     damaged.remove(name);
     node.holdDown(REPAIR);
-    node.whenDown(
+    node.runWhenDown(
         () -> {
           Optional<String> refusal = disk(node).raiseWatermarks(others);
           run.loop()
@@ -469,7 +474,7 @@ final class Nodes implements Machines {
                   () -> {
                     refusal.ifPresent(why -> node.holdDown(GONE));
                     node.release(REPAIR);
-                    run.say(
+                    run.reportProgress(
                         refusal
                             .map(why -> name + " stays down: " + why)
                             .orElse("the operator of " + name + " has raised its watermarks"));

@@ -113,7 +113,7 @@ public final class Operator {
 
   /** Returns the home, ports and status of a node, or of the signing machine of a cluster. */
   public LiveMember node(String node) {
-    return driver.holder(known(node)).member();
+    return driver.seatHolder(requireKnownNode(node)).member();
   }
 
   /** Returns the terminal for lines of shell, and for adn commands without a home. */
@@ -127,7 +127,7 @@ public final class Operator {
    * {@link #terminal}.
    */
   public Terminal.Outcome type(String node, String line, Object... values) {
-    return driver.type(driver.holder(known(node)), line, values);
+    return driver.type(driver.seatHolder(requireKnownNode(node)), line, values);
   }
 
   /**
@@ -136,7 +136,7 @@ public final class Operator {
    */
   public String insist(String node, String line, Object... values) {
     List<String> outputs = new ArrayList<>();
-    driver.insist(
+    driver.retryUntilSuccess(
         "'" + line + "' to succeed on " + node,
         () -> {
           Terminal.Outcome outcome = type(node, line, values);
@@ -155,7 +155,7 @@ public final class Operator {
    */
   public void whileStopped(String node, Runnable work) {
     List<NodeHome> machines =
-        stage().stopped().contains(node) ? List.of() : driver.machines(known(node));
+        stage().stopped().contains(node) ? List.of() : driver.machines(requireKnownNode(node));
     machines.reversed().forEach(driver::stop);
     work.run();
     machines.forEach(driver::start);
@@ -164,7 +164,7 @@ public final class Operator {
 
   /** Waits for something that a node must do. {@code what} completes "waiting for". */
   public void await(String node, String what, BooleanSupplier condition) {
-    driver.await(known(node), what, condition);
+    driver.await(requireKnownNode(node), what, condition);
   }
 
   /**
@@ -176,11 +176,11 @@ public final class Operator {
    *     v1:".
    */
   public void check(String node, String promise, boolean holds, String detail) {
-    known(run.scenario().nodeOf(node));
+    requireKnownNode(run.scenario().nodeOf(node));
     driver.record(new Event.Inspected(node, promise, holds, detail));
   }
 
-  private String known(String node) {
+  private String requireKnownNode(String node) {
     if (!stage().places().containsKey(node)) {
       throw new IllegalArgumentException(
           "'" + node + "' is none of the nodes " + stage().places().keySet());

@@ -99,7 +99,7 @@ final class OperatorDriver {
         event -> {
           switch (event) {
             case Event.OperationStarted(int number) -> operation = number;
-            case Event.RuleEnded ended -> excuse();
+            case Event.RuleEnded ended -> resetDeadline();
             default -> {}
           }
         });
@@ -117,7 +117,7 @@ final class OperatorDriver {
     return chains.stage();
   }
 
-  ChainParameters inForce() {
+  ChainParameters parametersInForce() {
     return chains
         .committee()
         .parameters()
@@ -147,7 +147,7 @@ final class OperatorDriver {
   }
 
   /** Returns the node on which the last wait has depended, if it was a single one. */
-  Optional<String> awaited() {
+  Optional<String> lastAwaitedNode() {
     return waits.get().node;
   }
 
@@ -155,7 +155,7 @@ final class OperatorDriver {
    * Does work that needs new blocks. It is tried without a running quorum too, but then soon ends
    * as stalled.
    */
-  void onChain(PairName pair, Runnable work) {
+  void runNeedingQuorum(PairName pair, Runnable work) {
     stallMillis = stage().hasQuorum(pair) ? Long.MAX_VALUE : run.loop().nowMillis() + STALL_MILLIS;
     try {
       work.run();
@@ -169,7 +169,7 @@ final class OperatorDriver {
    * returns when all have finished. If some have failed, it throws the failure of the first in the
    * list.
    */
-  void workSideBySide(List<String> some, Consumer<String> work) {
+  void runInParallel(List<String> some, Consumer<String> work) {
     record Failure(Throwable cause, Wait lastWait) {}
     Map<String, Failure> failures = new ConcurrentHashMap<>();
     List<Thread> threads = new ArrayList<>();
@@ -221,18 +221,18 @@ final class OperatorDriver {
   }
 
   /** Lets the present wait begin anew. Any thread may call this. */
-  void excuse() {
+  void resetDeadline() {
     excusedMillis = run.loop().nowMillis();
   }
 
   /** Adds an event to the history, and returns when all readers have seen it. */
   void record(Event event) {
-    onLoop(() -> run.record(event));
+    runOnLoop(() -> run.record(event));
   }
 
-  private void onLoop(Runnable action) {
+  private void runOnLoop(Runnable action) {
     run.loop()
-        .ask(
+        .callAndWait(
             () -> {
               action.run();
               return true;
@@ -241,7 +241,7 @@ final class OperatorDriver {
 
   /** Waits for a condition. {@code what} completes "waiting for". */
   void await(String what, BooleanSupplier condition) {
-    excuse();
+    resetDeadline();
     waits.set(new Wait());
     long patienceMillis = 0;
     while (!Waiting.until(POLL, POLL, condition)) {
@@ -271,7 +271,8 @@ final class OperatorDriver {
             ? run.scenario().network().deltaGate().orElse(0)
             : 0;
     return Math.max(
-        PATIENCE.toMillis(), (PATIENCE_BLOCKS + 2 * gate) * inForce().blockIntervalMillis());
+        PATIENCE.toMillis(),
+        (PATIENCE_BLOCKS + 2 * gate) * parametersInForce().blockIntervalMillis());
   }
 
   /** Waits for something that one node must do. */
@@ -288,13 +289,13 @@ final class OperatorDriver {
    * Types a command that a node may refuse for good, which ends the operation. The refusal of a
    * node that is behind counts for nothing, because that node judges by an outdated state.
    */
-  Terminal.Outcome ask(
+  Terminal.Outcome typeOrEndIfRefused(
       String node, Predicate<Terminal.Outcome> isFinal, Supplier<Terminal.Outcome> command) {
     waits.get().node = Optional.of(node);
-    ChainName alpha = ChainName.of(place(node), ChainKind.ALPHA);
-    long height = Math.max(chains.lastChange(alpha), chains.height(alpha) - MAX_LAG_BLOCKS);
+    ChainName alpha = ChainName.of(pairOf(node), ChainKind.ALPHA);
+    long height = Math.max(chains.lastChangeHeight(alpha), chains.height(alpha) - MAX_LAG_BLOCKS);
     boolean isCurrent =
-        Stream.of(holder(node), desk(node))
+        Stream.of(seatHolder(node), operatorMachine(node))
             .distinct()
             .allMatch(
                 machine ->
@@ -323,11 +324,11 @@ final class OperatorDriver {
   }
 
   /** Types a command until it succeeds. A fault may take its node or its peers away for a while. */
-  void insist(String what, Supplier<Terminal.Outcome> command) {
-    await(what, () -> attempt(command));
+  void retryUntilSuccess(String what, Supplier<Terminal.Outcome> command) {
+    await(what, () -> tryCommandIfDue(command));
   }
 
-  private boolean attempt(Supplier<Terminal.Outcome> command) {
+  private boolean tryCommandIfDue(Supplier<Terminal.Outcome> command) {
     Wait wait = waits.get();
     if (run.loop().nowMillis() < wait.nextTryMillis) {
       return false;
@@ -357,17 +358,18 @@ final class OperatorDriver {
   }
 
   /** Types a command whenever it is due again, until it has had its effect. */
-  void bringAbout(String what, BooleanSupplier effect, Supplier<Terminal.Outcome> command) {
-    await(what, () -> effect.getAsBoolean() || (attempt(command) && effect.getAsBoolean()));
+  void retryUntilEffect(String what, BooleanSupplier effect, Supplier<Terminal.Outcome> command) {
+    await(what, () -> effect.getAsBoolean() || (tryCommandIfDue(command) && effect.getAsBoolean()));
   }
 
   /** Types a command of a validator until a block holds its transaction, and returns that. */
-  Transaction send(String node, Class<? extends Payload> kind, Supplier<Terminal.Outcome> command) {
-    bringAbout(
+  Transaction sendUntilIncluded(
+      String node, Class<? extends Payload> kind, Supplier<Terminal.Outcome> command) {
+    retryUntilEffect(
         "a block with the transaction of " + node,
-        () -> chains.included(node, kind).isPresent(),
+        () -> chains.findIncluded(node, kind).isPresent(),
         command);
-    return chains.included(node, kind).orElseThrow();
+    return chains.findIncluded(node, kind).orElseThrow();
   }
 
   /**
@@ -375,7 +377,7 @@ final class OperatorDriver {
    * command names.
    */
   Terminal.Outcome type(String node, String line, Object... values) {
-    return type(desk(node), line, values);
+    return type(operatorMachine(node), line, values);
   }
 
   Terminal.Outcome type(NodeHome machine, String line, Object... values) {
@@ -386,7 +388,7 @@ final class OperatorDriver {
     while (true) {
       Terminal.Outcome outcome = run.terminal().type(line + " --home %s", all);
       Optional<String> request =
-          SignerSetup.request(outcome.out() + outcome.err()).filter(approved::add);
+          SignerSetup.findRequestId(outcome.out() + outcome.err()).filter(approved::add);
       if (outcome.exitCode() == ExitCode.DONE || request.isEmpty()) {
         return outcome;
       }
@@ -401,18 +403,20 @@ final class OperatorDriver {
   }
 
   /** Returns the machine that has a cluster's seat, or else the first that responds. */
-  NodeHome holder(String node) {
-    List<NodeHome> some = responsive(node);
+  NodeHome seatHolder(String node) {
+    List<NodeHome> some = responsiveMachines(node);
     return some.stream().skip(1).filter(Cluster::holdsSeat).findFirst().orElse(some.getFirst());
   }
 
   /** Returns the machines of a node that would not keep an operator waiting, or else the first. */
-  List<NodeHome> responsive(String node) {
+  List<NodeHome> responsiveMachines(String node) {
     List<NodeHome> all = machines(node);
     List<NodeHome> some =
         all.size() == 1
             ? all
-            : run.loop().ask(() -> all.stream().filter(one -> nodes.responds(one.name())).toList());
+            : run.loop()
+                .callAndWait(
+                    () -> all.stream().filter(one -> nodes.isResponsive(one.name())).toList());
     return some.isEmpty() ? all.subList(0, 1) : some;
   }
 
@@ -420,8 +424,8 @@ final class OperatorDriver {
    * Returns the machine at which a node's operator sits during this operation. A refusal is no
    * reason to try another, because all must take every command.
    */
-  NodeHome desk(String node) {
-    return new Draws(run.scenario().seed()).of(node).of(operation).among(responsive(node));
+  NodeHome operatorMachine(String node) {
+    return new Draws(run.scenario().seed()).of(node).of(operation).among(responsiveMachines(node));
   }
 
   /**
@@ -432,7 +436,7 @@ final class OperatorDriver {
     if (!run.scenario().network().clustered().isEmpty()) {
       await(
           "the end of a cluster's fault",
-          () -> run.loop().ask(() -> !nodes.strikesCluster(operation)));
+          () -> run.loop().callAndWait(() -> !nodes.hasActiveClusterFault(operation)));
     }
     for (String node : stage().running().stream().filter(stage()::isClustered).toList()) {
       await(
@@ -443,32 +447,32 @@ final class OperatorDriver {
   }
 
   /** Passes the seat to a machine, if it belongs to a cluster. */
-  void seat(NodeHome machine) {
+  void moveSeatTo(NodeHome machine) {
     String node = run.scenario().nodeOf(machine.name());
     if (stage().isClustered(node)) {
-      bringAbout(
+      retryUntilEffect(
           "the seat on " + machine.name(),
           () -> Cluster.holdsSeat(machine),
-          () -> moveSeat(node, machine));
+          () -> typeSeatMove(node, machine));
     }
   }
 
   /** Restarts the machine if the refusal says so, as it does after a disk fault in a takeover. */
-  private Terminal.Outcome moveSeat(String node, NodeHome machine) {
+  private Terminal.Outcome typeSeatMove(String node, NodeHome machine) {
     Terminal.Outcome outcome =
         run.terminal()
             .type(
                 "cluster seat move %s --home %s %s",
                 machine.name(),
-                desk(node).path(),
-                canDecide(place(node), "") ? List.of() : List.of("--force"));
+                operatorMachine(node).path(),
+                canDecide(pairOf(node), "") ? List.of() : List.of("--force"));
     if (outcome.err().contains("a disk failed in its last takeover")
         && run.scenario().faults().stream()
             .anyMatch(
                 rule ->
                     rule.does().matches("full-disk|io-error|failed-fsync|fail-at-sync|torn-write")
-                        && run.scenario().targets(rule).contains(machine.name()))) {
-      tell(machine, SupervisedNode::stop);
+                        && run.scenario().targetMachines(rule).contains(machine.name()))) {
+      actOnProcess(machine, SupervisedNode::stop);
     }
     return outcome;
   }
@@ -476,9 +480,9 @@ final class OperatorDriver {
   /** Returns the honest running nodes of some chains that respond now, validators first. */
   Stream<NodeHome> witnesses(PairName pair) {
     return stage().running().stream()
-        .filter(node -> place(node) == pair && run.homes().roster().isHonest(node))
+        .filter(node -> pairOf(node) == pair && run.homes().roster().isHonest(node))
         .sorted(Comparator.comparing(node -> !isMember(node)))
-        .map(this::holder)
+        .map(this::seatHolder)
         .filter(node -> node.member().status().isPresent());
   }
 
@@ -490,7 +494,7 @@ final class OperatorDriver {
   }
 
   /** Returns the chains on which a node belongs now. */
-  PairName place(String node) {
+  PairName pairOf(String node) {
     return stage().place(node);
   }
 
@@ -501,29 +505,29 @@ final class OperatorDriver {
   }
 
   /** Acts on a machine's process, on the loop's thread. */
-  void tell(NodeHome machine, Consumer<SupervisedNode> action) {
-    onLoop(() -> action.accept(nodes.get(machine.name())));
+  void actOnProcess(NodeHome machine, Consumer<SupervisedNode> action) {
+    runOnLoop(() -> action.accept(nodes.get(machine.name())));
   }
 
   /** Starts a fault on the machine that a rule names, and returns once it is in effect. */
   void inject(HostFault fault, Rule rule) {
-    onLoop(
+    runOnLoop(
         () -> nodes.injectAimed(fault, rule, rule, new Draws(run.scenario().seed()).of(operation)));
-    await("the start of " + fault.label(), () -> !run.loop().ask(nodes.clusters()::isBusy));
+    await("the start of " + fault.label(), () -> !run.loop().callAndWait(nodes.clusters()::isBusy));
   }
 
   /** Ends a fault of {@link #inject}, and returns once that has taken effect. */
   void lift(HostFault fault, Rule rule) {
-    onLoop(() -> nodes.lift(fault, rule));
-    await("the end of " + fault.label(), () -> !run.loop().ask(nodes.clusters()::isBusy));
+    runOnLoop(() -> nodes.lift(fault, rule));
+    await("the end of " + fault.label(), () -> !run.loop().callAndWait(nodes.clusters()::isBusy));
   }
 
   void start(NodeHome machine) {
-    tell(machine, process -> List.of(OPERATOR, Nodes.UNBORN).forEach(process::release));
+    actOnProcess(machine, process -> List.of(OPERATOR, Nodes.UNBORN).forEach(process::release));
   }
 
   void stop(NodeHome machine) {
-    end(machine, SupervisedNode::stop);
+    signalAndAwaitExit(machine, SupervisedNode::stop);
   }
 
   /** Restarts a machine, unless the life has stopped it. */
@@ -535,18 +539,18 @@ final class OperatorDriver {
   }
 
   void kill(NodeHome machine) {
-    end(machine, SupervisedNode::kill);
+    signalAndAwaitExit(machine, SupervisedNode::kill);
   }
 
   /** Brings about the exit of a machine, which stays down until {@link #start}. */
-  void end(NodeHome machine, Consumer<SupervisedNode> signal) {
+  void signalAndAwaitExit(NodeHome machine, Consumer<SupervisedNode> signal) {
     SupervisedNode process = nodes.get(machine.name());
-    onLoop(
+    runOnLoop(
         () -> {
           process.holdDown(OPERATOR);
           signal.accept(process);
         });
-    await("the exit of " + machine.name(), () -> run.loop().ask(process::isDown));
+    await("the exit of " + machine.name(), () -> run.loop().callAndWait(process::isDown));
     services.killArchive(machine.name());
   }
 
@@ -554,7 +558,7 @@ final class OperatorDriver {
   void wipe(NodeHome machine) {
     kill(machine);
     run.terminal().shell("rm -r %s", machine.path());
-    onLoop(nodes.get(machine.name()).record()::rebuilt);
+    runOnLoop(nodes.get(machine.name()).record()::onRebuilt);
   }
 
   /**
@@ -567,13 +571,13 @@ final class OperatorDriver {
   }
 
   /** Returns the newest height at which a block or a relay has shown a validator's signature. */
-  long signed(ChainName chain, String node) {
+  long lastSignedHeight(ChainName chain, String node) {
     return run.loop()
-        .ask(
+        .callAndWait(
             () ->
                 machines(node).stream()
                     .map(one -> nodes.get(one.name()).lastSigned(chain).height())
-                    .reduce(chains.signed(chain, node), Math::max));
+                    .reduce(chains.lastSignedHeight(chain, node), Math::max));
   }
 
   /** Waits for a height, unless an upgrade leaves the chain without a quorum first. */
@@ -617,10 +621,11 @@ final class OperatorDriver {
         node
             + (isMember(node) ? " to sign" : " to follow")
             + " new blocks of "
-            + ChainName.of(place(node), kind).words(),
+            + ChainName.of(pairOf(node), kind).words(),
         () -> {
-          ChainName chain = ChainName.of(place(node), kind);
-          return !canDecide(chain.pair(), "") || works(node, chain, goals.getOrDefault(chain, 0L));
+          ChainName chain = ChainName.of(pairOf(node), kind);
+          return !canDecide(chain.pair(), "")
+              || approveAndCheckProgress(node, chain, goals.getOrDefault(chain, 0L));
         });
   }
 
@@ -640,14 +645,14 @@ final class OperatorDriver {
     return 3 * running > 2L * now.members(pair).size();
   }
 
-  private boolean works(String node, ChainName chain, long height) {
+  private boolean approveAndCheckProgress(String node, ChainName chain, long height) {
     // A chain that has no block yet may be waiting for any member's signer.
     for (String one : chains.height(chain) == 0 ? stage().signing(chain.pair()) : List.of(node)) {
       services.signer(one).filter(any -> needsApproval(one)).ifPresent(SignerHost::approveAll);
     }
-    return (!isMember(node) || chains.signed(chain, node) >= height)
+    return (!isMember(node) || chains.lastSignedHeight(chain, node) >= height)
         && run.loop()
-            .ask(
+            .callAndWait(
                 () ->
                     machines(node).stream()
                         .map(machine -> nodes.get(machine.name()))
@@ -660,26 +665,28 @@ final class OperatorDriver {
   void awaitLeftBehind(String node) {
     await(
         node + " to reach the upgrade that it has missed",
-        () -> conditions(holder(node)).anyMatch(ConditionCode.LEFT_BEHIND.label()::equals));
+        () ->
+            readConditionCodes(seatHolder(node))
+                .anyMatch(ConditionCode.LEFT_BEHIND.label()::equals));
   }
 
   /** The mainnet build opens no port before its signer has attested the genesis. */
   private boolean needsApproval(String node) {
-    NodeHome machine = holder(node);
-    return conditions(machine).anyMatch(ConditionCode.APPROVAL_NEEDED.label()::equals)
-        || (machine.build() == NetworkId.MAINNET && machine.member().status().isEmpty());
+    NodeHome machine = seatHolder(node);
+    return readConditionCodes(machine).anyMatch(ConditionCode.APPROVAL_NEEDED.label()::equals)
+        || (machine.buildNetwork() == NetworkId.MAINNET && machine.member().status().isEmpty());
   }
 
   /** Returns whether an honest node has a critical condition although its chains can decide. */
   boolean hasAlarm() {
     return stage().running().stream()
-        .filter(node -> run.homes().roster().isHonest(node) && canDecide(place(node), ""))
+        .filter(node -> run.homes().roster().isHonest(node) && canDecide(pairOf(node), ""))
         .flatMap(node -> machines(node).stream())
-        .flatMap(OperatorDriver::conditions)
+        .flatMap(OperatorDriver::readConditionCodes)
         .anyMatch(code -> NoFalseAlarm.mustClear(code, run.scenario()));
   }
 
-  static Stream<String> conditions(NodeHome machine) {
+  static Stream<String> readConditionCodes(NodeHome machine) {
     return machine.member().status().stream()
         .flatMap(status -> status.conditions().stream())
         .map(ConditionJson::code);

@@ -24,15 +24,15 @@ final class Overload {
   /** Queues behind the waiting messages, now and again and again. */
   void measure() {
     long queued = run.loop().nowMillis();
-    run.loop().execute(() -> measured(run.loop().nowMillis() - queued));
+    run.loop().execute(() -> onLagMeasured(run.loop().nowMillis() - queued));
   }
 
-  private void measured(long lagMillis) {
+  private void onLagMeasured(long lagMillis) {
     overloaded = lagMillis > TOLERATED_MILLIS;
     if (overloaded) {
       run.record(new Event.Overloaded(lagMillis));
     }
-    run.loop().after(overloaded ? 0 : PAUSE_MILLIS, this::measure);
+    run.loop().schedule(overloaded ? 0 : PAUSE_MILLIS, this::measure);
   }
 
   /** Returns how much of the time that has just passed does not count as run time. */

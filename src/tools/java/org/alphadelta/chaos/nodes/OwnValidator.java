@@ -47,24 +47,24 @@ public record OwnValidator(NodeConfig config, PublicKey key, GenesisPair genesis
    *     of no committee member, and with 10 if its node is running or must not sign
    */
   public static OwnValidator of(HomeLayout home, Shell shell) throws ConfigException {
-    NodeConfig config = HomeFiles.config(home, Main.context(shell));
+    NodeConfig config = HomeFiles.loadConfig(home, Main.context(shell));
     refuseMainnet(home, config.network());
-    refuseMainnet(home, HomeFiles.network(config));
-    MainnetHandover.handedOver(new FileDisk(), home)
+    refuseMainnet(home, HomeFiles.readCurrentNetwork(config));
+    MainnetHandover.findMainnetPair(new FileDisk(), home)
         .ifPresent(pair -> refuseMainnet(home, pair.network()));
-    if (config.clustered() || SharedRecords.isMachine(home)) {
+    if (config.isClustered() || SharedRecords.isClustered(home)) {
       throw refusal(
           home,
           "belongs to a clustered validator, whose other machines would not know what it signs."
               + " Use a validator that runs on one machine.");
     }
     SigningHold.of(home).requireNone();
-    Optional<PublicKey> key = KeyFile.publicKey(home.validatorKey());
+    Optional<PublicKey> key = KeyFile.readPublicKey(home.validatorKey());
     if (config.role() != NodeConfig.NodeRole.VALIDATOR || key.isEmpty()) {
       throw refusal(home, "is not a validator's home. Give the home of a committee member.");
     }
     try (HomeLock lock = HomeFiles.lock(home)) {
-      GenesisPair genesis = genesis(home, home);
+      GenesisPair genesis = readGenesis(home, home);
       refuseMainnet(home, genesis.id().network());
       OwnValidator validator = new OwnValidator(config, key.get(), genesis);
       if (!genesis.committee().contains(validator.key())) {
@@ -74,7 +74,7 @@ public record OwnValidator(NodeConfig config, PublicKey key, GenesisPair genesis
                 + validator.address(validator.key())
                 + ", which is not in the committee. Give the home of a committee member.");
       }
-      HomeFiles.origin(config).ifPresent(SigningOrigin::require);
+      HomeFiles.findSigningOrigin(config).ifPresent(SigningOrigin::requireKnown);
       return validator;
     }
   }
@@ -90,16 +90,16 @@ public record OwnValidator(NodeConfig config, PublicKey key, GenesisPair genesis
     return OperatorError.usage(home.root() + " " + predicate);
   }
 
-  private static GenesisPair genesis(HomeLayout home, HomeLayout layout) {
+  private static GenesisPair readGenesis(HomeLayout home, HomeLayout layout) {
     Disk disk = new FileDisk();
     Optional<GenesisPairId> current = new ChainPointer(disk, layout).read();
     GenesisCache imported =
         new GenesisCache(disk, layout, cached -> GenesisGenerator.check(cached.pair()));
     return current
-        .flatMap(pair -> new ChainDirectory(disk, layout, pair).genesis())
+        .flatMap(pair -> new ChainDirectory(disk, layout, pair).readGenesis())
         .or(
             () ->
-                imported.read() instanceof GenesisCache.Valid valid
+                imported.readOrQuarantine() instanceof GenesisCache.Valid valid
                     ? Optional.of(valid.genesis().pair())
                     : Optional.empty())
         .orElseThrow(

@@ -78,26 +78,29 @@ final class Payroll implements AutoCloseable {
         || now.hasSigner(node)
         || !now.hasQuorum()
         || !now.open().isEmpty()
-        || meetsForgettingRule(node, number)) {
-      run.say(node + " cannot promise payments now, so its admin port gets no orders");
+        || hasPaymentLosingRule(node, number)) {
+      run.reportProgress(node + " cannot promise payments now, so its admin port gets no orders");
       return;
     }
     isOrdering = true;
     isWatching = true;
     for (NodeHome machine : driver.machines(node)) {
-      clients.add(run.loop().inBackground("payroll", () -> orderUntilFinished(machine)));
+      clients.add(run.loop().runInBackground("payroll", () -> orderUntilFinished(machine)));
     }
   }
 
   /** The first operation that ends the orders counts too, because its rules start at once. */
-  private boolean meetsForgettingRule(String node, int first) {
+  private boolean hasPaymentLosingRule(String node, int first) {
     long last =
         first
             + 1
-            + run.scenario().life().stream().skip(first).takeWhile(Payroll::goesOnDuring).count();
+            + run.scenario().life().stream()
+                .skip(first)
+                .takeWhile(Payroll::continuesDuring)
+                .count();
     for (Rule rule : run.scenario().faults()) {
       Span during = rule.during().orElse(Span.ALL);
-      if (HostFault.of(rule).filter(Payroll::forgets).isPresent()
+      if (HostFault.of(rule).filter(Payroll::mayLosePayments).isPresent()
           && rule.node().map(run.scenario()::nodeOf).equals(Optional.of(node))
           && during.first() <= last
           && during.last() >= first - 1) {
@@ -107,18 +110,18 @@ final class Payroll implements AutoCloseable {
     return false;
   }
 
-  private static boolean forgets(HostFault fault) {
+  private static boolean mayLosePayments(HostFault fault) {
     return fault.losesCommits() || FORGETTING.contains(fault);
   }
 
-  private static boolean goesOnDuring(Operation operation) {
+  private static boolean continuesDuring(Operation operation) {
     return operation.has(Trait.KEEPS_ORDERS)
-        && operation.fault().filter(Payroll::forgets).isEmpty();
+        && operation.fault().filter(Payroll::mayLosePayments).isEmpty();
   }
 
   /** Ends the orders unless they go on during this operation, and waits for their blocks. */
   void prepareFor(Operation operation) {
-    if (goesOnDuring(operation)) {
+    if (continuesDuring(operation)) {
       return;
     }
     isOrdering = false;

@@ -44,7 +44,7 @@ final class PowerCuts implements Machines, Computers.Listener {
     this.computers = run.computers();
     this.nodes = nodes;
     this.services = services;
-    computers.listen(this);
+    computers.setListener(this);
   }
 
   @Override
@@ -58,7 +58,7 @@ final class PowerCuts implements Machines, Computers.Listener {
     if (rule.arguments().flag("after-next-signature")) {
       waiting.put(cut, 0L);
     } else {
-      targets(fault, rule).forEach(place -> strike(cut, place, ""));
+      targets(fault, rule).forEach(place -> cutPower(cut, place, ""));
     }
   }
 
@@ -66,11 +66,11 @@ final class PowerCuts implements Machines, Computers.Listener {
   public void lift(HostFault fault, Rule rule) {
     waiting.keySet().removeIf(cut -> cut.rule().equals(rule));
     if (lasting.remove(rule)) {
-      targets(fault, rule).forEach(place -> release(rule, place));
+      targets(fault, rule).forEach(place -> restorePower(rule, place));
     }
   }
 
-  void end() {
+  void cancelWaitingCuts() {
     waiting.clear();
   }
 
@@ -89,18 +89,18 @@ final class PowerCuts implements Machines, Computers.Listener {
   }
 
   @Override
-  public boolean syncing(Place place, Computer.Sync sync) {
+  public boolean onSync(Place place, Computer.Sync sync) {
     for (Cut cut : waitingAt(place)) {
-      if (counts(cut, place, sync)
+      if (countsSync(cut, place, sync)
           && waiting.merge(cut, 1L, Long::sum) >= cut.rule().arguments().number("sync").orElse(1)) {
         waiting.remove(cut);
         Place target = cut.fault() == HostFault.POWER_LOSS ? new Place(place.node(), false) : place;
         String moment =
-            (sync.command().isEmpty() ? "" : " during " + title(sync.command()))
+            (sync.command().isEmpty() ? "" : " during " + describeCommand(sync.command()))
                 + (sync.isDone() ? " after" : " at")
                 + " a sync of "
-                + computers.name(sync.file());
-        run.loop().execute(() -> strike(cut, target, moment));
+                + computers.stableFileName(sync.file());
+        run.loop().execute(() -> cutPower(cut, target, moment));
         if (target.equals(place)) {
           return true;
         }
@@ -109,8 +109,8 @@ final class PowerCuts implements Machines, Computers.Listener {
     return false;
   }
 
-  private boolean counts(Cut cut, Place place, Computer.Sync sync) {
-    String file = computers.name(sync.file());
+  private boolean countsSync(Cut cut, Place place, Computer.Sync sync) {
+    String file = computers.stableFileName(sync.file());
     if (cut.fault() == HostFault.POWER_LOSS) {
       return sync.isDone() && file.endsWith(".state");
     }
@@ -119,16 +119,16 @@ final class PowerCuts implements Machines, Computers.Listener {
         && file.contains(arguments.text("file").orElse(""))
         && (cut.fault().countsSyncs()
             ? place.isSigner() == cut.fault().needsSigner()
-            : arguments.number("sync").isPresent() && awaits(cut, sync.command()));
+            : arguments.number("sync").isPresent() && matchesCommand(cut, sync.command()));
   }
 
-  private static boolean awaits(Cut cut, List<String> command) {
+  private static boolean matchesCommand(Cut cut, List<String> command) {
     return cut.fault() == HostFault.COMMAND_POWER_LOSS
         && !command.isEmpty()
         && String.join(" ", command).startsWith(cut.rule().arguments().text("command").orElse(""));
   }
 
-  private static String title(List<String> command) {
+  private static String describeCommand(List<String> command) {
     return command.stream()
         .limit(2)
         .takeWhile(word -> !word.startsWith("-"))
@@ -136,14 +136,14 @@ final class PowerCuts implements Machines, Computers.Listener {
   }
 
   @Override
-  public void succeeded(Place place, List<String> command) {
+  public void onCommandSucceeded(Place place, List<String> command) {
     for (Cut cut : waitingAt(place)) {
-      if (awaits(cut, command)) {
+      if (matchesCommand(cut, command)) {
         waiting.remove(cut);
         run.loop()
-            .ask(
+            .callAndWait(
                 () -> {
-                  strikeAfter(cut, place, command);
+                  cutPowerAfterCommand(cut, place, command);
                   return true;
                 });
       }
@@ -151,40 +151,45 @@ final class PowerCuts implements Machines, Computers.Listener {
   }
 
   /** Cuts the power after a command has reported success, and looks for its output. */
-  private void strikeAfter(Cut cut, Place place, List<String> command) {
-    List<Path> named = computers.paths(command).filter(Files::exists).toList();
-    strike(cut, place, " after " + title(command));
+  private void cutPowerAfterCommand(Cut cut, Place place, List<String> command) {
+    List<Path> named = computers.pathsNamedIn(command).filter(Files::exists).toList();
+    cutPower(cut, place, " after " + describeCommand(command));
     for (Path path : named) {
       run.record(
           new Event.OutputSought(
-              place.node(), title(command), computers.name(path), Files.exists(path)));
+              place.node(),
+              describeCommand(command),
+              computers.stableFileName(path),
+              Files.exists(path)));
     }
   }
 
-  private void strike(Cut cut, Place place, String moment) {
+  private void cutPower(Cut cut, Place place, String moment) {
     String id = cut.rule().id();
     if (place.isSigner()) {
-      services.inBackground(() -> services.signer(place.node()).orElseThrow().holdDown(id));
+      services.runInBackground(() -> services.signer(place.node()).orElseThrow().holdDown(id));
     } else {
       if (run.scenario().isInCluster(place.node())) {
         services.cluster(run.scenario().nodeOf(place.node())).losePower(place.node());
       }
       nodes.apply(place.node()).holdDown(id);
       nodes.apply(place.node()).losePower();
-      services.archiveLostPower(place.node());
+      services.onArchivePowerLoss(place.node());
     }
     List<String> lost =
         computers.cutPower(place, cut.draws().of(place.node()).of(place.isSigner() ? 1 : 0));
     String action =
-        (place.isSigner() ? "cuts the signer's power" : "cuts the power") + moment + losses(lost);
+        (place.isSigner() ? "cuts the signer's power" : "cuts the power")
+            + moment
+            + describeLosses(lost);
     run.terminal().comment(place.node() + ": " + id + " " + action);
     run.record(new Event.RuleFired(id, place.node(), action, Optional.empty()));
     if (!lasting.contains(cut.rule())) {
-      release(cut.rule(), place);
+      restorePower(cut.rule(), place);
     }
   }
 
-  private static String losses(List<String> files) {
+  private static String describeLosses(List<String> files) {
     int more = files.size() - NAMED_FILES;
     return files.isEmpty()
         ? ""
@@ -193,9 +198,10 @@ final class PowerCuts implements Machines, Computers.Listener {
             + (more > 0 ? " and " + more + " more" : "");
   }
 
-  private void release(Rule rule, Place place) {
+  private void restorePower(Rule rule, Place place) {
     if (place.isSigner()) {
-      services.inBackground(() -> services.signer(place.node()).orElseThrow().release(rule.id()));
+      services.runInBackground(
+          () -> services.signer(place.node()).orElseThrow().release(rule.id()));
     } else {
       nodes.apply(place.node()).release(rule.id());
     }

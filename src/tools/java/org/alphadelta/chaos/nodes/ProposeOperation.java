@@ -65,7 +65,7 @@ final class ProposeOperation extends ProposingOperation {
 
   @Override
   public boolean isCompletedBy(Arguments given, Operation later) {
-    return later.asks(Request.Activation.class);
+    return later.hasRequest(Request.Activation.class);
   }
 
   @Override
@@ -75,6 +75,6 @@ final class ProposeOperation extends ProposingOperation {
             .skip(operator.number())
             .takeWhile(later -> !isCompletedBy(given, later))
             .count();
-    operator.governance().propose(operator.operation(), BLOCKS_PER_OPERATION * between);
+    operator.governance().proposeUpgrade(operator.operation(), BLOCKS_PER_OPERATION * between);
   }
 }

@@ -100,7 +100,7 @@ abstract class ProposingOperation implements LifeOperation {
     int listed = vote.listed().members().size();
     // A newcomer cannot vote.
     boolean canPass =
-        listed > 0 && Quorum.agreement(listed - terms(given).newcomers().size(), listed);
+        listed > 0 && Quorum.isConsensusQuorum(listed - terms(given).newcomers().size(), listed);
     if (!canPass
         || !Progression.allows(
             now.network(), 0, vote.target(), vote.target() == now.network() ? 1 : 0)) {
@@ -139,7 +139,7 @@ abstract class ProposingOperation implements LifeOperation {
     List<String> staying =
         now.approves(yes) || drawing.fails() || dice.oneIn(8)
             ? against
-            : dice.some(now.committee().governors().size() > 3 ? 1 : 0, against);
+            : dice.sample(now.committee().governors().size() > 3 ? 1 : 0, against);
     Map<String, List<String>> lists =
         Map.of(
             dice.oneIn(2) ? "no" : "absent",
@@ -198,7 +198,7 @@ abstract class ProposingOperation implements LifeOperation {
     boolean passes =
         now.approves(yes)
             && listed.approves(yes)
-            && Quorum.agreement(yes.size(), listed.committee().members().size());
+            && Quorum.isConsensusQuorum(yes.size(), listed.committee().members().size());
     return new Forecast.Vote(terms.target().orElse(now.network()), yes, listed.committee(), passes);
   }
 

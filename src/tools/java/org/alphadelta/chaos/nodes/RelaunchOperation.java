@@ -57,7 +57,8 @@ final class RelaunchOperation implements LifeOperation {
     return now.forecast().isCalm()
         && now.pair().next().isPresent()
         && now.forecast().lagging().isEmpty()
-        && !Quorum.agreement(now.survivors(terms(given)).size(), now.committee().members().size());
+        && !Quorum.isConsensusQuorum(
+            now.survivors(terms(given)).size(), now.committee().members().size());
   }
 
   @Override
@@ -70,7 +71,7 @@ final class RelaunchOperation implements LifeOperation {
   public Arguments draw(Drawing drawing) {
     Dice dice = drawing.dice();
     Stage now = drawing.now();
-    List<String> lost = dice.part(now.committee().members());
+    List<String> lost = dice.properSubset(now.committee().members());
     List<String> survivors =
         drawing.honest(now.signing()).stream().filter(node -> !lost.contains(node)).toList();
     int founders = Math.max(1, Math.min(survivors.size(), Drawing.MAX_NODES - now.places().size()));
@@ -85,7 +86,7 @@ final class RelaunchOperation implements LifeOperation {
 
   @Override
   public void perform(Operator operator, Arguments given) {
-    operator.trading().closeBusiness();
+    operator.trading().finishBeforeRelaunch();
     new RelaunchSteps(operator).perform(terms(given), given.text("behind"));
   }
 

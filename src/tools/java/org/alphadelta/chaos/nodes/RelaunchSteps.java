@@ -88,14 +88,16 @@ final class RelaunchSteps {
           "Each founder needs an honest survivor's copy of the chains. Shorten 'founders'.");
     }
     PairName next = driver.nextPair();
-    restart.founders().forEach(node -> run.homes().prepare(node, before.network(), before));
+    restart
+        .founders()
+        .forEach(node -> run.homes().configureNewcomer(node, before.network(), before));
     List<Bill> paid = bills("before-" + number);
     List<Bill> underWay = bills("during-" + number);
     if (before.hasQuorum()) {
-      paid.forEach(bill -> insist(bill, survivors));
+      paid.forEach(bill -> payUntilSuccess(bill, survivors));
     }
     Draws draws = operator.draws();
-    clients.surge();
+    clients.startSurge();
     behind.ifPresent(node -> driver.machines(node).forEach(driver::kill));
     Waiting.until(Duration.ofMillis(draws.below(DISASTER_MILLIS)), () -> false);
     String server =
@@ -105,9 +107,9 @@ final class RelaunchSteps {
             .orElse(survivors.getFirst());
     List<Thread> payers =
         underWay.stream()
-            .map(bill -> run.loop().inBackground("payer", () -> pay(bill, server)))
+            .map(bill -> run.loop().runInBackground("payer", () -> pay(bill, server)))
             .toList();
-    strike(lost, draws);
+    killLostNodes(lost, draws);
     if (driver.stage().pair() != before.pair()) {
       throw NotDone.mistake("An upgrade has overtaken the relaunch. Put 'activate' before it.");
     }
@@ -123,19 +125,19 @@ final class RelaunchSteps {
             .toList();
     reporting.forEach(founding::stopSigning);
     reporting.forEach(node -> driver.start(run.homes().node(node)));
-    driver.insist("the genesis of the relaunch", founding::attempt);
+    driver.retryUntilSuccess("the genesis of the relaunch", founding::tryBuildGenesis);
     payers.forEach(payer -> driver.await("the end of a payment", () -> !payer.isAlive()));
 
-    if (!Quorum.agreement(
+    if (!Quorum.isConsensusQuorum(
         before.committee().members().size() - survivors.size(),
         before.committee().members().size())) {
       lost.forEach(node -> driver.machines(node).forEach(driver::start));
     }
-    founding.begin();
+    founding.startFounders();
 
     driver.awaitWorking(restart.founders());
     Stream.concat(paid.stream(), underWay.stream())
-        .forEach(bill -> insist(bill, restart.founders()));
+        .forEach(bill -> payUntilSuccess(bill, restart.founders()));
     for (String node : before.running()) {
       driver.machines(node).reversed().forEach(driver::stop);
       driver.services().signer(node).ifPresent(SignerHost::stop);
@@ -155,7 +157,7 @@ final class RelaunchSteps {
         .toList();
   }
 
-  private void insist(Bill bill, List<String> nodes) {
+  private void payUntilSuccess(Bill bill, List<String> nodes) {
     Iterator<String> next = Iterators.cycle(nodes);
     driver.await(
         "the payment " + bill.key().orElseThrow(), () -> pay(bill, next.next()) == ExitCode.DONE);
@@ -164,7 +166,7 @@ final class RelaunchSteps {
   private int pay(Bill bill, String node) {
     StringWriter err = new StringWriter();
     int exitCode =
-        cashier.pay(bill, node, driver.place(node), driver.stage().pair(), PAYMENT_TIMEOUT, err);
+        cashier.pay(bill, node, driver.pairOf(node), driver.stage().pair(), PAYMENT_TIMEOUT, err);
     if (exitCode == ExitCode.FAILURE && err.toString().contains("\tat ")) {
       // A second try would hide the bug.
       throw new MissionFailed("a payment crashed: " + err);
@@ -173,12 +175,12 @@ final class RelaunchSteps {
   }
 
   /** A simulated node dies at one of its next syncs, which is in the middle of a height. */
-  private void strike(List<String> lost, Draws draws) {
+  private void killLostNodes(List<String> lost, Draws draws) {
     List<NodeHome> machines =
         lost.stream().flatMap(node -> driver.machines(node).stream()).toList();
     for (NodeHome machine : machines) {
       AtomicInteger syncs = new AtomicInteger(draws.of(machine.name()).below(MAX_SYNCS));
-      driver.tell(
+      driver.actOnProcess(
           machine,
           node ->
               node.simulated()
@@ -214,12 +216,12 @@ final class RelaunchSteps {
     void stopSigning(String node) {
       driver.machines(node).reversed().forEach(driver::stop);
       NodeHome kept = run.homes().node(node);
-      Terminal build = run.terminal().on(kept.build());
+      Terminal build = run.terminal().on(kept.buildNetwork());
       if (driver.stage().isClustered(node)) {
         leaveCluster(kept, build);
       }
-      reports.add(kept.beside("stop"));
-      note(
+      reports.add(kept.siblingPath("stop"));
+      rememberLastBlocks(
           build
               .type("signer stop --home %s --out %s --yes", kept.path(), reports.getLast())
               .orThrow());
@@ -228,8 +230,8 @@ final class RelaunchSteps {
           .signer(node)
           .ifPresent(
               signer -> {
-                reports.add(report(node));
-                signer.stopSigning(report(node));
+                reports.add(stopReportFile(node));
+                signer.stopSigning(stopReportFile(node));
               });
     }
 
@@ -248,13 +250,13 @@ final class RelaunchSteps {
     }
 
     /** Returns the report of the owner of a node's signing state. */
-    private Path report(String node) {
+    private Path stopReportFile(String node) {
       return run.homes()
           .node(node)
-          .beside(driver.services().signer(node).isPresent() ? "signer-stop" : "stop");
+          .siblingPath(driver.services().signer(node).isPresent() ? "signer-stop" : "stop");
     }
 
-    private Terminal.Outcome note(Terminal.Outcome outcome) {
+    private Terminal.Outcome rememberLastBlocks(Terminal.Outcome outcome) {
       LAST_BLOCK
           .matcher(outcome.out() + outcome.err())
           .results()
@@ -272,7 +274,7 @@ final class RelaunchSteps {
      * Lets all founders apply and build the genesis, and returns the first refusal or the last
      * success.
      */
-    Terminal.Outcome attempt() {
+    Terminal.Outcome tryBuildGenesis() {
       Terminal build = run.terminal().on(driver.stage().network());
       Path file = folder.resolve("founding.txt");
       List<String> lines =
@@ -290,7 +292,7 @@ final class RelaunchSteps {
             file,
             founders.get(i),
             path(founders.get(i)),
-            report(survivors.get(i)),
+            stopReportFile(survivors.get(i)),
             applications.get(i));
       }
       Terminal.Outcome outcome;
@@ -298,14 +300,14 @@ final class RelaunchSteps {
       do {
         String founder = founders.get(i);
         outcome =
-            note(
+            rememberLastBlocks(
                 build.type(
                     "genesis found %s %s %s --old-home %s --old-pins %s --home %s --out %s --yes -o json",
                     file,
                     applications,
                     reports.stream().map(one -> "--stopped=" + one).toList(),
                     path(survivors.get(i)),
-                    run.homes().pins(driver.stage().pair()),
+                    run.homes().pinFile(driver.stage().pair()),
                     path(founder),
                     folder.resolve(founder)));
         if (outcome.exitCode() == ExitCode.DONE) {
@@ -320,14 +322,14 @@ final class RelaunchSteps {
     }
 
     /** Compares the hashes, and starts the founders. */
-    void begin() {
+    void startFounders() {
       String first = founders.getFirst();
       Path copy = run.homes().genesis().folderAfter(driver.stage().pair());
       run.terminal().shell("cp -R %s %s", folder.resolve(first), copy);
-      GenesisPair genesis = run.homes().drafted(copy);
+      GenesisPair genesis = run.homes().loadDraft(copy);
       driver.record(new Event.GenesisCreated(pair, genesis));
       for (JsonNode end : Objects.requireNonNull(results.get(first)).path("restart")) {
-        record(first, end);
+        recordShownBlocks(first, end);
       }
       results.forEach(
           (founder, result) -> {
@@ -340,7 +342,7 @@ final class RelaunchSteps {
             NodeHome node = run.homes().node(founder);
             Path own = folder.resolve(founder);
             run.terminal()
-                .on(node.build())
+                .on(node.buildNetwork())
                 .adn(
                     "genesis import %s --pins %s --home %s",
                     own.resolve("genesis.pair"), own.resolve("pins.json"), node.path());
@@ -350,7 +352,7 @@ final class RelaunchSteps {
     }
 
     /** Tells the checker the later blocks of a chain, and the last one if no node has stored it. */
-    private void record(String founder, JsonNode end) {
+    private void recordShownBlocks(String founder, JsonNode end) {
       ChainName old =
           ChainName.of(
               pair.previous().orElseThrow(),
@@ -368,7 +370,7 @@ final class RelaunchSteps {
       if (driver.chains().height(old) < end.path("height").asLong()) {
         Optional<Block> body =
             reports.stream()
-                .flatMap(RelaunchSteps::blocks)
+                .flatMap(RelaunchSteps::readReportedBlocks)
                 .filter(block -> block.hash().equals(last))
                 .findFirst();
         driver.record(new Event.BlockShown(founder, old, last, body));
@@ -376,7 +378,7 @@ final class RelaunchSteps {
     }
   }
 
-  private static Stream<Block> blocks(Path report) {
+  private static Stream<Block> readReportedBlocks(Path report) {
     try {
       return InputFile.read(report, StopReport.CODEC).chains().stream()
           .flatMap(end -> end.blocks().stream());

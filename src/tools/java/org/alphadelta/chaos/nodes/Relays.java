@@ -67,12 +67,12 @@ final class Relays implements AutoCloseable {
   }
 
   void serve(List<Backend> backends, Link.Listener frames) {
-    backends.forEach(this::admit);
+    backends.forEach(this::registerBackend);
     newest.values().forEach(door -> Thread.startVirtualThread(() -> accept(door, frames)));
   }
 
   /** Lets a relay speak with its node's key, which is new if the node was rebuilt. */
-  void admit(Backend backend) {
+  void registerBackend(Backend backend) {
     Door door =
         new Door(
             backend,
@@ -102,7 +102,7 @@ final class Relays implements AutoCloseable {
   /** Relays the connection inside a tunnel that ends at the receiver of this link. */
   void relayTunnel(Link lastHop, long id, Link.Listener frames) {
     Door door = Objects.requireNonNull(newest.get(lastHop.to()));
-    lastHop.tap(
+    lastHop.tapTunnel(
         id,
         (caller, callee) -> Thread.startVirtualThread(() -> relay(door, caller, callee, frames)));
   }
@@ -121,7 +121,7 @@ final class Relays implements AutoCloseable {
         callee.connect(HomeSetup.loopback(door.backend().port()), HANDSHAKE_MILLIS);
       }
       SSLSocket back = handshake(callee, dialer.tls().clientSocket(callee));
-      Link.connect(
+      Link.relayUntilClosed(
           new Link.End(dialer.backend().name(), caller, front),
           new Link.End(door.backend().name(), callee, back),
           frames);

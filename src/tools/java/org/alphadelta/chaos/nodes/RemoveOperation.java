@@ -34,6 +34,6 @@ final class RemoveOperation extends CommitteeOperation {
   @Override
   Supplier<Hash> prepareCommand(Operator operator, Change change) {
     List<Object> words = List.of("remove-validator", addressOf(operator, change));
-    return () -> operator.governance().elect(change, words);
+    return () -> operator.governance().proposeAndVote(change, words);
   }
 }

@@ -60,6 +60,6 @@ final class ReplaceOperation extends CommitteeOperation {
             "replace-key",
             addressOf(operator, change),
             writeApplication(operator, change.successor().orElseThrow(), List.of()));
-    return () -> operator.governance().elect(change, words);
+    return () -> operator.governance().proposeAndVote(change, words);
   }
 }

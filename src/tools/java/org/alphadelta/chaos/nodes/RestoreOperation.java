@@ -103,7 +103,7 @@ final class RestoreOperation implements LifeOperation {
         now.network() == NetworkId.MAINNET
             && now.older().size() > 1
             && now.deployment().sentries().containsKey(given.node());
-    return !isCutOff && margin.recovers(given.node()) && !margin.isReplaced(given.node());
+    return !isCutOff && margin.canRecover(given.node()) && !margin.isReplaced(given.node());
   }
 
   @Override
@@ -135,21 +135,21 @@ final class RestoreOperation implements LifeOperation {
     boolean crosses =
         maintenance.isLastCopy()
             && maintenance.hasFollowed()
-            && driver.place(name) != driver.stage().pair();
-    maintenance.restore(node.beside("backup"));
+            && driver.pairOf(name) != driver.stage().pair();
+    maintenance.restore(node.siblingPath("backup"));
     if (crosses) {
       driver.record(new Event.NodePlaced(name, driver.stage().pair()));
       sentries.replace(name, driver);
     }
     // The nodes of mainnet serve nothing from before the upgrade that led to it.
-    if (driver.stage().network(driver.place(name)) == NetworkId.MAINNET
+    if (driver.stage().network(driver.pairOf(name)) == NetworkId.MAINNET
         && driver.stage().older().size() > 1
         && !maintenance.isBehindMainnetSentries()) {
-      maintenance.listArchives();
+      maintenance.addArchivePeers();
     }
     sentries.configure(name, driver.stage());
     if (maintenance.ownsSigningState()) {
-      maintenance.recover();
+      maintenance.recoverSigningState();
     }
     maintenance.resume();
     Stage now = driver.stage();
@@ -157,8 +157,10 @@ final class RestoreOperation implements LifeOperation {
     // Nothing tells a node with a signer of the handover if its only peers are sentries of mainnet.
     boolean isCutOff = hasSigner && maintenance.isBehindMainnetSentries();
     if (now.place(name) == now.pair()
-        && (maintenance.hasFollowed() || (hasSigner && blocksSoon(maintenance, now)) || isCutOff)) {
-      driver.bringAbout(
+        && (maintenance.hasFollowed()
+            || (hasSigner && watchForBlockedSwap(maintenance, now))
+            || isCutOff)) {
+      driver.retryUntilEffect(
           name + " to follow again",
           () -> maintenance.isOn(now.pair()),
           () -> maintenance.typeFollow(now));
@@ -166,11 +168,13 @@ final class RestoreOperation implements LifeOperation {
   }
 
   /** Watches a node on its way to the newest chains. Its peers may refuse it their files. */
-  private static boolean blocksSoon(Maintenance maintenance, Stage now) {
+  private static boolean watchForBlockedSwap(Maintenance maintenance, Stage now) {
     NodeHome node = maintenance.node();
     long endMillis = maintenance.run().loop().nowMillis() + WATCH_MILLIS;
     BooleanSupplier isBlocked =
-        () -> OperatorDriver.conditions(node).anyMatch(ConditionCode.SWAP_BLOCKED.label()::equals);
+        () ->
+            OperatorDriver.readConditionCodes(node)
+                .anyMatch(ConditionCode.SWAP_BLOCKED.label()::equals);
     maintenance
         .driver()
         .await(
@@ -187,10 +191,10 @@ final class RestoreOperation implements LifeOperation {
     OperatorDriver driver = operator.driver();
     driver.awaitWorking(List.of(node.name())); // Only a newer signature makes the copy stale.
     driver.stop(node);
-    Path newest = node.beside("newest");
+    Path newest = node.siblingPath("newest");
     operator
         .terminal()
-        .shell("mv %s %s; cp -a %s %s", node.path(), newest, node.beside("copy"), node.path());
+        .shell("mv %s %s; cp -a %s %s", node.path(), newest, node.siblingPath("copy"), node.path());
     int first = runToExit(operator, node);
     int exitCode = first == ExitCode.OTHER_BUILD ? runToExit(operator, node) : first;
     operator.check(
@@ -208,8 +212,8 @@ final class RestoreOperation implements LifeOperation {
     Process process =
         operator
             .terminal()
-            .on(node.build())
-            .start(run.processes(), name, run.log(name), "start --home %s", node.path());
+            .on(node.buildNetwork())
+            .start(run.processes(), name, run.logFile(name), "start --home %s", node.path());
     operator
         .driver()
         .await("the stale copy of " + node.name() + " to refuse to sign", () -> !process.isAlive());

@@ -58,6 +58,6 @@ final class RoleOperation extends CommitteeOperation {
   @Override
   Supplier<Hash> prepareCommand(Operator operator, Change change) {
     List<Object> words = List.of("set-role", addressOf(operator, change), change.role().label());
-    return () -> operator.governance().elect(change, words);
+    return () -> operator.governance().proposeAndVote(change, words);
   }
 }

@@ -58,7 +58,7 @@ final class RotateOperation extends CommitteeOperation {
     GovernanceOperations governance = operator.governance();
     operator.driver().services().signer(node).ifPresent(SignerHost::addKey);
     governance.saveKeysAfterChange(node);
-    return governance.ask(
+    return governance.submitChange(
         node,
         any -> false,
         () -> {
@@ -85,7 +85,7 @@ final class RotateOperation extends CommitteeOperation {
         operator.terminal().shell("cp -p %s %s", key, machine.path().resolve("keys"));
       }
     }
-    NodeHome holder = driver.holder(node);
+    NodeHome holder = driver.seatHolder(node);
     driver.machines(node).stream().filter(one -> !one.equals(holder)).forEach(driver::restart);
   }
 }

@@ -43,14 +43,14 @@ record RunContext(
   }
 
   /** Returns the log file of a process. */
-  Path log(String name) {
+  Path logFile(String name) {
     return homes.directory().resolveSibling("logs").resolve(name + ".log");
   }
 
   /** Returns the log of a process so far. A scenario's own settings may change its format. */
-  String logged(String name) {
+  String readLog(String name) {
     try {
-      return Files.readString(log(name), StandardCharsets.ISO_8859_1);
+      return Files.readString(logFile(name), StandardCharsets.ISO_8859_1);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -62,20 +62,20 @@ record RunContext(
    */
   void record(Event event) {
     if (event instanceof Event.NodeStopped(String node, Event.StopCause cause, String detail)) {
-      history.record(new Event.NodeStopped(node, cause, relative(detail)));
+      history.record(new Event.NodeStopped(node, cause, relativizePaths(detail)));
     } else if (event
         instanceof Event.Inspected(String node, String check, boolean ok, String detail)) {
-      history.record(new Event.Inspected(node, check, ok, relative(detail)));
+      history.record(new Event.Inspected(node, check, ok, relativizePaths(detail)));
     } else if (event instanceof Event.OperationEnded e) {
       history.record(
           new Event.OperationEnded(
-              e.number(), e.outcome(), relative(e.reason()), e.node(), e.proposal()));
+              e.number(), e.outcome(), relativizePaths(e.reason()), e.node(), e.proposal()));
     } else {
       history.record(event);
     }
   }
 
-  String relative(String text) {
+  String relativizePaths(String text) {
     return text.replace(homes.directory().getParent() + "/", "");
   }
 
@@ -84,7 +84,7 @@ record RunContext(
   }
 
   /** Shows the user a line that begins with the time of the run. */
-  void say(String line) {
+  void reportProgress(String line) {
     logbook.log("run.note " + line);
     progress.accept(loop.nowMillis() / 1_000 + " s: " + line);
   }

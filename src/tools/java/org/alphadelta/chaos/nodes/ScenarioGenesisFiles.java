@@ -57,17 +57,17 @@ record ScenarioGenesisFiles(
   }
 
   /** Returns the number of blocks between the end of voting and the activation. */
-  static long notice(Scenario scenario) {
+  static long noticeBlocks(Scenario scenario) {
     return scenario.deployment().parameters().getOrDefault("freeze", Defaults.FREEZE)
         + scenario.validators().size();
   }
 
   /** Returns a sentence if a life's genesis or its proposals cannot have the given periods. */
-  static Optional<String> refusal(Scenario life) {
+  static Optional<String> findRefusal(Scenario life) {
     Map<String, Long> given = life.deployment().parameters();
     long leastNotice =
         given.getOrDefault("freeze", Defaults.FREEZE) + life.network().members().size();
-    long notice = given.getOrDefault("notice", notice(life));
+    long notice = given.getOrDefault("notice", noticeBlocks(life));
     long leastHorizon =
         given.getOrDefault("voting-period", LIFE_VOTING_PERIOD)
             + notice
@@ -90,13 +90,13 @@ record ScenarioGenesisFiles(
   List<KeyPair> clients() {
     long count =
         Math.min(MAX_CLIENTS, (long) scenario.transfersPerSecond() * SECONDS_BETWEEN_TRANSFERS);
-    return LongStream.range(0, count).mapToObj(i -> Roster.keysOf("client " + i)).toList();
+    return LongStream.range(0, count).mapToObj(i -> Roster.deriveKeys("client " + i)).toList();
   }
 
   GenesisPair create(NetworkId network) {
     terminal
         .setup()
-        .genesis(
+        .createGenesis(
             folder(PairName.SOURCE),
             new Generation(network, 0),
             Optional.empty(),
@@ -106,16 +106,17 @@ record ScenarioGenesisFiles(
 
   private List<String> options(NetworkId network) {
     Scenario.Network committee = scenario.network();
-    List<String> options = new ArrayList<>(parameters(committee.deltaGate().orElse(NEVER)));
+    List<String> options = new ArrayList<>(parameterOptions(committee.deltaGate().orElse(NEVER)));
     List<PublicKey> keys = new ArrayList<>();
     for (NodeHome node : nodes) {
       if (committee.members().contains(node.name())) {
         keys.add(node.node().key());
         options.add(committee.governors().contains(node.name()) ? "--governor" : "--public");
-        options.add(HomeSetup.named(node.name(), new Address(network, node.node().key())));
+        options.add(
+            HomeSetup.formatNamedAddress(node.name(), new Address(network, node.node().key())));
       }
     }
-    options.addAll(accounts(network, keys));
+    options.addAll(accountOptions(network, keys));
     return options;
   }
 
@@ -128,7 +129,7 @@ record ScenarioGenesisFiles(
   }
 
   /** Returns the options that fund these validators and the clients. */
-  List<String> accounts(NetworkId network, List<PublicKey> validators) {
+  List<String> accountOptions(NetworkId network, List<PublicKey> validators) {
     Stream<PublicKey> traders =
         Stream.of(Trader.values()).filter(any -> scenario.hasPayments()).map(Trader::key);
     return Streams.concat(validators.stream(), clients().stream().map(KeyPair::publicKey), traders)
@@ -136,7 +137,7 @@ record ScenarioGenesisFiles(
         .toList();
   }
 
-  private List<String> parameters(long gate) {
+  private List<String> parameterOptions(long gate) {
     Scenario.Network network = scenario.network();
 
     Map<String, Long> numbers = new TreeMap<>();
@@ -144,7 +145,7 @@ record ScenarioGenesisFiles(
     numbers.put("min-block-interval-ms", network.minBlockInterval().toMillis());
     numbers.put("delta-min-alpha-blocks", gate);
     numbers.put("voting-period", LIFE_VOTING_PERIOD);
-    numbers.put("notice", notice(scenario));
+    numbers.put("notice", noticeBlocks(scenario));
     numbers.put("freeze", Defaults.FREEZE);
     numbers.put("horizon", NEVER);
     numbers.put("resubmission-pause", 0L);

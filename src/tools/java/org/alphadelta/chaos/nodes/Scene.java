@@ -27,7 +27,7 @@ public final class Scene {
 
   /** Returns the account that a transfer of this node creates, unless it names a receiver. */
   public static PublicKey payee(String node) {
-    return Roster.keysOf("payee of " + node).publicKey();
+    return Roster.deriveKeys("payee of " + node).publicKey();
   }
 
   public Stage stage() {
@@ -44,7 +44,7 @@ public final class Scene {
 
   /** Returns a node, or the signing machine of a cluster. */
   public LiveMember node(String name) {
-    return driver.holder(name).member();
+    return driver.seatHolder(name).member();
   }
 
   public List<LiveMember> machines(String node) {
@@ -71,8 +71,8 @@ public final class Scene {
   }
 
   /** Answers a question on the history's thread, where the checker may be read. */
-  public <T> T ask(Supplier<T> question) {
-    return run.loop().ask(question);
+  public <T> T callOnHistoryThread(Supplier<T> question) {
+    return run.loop().callAndWait(question);
   }
 
   /**
@@ -86,7 +86,7 @@ public final class Scene {
   }
 
   /** Hands an inspection of the whole network to the checker. */
-  public void inspected(String check, boolean ok, String detail) {
+  public void recordInspection(String check, boolean ok, String detail) {
     driver.record(new Event.Inspected("", check, ok, detail));
   }
 }

@@ -26,21 +26,22 @@ record Sentries(RunContext run) {
 
   /** Configures a home if it is a sentry's or a private validator's, and returns whether it is. */
   boolean configure(String node, Stage stage) {
-    for (String validator : validators()) {
+    for (String validator : privateValidators()) {
       if (validator.equals(node)) {
         for (String machine : stage.deployment().machinesOf(node, stage.committee())) {
-          set(
+          writeSetting(
               machine,
               "adn.p2p.sentries",
-              of(node).stream().map(one -> nodeKey(one) + "@" + address(one)).toList());
+              sentriesOf(node).stream().map(one -> nodeKey(one) + "@" + address(one)).toList());
         }
         return true;
       }
-      if (of(validator).contains(node)) {
-        set(node, "adn.p2p.guarded-peers", machines(validator).map(this::nodeKey).toList());
-        if (stays(validator, stage)) {
+      if (sentriesOf(validator).contains(node)) {
+        writeSetting(
+            node, "adn.p2p.guarded-peers", machines(validator).map(this::nodeKey).toList());
+        if (staysOnOldChains(validator, stage)) {
           NodeHome sentry = run.homes().node(node);
-          run.homes().pin(sentry, run.homes().pins(stage.place(validator)));
+          run.homes().copyPins(sentry, run.homes().pinFile(stage.place(validator)));
           String network = stage.network(stage.place(validator)).label();
           run.terminal()
               .configure(
@@ -55,7 +56,7 @@ record Sentries(RunContext run) {
     return false;
   }
 
-  private static boolean stays(String validator, Stage stage) {
+  private static boolean staysOnOldChains(String validator, Stage stage) {
     return stage.stayers().contains(validator)
         || (stage.committee().members().contains(validator)
             && stage.proposed().filter(one -> !one.yes().contains(validator)).isPresent());
@@ -65,14 +66,14 @@ record Sentries(RunContext run) {
    * Keeps sentries on the old chains while their validator has not voted Yes on the proposed
    * upgrade, and releases them if that upgrade fails.
    */
-  void holdBack(OperatorDriver driver) {
+  void updateUpgradeHolds(OperatorDriver driver) {
     Stage stage = driver.stage();
     for (String validator : stage.deployment().sentries().keySet()) {
-      for (NodeHome sentry : of(validator).stream().map(run.homes()::node).toList()) {
+      for (NodeHome sentry : sentriesOf(validator).stream().map(run.homes()::node).toList()) {
         boolean isHeld =
-            ConfigLoader.peek(sentry.layout(), Map.of(), ConfigKeys.GENESIS_FOLLOW)
+            ConfigLoader.readOneOrDefault(sentry.layout(), Map.of(), ConfigKeys.GENESIS_FOLLOW)
                 == NodeConfig.Follow.CHAIN;
-        if (isHeld != stays(validator, stage)) {
+        if (isHeld != staysOnOldChains(validator, stage)) {
           configure(sentry.name(), stage);
           driver.restart(sentry);
         }
@@ -85,7 +86,7 @@ record Sentries(RunContext run) {
    * ones.
    */
   void replace(String validator, OperatorDriver driver) {
-    for (String name : of(validator)) {
+    for (String name : sentriesOf(validator)) {
       NodeHome sentry = run.homes().node(name);
       new Maintenance(run, driver, sentry).replaceHome();
       driver.restart(sentry);
@@ -96,17 +97,18 @@ record Sentries(RunContext run) {
    * Replaces the sentries of the validators that hand over. If mainnet needs such a validator, it
    * dials the others until its sentries work.
    */
-  void handOver(OperatorDriver driver) {
+  void replaceForMainnetHandover(OperatorDriver driver) {
     Stage stage = driver.stage();
     List<NodeHome> due =
         stage.deployment().sentries().keySet().stream()
             .filter(
                 validator ->
-                    of(validator).stream()
+                    sentriesOf(validator).stream()
                         .anyMatch(
                             sentry ->
                                 stage.network(stage.place(sentry)) == NetworkId.MAINNET
-                                    && run.homes().node(sentry).build() != NetworkId.MAINNET))
+                                    && run.homes().node(sentry).buildNetwork()
+                                        != NetworkId.MAINNET))
             .map(run.homes()::node)
             .toList();
     due.forEach(
@@ -114,47 +116,49 @@ record Sentries(RunContext run) {
             driver.await(
                 node.name(),
                 "the handover of " + node.name(),
-                () -> node.build() == NetworkId.MAINNET));
+                () -> node.buildNetwork() == NetworkId.MAINNET));
     due.forEach(node -> replace(node.name(), driver));
     List<String> open =
         stage.signing().stream()
-            .filter(node -> !validators().contains(node) && run.homes().roster().isHonest(node))
+            .filter(
+                node -> !privateValidators().contains(node) && run.homes().roster().isHonest(node))
             .toList();
     if (!stage.approves(open)
-        || !Quorum.agreement(open.size(), stage.committee().members().size())) {
-      due.forEach(node -> dial(node, stage.signing(), driver));
+        || !Quorum.isConsensusQuorum(open.size(), stage.committee().members().size())) {
+      due.forEach(node -> restartWithPeers(node, stage.signing(), driver));
       due.forEach(
           node ->
               driver.awaitWorking(
-                  of(node.name()).stream().filter(stage.running()::contains).toList()));
-      due.forEach(node -> dial(node, List.of(), driver));
+                  sentriesOf(node.name()).stream().filter(stage.running()::contains).toList()));
+      due.forEach(node -> restartWithPeers(node, List.of(), driver));
     }
   }
 
-  private void dial(NodeHome node, List<String> peers, OperatorDriver driver) {
-    set(
+  private void restartWithPeers(NodeHome node, List<String> peers, OperatorDriver driver) {
+    writeSetting(
         node.name(),
         "adn.p2p.peers",
         peers.stream().filter(peer -> !peer.equals(node.name())).map(this::address).toList());
     driver.restart(node);
   }
 
-  private Set<String> validators() {
+  private Set<String> privateValidators() {
     return run.scenario().deployment().sentries().keySet();
   }
 
-  private List<String> of(String validator) {
+  private List<String> sentriesOf(String validator) {
     return run.scenario().deployment().sentries().getOrDefault(validator, List.of());
   }
 
-  private void set(String node, String key, List<String> values) {
-    run.terminal().configure(run.homes().node(node).path(), List.of(key + "=" + Json.tree(values)));
+  private void writeSetting(String node, String key, List<String> values) {
+    run.terminal()
+        .configure(run.homes().node(node).path(), List.of(key + "=" + Json.toTree(values)));
   }
 
   /** Records the direct links of each private validator that responds. */
   void recordLinks(OperatorDriver driver) {
-    for (String validator : validators()) {
-      for (NodeHome machine : driver.responsive(validator)) {
+    for (String validator : privateValidators()) {
+      for (NodeHome machine : driver.responsiveMachines(validator)) {
         try {
           List<String> peers =
               machine.member().peerAddresses().stream()

@@ -66,12 +66,12 @@ final class Services implements AutoCloseable {
   }
 
   /** Does blocking work for the loop's thread, after all earlier such work. */
-  void inBackground(Runnable work) {
+  void runInBackground(Runnable work) {
     Optional<Thread> earlier = lastWork;
     lastWork =
         Optional.of(
             run.loop()
-                .inBackground(
+                .runInBackground(
                     "fault of a service",
                     () -> {
                       earlier.ifPresent(Uninterruptibles::joinUninterruptibly);
@@ -88,7 +88,7 @@ final class Services implements AutoCloseable {
     new TreeMap<>(clusters)
         .forEach(
             (node, cluster) -> {
-              cluster.reconnect();
+              cluster.reconnectDatabase();
               SharedJournal.export(run, node);
             });
   }
@@ -129,7 +129,7 @@ final class Services implements AutoCloseable {
   }
 
   /** Notes that a power cut has ended a node's archive, which comes back on the same ports. */
-  synchronized void archiveLostPower(String node) {
+  synchronized void onArchivePowerLoss(String node) {
     unpowered.add(node);
   }
 
@@ -154,7 +154,7 @@ final class Services implements AutoCloseable {
             .start(
                 run.processes(),
                 archive.name(),
-                run.log(archive.name()),
+                run.logFile(archive.name()),
                 "start --archive --home %s",
                 home);
     run.computers().plugIn(home, process);
@@ -173,13 +173,13 @@ final class Services implements AutoCloseable {
   private boolean hasFirstChains(String machine) {
     HomeLayout archive = run.homes().node(machine).layout().archive();
     GenesisPairId first = run.homes().pair(PairName.SOURCE);
-    return Files.exists(archive.genesis(first)) && !Files.exists(archive.dropped(first));
+    return Files.exists(archive.genesis(first)) && !Files.exists(archive.droppedMarker(first));
   }
 
   private static boolean isDropped(HomeLayout archive) {
     return new ChainPointer(new FileDisk(), archive)
         .read()
-        .map(archive::dropped)
+        .map(archive::droppedMarker)
         .filter(Files::exists)
         .isPresent();
   }
@@ -206,7 +206,10 @@ final class Services implements AutoCloseable {
     clusters.forEach(
         (node, cluster) ->
             run.processes()
-                .start(node + "-postgresql", cluster.keeper(), run.log(node + "-postgresql")));
+                .start(
+                    node + "-postgresql",
+                    cluster.databaseKeeperCommand(),
+                    run.logFile(node + "-postgresql")));
     clusters.clear();
     run.processes().leaveRunning();
   }

@@ -94,7 +94,7 @@ final class SetParametersOperation implements LifeOperation {
 
   @Override
   public boolean isSafe(Arguments given, SafetyMargin margin) {
-    return margin.elects();
+    return margin.canApprove();
   }
 
   @Override
@@ -116,7 +116,7 @@ final class SetParametersOperation implements LifeOperation {
   private static List<Arguments> outOfBounds(Stage now) {
     boolean hasVoted =
         now.forecast().past().stream()
-            .anyMatch(one -> one.asks(Request.NewParameters.class) || one.races());
+            .anyMatch(one -> one.hasRequest(Request.NewParameters.class) || one.races());
     return Stream.of(
             Map.entry("transfer-fee", 0L),
             Map.entry("new-account-fee", 0L),

@@ -45,7 +45,7 @@ public final class SharedJournal {
       }
       complaint = outcome.complaint();
     }
-    run.say("The shared journal of " + validator + " cannot be saved: " + complaint);
+    run.reportProgress("The shared journal of " + validator + " cannot be saved: " + complaint);
   }
 
   private static void save(RunContext run, String validator, String records) {
@@ -59,12 +59,15 @@ public final class SharedJournal {
     for (JsonNode line :
         records.lines().filter(one -> one.contains("node.seat-taken")).map(Json::parse).toList()) {
       Bytes payload = Bytes.of(HexFormat.of().parseHex(line.path("payload").asText()));
-      if (CODECS.read(line.path("manifest").asText(), payload) instanceof EventReading.Known known
+      if (CODECS.decode(line.path("manifest").asText(), payload) instanceof EventReading.Known known
           && known.event() instanceof NodeEvent.SeatTaken taken) {
-        long millis = run.loop().fromWall(line.path("time_millis").asLong());
+        long millis = run.loop().toRunMillis(line.path("time_millis").asLong());
         seats.add(
             new Claim.Seat(
-                millis, taken.machine(), true, JournalClaims.stable(run, taken.reason())));
+                millis,
+                taken.machine(),
+                true,
+                JournalClaims.normalizeForReplay(run, taken.reason())));
       }
     }
     run.record(new Event.JournalExported(validator, seats));

@@ -60,24 +60,24 @@ final class SignerHost {
   SignerHost(RunContext run, NodeHome validator) {
     this.run = run;
     this.validator = validator;
-    this.home = validator.beside("signer");
-    this.saved = validator.beside("signer-keys");
-    this.tokens = validator.beside("tokens");
+    this.home = validator.siblingPath("signer");
+    this.saved = validator.siblingPath("signer-keys");
+    this.tokens = validator.siblingPath("tokens");
     this.hasToken = run.scenario().deployment().tokens().contains(validator.name());
-    Terminal build = run.terminal().on(validator.build());
+    Terminal build = run.terminal().on(validator.buildNetwork());
     this.terminal = hasToken ? build.with("SOFTHSM2_CONF", tokens.resolve("softhsm2.conf")) : build;
     run.terminal().shell("mkdir -m 700 %s", saved);
     List<String> key = hasToken ? createToken() : List.of();
     terminal.adn(
         "signer init --home %s --network %s --from %s %s --yes",
-        home, validator.build(), validator.path(), key);
+        home, validator.buildNetwork(), validator.path(), key);
     run.terminal()
         .configure(
             validator.path(),
             List.of(
                 "adn.signer.link-key=\"" + linkKey() + "\"",
                 "adn.signer.host=127.0.0.1",
-                port(validator)));
+                portSetting(validator)));
     saveKeys();
   }
 
@@ -103,9 +103,9 @@ final class SignerHost {
         "--key",
         new TokenUri(
                 Map.of("token", Bytes.utf8(label), "object", Bytes.utf8("validator")),
-                SignerSetup.softHsm().orElseThrow(),
+                SignerSetup.findSoftHsm().orElseThrow(),
                 Optional.of(tokens.resolve("pin")))
-            .text());
+            .formatFull());
   }
 
   private void saveKeys() {
@@ -118,7 +118,7 @@ final class SignerHost {
   }
 
   /** Returns the setting with which a machine listens for this signer. */
-  String port(NodeHome machine) {
+  String portSetting(NodeHome machine) {
     return "adn.signer.port=" + portNumber(machine);
   }
 
@@ -143,7 +143,7 @@ final class SignerHost {
                 one ->
                     run.homes().node(one.getKey()).nodeKey().hex()
                         + "@127.0.0.1:"
-                        + route(one.getValue()))
+                        + portToDial(one.getValue()))
             .collect(Collectors.joining(","));
     restart();
   }
@@ -155,7 +155,7 @@ final class SignerHost {
           terminal.start(
               run.processes(),
               name(),
-              run.log(name()),
+              run.logFile(name()),
               "signer serve --home %s --node %s",
               home,
               nodes);
@@ -163,7 +163,7 @@ final class SignerHost {
     }
   }
 
-  private int route(int port) {
+  private int portToDial(int port) {
     Duration distance = run.scenario().network().signers().distance();
     boolean isDirect =
         distance.equals(Scenario.Signers.NONE.distance())
@@ -174,11 +174,13 @@ final class SignerHost {
         : relays.computeIfAbsent(port, any -> Relay.delaying(port, distance)).port();
   }
 
-  synchronized void cut() {
+  synchronized void cutLinks() {
     relays.values().forEach(Relay::cut);
   }
 
-  /** Ends a {@link #cut}. The old connections close, so nothing that they held back arrives. */
+  /**
+   * Ends a {@link #cutLinks}. The old connections close, so nothing that they held back arrives.
+   */
   synchronized void reconnect() {
     relays.forEach((port, relay) -> relay.redirect(port));
     relays.values().forEach(Relay::heal);

@@ -31,25 +31,25 @@ final class SlowStarters {
         .forEach(rule -> waiting.put(rule.id(), rule));
   }
 
-  void follow(Event event) {
+  void onEvent(Event event) {
     if (event instanceof Event.RuleStarted e) {
-      Optional.ofNullable(waiting.remove(e.rule())).ifPresent(this::hold);
+      Optional.ofNullable(waiting.remove(e.rule())).ifPresent(this::holdChain);
     } else if (event instanceof Event.RuleFired e) {
-      release(e.rule());
+      releaseChain(e.rule());
     } else if (event instanceof Event.DefenceTested e) {
-      release(e.rule());
+      releaseChain(e.rule());
     } else if (event instanceof Event.RuleEnded e) {
-      release(e.rule());
+      releaseChain(e.rule());
     }
   }
 
-  private void hold(Rule rule) {
-    ChainName chain = rule.window().counted();
+  private void holdChain(Rule rule) {
+    ChainName chain = rule.window().heightChain();
     barrier.hold(reason(rule.id()), new HeightBarrier.AtHeight(chain, schedule.height(chain) - 1));
-    run.loop().after(PATIENCE_MILLIS, () -> release(rule.id()));
+    run.loop().schedule(PATIENCE_MILLIS, () -> releaseChain(rule.id()));
   }
 
-  private void release(String rule) {
+  private void releaseChain(String rule) {
     barrier.release(reason(rule));
   }
 

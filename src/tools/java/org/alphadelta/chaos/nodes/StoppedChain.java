@@ -42,7 +42,7 @@ record StoppedChain(ChainName chain, long height, Optional<OwnMessage> lastSigne
     if (original.isEmpty()) {
       return Optional.empty();
     }
-    Path copy = homes.scratch(node.name() + ".blocks");
+    Path copy = homes.scratchDirectory(node.name() + ".blocks");
     Directories.copy(original.get(), copy);
     try (LevelBlockStore store = LevelBlockStore.open(copy)) {
       long height = Math.min(from - 1, store.height());
@@ -78,7 +78,7 @@ record StoppedChain(ChainName chain, long height, Optional<OwnMessage> lastSigne
     if (!Files.isDirectory(node.layout().signing()) || !homes.ownsSigningState(node.name())) {
       return Optional.empty();
     }
-    HomeLayout copy = new HomeLayout(homes.scratch(node.name() + ".signing"));
+    HomeLayout copy = new HomeLayout(homes.scratchDirectory(node.name() + ".signing"));
     Directories.copy(node.layout().signing(), copy.signing());
     FileSignState state =
         new FileSignState(

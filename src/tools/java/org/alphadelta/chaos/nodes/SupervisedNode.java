@@ -50,7 +50,7 @@ final class SupervisedNode {
 
   /** Explains an exit that the run has not ordered, and may hold the node down. */
   interface Coroner {
-    StopCause explain(SupervisedNode node, int exitCode);
+    StopCause onUnexpectedExit(SupervisedNode node, int exitCode);
   }
 
   private final RunContext run;
@@ -137,7 +137,7 @@ final class SupervisedNode {
   }
 
   /** Returns the number of processes that were started. */
-  int starts() {
+  int startCount() {
     return starts;
   }
 
@@ -154,32 +154,32 @@ final class SupervisedNode {
   /** Ends a hold, and starts the node unless another hold remains. */
   void release(String reason) {
     heldDownBy.remove(reason);
-    proceed();
+    prepareStartIfDue();
   }
 
   /** Sends SIGKILL, if the node runs. It starts again at once unless something holds it down. */
   void kill() {
-    order(StopCause.KILLED, Process::destroyForcibly);
+    signalProcess(StopCause.KILLED, Process::destroyForcibly);
   }
 
   /** Like {@link #kill}. A start that is being prepared reads the disk again. */
   void losePower() {
-    order(StopCause.POWER_LOSS, Process::destroyForcibly);
+    signalProcess(StopCause.POWER_LOSS, Process::destroyForcibly);
     if (state == State.PREPARING) {
-      whenDown(() -> {});
+      runWhenDown(() -> {});
     }
   }
 
   /** Sends SIGTERM. A node that is still starting is killed, so it writes no class-data archive. */
   void stop() {
     List.copyOf(frozenBy).forEach(this::thaw);
-    order(StopCause.PLANNED, isUp() ? Process::destroy : Process::destroyForcibly);
+    signalProcess(StopCause.PLANNED, isUp() ? Process::destroy : Process::destroyForcibly);
   }
 
-  private void order(StopCause cause, Consumer<Process> signal) {
+  private void signalProcess(StopCause cause, Consumer<Process> signal) {
     if (isRunning()) {
       orderedCause = cause;
-      enter(State.DYING);
+      enterState(State.DYING);
     }
     process.ifPresent(
         running ->
@@ -238,44 +238,45 @@ final class SupervisedNode {
   }
 
   /** Changes the node's files on another thread, as soon as no process of the node runs. */
-  void whenDown(Runnable work) {
+  void runWhenDown(Runnable work) {
     diskWork.add(work);
-    proceed();
+    prepareStartIfDue();
   }
 
   /** Reports that the process has begun a handshake, which it does only with open chains. */
-  void greets() {
+  void onResponsive() {
     if (state == State.STARTING) {
-      enter(State.UP);
-      onDisk.forEach(stored -> record.opened(stored.chain(), stored.height(), stored.lastSigned()));
+      enterState(State.UP);
+      onDisk.forEach(
+          stored -> record.onChainOpened(stored.chain(), stored.height(), stored.lastSigned()));
       if (starts > 1) {
-        run.say(home.name() + " is up again");
+        run.reportProgress(home.name() + " is up again");
       }
     }
   }
 
-  void signs(ChainName chain, Position position) {
+  void onSigned(ChainName chain, Position position) {
     lastSigned.merge(chain, position, Comparators::max);
     long height = position.height() - (position.step() == SigningStep.PRECOMMIT ? 0 : 1);
-    watcher.ifPresent(current -> current.expect(chain, height));
+    watcher.ifPresent(current -> current.expectBlock(chain, height));
   }
 
-  private void proceed() {
+  private void prepareStartIfDue() {
     if (state != State.DOWN || (diskWork.isEmpty() && !heldDownBy.isEmpty())) {
       return;
     }
-    enter(State.PREPARING);
+    enterState(State.PREPARING);
     List<Runnable> work = List.copyOf(diskWork);
     diskWork.clear();
     Map<ChainName, Long> from = record.heights();
     from.replaceAll((chain, height) -> height + 1);
     run.loop()
-        .inBackground(
+        .runInBackground(
             "disk of " + home.name(),
             () -> {
               work.forEach(Runnable::run);
               List<StoppedChain> chains = readDisk(from);
-              run.loop().execute(() -> prepared(chains));
+              run.loop().execute(() -> onDiskPrepared(chains));
             });
   }
 
@@ -283,7 +284,7 @@ final class SupervisedNode {
    * Reads all blocks from the stopped node's disk, and records those that are new or differ. The
    * chains are recorded as opened, so that the checker sees what a restart would find.
    */
-  void audit() {
+  void auditDisk() {
     Map<ChainName, Long> from = record.heights();
     from.replaceAll((chain, height) -> 1L);
     List<StoppedChain> found = readDisk(from);
@@ -291,19 +292,20 @@ final class SupervisedNode {
         .execute(
             () -> {
               found.forEach(
-                  stored -> record.opened(stored.chain(), stored.height(), stored.lastSigned()));
-              from.keySet().forEach(lost -> record.opened(lost, 0, Optional.empty()));
+                  stored ->
+                      record.onChainOpened(stored.chain(), stored.height(), stored.lastSigned()));
+              from.keySet().forEach(lost -> record.onChainOpened(lost, 0, Optional.empty()));
             });
   }
 
   /** Stops following the node, because the run is over. */
-  void abandon() {
+  void stopWatching() {
     watcher.ifPresent(NodeWatcher::close);
     home.member().node().shutdown();
   }
 
-  String logTail() {
-    return launcher.logTail(home);
+  String readExitReason() {
+    return launcher.readExitReason(home);
   }
 
   /** Reads these chains from the node's disk, and records their blocks from these heights on. */
@@ -316,15 +318,15 @@ final class SupervisedNode {
                     home,
                     chain,
                     height,
-                    block -> run.loop().execute(() -> record.stored(chain, block)))
+                    block -> run.loop().execute(() -> record.onBlockStored(chain, block)))
                 .ifPresent(chains::add));
     return chains;
   }
 
-  private void prepared(List<StoppedChain> chains) {
+  private void onDiskPrepared(List<StoppedChain> chains) {
     if (!heldDownBy.isEmpty() || !diskWork.isEmpty()) {
-      enter(State.DOWN);
-      proceed();
+      enterState(State.DOWN);
+      prepareStartIfDue();
       return;
     }
     onDisk = chains;
@@ -333,15 +335,15 @@ final class SupervisedNode {
     Process started = launcher.start(home);
     run.computers().plugIn(home.path(), started);
     process = Optional.of(started);
-    enter(State.STARTING);
+    enterState(State.STARTING);
     if (isFrozen()) {
       run.processes().freeze(started, true);
     }
     if (!suspendedBy.isEmpty()) {
       simulated().ifPresent(SimulatedProcess::suspend);
     }
-    var unused = started.onExit().thenRun(() -> run.loop().execute(() -> exited(started)));
-    watcher = Optional.of(new NodeWatcher(run, home, record, this::greets));
+    var unused = started.onExit().thenRun(() -> run.loop().execute(() -> onExited(started)));
+    watcher = Optional.of(new NodeWatcher(run, home, record, this::onResponsive));
     watcher.get().start(chains);
     run.record(new Event.NodeStarted(home.name()));
   }
@@ -356,7 +358,7 @@ final class SupervisedNode {
     }
   }
 
-  private void exited(Process ended) {
+  private void onExited(Process ended) {
     boolean ordered = state == State.DYING;
     if (!ordered) {
       awaitSignal(ended.exitValue());
@@ -364,11 +366,11 @@ final class SupervisedNode {
     recordFreezes();
     process = Optional.empty();
     watcher.ifPresent(NodeWatcher::close);
-    record.stopped();
-    enter(State.DYING);
-    StopCause cause = ordered ? orderedCause : explain(ended.exitValue());
+    record.onStopped();
+    enterState(State.DYING);
+    StopCause cause = ordered ? orderedCause : determineStopCause(ended.exitValue());
     expectedExit = OptionalInt.empty();
-    String detail = "exit code " + ended.exitValue() + (ordered ? "" : ": " + logTail());
+    String detail = "exit code " + ended.exitValue() + (ordered ? "" : ": " + readExitReason());
     run.record(new Event.NodeStopped(home.name(), cause, detail));
     if (ended instanceof SimulatedProcess counted) {
       run.record(
@@ -376,22 +378,22 @@ final class SupervisedNode {
               home.name(), counted.peerBytesSent(), counted.peerBytesReceived()));
     }
     if (!home.node().byzantine()) {
-      journal.readHome();
+      journal.recordHomeClaims();
     }
     if (!ordered && cause != StopCause.PLANNED) {
-      run.say(home.name() + " has stopped with " + detail);
+      run.reportProgress(home.name() + " has stopped with " + detail);
     }
-    enter(State.DOWN);
-    proceed();
+    enterState(State.DOWN);
+    prepareStartIfDue();
   }
 
-  private StopCause explain(int exitCode) {
+  private StopCause determineStopCause(int exitCode) {
     return expectedExit.equals(OptionalInt.of(exitCode))
         ? StopCause.PLANNED
-        : coroner.explain(this, exitCode);
+        : coroner.onUnexpectedExit(this, exitCode);
   }
 
-  private void enter(State next) {
+  private void enterState(State next) {
     recordFreezes();
     state = next;
     sinceMillis = run.loop().nowMillis();

@@ -84,7 +84,7 @@ final class Supervisor implements AutoCloseable {
     if (Simulation.isActive()) {
       run.subscribe(new TallyReader(run)::onEvent);
     }
-    run.subscribe(new SlowStarters(run, barrier, plan.schedule())::follow);
+    run.subscribe(new SlowStarters(run, barrier, plan.schedule())::onEvent);
   }
 
   Link.Listener traffic() {
@@ -93,7 +93,7 @@ final class Supervisor implements AutoCloseable {
 
   /** Runs the scenario to its end, or until {@code stop} becomes true. */
   void run(BooleanSupplier stop) throws InterruptedException {
-    narrator.prepared(scene);
+    narrator.onHomesPrepared(scene);
 
     run.record(
         new Event.RunStarted(Simulation.isActive() ? Mode.SIM : Mode.REAL, run.homes().roster()));
@@ -104,7 +104,7 @@ final class Supervisor implements AutoCloseable {
     if (stop.getAsBoolean()) {
       endScenario();
     } else {
-      play(stop);
+      runScenario(stop);
     }
     EndCause cause = end.orElseThrow();
     traffic.end();
@@ -112,11 +112,11 @@ final class Supervisor implements AutoCloseable {
     List<Thread> readers =
         nodes.all().stream()
             .filter(node -> node.isUp() && !node.isFrozen() && !node.home().node().byzantine())
-            .map(clients::readBalances)
+            .map(clients::startBalanceReader)
             .toList();
     loop.runUntil(JOURNAL_LAG, () -> false);
     loop.runUntil(STOP_PATIENCE, () -> readers.stream().noneMatch(Thread::isAlive));
-    narrate(narrator::ending);
+    narrate(narrator::onRunEnding);
     loop.stopClock();
     NodeFiles files = new NodeFiles(run, driver);
     if (narrator.keepsNetwork()) {
@@ -128,8 +128,8 @@ final class Supervisor implements AutoCloseable {
       files.verifyBackups();
     }
     if (cause == EndCause.FINISHED && run.scenario().isLife()) {
-      files.readHomes();
-      narrate(narrator::finished);
+      files.verifyHomes();
+      narrate(narrator::onRunFinished);
     }
     driver.services().exportJournals();
     run.record(new Event.RunEnded(cause));
@@ -140,12 +140,12 @@ final class Supervisor implements AutoCloseable {
         end.orElse(run.history().isInterrupted() ? EndCause.INTERRUPTED : EndCause.VIOLATION);
     end = Optional.of(cause);
     run.record(new Event.ShutdownStarted(cause));
-    run.logbook().end();
+    run.logbook().onScenarioEnded();
   }
 
   private void narrate(Consumer<Scene> part) throws InterruptedException {
     AtomicBoolean told = new AtomicBoolean();
-    loop.inBackground(
+    loop.runInBackground(
         "narrator",
         () -> {
           part.accept(scene);
@@ -154,19 +154,19 @@ final class Supervisor implements AutoCloseable {
     loop.runUntil(told::get);
   }
 
-  private void play(BooleanSupplier stop) throws InterruptedException {
+  private void runScenario(BooleanSupplier stop) throws InterruptedException {
     try (clients) {
       loop.startClock();
-      narrator.started(scene);
+      narrator.onRunStarted(scene);
       run.logbook().log(MergedLog.CLOCK_STARTED);
       plan.begin(() -> waitedMillis);
 
       traffic.begin();
       overload.measure();
-      clients.begin();
+      clients.sendPeriodically();
       nodes.clusters().begin();
       tick();
-      Thread operators = loop.inBackground(Logbook.OPERATORS, this::operate);
+      Thread operators = loop.runInBackground(Logbook.OPERATORS, this::runLife);
       try {
         loop.runUntil(() -> end.isPresent() || stop.getAsBoolean());
         endScenario();
@@ -178,10 +178,13 @@ final class Supervisor implements AutoCloseable {
     }
   }
 
-  private void operate() {
+  private void runLife() {
     try {
       if (run.scenario().isLife()) {
-        loop.execute(life.live(plan::calm) ? () -> isFinishing = true : () -> hasGivenUp = true);
+        loop.execute(
+            life.runOperations(plan::beginCalm)
+                ? () -> isFinishing = true
+                : () -> hasGivenUp = true);
       }
     } catch (CancellationException runIsOver) {
       // A violation, the time limit or the user has ended the life.
@@ -190,7 +193,7 @@ final class Supervisor implements AutoCloseable {
 
   private void startNodes(BooleanSupplier cancelled) throws InterruptedException {
     List<SupervisedNode> first =
-        nodes.all().stream().filter(node -> run.homes().isFirst(node.home().name())).toList();
+        nodes.all().stream().filter(node -> run.homes().startsWithRun(node.home().name())).toList();
 
     first.forEach(node -> node.release(Nodes.UNBORN));
     loop.runUntil(
@@ -206,9 +209,10 @@ final class Supervisor implements AutoCloseable {
         String name = node.home().name();
         // A simulated machine is never too slow, and has no port in use.
         if (!Simulation.isActive() || node.home().node().byzantine()) {
-          throw new OperatorError(ExitCode.CANNOT_TELL, name + " did not start: " + node.logTail());
+          throw new OperatorError(
+              ExitCode.CANNOT_TELL, name + " did not start: " + node.readExitReason());
         }
-        run.record(new Event.StartTimedOut(name, run.relative(node.logTail())));
+        run.record(new Event.StartTimedOut(name, run.relativizePaths(node.readExitReason())));
       }
     }
   }
@@ -240,12 +244,12 @@ final class Supervisor implements AutoCloseable {
     if (starting
         || run.scenario().rules().stream()
             .anyMatch(rule -> rule.duration().isPresent() && plan.schedule().isOn(rule))) {
-      driver.excuse();
+      driver.resetDeadline();
     }
     if (Simulation.isActive()
         && !starting
         && run.scenario().rules().stream().noneMatch(this::needsTime)) {
-      clients.hurry(driver.stage().pair(), driver.awaitedHeights());
+      clients.hurryChains(driver.stage().pair(), driver.awaitedHeights());
     }
     if (ticks++ % TICKS_PER_ARCHIVE_CHECK == 0) {
       nodes.all().stream()
@@ -255,13 +259,13 @@ final class Supervisor implements AutoCloseable {
     isFinishing = isFinishing || (!run.scenario().isLife() && finishLine.isReached());
     boolean hasTime = now - waitedMillis < run.scenario().end().atMost().toMillis();
     if (isFinishing) {
-      if (clients.finish() && !(hasTime && run.facts().liveness().awaitsDebts())) {
+      if (clients.tryFinish() && !(hasTime && run.facts().liveness().awaitsDebts())) {
         end = Optional.of(EndCause.FINISHED);
       }
     } else if (!hasTime || (hasGivenUp && !run.facts().liveness().awaitsDebts())) {
       end = Optional.of(EndCause.TIME_LIMIT);
     }
-    loop.after(TICK_MILLIS, this::tick);
+    loop.schedule(TICK_MILLIS, this::tick);
   }
 
   private void stopNodes() throws InterruptedException {
@@ -279,19 +283,19 @@ final class Supervisor implements AutoCloseable {
         .filter(node -> node.isDown() && !node.home().node().byzantine())
         .filter(
             node -> Files.exists(node.home().layout().config())) // else an operation was cut short
-        .forEach(SupervisedNode::audit);
+        .forEach(SupervisedNode::auditDisk);
     run.scenario()
         .network()
         .clustered()
-        .forEach(node -> driver.services().cluster(node).readJournal());
+        .forEach(node -> driver.services().cluster(node).recordJournal());
     AtomicBoolean recorded = new AtomicBoolean();
     loop.execute(() -> recorded.set(true));
     loop.runUntil(recorded::get);
-    Directories.delete(run.homes().scratch(""));
+    Directories.delete(run.homes().scratchDirectory(""));
   }
 
   @Override
   public void close() {
-    nodes.all().forEach(SupervisedNode::abandon);
+    nodes.all().forEach(SupervisedNode::stopWatching);
   }
 }

@@ -35,38 +35,38 @@ record SwapFailover(Operator operator, String node) {
           "'fails-over' needs a cluster that moves in the first upgrade, which must not be a handover.");
     }
     NodeHome voter = first.node();
-    driver().seat(voter);
+    driver().moveSeatTo(voter);
     driver().kill(voter);
     long height = driver().chains().height(ChainName.of(driver().stage().pair(), ChainKind.ALPHA));
     operator.check(
         node,
         "cluster.killed.voted",
-        height < operator.governance().activation(),
+        height < operator.governance().activationHeight(),
         voter.name()
             + " was killed at Alpha height "
             + height
             + ", with the activation at "
-            + operator.governance().activation());
+            + operator.governance().activationHeight());
 
-    NodeHome swapper = holder();
-    operator.governance().approach(SLOW_BLOCKS);
+    NodeHome swapper = awaitSeatHolder();
+    operator.governance().approachActivation(SLOW_BLOCKS);
     killWhileSwapping(swapper);
     operator.clients().pauseAlpha(false);
-    awaitSignatures("cluster.signs", holder());
+    awaitSignatures("cluster.signs", awaitSeatHolder());
 
     driver().start(swapper);
     first.rebuild();
     awaitSignatures("cluster.signs.replaced", voter);
-    driver().seat(swapper);
+    driver().moveSeatTo(swapper);
     awaitSignatures("cluster.signs.returned", swapper);
   }
 
-  private NodeHome holder() {
+  private NodeHome awaitSeatHolder() {
     driver()
         .await(
             "a machine of " + node + " to take the seat",
-            () -> Cluster.holdsSeat(driver().holder(node)));
-    return driver().holder(node);
+            () -> Cluster.holdsSeat(driver().seatHolder(node)));
+    return driver().seatHolder(node);
   }
 
   private void killWhileSwapping(NodeHome machine) {
@@ -99,7 +99,7 @@ record SwapFailover(Operator operator, String node) {
             driver()
                 .await(
                     machine.name() + " to sign " + chain.words(),
-                    () -> driver().chains().signed(chain, node) > height + 1));
+                    () -> driver().chains().lastSignedHeight(chain, node) > height + 1));
     operator.check(
         node,
         check,

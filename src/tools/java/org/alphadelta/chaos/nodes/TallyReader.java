@@ -36,7 +36,8 @@ final class TallyReader {
           .flatMap(signed -> findProposal(signed.transaction().payload()).stream())
           .distinct()
           .forEach(
-              id -> run.loop().inBackground("tally of " + node, () -> readTally(node, chain, id)));
+              id ->
+                  run.loop().runInBackground("tally of " + node, () -> readTally(node, chain, id)));
     }
   }
 

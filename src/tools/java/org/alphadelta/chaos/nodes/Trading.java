@@ -78,28 +78,28 @@ final class Trading implements AutoCloseable {
     return keepers;
   }
 
-  boolean lags(String node) {
+  boolean isLagging(String node) {
     return lagging.contains(node);
   }
 
-  void lag(String node) {
+  void startLag(String node) {
     if (lagging.add(node)) {
       driver.awaitWorking(List.of(node));
-      driver.tell(run.homes().node(node), process -> process.cutOff(true));
+      driver.actOnProcess(run.homes().node(node), process -> process.cutOff(true));
     }
   }
 
   /** Gives a node its peers back if it lags. */
   void reconnect(String node) {
     if (lagging.remove(node)) {
-      driver.tell(run.homes().node(node), process -> process.cutOff(false));
+      driver.actOnProcess(run.homes().node(node), process -> process.cutOff(false));
     }
   }
 
   /** Closes all business before a restart, as its runbook says. */
-  void closeBusiness() {
+  void finishBeforeRelaunch() {
     if (!jobs.isEmpty() || !lagging.isEmpty()) {
-      conclude();
+      tryFinishAndReconcile();
     }
   }
 
@@ -110,26 +110,27 @@ final class Trading implements AutoCloseable {
   void pay(String node, int number) {
 
     paySteadily();
-    PairName pair = driver.place(node);
+    PairName pair = driver.pairOf(node);
     boolean isPatient =
         pair == driver.stage().pair()
             && run.homes().roster().isHonest(node)
             && !run.homes().isPruned(node);
     // A lagging node may still run older chains.
-    PairName first = lags(node) ? PairName.SOURCE : pair;
-    BooleanSupplier isOwed = () -> !lags(node) && keepers.since(first).contains(node);
+    PairName first = isLagging(node) ? PairName.SOURCE : pair;
+    BooleanSupplier isOwed =
+        () -> !isLagging(node) && keepers.nodesWithBlocksSince(first).contains(node);
     Map<Job, StringWriter> commands = new LinkedHashMap<>();
-    for (Bill bill : bills(number)) {
+    for (Bill bill : createBills(number)) {
       StringWriter err = new StringWriter();
       commands.put(
-          start(() -> cashier.pay(bill, node, isPatient ? PATIENT : BRIEF, err), isOwed), err);
+          startJob(() -> cashier.pay(bill, node, isPatient ? PATIENT : BRIEF, err), isOwed), err);
     }
     if (driver.stage().stayers().contains(node)
         && run.homes().roster().isHonest(node)
         && driver.canDecide(pair, "")) {
       Stream.of(ChainKind.values()).forEach(kind -> cashier.payAfterSplit(node, kind));
     }
-    await("a payment through " + node, commands.keySet());
+    awaitOwedJobs("a payment through " + node, commands.keySet());
     Waiting.until(
         GRACE,
         () ->
@@ -137,13 +138,13 @@ final class Trading implements AutoCloseable {
                 .allMatch(
                     one ->
                         one.getKey().isOver()
-                            || (lags(node)
+                            || (isLagging(node)
                                 && one.getValue().toString().contains("sent transaction"))));
     Stream.of(ChainName.values())
         .forEach(chain -> driver.awaitHeight(chain, cashier.paidUpTo(chain)));
   }
 
-  private List<Bill> bills(int number) {
+  private List<Bill> createBills(int number) {
     List<Bill> bills = new ArrayList<>();
     keyed.stream()
         .findFirst()
@@ -166,10 +167,10 @@ final class Trading implements AutoCloseable {
 
   private void paySteadily() {
     Iterator<ChainKind> chains = Iterables.cycle(ChainKind.values()).iterator();
-    repeat(
+    startRepeating(
         Trader.STEADY,
         () ->
-            keepers.current().stream()
+            keepers.currentNodes().stream()
                 .filter(driver::isMember)
                 .findFirst()
                 .ifPresent(
@@ -182,56 +183,56 @@ final class Trading implements AutoCloseable {
   }
 
   /** Returns when the exchange has read its feed once, and has begun its withdrawals. */
-  void exchange(String node, int number) {
-    exchange.use(node);
-    driver.await("the exchange's feed", () -> exchange.open() || !lagging.isEmpty());
-    repeat(Trader.EXCHANGE, exchange::creditDeposits);
+  void startExchange(String node, int number) {
+    exchange.preferNode(node);
+    driver.await("the exchange's feed", () -> exchange.tryOpenFeed() || !lagging.isEmpty());
+    startRepeating(Trader.EXCHANGE, exchange::creditDeposits);
     String key = "withdrawal-" + number;
-    PairName pinned = keepers.pinned(driver.place(node));
-    BooleanSupplier isOwed = () -> !keepers.since(pinned).isEmpty();
-    start(() -> exchange.withdraw(ChainKind.ALPHA, CREDITS, key + "a", this::pause), isOwed);
-    start(() -> exchange.withdraw(ChainKind.DELTA, CREDITS, key + "b", this::pause), isOwed);
-    start(
+    PairName pinned = keepers.pinnedPair(driver.pairOf(node));
+    BooleanSupplier isOwed = () -> !keepers.nodesWithBlocksSince(pinned).isEmpty();
+    startJob(() -> exchange.withdraw(ChainKind.ALPHA, CREDITS, key + "a", this::pause), isOwed);
+    startJob(() -> exchange.withdraw(ChainKind.DELTA, CREDITS, key + "b", this::pause), isOwed);
+    startJob(
         () -> exchange.withdraw(ChainKind.ALPHA, Cashier.TOO_MUCH, key + "c", this::pause), isOwed);
   }
 
   void settle() {
-    if (!conclude()) {
+    if (!tryFinishAndReconcile()) {
       throw NotDone.stalled();
     }
   }
 
   /** Ends all business, and returns whether the chains have worked, so that it is reconciled. */
-  private boolean conclude() {
+  private boolean tryFinishAndReconcile() {
     lagging.stream().sorted().toList().forEach(this::reconnect);
     repeating.clear();
-    if (keepers.current().isEmpty()) {
-      abandon();
-      exchange.giveUp();
+    if (keepers.currentNodes().isEmpty()) {
+      interruptJobs();
+      exchange.recordUnreconciled();
       return false;
     }
-    await("the end of all payments", jobs);
+    awaitOwedJobs("the end of all payments", jobs);
     Waiting.until(GRACE, () -> jobs.stream().allMatch(Job::isOver));
-    abandon();
-    driver.await("the exchange's reconciliation", exchange::reconcile);
+    interruptJobs();
+    driver.await("the exchange's reconciliation", exchange::tryReconcile);
     return true;
   }
 
-  private void await(String what, Collection<Job> some) {
+  private void awaitOwedJobs(String what, Collection<Job> some) {
     some.forEach(job -> driver.await(what, () -> job.isOver() || !job.isOwed().getAsBoolean()));
   }
 
   /** Interrupts the remaining commands, as a user would. Each may still pay, but only once. */
-  private void abandon() {
+  private void interruptJobs() {
     List<Job> left = List.copyOf(jobs);
     close();
     Waiting.until(GRACE, () -> left.stream().allMatch(Job::isOver));
   }
 
   /** Repeats a trader's step until {@link #settle}, unless that is being done already. */
-  private void repeat(Trader trader, Runnable step) {
+  private void startRepeating(Trader trader, Runnable step) {
     if (repeating.add(trader)) {
-      start(
+      startJob(
           () -> {
             while (pause() && repeating.contains(trader)) {
               step.run();
@@ -247,8 +248,8 @@ final class Trading implements AutoCloseable {
     return jobs.stream().anyMatch(job -> job.thread().equals(Thread.currentThread()));
   }
 
-  private Job start(Runnable work, BooleanSupplier isOwed) {
-    jobs.add(new Job(run.loop().inBackground("trader", work), isOwed));
+  private Job startJob(Runnable work, BooleanSupplier isOwed) {
+    jobs.add(new Job(run.loop().runInBackground("trader", work), isOwed));
     return jobs.getLast();
   }
 

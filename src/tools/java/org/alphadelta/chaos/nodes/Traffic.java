@@ -70,61 +70,61 @@ final class Traffic implements Link.Listener {
   }
 
   @Override
-  public void read(Link link, Link.Frame frame) {
+  public void onFrame(Link link, Link.Frame frame) {
     WireMessage message = frame.message().orElse(null);
     if (over) {
       link.release(frame);
     } else if (message instanceof TunnelMessage tunnel) {
-      carry(tunnel, link, frame);
+      onTunnelMessage(tunnel, link, frame);
     } else if (message instanceof PeerMessage.KeyProof
         || message instanceof PeerMessage.Recognition) {
-      pass(link, frame); // they complete the handshake
+      forwardUnrecorded(link, frame); // they complete the handshake
     } else if (message instanceof PeerMessage && !flowing && link.pair().isEmpty()) {
-      pass(link, frame); // a founder may poll its peers before it opens its chains
+      forwardUnrecorded(link, frame); // a founder may poll its peers before it opens its chains
     } else if (message instanceof PeerMessage && !flowing) {
-      early.add(() -> read(link, frame));
+      early.add(() -> onFrame(link, frame));
     } else if (message instanceof PeerMessage content) {
-      send(transmission(link, content), link, frame);
+      recordAndRoute(transmission(link, content), link, frame);
     } else if (message instanceof Hello hello) {
-      nodes.get(link.from()).greets();
-      headStart.pass(link, hello, () -> pass(link, frame));
+      nodes.get(link.from()).onResponsive();
+      headStart.deliverOrDelay(link, hello, () -> forwardUnrecorded(link, frame));
     } else {
-      pass(link, frame);
+      forwardUnrecorded(link, frame);
     }
   }
 
   private Transmission transmission(Link link, PeerMessage content) {
     PairName pair =
         link.pair()
-            .flatMap(id -> run.homes().chain(id.alpha()))
+            .flatMap(id -> run.homes().findChain(id.alpha()))
             .map(ChainName::pair)
             .orElse(PairName.SOURCE);
     return new Transmission(link.from(), link.to(), pair, content);
   }
 
-  private void carry(TunnelMessage message, Link link, Link.Frame frame) {
+  private void onTunnelMessage(TunnelMessage message, Link link, Link.Frame frame) {
     if (run.scenario().deployment().sentries().isEmpty()) {
       link.release(frame);
     } else if (message instanceof TunnelMessage.TunnelData
-        && plan.strikes(transmission(link, message))) {
-      send(transmission(link, message), link, frame);
+        && plan.mayAffect(transmission(link, message))) {
+      recordAndRoute(transmission(link, message), link, frame);
     } else {
       if (message instanceof TunnelMessage.TunnelOpen open
           && link.isOpen()
           && run.homes().roster().find(link.to()).orElseThrow().keys().contains(open.target())) {
         run.homes().relays().relayTunnel(link, open.id(), this);
       }
-      pass(link, frame);
+      forwardUnrecorded(link, frame);
     }
   }
 
-  private static void pass(Link link, Link.Frame frame) {
+  private static void forwardUnrecorded(Link link, Link.Frame frame) {
     link.write(frame);
     link.release(frame);
   }
 
-  private void send(Transmission message, Link link, Link.Frame frame) {
-    observe(message);
+  private void recordAndRoute(Transmission message, Link link, Link.Frame frame) {
+    trackSignedPosition(message);
     Event.MessageSent sent = new Event.MessageSent(count++, message);
     run.record(sent);
     if (message.message() instanceof PeerMessage.Goodbye goodbye
@@ -150,18 +150,20 @@ final class Traffic implements Link.Listener {
             link.release(frame);
           }
         };
-    route.delaysMillis().forEach(delay -> after(delay, () -> barrier.pass(message, delivery)));
+    route
+        .delaysMillis()
+        .forEach(delay -> runAfter(delay, () -> barrier.deliverOrHold(message, delivery)));
   }
 
   /** Learns from a node's own proposals and votes where it is, sooner than its blocks can tell. */
-  private void observe(Transmission message) {
+  private void trackSignedPosition(Transmission message) {
     Roster roster = run.homes().roster();
     Optional<Position> position = message.position().filter(at -> roster.isSigner(message));
     if (position.isPresent()) {
       ChainName chain = message.chain().orElseThrow();
-      nodes.get(message.from()).signs(chain, position.get());
+      nodes.get(message.from()).onSigned(chain, position.get());
       if (roster.isHonest(message.from())) {
-        plan.reached(chain, position.get().height());
+        plan.onHeightReached(chain, position.get().height());
       }
     }
   }
@@ -180,11 +182,11 @@ final class Traffic implements Link.Listener {
     }
   }
 
-  private void after(long millis, Runnable action) {
+  private void runAfter(long millis, Runnable action) {
     if (millis <= 0) {
       action.run();
     } else {
-      run.loop().after(millis, action);
+      run.loop().schedule(millis, action);
     }
   }
 }

@@ -73,24 +73,24 @@ final class TransferOperation implements LifeOperation {
   public void perform(Operator operator, Arguments given) {
     operator
         .driver()
-        .onChain(operator.stage().place(given.node()), () -> sendCredits(operator, given));
+        .runNeedingQuorum(operator.stage().place(given.node()), () -> sendCredits(operator, given));
   }
 
   private static void sendCredits(Operator operator, Arguments given) {
     OperatorDriver driver = operator.driver();
     String node = given.node();
-    NetworkId network = driver.stage().network(driver.place(node));
+    NetworkId network = driver.stage().network(driver.pairOf(node));
     Address from = new Address(network, operator.home(node).node().key());
     Address to =
         given
             .text("to")
             .map(name -> driver.addressOf(name, network))
             .orElse(new Address(network, Scene.payee(node)));
-    driver.send(
+    driver.sendUntilIncluded(
         node,
         Payload.TransferPublic.class,
         () ->
-            driver.ask(
+            driver.typeOrEndIfRefused(
                 node,
                 OperatorDriver.hasCode("insufficient-balance")
                     .or(any -> operator.home(node).node().part() == Roster.Part.JOINER),

@@ -42,8 +42,8 @@ final class TunnelEnd {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    Thread sender = Thread.startVirtualThread(this::toNode);
-    Thread.startVirtualThread(() -> fromNode(sender));
+    Thread sender = Thread.startVirtualThread(this::copyToNode);
+    Thread.startVirtualThread(() -> copyFromNode(sender));
   }
 
   Socket socket() {
@@ -63,7 +63,7 @@ final class TunnelEnd {
     receive(new TunnelClose(id, TunnelMessage.Cause.ENDED));
   }
 
-  private void fromNode(Thread sender) {
+  private void copyFromNode(Thread sender) {
     try (inner) {
       int uncredited = 0;
       while (received.take() instanceof TunnelData data) {
@@ -80,7 +80,7 @@ final class TunnelEnd {
     sender.interrupt();
   }
 
-  private void toNode() {
+  private void copyToNode() {
     byte[] buffer = new byte[TunnelData.MAX_BYTES];
     try {
       int length;

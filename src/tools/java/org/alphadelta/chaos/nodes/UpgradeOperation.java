@@ -31,6 +31,6 @@ final class UpgradeOperation extends ProposingOperation {
 
   @Override
   public void perform(Operator operator, Arguments given) {
-    operator.governance().upgrade(operator.operation());
+    operator.governance().proposeAndAwaitUpgrade(operator.operation());
   }
 }

@@ -60,7 +60,7 @@ final class WaitOperation implements LifeOperation {
   @Override
   public void perform(Operator operator, Arguments given) {
     OperatorDriver driver = operator.driver();
-    given.number("before-activation").ifPresent(operator.governance()::approach);
+    given.number("before-activation").ifPresent(operator.governance()::approachActivation);
     ChainName alpha = ChainName.of(driver.stage().pair(), ChainKind.ALPHA);
     driver.awaitHeight(
         alpha, driver.chains().height(alpha) + given.number("blocks").orElse(BLOCKS));

@@ -29,7 +29,7 @@ final class Element {
   }
 
   /** Appends text, and returns this element. */
-  Element text(Object text) {
+  Element addText(Object text) {
     children.add(escape(text.toString()));
     return this;
   }
@@ -47,22 +47,22 @@ final class Element {
   }
 
   /** Appends an SVG picture with a description for screen readers, and returns it. */
-  Element picture(String description) {
+  Element addPicture(String description) {
     return add("svg").with("role", "img").with("aria-label", description);
   }
 
   /** Gives an SVG shape the text that a browser shows under the pointer. */
-  void tip(String text) {
-    add("title").text(text);
+  void addTooltip(String text) {
+    add("title").addText(text);
   }
 
   /** Appends an SVG line, and returns it. */
-  Element line(String style, double x1, double y1, double x2, double y2) {
+  Element addLine(String style, double x1, double y1, double x2, double y2) {
     return add("line", style).with("x1", x1).with("y1", y1).with("x2", x2).with("y2", y2);
   }
 
   /** Appends an SVG rectangle that is at least one pixel wide, and returns it. */
-  Element box(String style, double left, double right, double top, double height) {
+  Element addBox(String style, double left, double right, double top, double height) {
     return add("rect", style)
         .with("x", left)
         .with("y", top)
@@ -71,13 +71,13 @@ final class Element {
   }
 
   /** Appends an SVG circle, and returns it. */
-  Element dot(String style, double x, double y, double radius) {
+  Element addDot(String style, double x, double y, double radius) {
     return add("circle", style).with("cx", x).with("cy", y).with("r", radius);
   }
 
   /** Appends an SVG text whose middle is at height {@code y}, and returns it. */
-  Element label(String style, double x, double y, Object text) {
-    return add("text", style).with("x", x).with("y", y + 4).text(text);
+  Element addLabel(String style, double x, double y, Object text) {
+    return add("text", style).with("x", x).with("y", y + 4).addText(text);
   }
 
   private static String escape(String text) {

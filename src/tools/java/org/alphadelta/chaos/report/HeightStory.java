@@ -96,7 +96,7 @@ final class HeightStory {
     for (Flight flight : messages.flights().filter(f -> f.copy.place().equals(place)).toList()) {
       sent.add(flight.copy);
       if (!delivered.contains(flight.copy)) {
-        join(broadcasts, flight.sentMillis, flight.copy, arrow(flight));
+        addToBroadcast(broadcasts, flight.sentMillis, flight.copy, toArrow(flight));
       }
       flight.deliveredMillis.ifPresent(millis -> delivered.add(flight.copy));
     }
@@ -107,7 +107,7 @@ final class HeightStory {
           && !sent.contains(copy)
           && !timeline.roster.isHonest(copy.from())) {
         Arrow withheld = new Arrow(copy.to(), Fate.WITHHELD, "withheld by " + what.rule());
-        join(broadcasts, what.millis(), copy, withheld);
+        addToBroadcast(broadcasts, what.millis(), copy, withheld);
       }
     }
     List<Row> rows = new ArrayList<>(broadcasts);
@@ -123,7 +123,7 @@ final class HeightStory {
     return rows;
   }
 
-  private static Arrow arrow(Flight flight) {
+  private static Arrow toArrow(Flight flight) {
     String to = flight.copy.to();
     if (flight.deliveredMillis.isPresent()) {
       long millis = flight.deliveredMillis.getAsLong() - flight.sentMillis;
@@ -136,7 +136,7 @@ final class HeightStory {
   }
 
   /** Adds an arrow to the broadcast that it belongs to, or starts a new broadcast. */
-  private void join(List<Broadcast> broadcasts, long millis, Copy copy, Arrow arrow) {
+  private void addToBroadcast(List<Broadcast> broadcasts, long millis, Copy copy, Arrow arrow) {
     Optional<String> lie =
         Optional.ofNullable(messages.tamperings().get(copy))
             .filter(what -> behaviours.contains(what.rule()))

@@ -21,7 +21,7 @@ final class LogListing {
   }
 
   /** Returns the id of the element that shows this element of {@link #lines}. */
-  static String anchor(int index) {
+  static String elementId(int index) {
     return "log-" + index;
   }
 
@@ -30,16 +30,16 @@ final class LogListing {
     if (omitted > 0) {
       parent
           .add("p", "faint")
-          .text(
+          .addText(
               "The first "
-                  + Quantities.counted(omitted, "line")
+                  + Quantities.formatCount(omitted, "line")
                   + " are only in "
                   + MergedLog.FILE
                   + ".");
     }
     Element filter = parent.add("label");
     filter.add("input").with("type", "checkbox");
-    filter.text(" Only warnings and errors");
+    filter.addText(" Only warnings and errors");
     int first = 0;
     for (int next = 1; next <= lines.size(); next++) {
       if (next == lines.size() || title(lines.get(next)).isPresent()) {
@@ -49,7 +49,7 @@ final class LogListing {
         if (failureMillis.filter(at -> from < at && at <= until).isPresent()) {
           section.with("open", "");
         }
-        fill(section, first, next);
+        fillSection(section, first, next);
         first = next;
       }
     }
@@ -61,22 +61,22 @@ final class LogListing {
         .map(text -> text.substring(MergedLog.PHASE.length()));
   }
 
-  private void fill(Element section, int first, int end) {
+  private void fillSection(Element section, int first, int end) {
     MergedLog.Line head = lines.get(first);
     long warnings = lines.subList(first, end).stream().filter(MergedLog.Line::isWarning).count();
     section
         .add("summary")
-        .text(title(head).orElse(omitted > 0 ? "Earlier" : "The start"))
+        .addText(title(head).orElse(omitted > 0 ? "Earlier" : "The start"))
         .add("span", "faint")
-        .text(
+        .addText(
             " from %s, %s, %s"
                 .formatted(
                     Durations.formatExact(head.millis()),
-                    Quantities.counted(end - first, "line"),
-                    Quantities.counted(warnings, "warning")));
+                    Quantities.formatCount(end - first, "line"),
+                    Quantities.formatCount(warnings, "warning")));
     Element text = section.add("pre");
     for (int i = first; i < end; i++) {
-      text.add("span", style(lines.get(i))).with("id", anchor(i)).text(lines.get(i));
+      text.add("span", style(lines.get(i))).with("id", elementId(i)).addText(lines.get(i));
     }
   }
 

@@ -30,7 +30,7 @@ final class MessageDiagram {
   MessageDiagram(Element parent, Roster roster) {
     this.roster = roster;
     this.nodes = roster.nodes().stream().map(Roster.Node::name).toList();
-    this.svg = parent.picture("The messages of one height");
+    this.svg = parent.addPicture("The messages of one height");
   }
 
   /** Draws the rows. If there are too many, it leaves out some in the middle. */
@@ -39,25 +39,25 @@ final class MessageDiagram {
     double bottom = y + ROW * (rows.size() - omitted + (omitted > 0 ? 1 : 0));
     for (String node : nodes) {
       String style = roster.isHonest(node) ? "strong middle" : "attack strong middle";
-      svg.label(style, x(node), ROW * 0.8, node);
-      svg.line("lifeline", x(node), ROW * 1.4, x(node), bottom - ROW / 2.0);
+      svg.addLabel(style, x(node), ROW * 0.8, node);
+      svg.addLine("lifeline", x(node), ROW * 1.4, x(node), bottom - ROW / 2.0);
     }
     int cut = omitted > 0 ? MAX_ROWS / 3 : rows.size();
-    rows.subList(0, cut).forEach(this::row);
+    rows.subList(0, cut).forEach(this::drawRow);
     if (omitted > 0) {
-      svg.label(
+      svg.addLabel(
           "faint",
           TEXT,
           y,
-          "… " + Quantities.counted(omitted, "row") + " left out; history.jsonl has them");
+          "… " + Quantities.formatCount(omitted, "row") + " left out; history.jsonl has them");
       y += ROW;
-      rows.subList(cut + omitted, rows.size()).forEach(this::row);
+      rows.subList(cut + omitted, rows.size()).forEach(this::drawRow);
     }
     svg.with("viewBox", "0 0 " + TimeAxis.WIDTH + " " + Math.round(bottom));
   }
 
   /** Returns the hashes behind the letters in the diagram, such as "Block A is 9551e0ba." */
-  String key() {
+  String legend() {
     return blocks.stream()
         .limit(LETTERS)
         .map(block -> "Block " + letter(block) + " is " + block.brief() + ".")
@@ -69,35 +69,35 @@ final class MessageDiagram {
         + (COLUMNS_UNTIL - COLUMNS_FROM) * (nodes.indexOf(node) + 0.5) / nodes.size();
   }
 
-  private void row(HeightStory.Row row) {
+  private void drawRow(HeightStory.Row row) {
     switch (row) {
-      case HeightStory.Broadcast broadcast -> broadcast(broadcast);
+      case HeightStory.Broadcast broadcast -> drawBroadcast(broadcast);
       case HeightStory.Decision decision -> {
         String colour = colour(Optional.of(decision.block()));
         String text = decision.node() + " stores block " + letter(decision.block());
-        svg.label(colour + " strong", TEXT, y, text);
-        svg.box(colour, x(decision.node()) - 9, x(decision.node()) + 9, y - 9, 18);
-        svg.label("inverse middle", x(decision.node()), y, letter(decision.block()));
+        svg.addLabel(colour + " strong", TEXT, y, text);
+        svg.addBox(colour, x(decision.node()) - 9, x(decision.node()) + 9, y - 9, 18);
+        svg.addLabel("inverse middle", x(decision.node()), y, letter(decision.block()));
       }
       case HeightStory.Remark remark -> {
-        svg.label("faint", TEXT, y, Words.fit(remark.node() + " " + remark.text(), 52))
-            .tip(remark.text());
-        svg.dot("hollow", x(remark.node()), y, 4);
+        svg.addLabel("faint", TEXT, y, Words.truncate(remark.node() + " " + remark.text(), 52))
+            .addTooltip(remark.text());
+        svg.addDot("hollow", x(remark.node()), y, 4);
       }
     }
-    svg.label(
+    svg.addLabel(
         "faint end", TEXT - 12, y, String.format(Locale.ROOT, "%.3f s", row.millis() / 1_000.0));
     y += ROW;
   }
 
-  private void broadcast(HeightStory.Broadcast row) {
+  private void drawBroadcast(HeightStory.Broadcast row) {
     MessageLog.Statement statement = row.statement();
     String colour = colour(statement.value());
     row.lie()
         .ifPresent(
             rule -> {
-              svg.box("attack on lie", 0, TimeAxis.WIDTH, y - ROW / 2.0 + 1, ROW - 2);
-              svg.label("attack", COLUMNS_UNTIL, y, Words.fit(rule, 30));
+              svg.addBox("attack on lie", 0, TimeAxis.WIDTH, y - ROW / 2.0 + 1, ROW - 2);
+              svg.addLabel("attack", COLUMNS_UNTIL, y, Words.truncate(rule, 30));
             });
     String signer =
         statement
@@ -107,7 +107,7 @@ final class MessageDiagram {
             .map(name -> " of " + name)
             .orElse("");
     String value = statement.value().map(block -> "block " + letter(block)).orElse("nil");
-    svg.label(
+    svg.addLabel(
         colour,
         TEXT,
         y,
@@ -115,17 +115,17 @@ final class MessageDiagram {
             .formatted(row.from(), statement.kind().label(), signer, value, statement.round()));
     row.arrows().stream()
         .filter(arrow -> nodes.contains(arrow.to()))
-        .forEach(arrow -> arrow(x(row.from()), arrow, colour));
-    svg.dot(colour, x(row.from()), y, 4.5);
+        .forEach(arrow -> drawArrow(x(row.from()), arrow, colour));
+    svg.addDot(colour, x(row.from()), y, 4.5);
   }
 
-  private void arrow(double from, HeightStory.Arrow arrow, String colour) {
+  private void drawArrow(double from, HeightStory.Arrow arrow, String colour) {
     double to = x(arrow.to());
     int back = to > from ? -9 : 9;
     Element group = svg.add("g");
-    group.tip(arrow.to() + ": " + arrow.explanation());
+    group.addTooltip(arrow.to() + ": " + arrow.explanation());
     String stroke = arrow.fate() == HeightStory.Fate.DELIVERED ? " stroke" : " stroke dotted";
-    group.line(colour + stroke, from, y, to, y);
+    group.addLine(colour + stroke, from, y, to, y);
     String start = "M" + Math.round(to) + " " + y;
     switch (arrow.fate()) {
       case DELIVERED -> group.add("path", colour).with("d", start + "l" + back + " -4.5v9z");
@@ -136,7 +136,7 @@ final class MessageDiagram {
     }
   }
 
-  private int number(Hash block) {
+  private int assignNumber(Hash block) {
     if (!blocks.contains(block)) {
       blocks.add(block);
     }
@@ -144,11 +144,11 @@ final class MessageDiagram {
   }
 
   private String letter(Hash block) {
-    int number = number(block);
+    int number = assignNumber(block);
     return number < LETTERS ? Character.toString('A' + number) : block.brief();
   }
 
   private String colour(Optional<Hash> value) {
-    return value.map(block -> "c" + number(block) % BLOCK_COLOURS).orElse("faint");
+    return value.map(block -> "c" + assignNumber(block) % BLOCK_COLOURS).orElse("faint");
   }
 }

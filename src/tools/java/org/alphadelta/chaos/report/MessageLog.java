@@ -70,21 +70,21 @@ final class MessageLog implements Consumer<Entry> {
     Event event = entry.event();
     if (event instanceof Event.MessageSent(long id, Transmission transmission)) {
       sent++;
-      copy(transmission).ifPresent(copy -> flights.put(id, new Flight(copy, entry.millis())));
+      toCopy(transmission).ifPresent(copy -> flights.put(id, new Flight(copy, entry.millis())));
     } else if (event instanceof Event.MessageDelivered(Event.MessageSent message)) {
-      flight(message)
+      findFlight(message)
           .filter(flight -> flight.deliveredMillis.isEmpty())
           .ifPresent(flight -> flight.deliveredMillis = OptionalLong.of(entry.millis()));
     } else if (event
         instanceof Event.MessageLost(Event.MessageSent message, Optional<String> rule)) {
       lost++;
-      flight(message)
+      findFlight(message)
           .ifPresent(flight -> flight.lostTo = rule.or(() -> Optional.of("a closed connection")));
     } else if (event instanceof Event.RuleFired fired) {
       Tampering what = new Tampering(entry.millis(), fired.rule());
       fired
           .subject()
-          .flatMap(MessageLog::copy)
+          .flatMap(MessageLog::toCopy)
           .ifPresent(copy -> tamperings.putIfAbsent(copy, what));
     }
     if (flights.size() > MAX_MESSAGES) {
@@ -95,18 +95,18 @@ final class MessageLog implements Consumer<Entry> {
     }
   }
 
-  private Optional<Flight> flight(Event.MessageSent message) {
+  private Optional<Flight> findFlight(Event.MessageSent message) {
     return Optional.ofNullable(flights.get(message.id()));
   }
 
-  private static Optional<Copy> copy(Transmission transmission) {
+  private static Optional<Copy> toCopy(Transmission transmission) {
     return transmission
         .consensus()
-        .flatMap(message -> statement(transmission, message))
+        .flatMap(message -> toStatement(transmission, message))
         .map(statement -> new Copy(transmission.from(), transmission.to(), statement));
   }
 
-  private static Optional<Statement> statement(
+  private static Optional<Statement> toStatement(
       Transmission transmission, ConsensusMessage message) {
     Place place = new Place(transmission.chain().orElseThrow(), message.height());
     int round = transmission.round().orElse(0);
@@ -139,11 +139,11 @@ final class MessageLog implements Consumer<Entry> {
   }
 
   /** Returns how many messages of any kind were sent. */
-  long sent() {
+  long sentCount() {
     return sent;
   }
 
-  long lost() {
+  long lostCount() {
     return lost;
   }
 }

@@ -33,92 +33,96 @@ final class PerfettoTrace {
 
   static void write(Path file, RunTimeline timeline, MessageLog messages) throws IOException {
     PerfettoTrace trace = new PerfettoTrace();
-    trace.periods(timeline);
-    trace.heights(timeline);
-    trace.messages(
+    trace.addPeriods(timeline);
+    trace.addHeights(timeline);
+    trace.addMessages(
         messages.flights().filter(flight -> flight.deliveredMillis.isPresent()).toList());
-    trace.names();
+    trace.addTrackNames();
     new JsonMapper().writeValue(file.toFile(), trace.json);
   }
 
-  private void periods(RunTimeline timeline) {
+  private void addPeriods(RunTimeline timeline) {
     for (RunTimeline.Period on : timeline.rules) {
-      slice(new Track("rules", on.of()), on.of(), on.fromMillis(), length(on, timeline));
+      addSlice(new Track("rules", on.of()), on.of(), on.fromMillis(), lengthMicros(on, timeline));
     }
     for (RunTimeline.Period down : timeline.outages) {
-      slice(new Track(down.of(), "down"), down.label(), down.fromMillis(), length(down, timeline));
+      addSlice(
+          new Track(down.of(), "down"),
+          down.label(),
+          down.fromMillis(),
+          lengthMicros(down, timeline));
     }
     for (RunTimeline.Note note : timeline.notes) {
-      slice(new Track(note.node(), "events"), note.text(), note.millis(), MESSAGE_MICROS);
+      addSlice(new Track(note.node(), "events"), note.text(), note.millis(), MESSAGE_MICROS);
     }
     for (RunTimeline.Step step : timeline.steps) {
       String name = "upgrade " + step.step().label();
-      slice(new Track(step.node(), "events"), name, step.millis(), MESSAGE_MICROS);
+      addSlice(new Track(step.node(), "events"), name, step.millis(), MESSAGE_MICROS);
     }
   }
 
-  private static long length(RunTimeline.Period period, RunTimeline timeline) {
-    return micros(Math.min(period.untilMillis(), timeline.endMillis) - period.fromMillis());
+  private static long lengthMicros(RunTimeline.Period period, RunTimeline timeline) {
+    return toMicros(Math.min(period.untilMillis(), timeline.endMillis) - period.fromMillis());
   }
 
-  private void heights(RunTimeline timeline) {
+  private void addHeights(RunTimeline timeline) {
     Map<Track, Long> previous = new HashMap<>();
     for (RunTimeline.Stored block : timeline.blocks) {
-      Track track = new Track(block.node(), Words.chain(block.chain()));
+      Track track = new Track(block.node(), Words.formatChain(block.chain()));
       long from = previous.getOrDefault(track, block.millis());
       String name = "height " + block.height() + ", round " + block.round();
-      slice(track, name, from, micros(block.millis() - from));
+      addSlice(track, name, from, toMicros(block.millis() - from));
       previous.put(track, block.millis());
     }
   }
 
-  private void messages(List<MessageLog.Flight> delivered) {
+  private void addMessages(List<MessageLog.Flight> delivered) {
     for (int id = Math.max(0, delivered.size() - MAX_MESSAGES); id < delivered.size(); id++) {
       MessageLog.Flight flight = delivered.get(id);
       MessageLog.Statement says = flight.copy.statement();
       String at = says.place().chain().label() + " " + says.place().height() + "/" + says.round();
       String name =
           says.kind().label() + " " + at + " " + says.value().map(Hash::brief).orElse("nil");
-      flowEnd(new Track(flight.copy.from(), "sent"), name, flight.sentMillis, id, "flow_out");
+      addFlowEnd(new Track(flight.copy.from(), "sent"), name, flight.sentMillis, id, "flow_out");
       long arrivedMillis = flight.deliveredMillis.orElseThrow();
-      flowEnd(new Track(flight.copy.to(), "received"), name, arrivedMillis, id, "flow_in");
+      addFlowEnd(new Track(flight.copy.to(), "received"), name, arrivedMillis, id, "flow_in");
     }
   }
 
-  private void flowEnd(Track track, String name, long millis, int id, String direction) {
-    slice(track, name, millis, MESSAGE_MICROS)
+  private void addFlowEnd(Track track, String name, long millis, int id, String direction) {
+    addSlice(track, name, millis, MESSAGE_MICROS)
         .put("bind_id", "0x" + Integer.toHexString(id + 1))
         .put(direction, true);
   }
 
-  private ObjectNode slice(Track track, String name, long millis, long lengthMicros) {
-    return event("X", track, name).put("ts", micros(millis)).put("dur", lengthMicros);
+  private ObjectNode addSlice(Track track, String name, long millis, long lengthMicros) {
+    return addEvent("X", track, name).put("ts", toMicros(millis)).put("dur", lengthMicros);
   }
 
-  private void names() {
+  private void addTrackNames() {
     for (Track track : List.copyOf(tracks)) {
-      event("M", track, "process_name").putObject("args").put("name", track.process());
-      event("M", track, "thread_name").putObject("args").put("name", track.thread());
+      addEvent("M", track, "process_name").putObject("args").put("name", track.process());
+      addEvent("M", track, "thread_name").putObject("args").put("name", track.thread());
     }
   }
 
-  private ObjectNode event(String phase, Track track, String name) {
+  private ObjectNode addEvent(String phase, Track track, String name) {
     return events
         .addObject()
         .put("ph", phase)
         .put("name", name)
-        .put("pid", number(processes, track.process()))
-        .put("tid", number(tracks, track));
+        .put("pid", assignId(processes, track.process()))
+        .put("tid", assignId(tracks, track));
   }
 
-  private static <T> int number(List<T> known, T item) {
+  private static <T> int assignId(List<T> known, T item) {
     if (!known.contains(item)) {
       known.add(item);
     }
     return known.indexOf(item) + 1;
   }
 
-  private static long micros(long millis) {
+  private static long toMicros(long millis) {
     return 1_000 * millis;
   }
 }

@@ -29,10 +29,11 @@ public final class Report {
     RunTimeline timeline = new RunTimeline();
     MessageLog messages = new MessageLog();
     HistoryFile.read(history, timeline.andThen(messages));
-    MergedLog log = MergedLog.of(directory);
+    MergedLog log = MergedLog.readAll(directory);
     log.write(directory);
     Files.writeString(
-        directory.resolve(PAGE), new Page(subject, timeline, messages, new LogListing(log)).html());
+        directory.resolve(PAGE),
+        new Page(subject, timeline, messages, new LogListing(log)).renderHtml());
     PerfettoTrace.write(directory.resolve(TRACE), timeline, messages);
   }
 }

@@ -74,25 +74,25 @@ final class RunTimeline implements Consumer<Entry> {
         int round = e.block().certificate().map(CommitCertificate::round).orElse(0);
         blocks.add(new Stored(now, e.node(), e.chain(), block.height(), round, block.hash()));
       }
-      case Event.KeyAdded e -> roster = roster.after(e);
+      case Event.KeyAdded e -> roster = roster.afterEvent(e);
       case Event.OperationStarted e -> operations.add(new Period("", now, Long.MAX_VALUE, ""));
-      case Event.OperationEnded e -> close(operations, "", now);
+      case Event.OperationEnded e -> closePeriods(operations, "", now);
       case Event.ChangeScheduled e ->
-          once(
+          addNoteOnce(
               now,
-              Words.chain(e.chain()),
+              Words.formatChain(e.chain()),
               "schedules a new committee for height " + e.effectiveHeight(),
               "");
       case Event.RuleStarted e -> rules.add(new Period(e.rule(), now, Long.MAX_VALUE, ""));
-      case Event.RuleEnded e -> close(rules, e.rule(), now);
+      case Event.RuleEnded e -> closePeriods(rules, e.rule(), now);
       case Event.RuleFired e ->
           firings
               .computeIfAbsent(e.rule(), rule -> new LinkedHashSet<>())
               .add(now - now % FIRING_MILLIS);
       case Event.CalmStarted e -> calmMillis = OptionalLong.of(now);
-      case Event.NodeStopped e -> stopped(now, e);
+      case Event.NodeStopped e -> onNodeStopped(now, e);
       case Event.NodeStarted e -> {
-        if (close(outages, e.node(), now) || !blocks.isEmpty()) {
+        if (closePeriods(outages, e.node(), now) || !blocks.isEmpty()) {
           notes.add(new Note(now, e.node(), "starts"));
         }
       }
@@ -105,29 +105,31 @@ final class RunTimeline implements Consumer<Entry> {
                   new Transfer(sent.sentMillis(), OptionalLong.of(now), e.finalAt().isPresent()));
       case Event.UpgradeStepReached e -> steps.add(new Step(now, e.node(), e.step()));
       case Event.EvidenceRecorded e ->
-          once(
+          addNoteOnce(
               now,
               e.node(),
               "records its first evidence against " + roster.nameOf(e.evidence().offender()),
               "");
       case Event.PeerDisconnected e ->
-          once(now, e.node(), "disconnects " + e.peer() + " for the first time", ": " + e.reason());
+          addNoteOnce(
+              now, e.node(), "disconnects " + e.peer() + " for the first time", ": " + e.reason());
       case Event.SnapshotInstalled e ->
-          once(
+          addNoteOnce(
               now,
               e.node(),
-              "installs a snapshot of " + Words.chain(e.chain()) + " at height " + e.height(),
+              "installs a snapshot of " + Words.formatChain(e.chain()) + " at height " + e.height(),
               "");
       case Event.ChainLeft e ->
-          once(
+          addNoteOnce(
               now,
               e.node(),
-              "leaves " + Words.chain(e.chain()) + " after height " + e.lastHeight(),
+              "leaves " + Words.formatChain(e.chain()) + " after height " + e.lastHeight(),
               "");
       case Event.GenesisAccepted e ->
-          once(now, e.node(), "accepts the genesis of generation " + e.pair().generation(), "");
+          addNoteOnce(
+              now, e.node(), "accepts the genesis of generation " + e.pair().generation(), "");
       case Event.ProposalDecided e ->
-          once(
+          addNoteOnce(
               now,
               e.node(),
               "finds proposal " + e.proposal().brief() + (e.approved() ? " approved" : " rejected"),
@@ -181,10 +183,10 @@ final class RunTimeline implements Consumer<Entry> {
     }
   }
 
-  private void stopped(long now, Event.NodeStopped stop) {
+  private void onNodeStopped(long now, Event.NodeStopped stop) {
     if (stop.cause() != Event.StopCause.PLANNED
         || (!operations.isEmpty() && operations.getLast().untilMillis() > now)) {
-      String text = Words.stop(stop.cause());
+      String text = Words.describeStop(stop.cause());
       boolean explains =
           stop.cause() == Event.StopCause.CRASHED || stop.cause() == Event.StopCause.DISK_FAULT;
       outages.add(new Period(stop.node(), now, Long.MAX_VALUE, text));
@@ -192,14 +194,14 @@ final class RunTimeline implements Consumer<Entry> {
     }
   }
 
-  private void once(long now, String node, String text, String detail) {
+  private void addNoteOnce(long now, String node, String text, String detail) {
     if (noted.add(List.of(node, text))) {
       notes.add(new Note(now, node, text + detail));
     }
   }
 
   /** Ends the open periods of a rule or node, and returns whether there were any. */
-  private static boolean close(List<Period> periods, String of, long now) {
+  private static boolean closePeriods(List<Period> periods, String of, long now) {
     Predicate<Period> open =
         period -> period.of().equals(of) && period.untilMillis() == Long.MAX_VALUE;
     boolean any = periods.stream().anyMatch(open);

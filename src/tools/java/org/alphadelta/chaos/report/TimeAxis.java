@@ -20,8 +20,8 @@ record TimeAxis(long fromMillis, long untilMillis) {
   void draw(Element svg, double top, double y) {
     long step = step(untilMillis - fromMillis, MAX_TICKS);
     for (long tick = Math.ceilDiv(fromMillis, step) * step; tick <= untilMillis; tick += step) {
-      svg.line("grid", x(tick), top, x(tick), y + 4);
-      svg.label(
+      svg.addLine("grid", x(tick), top, x(tick), y + 4);
+      svg.addLabel(
           "faint middle",
           x(tick),
           y + 14,

@@ -41,127 +41,135 @@ final class TimelineChart {
     this.timeline = timeline;
     this.messages = messages;
     this.axis = new TimeAxis(0, timeline.endMillis);
-    this.svg = parent.picture("The run over time");
+    this.svg = parent.addPicture("The run over time");
     this.behind = svg.add("g");
   }
 
   /** Draws the chart, and marks the time of the first violation if there is one. */
   void draw(OptionalLong violationMillis, LogListing log) {
     if (scenario.isLife()) {
-      heading("Operations", "a bar from the first command until the nodes work again");
-      IntStream.range(0, timeline.operations.size()).forEach(this::operation);
+      drawHeading("Operations", "a bar from the first command until the nodes work again");
+      IntStream.range(0, timeline.operations.size()).forEach(this::drawOperation);
     }
     if (!scenario.rules().isEmpty()) {
-      heading("Attacks and faults", "a bar while the rule is on, and a stroke each time it acts");
-      scenario.rules().forEach(this::rule);
+      drawHeading(
+          "Attacks and faults", "a bar while the rule is on, and a stroke each time it acts");
+      scenario.rules().forEach(this::drawRule);
     }
-    timeline.chains().forEach(this::heights);
-    heading(
+    timeline.chains().forEach(this::drawHeights);
+    drawHeading(
         "Rounds",
         (scenario.deployment().relays()
                 ? "a number for each round after the first in which an honest node signed"
                 : "not recorded without relays")
             + "; grey while a node is down");
-    timeline.nodes().forEach(this::rounds);
+    timeline.nodes().forEach(this::drawRounds);
     if (!timeline.transfers.isEmpty()) {
-      latency();
+      drawLatency();
     }
     if (!log.lines.isEmpty()) {
-      heading(
+      drawHeading(
           "Logs", "orange is a warning, and red an error; click a stroke to read on from its line");
       log.lines.stream()
           .map(MergedLog.Line::source)
           .distinct()
           .sorted()
-          .forEach(source -> logged(source, log.lines));
+          .forEach(source -> drawLogLane(source, log.lines));
     }
     y += 6;
     axis.draw(behind, HEADING, y);
-    timeline.calmMillis.ifPresent(millis -> mark("calm", millis, "calm begins", 0));
-    violationMillis.ifPresent(millis -> mark("violation", millis, "violation", 1));
+    timeline.calmMillis.ifPresent(millis -> drawMarker("calm", millis, "calm begins", 0));
+    violationMillis.ifPresent(millis -> drawMarker("violation", millis, "violation", 1));
     svg.with("viewBox", "0 0 " + TimeAxis.WIDTH + " " + Math.round(y + TimeAxis.HEIGHT + 2 * LANE));
   }
 
-  private void mark(String style, long millis, String text, int row) {
+  private void drawMarker(String style, long millis, String text, int row) {
     double x = axis.x(millis);
     double bottom = y + TimeAxis.HEIGHT + row * LANE + 6;
     boolean late = x > TimeAxis.WIDTH / 2.0;
-    svg.line(style + " mark", x, HEADING, x, bottom + 6);
-    svg.label(style + (late ? " strong end" : " strong"), x + (late ? -6 : 6), bottom, text);
+    svg.addLine(style + " mark", x, HEADING, x, bottom + 6);
+    svg.addLabel(style + (late ? " strong end" : " strong"), x + (late ? -6 : 6), bottom, text);
   }
 
-  private void heading(String title, String explanation) {
+  private void drawHeading(String title, String explanation) {
     y += HEADING;
-    svg.label("strong", 0, y - 11, title);
-    svg.label("faint", TimeAxis.LEFT, y - 11, explanation);
+    svg.addLabel("strong", 0, y - 11, title);
+    svg.addLabel("faint", TimeAxis.LEFT, y - 11, explanation);
   }
 
-  private void lane(String style, String name) {
-    svg.label(style + " end", TimeAxis.LEFT - 10, y + LANE / 2.0, Words.fit(name, LABEL_LENGTH));
+  private void drawLaneLabel(String style, String name) {
+    svg.addLabel(
+        style + " end", TimeAxis.LEFT - 10, y + LANE / 2.0, Words.truncate(name, LABEL_LENGTH));
   }
 
-  private void operation(int index) {
+  private void drawOperation(int index) {
     RunTimeline.Period on = timeline.operations.get(index);
-    lane("c0", (index + 1) + ". " + scenario.life().get(index).describe());
-    svg.box("c0", axis.x(on.fromMillis()), axis.x(on.untilMillis()), y + 2, LANE - 4);
+    drawLaneLabel("c0", (index + 1) + ". " + scenario.life().get(index).describe());
+    svg.addBox("c0", axis.x(on.fromMillis()), axis.x(on.untilMillis()), y + 2, LANE - 4);
     y += LANE;
   }
 
-  private void rule(Rule rule) {
+  private void drawRule(Rule rule) {
     String style = rule.actor().isPresent() ? "attack" : "fault";
     String host = rule.actor().isEmpty() ? rule.node().map(node -> node + "/").orElse("") : "";
-    lane(style, host + rule.id());
+    drawLaneLabel(style, host + rule.id());
     for (RunTimeline.Period on : timeline.rules) {
       if (on.of().equals(rule.id())) {
-        svg.box(style + " on", axis.x(on.fromMillis()), axis.x(on.untilMillis()), y + 2, LANE - 4)
-            .tip(rule.id() + " from " + Durations.formatTenths(on.fromMillis()));
+        svg.addBox(
+                style + " on", axis.x(on.fromMillis()), axis.x(on.untilMillis()), y + 2, LANE - 4)
+            .addTooltip(rule.id() + " from " + Durations.formatTenths(on.fromMillis()));
       }
     }
     Set<Long> firings = timeline.firings.getOrDefault(rule.id(), Set.of());
     if (firings.isEmpty()) {
-      svg.label("faint", TimeAxis.LEFT + 4, y + LANE / 2.0, "never acted");
+      svg.addLabel("faint", TimeAxis.LEFT + 4, y + LANE / 2.0, "never acted");
     } else {
       firings.stream()
           .map(millis -> Math.round(axis.x(millis)))
           .distinct()
-          .forEach(x -> svg.line(style + " stroke", x, y + 4, x, y + LANE - 4));
+          .forEach(x -> svg.addLine(style + " stroke", x, y + 4, x, y + LANE - 4));
     }
     y += LANE;
   }
 
   /** Shades the times at which a fault was on, so that its effect on a plot can be seen. */
-  private void bands(double height) {
+  private void drawFaultBands(double height) {
     Set<String> faults = scenario.faults().stream().map(Rule::id).collect(Collectors.toSet());
     Element shade = behind.add("g", "bands");
     timeline.rules.stream()
         .filter(on -> faults.contains(on.of()))
         .forEach(
-            on -> shade.box("fault", axis.x(on.fromMillis()), axis.x(on.untilMillis()), y, height));
+            on ->
+                shade.addBox(
+                    "fault", axis.x(on.fromMillis()), axis.x(on.untilMillis()), y, height));
   }
 
   /**
    * Draws the scale of a plot from 0 to at least {@code most}, and returns the position of a value.
    */
-  private LongFunction<Double> plot(long most, String unit) {
+  private LongFunction<Double> drawScale(long most, String unit) {
     long step = TimeAxis.step(most, 4);
     long top = Math.max(1, Math.ceilDiv(most, step)) * step;
     double bottom = y + PLOT;
     LongFunction<Double> position = value -> bottom - (double) PLOT * value / top;
-    bands(PLOT);
+    drawFaultBands(PLOT);
     for (long value = 0; value <= top; value += step) {
-      behind.line(
+      behind.addLine(
           "grid", TimeAxis.LEFT, position.apply(value), TimeAxis.RIGHT, position.apply(value));
-      svg.label(
-          "faint end", TimeAxis.LEFT - 10, position.apply(value), Quantities.number(value) + unit);
+      svg.addLabel(
+          "faint end",
+          TimeAxis.LEFT - 10,
+          position.apply(value),
+          Quantities.formatNumber(value) + unit);
     }
     return position;
   }
 
-  private void heights(ChainName chain) {
-    heading(
-        Words.chain(chain) + " height",
+  private void drawHeights(ChainName chain) {
+    drawHeading(
+        Words.formatChain(chain) + " height",
         "one line for each node; lines that part show a node falling behind");
-    LongFunction<Double> position = plot(timeline.height(chain), "");
+    LongFunction<Double> position = drawScale(timeline.height(chain), "");
     List<String> nodes =
         timeline.nodes().stream().filter(node -> !timeline.blocks(node, chain).isEmpty()).toList();
     // Honest nodes are drawn last, so that their lines lie on top.
@@ -176,14 +184,14 @@ final class TimelineChart {
       }
       svg.add("path", colour(node) + " curve")
           .with("d", path.append('H').append(TimeAxis.RIGHT))
-          .tip(node + " reached height " + blocks.getLast().height());
+          .addTooltip(node + " reached height " + blocks.getLast().height());
       int row = nodes.indexOf(node);
       if (row < COLOURS) {
-        svg.label(
+        svg.addLabel(
             colour(node) + " strong",
             8,
             y + 8 + row * 15,
-            "— " + Words.fit(node, LABEL_LENGTH / 2));
+            "— " + Words.truncate(node, LABEL_LENGTH / 2));
       }
     }
     y += PLOT;
@@ -193,15 +201,16 @@ final class TimelineChart {
     return "c" + timeline.nodes().indexOf(node) % COLOURS;
   }
 
-  private void rounds(String node) {
+  private void drawRounds(String node) {
     boolean honest = timeline.roster.isHonest(node);
-    lane(colour(node) + " strong", honest ? node : node + " (Byzantine)");
-    bands(LANE);
-    behind.line("grid", TimeAxis.LEFT, y + LANE / 2.0, TimeAxis.RIGHT, y + LANE / 2.0);
+    drawLaneLabel(colour(node) + " strong", honest ? node : node + " (Byzantine)");
+    drawFaultBands(LANE);
+    behind.addLine("grid", TimeAxis.LEFT, y + LANE / 2.0, TimeAxis.RIGHT, y + LANE / 2.0);
     for (RunTimeline.Period down : timeline.outages) {
       if (down.of().equals(node)) {
-        svg.box("down", axis.x(down.fromMillis()), axis.x(down.untilMillis()), y + 2, LANE - 4)
-            .tip(node + " " + down.label() + " at " + Durations.formatTenths(down.fromMillis()));
+        svg.addBox("down", axis.x(down.fromMillis()), axis.x(down.untilMillis()), y + 2, LANE - 4)
+            .addTooltip(
+                node + " " + down.label() + " at " + Durations.formatTenths(down.fromMillis()));
       }
     }
     Set<List<Object>> drawn = new HashSet<>();
@@ -209,7 +218,7 @@ final class TimelineChart {
         .flights()
         .filter(flight -> honest && flight.copy.from().equals(node) && isOwnLaterRound(flight.copy))
         .filter(flight -> drawn.add(List.of(flight.copy.place(), flight.copy.statement().round())))
-        .forEach(this::round);
+        .forEach(this::drawRound);
     y += LANE;
   }
 
@@ -222,21 +231,23 @@ final class TimelineChart {
             .equals(timeline.roster.find(copy.from()).map(Roster.Node::key));
   }
 
-  private void round(MessageLog.Flight first) {
+  private void drawRound(MessageLog.Flight first) {
     MessageLog.Statement signed = first.copy.statement();
     double x = axis.x(first.sentMillis);
     Element mark = svg.add("g");
-    mark.tip(
+    mark.addTooltip(
         "%s height %s, round %s"
             .formatted(
-                Words.chain(signed.place().chain()), signed.place().height(), signed.round()));
-    mark.dot(colour(first.copy.from()), x, y + LANE / 2.0, 7);
-    mark.label("inverse middle", x, y + LANE / 2.0 - 0.5, signed.round());
+                Words.formatChain(signed.place().chain()),
+                signed.place().height(),
+                signed.round()));
+    mark.addDot(colour(first.copy.from()), x, y + LANE / 2.0, 7);
+    mark.addLabel("inverse middle", x, y + LANE / 2.0 - 0.5, signed.round());
   }
 
   /** Each stroke stands for the first warning at its place, or else for the first line. */
-  private void logged(String source, List<MergedLog.Line> lines) {
-    lane("faint", source);
+  private void drawLogLane(String source, List<MergedLog.Line> lines) {
+    drawLaneLabel("faint", source);
     Map<Long, Integer> shown = new TreeMap<>();
     for (int i = 0; i < lines.size(); i++) {
       if (lines.get(i).source().equals(source)) {
@@ -251,28 +262,28 @@ final class TimelineChart {
         (x, index) -> {
           MergedLog.Line line = lines.get(index);
           svg.add("a")
-              .with("href", "#" + LogListing.anchor(index))
-              .box(
+              .with("href", "#" + LogListing.elementId(index))
+              .addBox(
                   line.isWarning() ? LogListing.style(line) : "down",
                   x - 1.0,
                   x + LOG_STROKE - 2.0,
                   y + 3,
                   LANE - 6)
-              .tip(line.toString());
+              .addTooltip(line.toString());
         });
     y += LANE;
   }
 
-  private void latency() {
-    heading(
+  private void drawLatency() {
+    drawHeading(
         "Transfer latency",
         "from sending to final; on the base line, red is a refused transfer and grey one without an answer");
     List<RunTimeline.Transfer> all = List.copyOf(timeline.transfers.values());
     LongFunction<Double> position =
-        plot(all.stream().mapToLong(TimelineChart::latencyMillis).max().orElse(0), " ms");
+        drawScale(all.stream().mapToLong(TimelineChart::latencyMillis).max().orElse(0), " ms");
     for (int i = 0; i < all.size(); i += Math.ceilDiv(all.size(), MAX_TRANSFERS)) {
       RunTimeline.Transfer transfer = all.get(i);
-      svg.dot(
+      svg.addDot(
           colour(transfer) + " transfer",
           axis.x(transfer.sentMillis()),
           position.apply(latencyMillis(transfer)),

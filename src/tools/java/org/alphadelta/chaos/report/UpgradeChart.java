@@ -24,26 +24,27 @@ final class UpgradeChart {
 
   static void draw(Element parent, RunTimeline timeline) {
     TimeAxis axis = new TimeAxis(0, timeline.endMillis);
-    Element svg = parent.picture("The steps of the upgrade on each node");
+    Element svg = parent.addPicture("The steps of the upgrade on each node");
     for (Stage stage : STAGES) {
       double x = TimeAxis.LEFT + STAGES.indexOf(stage) * LEGEND_WIDTH;
-      svg.box(stage.style(), x, x + 12, 4, 12);
-      svg.label("faint", x + 17, 10, stage.label());
+      svg.addBox(stage.style(), x, x + 12, 4, 12);
+      svg.addLabel("faint", x + 17, 10, stage.label());
     }
     double bottom = LANE * (timeline.nodes().size() + 1.0);
     axis.draw(svg, LANE, bottom);
     double y = LANE;
     for (String node : timeline.nodes()) {
-      svg.label("strong end", TimeAxis.LEFT - 10, y + LANE / 2.0, node);
-      lane(svg, axis, y, timeline.steps.stream().filter(step -> step.node().equals(node)).toList());
+      svg.addLabel("strong end", TimeAxis.LEFT - 10, y + LANE / 2.0, node);
+      drawLane(
+          svg, axis, y, timeline.steps.stream().filter(step -> step.node().equals(node)).toList());
       y += LANE;
     }
     svg.with("viewBox", "0 0 " + TimeAxis.WIDTH + " " + Math.round(bottom + TimeAxis.HEIGHT));
   }
 
-  private static void lane(Element svg, TimeAxis axis, double y, List<RunTimeline.Step> steps) {
+  private static void drawLane(Element svg, TimeAxis axis, double y, List<RunTimeline.Step> steps) {
     if (steps.isEmpty()) {
-      svg.label("faint", TimeAxis.LEFT + 4, y + LANE / 2.0, "takes no step of the swap");
+      svg.addLabel("faint", TimeAxis.LEFT + 4, y + LANE / 2.0, "takes no step of the swap");
     }
     for (RunTimeline.Step step : steps) {
       Stage stage =
@@ -52,9 +53,9 @@ final class UpgradeChart {
               .findFirst()
               .orElseThrow();
       double x = axis.x(step.millis());
-      svg.box(stage.style(), x, TimeAxis.RIGHT, y + 4, LANE - 8)
-          .tip(step.step().label() + " at " + Durations.formatTenths(step.millis()));
-      svg.line("step", x, y + 2, x, y + LANE - 2);
+      svg.addBox(stage.style(), x, TimeAxis.RIGHT, y + 4, LANE - 8)
+          .addTooltip(step.step().label() + " at " + Durations.formatTenths(step.millis()));
+      svg.addLine("step", x, y + 2, x, y + LANE - 2);
     }
   }
 }

@@ -8,15 +8,15 @@ import org.alphadelta.core.Quantities;
 final class Words {
   private Words() {}
 
-  static String times(long count) {
-    return count == 0 ? "never" : count == 1 ? "once" : Quantities.counted(count, "time");
+  static String formatTimes(long count) {
+    return count == 0 ? "never" : count == 1 ? "once" : Quantities.formatCount(count, "time");
   }
 
-  static String chain(ChainName chain) {
+  static String formatChain(ChainName chain) {
     return Character.toUpperCase(chain.words().charAt(0)) + chain.words().substring(1);
   }
 
-  static String stop(Event.StopCause cause) {
+  static String describeStop(Event.StopCause cause) {
     return switch (cause) {
       case PLANNED -> "stops";
       case KILLED -> "is killed";
@@ -27,7 +27,7 @@ final class Words {
   }
 
   /** Cuts a text that would not fit into a picture. */
-  static String fit(String text, int length) {
+  static String truncate(String text, int length) {
     return text.length() <= length ? text : text.substring(0, length - 1) + "…";
   }
 }

@@ -129,16 +129,16 @@ public final class Batch {
     int workers = Math.clamp(simulated.size(), 1, options.workers());
     try (Simulators simulators = new Simulators(workers)) {
       if (workers == 1) {
-        drain(simulated, simulators, observer);
+        runQueuedJobs(simulated, simulators, observer);
       } else {
-        drainSideBySide(simulated, simulators, observer);
+        runJobsInParallel(simulated, simulators, observer);
       }
     }
-    drain(others, new Simulators(1), observer);
+    runQueuedJobs(others, new Simulators(1), observer);
     took = watch.elapsed();
   }
 
-  private void drainSideBySide(Queue<Integer> waiting, Simulators simulators, Observer observer)
+  private void runJobsInParallel(Queue<Integer> waiting, Simulators simulators, Observer observer)
       throws IOException {
     List<Future<?>> workers = new ArrayList<>();
     try (ExecutorService threads = Executors.newFixedThreadPool(simulators.count())) {
@@ -146,7 +146,7 @@ public final class Batch {
         workers.add(
             threads.submit(
                 () -> {
-                  drain(waiting, simulators, observer);
+                  runQueuedJobs(waiting, simulators, observer);
                   return true;
                 }));
       }
@@ -159,7 +159,7 @@ public final class Batch {
     }
   }
 
-  private void drain(Queue<Integer> waiting, Simulators simulators, Observer observer)
+  private void runQueuedJobs(Queue<Integer> waiting, Simulators simulators, Observer observer)
       throws IOException {
     for (Integer index = waiting.poll(); index != null && mayBegin(); index = waiting.poll()) {
       try {
@@ -183,7 +183,7 @@ public final class Batch {
   private void runJob(int index, Simulators simulators, Observer observer) throws IOException {
     Stopwatch watch = Stopwatch.createStarted();
     Job job = jobs.get(index);
-    RunDirectory place = RunDirectory.create(choosePlace(index));
+    RunDirectory place = RunDirectory.create(reserveDirectory(index));
     ScenarioRunner runner =
         new ScenarioRunner(
             catalog,
@@ -192,8 +192,8 @@ public final class Batch {
             note -> observer.onNote(job, note));
     Outcome outcome;
     try {
-      Outcome recorded = runner.record(job.scenario(), job.mode(), place, simulators);
-      outcome = tryToKeep(recorded) ? runner.write(recorded) : discard(job, recorded);
+      Outcome recorded = runner.runAndRecord(job.scenario(), job.mode(), place, simulators);
+      outcome = tryToKeep(recorded) ? runner.writeReports(recorded) : discard(job, recorded);
     } catch (OperatorError | IllegalStateException e) {
       if (isSingle()) {
         throw e;
@@ -214,7 +214,7 @@ public final class Batch {
     return jobs.size() == 1 && options.keepsValidRuns();
   }
 
-  private synchronized Path choosePlace(int index) {
+  private synchronized Path reserveDirectory(int index) {
     Job job = jobs.get(index);
     String name =
         job.scenario().name() + "-" + job.mode().label() + "-seed" + job.scenario().seed();
@@ -263,7 +263,7 @@ public final class Batch {
     return found;
   }
 
-  private synchronized List<Job> notRun() {
+  private synchronized List<Job> jobsNotRun() {
     return IntStream.range(0, jobs.size())
         .filter(index -> !finished.containsKey(index))
         .mapToObj(jobs::get)
@@ -312,15 +312,15 @@ public final class Batch {
         interrupted.getAsBoolean()
             ? Outcome.exitCode(worst(outcomes()).verdict())
             : exitCode(outcomes());
-    return code == ExitCode.DONE && !notRun().isEmpty() ? ExitCode.CANNOT_TELL : code;
+    return code == ExitCode.DONE && !jobsNotRun().isEmpty() ? ExitCode.CANNOT_TELL : code;
   }
 
   /**
    * Returns the worst run's result, with all results under {@code runs}. For several runs, also
    * writes it and a JUnit file into the batch's directory.
    */
-  public synchronized ObjectNode finish() throws IOException {
-    ObjectNode json = worst(outcomes()).json();
+  public synchronized ObjectNode writeResults() throws IOException {
+    ObjectNode json = worst(outcomes()).toJson();
     if (exitCode() == ExitCode.CANNOT_TELL && exitCode(outcomes()) == ExitCode.DONE) {
       json.put("verdict", Verdict.UNKNOWN.label())
           .put("summary", "The command was interrupted before all runs had begun.");
@@ -332,9 +332,9 @@ public final class Batch {
     ArrayNode all = json.putArray("runs");
     finished
         .values()
-        .forEach(run -> all.add(run.outcome().json().put("wall_millis", run.took().toMillis())));
+        .forEach(run -> all.add(run.outcome().toJson().put("wall_millis", run.took().toMillis())));
     ArrayNode left = json.putArray("not_run");
-    notRun()
+    jobsNotRun()
         .forEach(
             job ->
                 left.addObject()
@@ -344,7 +344,8 @@ public final class Batch {
     json.put("wall_millis", took.toMillis()).put("junit", directory.junit().toString());
     if (!isSingle()) {
       Files.writeString(directory.result(), json.toPrettyString() + "\n");
-      Files.writeString(directory.junit(), JunitFile.of(List.copyOf(finished.values()), notRun()));
+      Files.writeString(
+          directory.junit(), JunitFile.of(List.copyOf(finished.values()), jobsNotRun()));
     }
     return json;
   }

@@ -75,7 +75,7 @@ public record ChaosCatalog(
     if (more.isEmpty()) {
       return this;
     }
-    ChaosCatalog found = in(more);
+    ChaosCatalog found = loadFrom(more);
     if (found.behaviors.entries().isEmpty()
         && found.properties.isEmpty()
         && found.workloads.isEmpty()
@@ -93,7 +93,7 @@ public record ChaosCatalog(
   }
 
   /** Returns the behaviours and properties in these jars, which may be none. */
-  static ChaosCatalog in(List<Path> jars) {
+  static ChaosCatalog loadFrom(List<Path> jars) {
     Extensions extensions = Extensions.of(jars);
     return new ChaosCatalog(
         Behaviors.load(extensions),
@@ -167,7 +167,7 @@ public record ChaosCatalog(
   }
 
   /** Returns the modes that can run a scenario. */
-  public Set<Mode> modes(Scenario scenario) {
+  public Set<Mode> supportedModes(Scenario scenario) {
     Catalog names = names();
     Set<Mode> modes = EnumSet.allOf(Mode.class);
     Stream.concat(
@@ -185,9 +185,9 @@ public record ChaosCatalog(
    *
    * @throws OperatorError with exit code 2 if whole nodes are wanted for such a scenario
    */
-  public Mode choose(ScenarioSource source, Optional<Mode> wanted) {
+  public Mode chooseMode(ScenarioSource source, Optional<Mode> wanted) {
     Mode mode = wanted.orElse(Mode.SIM);
-    Set<Mode> possible = mode == Mode.SIM ? modes(read(source, Set.of())) : Set.of();
+    Set<Mode> possible = mode == Mode.SIM ? supportedModes(read(source, Set.of())) : Set.of();
     if (possible.contains(Mode.SIM) || !possible.contains(Mode.ENGINE)) {
       return mode;
     }
@@ -218,7 +218,7 @@ public record ChaosCatalog(
       case ENGINE ->
           scenario.isLife() || !scenario.deployment().equals(Deployment.DEFAULT)
               ? List.of("A life, and the settings of a deployment, need whole nodes. Use --on sim.")
-              : Simulator.refusals(scenario);
+              : Simulator.listRefusals(scenario);
       case REAL ->
           Streams.concat(
                   NetworkRun.refusals(scenario).stream(),

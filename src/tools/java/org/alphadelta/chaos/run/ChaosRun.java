@@ -79,12 +79,13 @@ public final class ChaosRun {
    * the class from the same jar or directory, and uses its public constructor without parameters.
    */
   public ChaosRun with(Supplier<? extends Behavior> behavior) {
-    return and(new ChaosCatalog(Behaviors.NONE.and(behavior), List.of(), origin(behavior.get())));
+    return and(
+        new ChaosCatalog(Behaviors.NONE.and(behavior), List.of(), codeLocation(behavior.get())));
   }
 
   /** Adds a property that is checked like the built-in ones. */
   public ChaosRun checking(Supplier<? extends Property> property) {
-    return and(new ChaosCatalog(Behaviors.NONE, List.of(property), origin(property.get())));
+    return and(new ChaosCatalog(Behaviors.NONE, List.of(property), codeLocation(property.get())));
   }
 
   /**
@@ -93,7 +94,8 @@ public final class ChaosRun {
   public ChaosRun performing(Supplier<? extends LifeOperation> operation) {
     LifeOperation sample = operation.get();
     return and(
-        new ChaosCatalog(Behaviors.NONE, List.of(), List.of(), List.of(sample), origin(sample)));
+        new ChaosCatalog(
+            Behaviors.NONE, List.of(), List.of(), List.of(sample), codeLocation(sample)));
   }
 
   /** Adds all behaviours and properties of a jar, as {@code --with} does. */
@@ -105,7 +107,7 @@ public final class ChaosRun {
     return new ChaosRun(source, catalog.and(more), mode, seed);
   }
 
-  private static List<Path> origin(Object extension) {
+  private static List<Path> codeLocation(Object extension) {
     try {
       return List.of(
           Path.of(
@@ -121,7 +123,7 @@ public final class ChaosRun {
   }
 
   private Scenario scenario() {
-    Scenario scenario = catalog.read(source, Set.of(catalog.choose(source, mode)));
+    Scenario scenario = catalog.read(source, Set.of(catalog.chooseMode(source, mode)));
     return scenario.withSeed(seed.orElse(scenario.seed()));
   }
 
@@ -131,7 +133,7 @@ public final class ChaosRun {
         NetworkRun.requirePossible(scenario);
       }
       return ScenarioRunner.of(catalog)
-          .run(scenario, catalog.choose(source, mode), RunDirectory.create(directory));
+          .run(scenario, catalog.chooseMode(source, mode), RunDirectory.create(directory));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -163,7 +165,7 @@ public final class ChaosRun {
               .formatted(
                   expected.label(),
                   outcome.verdict().label(),
-                  String.join("\n", ResultText.lines(outcome.json()))));
+                  String.join("\n", ResultText.lines(outcome.toJson()))));
     }
     Directories.delete(directory);
     return outcome.result();

@@ -110,7 +110,7 @@ public final class CheckSet {
         .sorted(Comparator.comparingInt(CheckSet::seconds).reversed())
         .map(
             life -> {
-              Mode mode = catalog.choose(life, Optional.empty());
+              Mode mode = catalog.chooseMode(life, Optional.empty());
               return new Batch.Job(life.name(), catalog.read(life, Set.of(mode)), mode);
             })
         .toList();

@@ -61,12 +61,12 @@ public record JoinPlan(OwnValidator validator, Scenario scenario, ChaosCatalog c
     Roster roster = validator.roster(scenario);
     List<String> refusals = new ArrayList<>();
     for (Rule rule : scenario.rules()) {
-      refusal(rule, roster).ifPresent(why -> refusals.add(rule.id() + ": " + why));
+      findRefusal(rule, roster).ifPresent(why -> refusals.add(rule.id() + ": " + why));
     }
     return refusals;
   }
 
-  private Optional<String> refusal(Rule rule, Roster roster) {
+  private Optional<String> findRefusal(Rule rule, Roster roster) {
     CatalogEntry entry = entry(rule);
     if (rule.does().equals(Adversary.TWIN)) {
       return Optional.of("A twin needs a second node. Use 'adn chaos run' for it.");
@@ -124,7 +124,7 @@ public record JoinPlan(OwnValidator validator, Scenario scenario, ChaosCatalog c
     Files.writeString(directory.scenario(), ScenarioWriter.write(scenario));
     Checker checker = catalog.checkerOfOneNode(scenario);
     List<SignRecord> raised;
-    try (HistoryFile.Writer out = HistoryFile.writer(directory.history())) {
+    try (HistoryFile.Writer out = HistoryFile.openWriter(directory.history())) {
       RunHistory history = new RunHistory();
       history.subscribe(out.andThen(checker));
       JoinRun.Options options =
@@ -139,11 +139,11 @@ public record JoinPlan(OwnValidator validator, Scenario scenario, ChaosCatalog c
             checker.result(),
             Optional.of(directory),
             ShellLine.chaos(again, catalog.jars()));
-    return new Joined(ScenarioRunner.of(catalog).write(outcome), raised);
+    return new Joined(ScenarioRunner.of(catalog).writeReports(outcome), raised);
   }
 
   /** Checks the history of an earlier run again, as it is on disk. */
-  public static Result check(Scenario scenario, Path history, ChaosCatalog catalog) {
+  public static Result checkHistory(Scenario scenario, Path history, ChaosCatalog catalog) {
     Checker checker = catalog.checkerOfOneNode(scenario);
     HistoryFile.read(history, checker);
     return checker.result();

@@ -91,7 +91,7 @@ final class JunitFile {
             "verdict",
             result.verdict(),
             result.summary(),
-            result.violated().stream()
+            result.violatedProperties().stream()
                 .limit(1)
                 .flatMap(property -> property.findings().stream().limit(1))
                 .flatMap(finding -> finding.evidence().stream())

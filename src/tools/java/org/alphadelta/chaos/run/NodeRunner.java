@@ -29,7 +29,7 @@ import org.alphadelta.harness.Directories;
 /**
  * Runs the scenarios of a search on whole nodes. A simulated run leaves only its logs and commands,
  * in {@code SERIES-SEED}, and only if it is not valid. Its seed repeats the rest. A real run stays
- * in the {@linkplain RunDirectory#next next} directory of a series, without its homes if it
+ * in the {@linkplain RunDirectory#nextUnused next} directory of a series, without its homes if it
  * violates nothing.
  */
 record NodeRunner(
@@ -46,16 +46,17 @@ record NodeRunner(
       if (mode == Mode.SIM) {
         return simulate(scenario, reader, cancelled);
       }
-      RunDirectory directory = RunDirectory.create(RunDirectory.next(series).path());
+      RunDirectory directory = RunDirectory.create(RunDirectory.nextUnused(series).path());
       notes.accept(
           directory.path() + ": " + scenario.life().stream().map(Operation::describe).toList());
       // The scenario's own limit does not count the time in which nodes start.
-      BooleanSupplier stop = Shrinker.after(scenario.end().atMost().plusMinutes(5), cancelled);
+      BooleanSupplier stop =
+          Shrinker.deadlineAfter(scenario.end().atMost().plusMinutes(5), cancelled);
       Result result =
           new ScenarioRunner(catalog, reader, stop, line -> notes.accept("  " + line))
               .run(scenario, mode, directory)
               .result();
-      if (result.violated().isEmpty()) {
+      if (result.violatedProperties().isEmpty()) {
         Directories.delete(directory.path().resolve("homes"));
       }
       return result;
@@ -97,7 +98,7 @@ record NodeRunner(
   private static void keepLogs(Path run, Path target) throws IOException {
     Directories.delete(target);
     Files.createDirectories(target);
-    MergedLog.of(run).write(target);
+    MergedLog.readAll(run).write(target);
     try (Stream<Path> files =
         Files.find(
             run,
@@ -118,7 +119,7 @@ record NodeRunner(
   public boolean accepts(Scenario scenario) {
     try {
       catalog.read(new ScenarioSource("life", ScenarioWriter.write(scenario)), Set.of(mode));
-      return mode == Mode.SIM || NetworkRun.lacks(scenario).isEmpty();
+      return mode == Mode.SIM || NetworkRun.missingPrerequisites(scenario).isEmpty();
     } catch (OperatorError refused) {
       return false;
     }

@@ -37,7 +37,7 @@ public record Outcome(
   }
 
   /** Returns how often each behaviour and fault acted. Rules of the same kind are added up. */
-  public Map<String, Long> fired() {
+  public Map<String, Long> firedCounts() {
     Map<String, Long> fired = new LinkedHashMap<>();
     result.rules().forEach(rule -> fired.merge(rule.does(), rule.fired(), Long::sum));
     return fired;
@@ -45,7 +45,7 @@ public record Outcome(
 
   /** Returns the validators whose own signatures prove that they caused a violation. */
   public List<String> culprits() {
-    return result.violated().stream()
+    return result.violatedProperties().stream()
         .flatMap(property -> property.findings().stream())
         .flatMap(finding -> finding.culprits().stream())
         .distinct()
@@ -54,11 +54,11 @@ public record Outcome(
   }
 
   /** Returns the content of {@code result.json}. It has the same keys whatever the verdict. */
-  public ObjectNode json() {
-    ObjectNode json = HistoryJson.fields(result);
+  public ObjectNode toJson() {
+    ObjectNode json = HistoryJson.toJson(result);
     json.put("scenario", scenario.name()).put("mode", mode.label()).put("seed", scenario.seed());
     culprits().forEach(json.putArray("culprits")::add);
-    fired().forEach(json.putObject("fired")::put);
+    firedCounts().forEach(json.putObject("fired")::put);
     putPath(json, "directory", directory.map(RunDirectory::path));
     putPath(json, "report", directory.map(RunDirectory::report));
     putPath(json, "smallest", directory.map(RunDirectory::smallest));

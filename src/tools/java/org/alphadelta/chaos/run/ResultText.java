@@ -23,7 +23,7 @@ import org.alphadelta.core.Labeled;
 import org.alphadelta.core.Quantities;
 
 /**
- * Says in a few lines what a run has found. It reads the JSON of {@link Outcome#json}, so that a
+ * Says in a few lines what a run has found. It reads the JSON of {@link Outcome#toJson}, so that a
  * stored result is shown like a fresh one.
  */
 public final class ResultText {
@@ -69,7 +69,7 @@ public final class ResultText {
     }
     if (run.hasNonNull("diagnosis")) {
       lines.add("");
-      lines.addAll(diagnosis(run, details));
+      lines.addAll(describeDiagnosis(run, details));
     }
     if (details) {
       lines.addAll(tabulate(run));
@@ -108,7 +108,7 @@ public final class ResultText {
         lines.addAll(shorten(evidence, details ? Integer.MAX_VALUE : MAX_EVIDENCE_LINES, "  "));
       }
       if (findings.size() > most) {
-        lines.add("  " + Quantities.counted(findings.size() - most, "more finding") + MORE);
+        lines.add("  " + Quantities.formatCount(findings.size() - most, "more finding") + MORE);
       }
     }
     return lines;
@@ -131,11 +131,11 @@ public final class ResultText {
     Table table = new Table();
     if (!run.path("operations").isEmpty()) {
       table.row("").row("Operations");
-      run.path("operations").forEach(one -> operation(one, table));
+      run.path("operations").forEach(one -> addOperationRow(one, table));
     }
     if (!run.path("rules").isEmpty()) {
       table.row("").row("Attacks and faults");
-      run.path("rules").forEach(rule -> rule(rule, run, table));
+      run.path("rules").forEach(rule -> addRuleRow(rule, run, table));
     }
     JsonNode transfers = run.path("transfers");
     if (transfers.path("sent").asLong() > 0) {
@@ -153,8 +153,8 @@ public final class ResultText {
         table.row(
             "",
             one.path("node").asText(),
-            "sent " + Quantities.bytes(one.path("sent_bytes").asLong()),
-            "received " + Quantities.bytes(one.path("received_bytes").asLong()));
+            "sent " + Quantities.formatBytes(one.path("sent_bytes").asLong()),
+            "received " + Quantities.formatBytes(one.path("received_bytes").asLong()));
       }
     }
     table.row("").row("Properties");
@@ -164,7 +164,7 @@ public final class ResultText {
         String why = property.path("findings").isEmpty() ? "nothing arose" : "no relays";
         idle.computeIfAbsent(why, first -> new ArrayList<>()).add(property.path("name").asText());
       } else {
-        property(property, table);
+        addPropertyRow(property, table);
       }
     }
     idle.forEach(
@@ -189,7 +189,8 @@ public final class ResultText {
     }
     if (run.hasNonNull("diagnosis") && run.hasNonNull("report") && mode(run) == Mode.SIM) {
       files.row(
-          "Inspect", run.path("replay").asText() + " --until " + moment(run.path("diagnosis")));
+          "Inspect",
+          run.path("replay").asText() + " --until " + formatMoment(run.path("diagnosis")));
     }
     return files.lines();
   }
@@ -199,7 +200,7 @@ public final class ResultText {
    * details}, it leaves out the command of an operation that is done, and the nodes without
    * conditions that no finding names.
    */
-  public static List<String> diagnosis(JsonNode result, boolean details) {
+  public static List<String> describeDiagnosis(JsonNode result, boolean details) {
     JsonNode found = result.path("diagnosis");
     if (!found.isObject()) {
       return List.of();
@@ -211,12 +212,13 @@ public final class ResultText {
                 operation.path("number").asText(),
                 name(operation),
                 operation.path("outcome").asText());
-    Table table = new Table().row("At " + moment(found) + (operation.isObject() ? during : ""));
+    Table table =
+        new Table().row("At " + formatMoment(found) + (operation.isObject() ? during : ""));
     JsonNode command = found.path("command");
     if (command.isObject() && (details || isOpen(operation))) {
       table.row(
           "  Last command ("
-              + moment(command)
+              + formatMoment(command)
               + ", "
               + command.path("ending").asText()
               + "): "
@@ -251,7 +253,7 @@ public final class ResultText {
       }
     }
     if (nodes.size() > most) {
-      table.row("  " + Quantities.counted(nodes.size() - most, "more node") + MORE);
+      table.row("  " + Quantities.formatCount(nodes.size() - most, "more node") + MORE);
     }
     return table.lines();
   }
@@ -260,11 +262,11 @@ public final class ResultText {
     return !operation.path("outcome").asText().equals(OperationOutcome.DONE.label());
   }
 
-  private static String moment(JsonNode timed) {
+  private static String formatMoment(JsonNode timed) {
     return Durations.formatExact(timed.path("millis").asLong());
   }
 
-  private static void operation(JsonNode one, Table table) {
+  private static void addOperationRow(JsonNode one, Table table) {
     String time = String.format(Locale.ROOT, "%.1f s, ", one.path("millis").asLong() / 1_000.0);
     table.row("", one.path("number").asText(), name(one), time + one.path("outcome").asText());
     one.path("reason")
@@ -274,17 +276,17 @@ public final class ResultText {
         .forEach(reason -> table.row("", "", "  " + reason));
   }
 
-  private static void rule(JsonNode rule, JsonNode run, Table table) {
+  private static void addRuleRow(JsonNode rule, JsonNode run, Table table) {
     long fired = rule.path("fired").asLong();
     String idle = run.path("verdict").asText().equals("unknown") ? "UNKNOWN" : "-";
     table.row(
         "",
         fired > 0 ? "ok" : idle,
         name(rule),
-        fired > 0 ? "fired " + times(fired) : "never fired");
+        fired > 0 ? "fired " + formatTimes(fired) : "never fired");
   }
 
-  private static void property(JsonNode property, Table table) {
+  private static void addPropertyRow(JsonNode property, Table table) {
     long checked = property.path("checked").asLong();
     String mark =
         switch (property.path("verdict").asText()) {
@@ -292,7 +294,7 @@ public final class ResultText {
           case "invalid" -> "VIOLATED";
           default -> "UNKNOWN";
         };
-    table.row("", mark, name(property), checked == 0 ? "" : times(checked));
+    table.row("", mark, name(property), checked == 0 ? "" : formatTimes(checked));
     if (mark.equals("UNKNOWN")) {
       texts(property.path("findings").findValues("sentence"))
           .forEach(why -> table.row("", "", "  " + why));
@@ -307,7 +309,7 @@ public final class ResultText {
     return Labeled.of(Mode.class, run.path("mode").asText()).orElse(Mode.REAL);
   }
 
-  private static String times(long count) {
+  private static String formatTimes(long count) {
     return count == 1 ? "once" : String.format(Locale.ROOT, "%,d times", count);
   }
 

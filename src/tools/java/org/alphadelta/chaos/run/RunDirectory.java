@@ -66,7 +66,7 @@ public record RunDirectory(Path path) {
   }
 
   /** Returns the first of {@code SERIES-1}, {@code SERIES-2} and so on that does not exist. */
-  static RunDirectory next(Path series) {
+  static RunDirectory nextUnused(Path series) {
     Stream<Path> all = Stream.iterate(1, n -> n + 1).map(n -> Path.of(series + "-" + n));
     return new RunDirectory(all.dropWhile(Files::exists).findFirst().orElseThrow());
   }
@@ -102,7 +102,7 @@ public record RunDirectory(Path path) {
   }
 
   /** Returns the command line that replays this run. */
-  public String replay(List<Path> jars) {
+  public String replayCommand(List<Path> jars) {
     return ShellLine.chaos(List.of("replay", path.toString()), jars);
   }
 }

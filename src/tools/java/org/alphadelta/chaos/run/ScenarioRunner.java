@@ -49,7 +49,7 @@ public record ScenarioRunner(
 
   /** Runs a scenario, and writes all files of its directory. */
   public Outcome run(Scenario scenario, Mode mode, RunDirectory directory) throws IOException {
-    return write(record(scenario, mode, directory, new Simulators(1)));
+    return writeReports(runAndRecord(scenario, mode, directory, new Simulators(1)));
   }
 
   /**
@@ -61,24 +61,24 @@ public record ScenarioRunner(
     Files.writeString(directory.scenario(), ScenarioWriter.write(scenario));
     Result result =
         SimulatedRun.run(this, scenario, directory, true, Optional.of(millis), new Simulators(1));
-    MergedLog.of(directory.path()).write(directory.path());
+    MergedLog.readAll(directory.path()).write(directory.path());
     return result;
   }
 
   /** Runs a scenario on real processes, with a narrator that can read the run's checker. */
-  public Outcome narrate(
+  public Outcome runNarrated(
       Scenario scenario, RunDirectory directory, Function<Checker, Narrator> narrators)
       throws IOException {
-    return write(record(scenario, Mode.REAL, directory, new Simulators(1), narrators));
+    return writeReports(runAndRecord(scenario, Mode.REAL, directory, new Simulators(1), narrators));
   }
 
   /** Runs a scenario, and writes only the scenario and the history. */
-  Outcome record(Scenario scenario, Mode mode, RunDirectory directory, Simulators simulators)
+  Outcome runAndRecord(Scenario scenario, Mode mode, RunDirectory directory, Simulators simulators)
       throws IOException {
-    return record(scenario, mode, directory, simulators, checker -> Narrator.SILENT);
+    return runAndRecord(scenario, mode, directory, simulators, checker -> Narrator.SILENT);
   }
 
-  private Outcome record(
+  private Outcome runAndRecord(
       Scenario scenario,
       Mode mode,
       RunDirectory directory,
@@ -90,29 +90,29 @@ public record ScenarioRunner(
         switch (mode) {
           case SIM ->
               SimulatedRun.run(this, scenario, directory, true, Optional.empty(), simulators);
-          case ENGINE -> withHistory(directory, reader -> simulate(scenario, reader));
+          case ENGINE -> withHistory(directory, reader -> runOnEngine(scenario, reader));
           case REAL ->
-              withHistory(directory, reader -> launch(scenario, reader, directory, narrators));
+              withHistory(directory, reader -> runOnNodes(scenario, reader, directory, narrators));
         };
     // The simulated machine knows only the properties that it can find in a jar.
     if (interrupted.getAsBoolean() || (mode == Mode.SIM && !catalog.properties().isEmpty())) {
-      result = check(scenario, directory.history()).with(result.diagnosis());
+      result = checkHistory(scenario, directory.history()).withDiagnosis(result.diagnosis());
     }
     return new Outcome(
-        scenario, mode, result, Optional.of(directory), directory.replay(catalog.jars()));
+        scenario, mode, result, Optional.of(directory), directory.replayCommand(catalog.jars()));
   }
 
   /** Writes the report and the results of a recorded run. */
-  Outcome write(Outcome run) throws IOException {
+  Outcome writeReports(Outcome run) throws IOException {
     RunDirectory directory = run.directory().orElseThrow();
     Files.writeString(directory.junit(), JunitFile.of(List.of(run)));
     var subject = new Report.Subject(run.scenario(), catalog.names(), run.result(), run.replay());
     Report.write(directory.path(), subject, directory.history());
-    Files.writeString(directory.result(), run.json().toPrettyString() + "\n");
+    Files.writeString(directory.result(), run.toJson().toPrettyString() + "\n");
     return run;
   }
 
-  private Result simulate(Scenario scenario, Consumer<Entry> reader) {
+  private Result runOnEngine(Scenario scenario, Consumer<Entry> reader) {
     if (catalog.jars().isEmpty()) {
       return catalog.engine().run(scenario, reader, interrupted);
     }
@@ -123,7 +123,7 @@ public record ScenarioRunner(
 
   /** Gives a run a reader that writes the history file. */
   Result withHistory(RunDirectory directory, Function<Consumer<Entry>, Result> run) {
-    try (HistoryFile.Writer file = HistoryFile.writer(directory.history())) {
+    try (HistoryFile.Writer file = HistoryFile.openWriter(directory.history())) {
       return run.apply(entry -> file.andThen(watcher).accept(withTrueCause(entry)));
     }
   }
@@ -133,7 +133,7 @@ public record ScenarioRunner(
     return interrupted.getAsBoolean();
   }
 
-  Result launch(
+  Result runOnNodes(
       Scenario scenario,
       Consumer<Entry> reader,
       RunDirectory directory,
@@ -141,7 +141,9 @@ public record ScenarioRunner(
     Checker checker = catalog.checker(scenario, new VerificationCache(true));
     Narrator narrator = narrators.apply(checker);
     BooleanSupplier stop =
-        () -> (checker.violated() && !narrator.persists()) || interrupted.getAsBoolean();
+        () ->
+            (checker.isViolated() && !narrator.continuesAfterViolation())
+                || interrupted.getAsBoolean();
     RunHistory history = new RunHistory();
     history.subscribe(reader.andThen(checker));
     history.watchInterruption(interrupted);
@@ -191,13 +193,13 @@ public record ScenarioRunner(
     if (shrunk.isPresent()) {
       Files.writeString(
           directory.smallest(), ScenarioWriter.write(shrunk.get().smallest().scenario()));
-      Files.writeString(directory.result(), run.json().toPrettyString() + "\n");
+      Files.writeString(directory.result(), run.toJson().toPrettyString() + "\n");
     }
     return shrunk;
   }
 
   /** Checks a history as it is on disk. Nothing runs, and nothing is written. */
-  public Result check(Scenario scenario, Path history) {
+  public Result checkHistory(Scenario scenario, Path history) {
     Checker checker = catalog.checker(scenario, new VerificationCache(true));
     HistoryFile.read(history, checker);
     return checker.result();

@@ -91,47 +91,51 @@ final class SimulatedRun implements Function<BinaryOperator<String>, String> {
         (topic, text) -> {
           switch (Topic.valueOf(topic)) {
             case READY -> {
-              return Json.tree(job).toString();
+              return Json.toTree(job).toString();
             }
             case NOTE -> runner.notes().accept(text);
             case ENTRIES ->
-                Simulators.read(text, Reports.class).entries().stream()
-                    .map(one -> new Entry(one.index(), one.millis(), HistoryJson.read(one.event())))
+                Simulators.parseJson(text, Reports.class).entries().stream()
+                    .map(
+                        one ->
+                            new Entry(one.index(), one.millis(), HistoryJson.decode(one.event())))
                     .forEach(runner.watcher());
           }
           return String.valueOf(runner.interrupted().getAsBoolean());
         };
-    Ending ending = Simulators.read(simulators.run(jars, scenario.seed(), outside), Ending.class);
+    Ending ending =
+        Simulators.parseJson(simulators.run(jars, scenario.seed(), outside), Ending.class);
     return ending.result().orElseThrow(() -> new OperatorError(ending.exitCode(), ending.errors()));
   }
 
   @Override
   public String apply(BinaryOperator<String> outside) {
-    Job job = Json.read(tell(outside, Topic.READY, ""), Job.class);
+    Job job = Json.read(callOutside(outside, Topic.READY, ""), Job.class);
     RunDirectory directory = new RunDirectory(Path.of(job.directory()));
     try {
       ChaosCatalog catalog =
-          ChaosCatalog.builtIn().and(ChaosCatalog.in(job.jars().stream().map(Path::of).toList()));
+          ChaosCatalog.builtIn()
+              .and(ChaosCatalog.loadFrom(job.jars().stream().map(Path::of).toList()));
       Scenario scenario = ScenarioReader.read(job.name(), job.scenario(), catalog.names());
       ScenarioRunner runner =
           new ScenarioRunner(
               catalog,
-              entry -> report(outside, entry),
+              entry -> bufferEntry(outside, entry),
               () -> isInterrupted,
               note -> {
                 flush(outside);
-                tell(outside, Topic.NOTE, note);
+                callOutside(outside, Topic.NOTE, note);
               });
       if (job.untilMillis().isPresent()) {
         return runUntil(job.untilMillis().get(), runner, scenario, directory);
       }
       Function<Consumer<Entry>, Result> run =
-          reader -> runner.launch(scenario, reader, directory, checker -> Narrator.SILENT);
+          reader -> runner.runOnNodes(scenario, reader, directory, checker -> Narrator.SILENT);
       Result result =
           job.writesHistory() ? runner.withHistory(directory, run) : run.apply(runner.watcher());
-      return ending(result);
+      return encodeEnding(result);
     } catch (OperatorError e) {
-      return Json.tree(new Ending(Optional.empty(), e.exitCode(), e.lines())).toString();
+      return Json.toTree(new Ending(Optional.empty(), e.exitCode(), e.lines())).toString();
     } catch (RuntimeException e) {
       Throwable cause = Throwables.getRootCause(e);
       String line =
@@ -142,7 +146,7 @@ final class SimulatedRun implements Function<BinaryOperator<String>, String> {
                   .findFirst()
                   .map(frame -> " at " + frame)
                   .orElse("");
-      return Json.tree(new Ending(Optional.empty(), ExitCode.CANNOT_TELL, List.of(line)))
+      return Json.toTree(new Ending(Optional.empty(), ExitCode.CANNOT_TELL, List.of(line)))
           .toString();
     } finally {
       flush(outside);
@@ -152,27 +156,27 @@ final class SimulatedRun implements Function<BinaryOperator<String>, String> {
   /** The breakpoint ends the simulation, so this returns only if the run ends before it. */
   private static String runUntil(
       long millis, ScenarioRunner runner, Scenario scenario, RunDirectory directory) {
-    try (HistoryFile.Writer file = HistoryFile.writer(directory.history())) {
+    try (HistoryFile.Writer file = HistoryFile.openWriter(directory.history())) {
       Function<Checker, Narrator> breakpoint =
           checker ->
               new Breakpoint(
                   millis,
                   diagnosis -> {
                     file.close();
-                    return ending(checker.result().with(Optional.of(diagnosis)));
+                    return encodeEnding(checker.result().withDiagnosis(Optional.of(diagnosis)));
                   });
-      return ending(
+      return encodeEnding(
           runner
-              .launch(scenario, file.andThen(runner.watcher()), directory, breakpoint)
-              .with(Optional.empty()));
+              .runOnNodes(scenario, file.andThen(runner.watcher()), directory, breakpoint)
+              .withDiagnosis(Optional.empty()));
     }
   }
 
-  private static String ending(Result result) {
-    return Json.tree(new Ending(Optional.of(result), ExitCode.DONE, List.of())).toString();
+  private static String encodeEnding(Result result) {
+    return Json.toTree(new Ending(Optional.of(result), ExitCode.DONE, List.of())).toString();
   }
 
-  private void report(BinaryOperator<String> outside, Entry entry) {
+  private void bufferEntry(BinaryOperator<String> outside, Entry entry) {
     Event event = entry.event();
     boolean isFrequent =
         event instanceof Event.MessageSent
@@ -186,7 +190,7 @@ final class SimulatedRun implements Function<BinaryOperator<String>, String> {
             || (event instanceof Event.BlockStored stored
                 && stored.block().block().height() % REPORTED_BLOCKS != 0);
     if (!isFrequent) {
-      unreported.add(new Reported(entry.index(), entry.millis(), HistoryJson.write(event)));
+      unreported.add(new Reported(entry.index(), entry.millis(), HistoryJson.encode(event)));
     }
     // The clock stands still while a run starts and closes.
     boolean isMilestone = event instanceof Event.RunStarted || event instanceof Event.NodeStopped;
@@ -198,12 +202,12 @@ final class SimulatedRun implements Function<BinaryOperator<String>, String> {
   }
 
   private void flush(BinaryOperator<String> outside) {
-    String text = Json.tree(new Reports(unreported)).toString();
+    String text = Json.toTree(new Reports(unreported)).toString();
     unreported.clear();
-    isInterrupted = Boolean.parseBoolean(tell(outside, Topic.ENTRIES, text));
+    isInterrupted = Boolean.parseBoolean(callOutside(outside, Topic.ENTRIES, text));
   }
 
-  private static String tell(BinaryOperator<String> outside, Topic topic, String text) {
+  private static String callOutside(BinaryOperator<String> outside, Topic topic, String text) {
     return Simulation.outside(() -> outside.apply(topic.name(), text));
   }
 }

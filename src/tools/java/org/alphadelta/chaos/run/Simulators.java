@@ -49,7 +49,7 @@ public final class Simulators implements AutoCloseable {
   }
 
   /** Returns the number of workers for which this machine has cores and memory, at least 1. */
-  public static int mostAtOnce() {
+  public static int maxWorkers() {
     long bytes =
         ManagementFactory.getPlatformMXBean(com.sun.management.OperatingSystemMXBean.class)
             .getTotalMemorySize();
@@ -69,10 +69,11 @@ public final class Simulators implements AutoCloseable {
     if (count == 1) {
       return Sandbox.with(jars).run(seed, SimulatedRun.class, outside);
     }
-    Process worker = Objects.requireNonNullElseGet(idle.poll(), Simulators::start);
+    Process worker = Objects.requireNonNullElseGet(idle.poll(), Simulators::startWorker);
     boolean isReusable = false;
     try {
-      String ending = serve(worker, new Order(Json.list(jars, Path::toString), seed), outside);
+      String ending =
+          runInWorker(worker, new Order(Json.mapList(jars, Path::toString), seed), outside);
       isReusable = idle.add(worker);
       return ending;
     } catch (IOException e) {
@@ -84,17 +85,17 @@ public final class Simulators implements AutoCloseable {
     }
   }
 
-  private static String serve(Process worker, Order order, BinaryOperator<String> outside)
+  private static String runInWorker(Process worker, Order order, BinaryOperator<String> outside)
       throws IOException {
     BufferedReader in = worker.inputReader(StandardCharsets.UTF_8);
     PrintWriter out = new PrintWriter(worker.outputWriter(StandardCharsets.UTF_8), true);
-    out.println(Json.tree(order));
+    out.println(Json.toTree(order));
     for (String line = in.readLine(); line != null; line = in.readLine()) {
       if (!line.startsWith("{")) {
         System.err.println(line); // from the JVM itself
         continue;
       }
-      Message call = read(line, Message.class);
+      Message call = parseJson(line, Message.class);
       switch (call.topic()) {
         case ENDED -> {
           return call.text();
@@ -102,7 +103,7 @@ public final class Simulators implements AutoCloseable {
         case FAILED -> throw new IllegalStateException(call.text());
         default ->
             out.println(
-                Json.tree(new Message(call.topic(), outside.apply(call.topic(), call.text()))));
+                Json.toTree(new Message(call.topic(), outside.apply(call.topic(), call.text()))));
       }
     }
     throw new IOException("it has exited with code " + worker.onExit().join().exitValue());
@@ -113,7 +114,7 @@ public final class Simulators implements AutoCloseable {
    *
    * @throws IllegalStateException if it is not JSON, which ends only this run
    */
-  static <T> T read(String text, Class<T> type) {
+  static <T> T parseJson(String text, Class<T> type) {
     return Json.read(
         HistoryJson.parse(text)
             .orElseThrow(() -> new IllegalStateException("The simulator has sent a broken line.")),
@@ -121,7 +122,7 @@ public final class Simulators implements AutoCloseable {
   }
 
   /** A worker ignores Ctrl-C, so that its parent can end the run in good order. */
-  private static Process start() {
+  private static Process startWorker() {
     List<String> command =
         new ArrayList<>(List.of("sh", "-c", "trap '' HUP INT TERM; exec \"$@\"", "sh"));
     command.add(Path.of(System.getProperty("java.home", ""), "bin", "java").toString());
@@ -151,19 +152,19 @@ public final class Simulators implements AutoCloseable {
     System.setOut(System.err);
     BinaryOperator<String> outside =
         (topic, text) -> {
-          out.println(Json.tree(new Message(topic, text)));
+          out.println(Json.toTree(new Message(topic, text)));
           return receive(in, Message.class).text();
         };
     while (true) {
       Order order = receive(in, Order.class);
       try {
-        Sandbox sandbox = Sandbox.with(Json.list(order.jars(), Path::of));
+        Sandbox sandbox = Sandbox.with(Json.mapList(order.jars(), Path::of));
         String ending = sandbox.run(order.seed(), SimulatedRun.class, outside);
-        out.println(Json.tree(new Message(ENDED, ending)));
+        out.println(Json.toTree(new Message(ENDED, ending)));
       } catch (OperatorError | IllegalStateException e) {
-        out.println(Json.tree(new Message(FAILED, String.valueOf(e.getMessage()))));
+        out.println(Json.toTree(new Message(FAILED, String.valueOf(e.getMessage()))));
       } catch (RuntimeException | Error e) {
-        out.println(Json.tree(new Message(FAILED, Throwables.getStackTraceAsString(e))));
+        out.println(Json.toTree(new Message(FAILED, Throwables.getStackTraceAsString(e))));
       }
     }
   }

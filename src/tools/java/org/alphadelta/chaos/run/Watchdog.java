@@ -39,13 +39,13 @@ final class Watchdog {
         throw new IllegalStateException(e);
       } catch (TimeoutException e) {
         if (steps.get() == before) {
-          throw stuck(thread, patience);
+          throw stuckError(thread, patience);
         }
       }
     }
   }
 
-  private static OperatorError stuck(Thread thread, Duration patience) {
+  private static OperatorError stuckError(Thread thread, Duration patience) {
     String code =
         Arrays.stream(thread.getStackTrace())
             .filter(frame -> !NOT_THE_USERS.matcher(frame.getClassName()).matches())

@@ -20,29 +20,31 @@ record ArgumentReader(List<String> known) {
       keys.add(parameter.name());
       ScenarioKey field = rule.get(parameter.name());
       if (field.isGiven()) {
-        Optional<Arguments.Value> value = value(field, parameter);
+        Optional<Arguments.Value> value = parseValue(field, parameter);
         arguments = value.isEmpty() ? arguments : arguments.with(parameter.name(), value.get());
       } else if (parameter.required()) {
-        rule.refuse(
+        rule.reportProblem(
             "'" + entry.name() + "' needs '" + parameter.name() + "'. " + parameter.description());
       }
     }
     keys.addAll(otherKeys);
-    rule.block(keys);
+    rule.checkKeys(keys);
     return arguments;
   }
 
-  private Optional<Arguments.Value> value(ScenarioKey field, Parameter parameter) {
+  private Optional<Arguments.Value> parseValue(ScenarioKey field, Parameter parameter) {
     Duration most = ScenarioLimits.RULE_DURATION;
     return switch (parameter.type()) {
       case NODE -> field.oneOf("node", known).map(Arguments.Text::new);
-      case NODES -> Optional.of(new Arguments.Words(nodes(field)));
-      case SIDES -> sides(field).map(Arguments.Sides::new);
-      case WORD -> word(field, parameter).map(Arguments.Text::new);
+      case NODES -> Optional.of(new Arguments.Words(parseNodes(field)));
+      case SIDES -> parseSides(field).map(Arguments.Sides::new);
+      case WORD -> parseWord(field, parameter).map(Arguments.Text::new);
       case WORDS ->
           Optional.of(
               new Arguments.Words(
-                  filled(field).stream().flatMap(one -> word(one, parameter).stream()).toList()));
+                  nonEmptyElements(field).stream()
+                      .flatMap(one -> parseWord(one, parameter).stream())
+                      .toList()));
       case NUMBER -> field.number(0, ScenarioLimits.NUMBER).map(Arguments.Amount::new);
       case SIZE -> field.bytes().map(Arguments.Amount::new);
       case DURATION -> field.duration(Duration.ZERO, most).map(Arguments.Time::new);
@@ -54,28 +56,30 @@ record ArgumentReader(List<String> known) {
     };
   }
 
-  private static Optional<String> word(ScenarioKey field, Parameter parameter) {
+  private static Optional<String> parseWord(ScenarioKey field, Parameter parameter) {
     return parameter.choices().isEmpty()
         ? field.text()
         : field.oneOf(parameter.name(), parameter.choices());
   }
 
-  private List<String> nodes(ScenarioKey field) {
-    return filled(field).stream().flatMap(one -> one.oneOf("node", known).stream()).toList();
+  private List<String> parseNodes(ScenarioKey field) {
+    return nonEmptyElements(field).stream()
+        .flatMap(one -> one.oneOf("node", known).stream())
+        .toList();
   }
 
   /** Refuses an empty list, which the engines could not tell from an absent one. */
-  private static List<ScenarioKey> filled(ScenarioKey field) {
+  private static List<ScenarioKey> nonEmptyElements(ScenarioKey field) {
     if (field.elements().isEmpty()) {
-      field.wrong("a list that is not empty");
+      field.reportWrongValue("a list that is not empty");
     }
     return field.elements();
   }
 
-  private Optional<List<List<String>>> sides(ScenarioKey field) {
+  private Optional<List<List<String>>> parseSides(ScenarioKey field) {
     if (!field.isList() || !field.elements().stream().allMatch(ScenarioKey::isList)) {
-      return field.wrong("a list of lists of nodes, such as [[v1], [v2, v3]]");
+      return field.reportWrongValue("a list of lists of nodes, such as [[v1], [v2, v3]]");
     }
-    return Optional.of(filled(field).stream().map(this::nodes).toList());
+    return Optional.of(nonEmptyElements(field).stream().map(this::parseNodes).toList());
   }
 }

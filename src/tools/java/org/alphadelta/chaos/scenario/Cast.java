@@ -25,34 +25,35 @@ record Cast(
   }
 
   /** Returns the number of upgrades that are proposed. */
-  long upgrades() {
+  long countUpgrades() {
     return life.stream().filter(one -> one.upgrade().isPresent()).count();
   }
 
   /** Reads the name of a chain that exists in this scenario. */
-  Optional<ChainName> chain(ScenarioKey field) {
+  Optional<ChainName> parseChain(ScenarioKey field) {
     Optional<ChainName> chain = field.label("chain", List.of(ChainName.values()));
     if (chain
-        .filter(name -> List.of(PairName.values()).indexOf(name.pair()) > upgrades())
+        .filter(name -> List.of(PairName.values()).indexOf(name.pair()) > countUpgrades())
         .isPresent()) {
-      field.refuse("Only an upgrade creates this chain. " + UPGRADE_ADVICE);
+      field.reportProblem("Only an upgrade creates this chain. " + UPGRADE_ADVICE);
     }
     if (chain.equals(Optional.of(ChainName.DELTA)) && network.deltaGate().isEmpty()) {
-      field.refuse("Delta never starts in this scenario. Set 'network.delta-starts-at'.");
+      field.reportProblem("Delta never starts in this scenario. Set 'network.delta-starts-at'.");
     }
     return chain;
   }
 
   /** Reports at {@code where} why an entry cannot act on this node, or in one of these modes. */
-  void check(CatalogEntry entry, Optional<String> node, Set<Mode> modes, ScenarioKey where) {
+  void checkNeedsAndModes(
+      CatalogEntry entry, Optional<String> node, Set<Mode> modes, ScenarioKey where) {
     String name = "'" + entry.name() + "' ";
     for (CatalogEntry.Need need : CatalogEntry.Need.values()) {
       if (entry.needs().contains(need)) {
-        unmet(need, node).ifPresent(reason -> where.refuse(name + reason));
+        describeIfUnmet(need, node).ifPresent(reason -> where.reportProblem(name + reason));
       }
     }
     if (!entry.runsOn().containsAll(modes)) {
-      where.refuse(
+      where.reportProblem(
           entry.runsOn().contains(Mode.SIM)
               ? name
                   + (entry.runsOn().contains(Mode.REAL)
@@ -69,12 +70,14 @@ record Cast(
     }
   }
 
-  private Optional<String> unmet(CatalogEntry.Need need, Optional<String> node) {
+  private Optional<String> describeIfUnmet(CatalogEntry.Need need, Optional<String> node) {
     return switch (need) {
-      case MEMBER -> outside(node, "validator", network.members());
-      case GOVERNOR -> outside(node, "governor", network.governors());
+      case MEMBER -> describeIfNotIn(node, "validator", network.members());
+      case GOVERNOR -> describeIfNotIn(node, "governor", network.governors());
       case UPGRADE ->
-          upgrades() == 0 ? Optional.of("needs an upgrade. " + UPGRADE_ADVICE) : Optional.empty();
+          countUpgrades() == 0
+              ? Optional.of("needs an upgrade. " + UPGRADE_ADVICE)
+              : Optional.empty();
       case YES_VOTE ->
           node.filter(this::alwaysVotesNo)
               .map(name -> "needs a Yes voter. Remove " + name + " from 'no'.");
@@ -86,7 +89,7 @@ record Cast(
           life.isEmpty() ? Optional.of("needs operations. Add a 'life'.") : Optional.empty();
       case CLUSTER ->
           life.isEmpty()
-              ? outside(node, "validator", network.members())
+              ? describeIfNotIn(node, "validator", network.members())
               : node.filter(
                       name ->
                           network.clustered().stream()
@@ -98,7 +101,7 @@ record Cast(
               : Optional.empty();
 
       case OLD_KEY, ROTATION ->
-          node.filter(name -> !Change.meet(need, changes(), name))
+          node.filter(name -> !Change.satisfiesNeed(need, changes(), name))
               .map(
                   name ->
                       "needs a key that leaves. Add { does = rotate, node = "
@@ -107,7 +110,8 @@ record Cast(
     };
   }
 
-  private static Optional<String> outside(Optional<String> node, String noun, List<String> group) {
+  private static Optional<String> describeIfNotIn(
+      Optional<String> node, String noun, List<String> group) {
     return node.filter(name -> !group.contains(name))
         .map(
             name ->
@@ -116,7 +120,7 @@ record Cast(
   }
 
   private boolean alwaysVotesNo(String node) {
-    return upgrades() > 0
+    return countUpgrades() > 0
         && life.stream()
             .flatMap(one -> one.upgrade().stream())
             .allMatch(one -> one.no().contains(node));

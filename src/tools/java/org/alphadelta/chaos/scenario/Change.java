@@ -50,7 +50,7 @@ public record Change(Kind kind, String node, Optional<String> successor, Role ro
   }
 
   /** Returns false if a node's behaviour needs a change of its key that is not among these. */
-  public static boolean meet(CatalogEntry.Need need, List<Change> changes, String node) {
+  public static boolean satisfiesNeed(CatalogEntry.Need need, List<Change> changes, String node) {
     return need == CatalogEntry.Need.ROTATION
         ? changes.stream().anyMatch(one -> one.kind == Kind.ROTATE && one.node.equals(node))
         : need != CatalogEntry.Need.OLD_KEY

@@ -53,22 +53,22 @@ public record Defaults(Scenario.Network network, List<Rule> rules, List<Scenario
   }
 
   /** Returns {@code count} names that follow the first {@code before}, such as v5 and v6. */
-  public static List<String> names(int before, int count) {
+  public static List<String> validatorNames(int before, int count) {
     return IntStream.rangeClosed(before + 1, before + count).mapToObj(i -> "v" + i).toList();
   }
 
   public long endHeight() {
-    return Math.max(MIN_END_HEIGHT, lastNamed() + HEIGHTS_AFTER_LAST_RULE);
+    return Math.max(MIN_END_HEIGHT, lastNamedHeight() + HEIGHTS_AFTER_LAST_RULE);
   }
 
   /** Returns the time limit of a run with this last height. */
-  public Duration atMost(long endHeight) {
+  public Duration timeLimit(long endHeight) {
     return wholeSeconds(timeForRules().plus(SPARE_TIME).multipliedBy(2).plus(timeFor(endHeight)));
   }
 
   /** Returns a calm period that begins shortly before the end, but cuts no rule short. */
   public Scenario.Calm calm(Scenario.End end) {
-    long height = Math.max(end.height() - CALM_HEIGHTS + 1, earliestCalm());
+    long height = Math.max(end.height() - CALM_HEIGHTS + 1, earliestCalmHeight());
     Duration half = Duration.ofMillis(end.atMost().toMillis() / 2);
     Duration time =
         wholeSeconds(timeForRules().plus(network.blockInterval().multipliedBy(3 * end.height())));
@@ -76,14 +76,15 @@ public record Defaults(Scenario.Network network, List<Rule> rules, List<Scenario
   }
 
   /** Returns a height at which all rules with an end are over, even at full speed. */
-  long earliestCalm() {
+  long earliestCalmHeight() {
     long interval = Math.max(1, network.minBlockInterval().toMillis());
     long busyUntil =
         rules.stream()
             .mapToLong(
                 rule ->
-                    lastNamed(rule) + rule.duration().orElse(Duration.ZERO).toMillis() / interval)
-            .reduce(lastNamed(), Math::max);
+                    lastNamedHeight(rule)
+                        + rule.duration().orElse(Duration.ZERO).toMillis() / interval)
+            .reduce(lastNamedHeight(), Math::max);
     return busyUntil + CALM_HEIGHTS + 1;
   }
 
@@ -92,7 +93,7 @@ public record Defaults(Scenario.Network network, List<Rule> rules, List<Scenario
     return wholeSeconds(
         rules.stream()
             .flatMap(rule -> rule.duration().stream())
-            .reduce(SPARE_TIME.plus(timeFor(lastNamed())), Duration::plus));
+            .reduce(SPARE_TIME.plus(timeFor(lastNamedHeight())), Duration::plus));
   }
 
   /** Allows each height two block intervals, and half a second for each validator. */
@@ -109,19 +110,20 @@ public record Defaults(Scenario.Network network, List<Rule> rules, List<Scenario
   }
 
   /** Returns the greatest height that a rule or a joiner names. */
-  private long lastNamed() {
+  private long lastNamedHeight() {
     return LongStream.concat(
-            rules.stream().mapToLong(this::lastNamed),
+            rules.stream().mapToLong(this::lastNamedHeight),
             joiners.stream().mapToLong(Scenario.Joiner::height))
         .reduce(0, Math::max);
   }
 
-  private long lastNamed(Rule rule) {
+  private long lastNamedHeight(Rule rule) {
     Span heights = rule.window().heights();
     long named =
         Math.max(
             heights.last() == Long.MAX_VALUE ? heights.first() : heights.last(),
             rule.at().map(at -> at.height().orElse(0)).orElse(0L));
-    return named + (rule.window().counted() == ChainName.DELTA ? network.deltaGate().orElse(0) : 0);
+    return named
+        + (rule.window().heightChain() == ChainName.DELTA ? network.deltaGate().orElse(0) : 0);
   }
 }

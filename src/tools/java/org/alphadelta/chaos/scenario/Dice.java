@@ -48,13 +48,13 @@ public final class Dice {
   }
 
   /** Returns this many of the choices, or all if there are fewer. They keep their order. */
-  public <T> List<T> some(int count, List<T> choices) {
+  public <T> List<T> sample(int count, List<T> choices) {
     List<T> chosen = shuffled(choices).subList(0, Math.min(count, choices.size()));
     return choices.stream().filter(chosen::contains).toList();
   }
 
   /** Returns at least one of the choices, and never all if there are several. */
-  public <T> List<T> part(List<T> choices) {
-    return some(between(1, Math.max(1, choices.size() - 1)), choices);
+  public <T> List<T> properSubset(List<T> choices) {
+    return sample(between(1, Math.max(1, choices.size() - 1)), choices);
   }
 }

@@ -50,7 +50,7 @@ public final class Extensions {
       }
       try {
         urls.add(jar.toUri().toURL());
-        files(jar).stream()
+        listFiles(jar).stream()
             .filter(file -> file.endsWith(CLASS) && !file.contains("-"))
             .map(file -> file.substring(0, file.length() - CLASS.length()).replace('/', '.'))
             .sorted()
@@ -65,7 +65,7 @@ public final class Extensions {
         new URLClassLoader(urls.toArray(URL[]::new), Extensions.class.getClassLoader()), names);
   }
 
-  private static List<String> files(Path jar) throws IOException {
+  private static List<String> listFiles(Path jar) throws IOException {
     if (Files.isDirectory(jar)) {
       try (Stream<Path> files = Files.walk(jar)) {
         return files.map(file -> jar.relativize(file).toString()).toList();

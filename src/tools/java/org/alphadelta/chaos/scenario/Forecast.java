@@ -61,10 +61,10 @@ public record Forecast(
   /** Returns whether the newest chains have probably run long enough for a snapshot. */
   public boolean hasSnapshot() {
     return past.reversed().stream()
-            .takeWhile(one -> one.upgrade().isEmpty() && !one.asks(Request.Restart.class))
+            .takeWhile(one -> one.upgrade().isEmpty() && !one.hasRequest(Request.Restart.class))
             .mapToLong(
                 one ->
-                    one.asks(Request.NewParameters.class)
+                    one.hasRequest(Request.NewParameters.class)
                         ? 25
                         : one.change().isPresent()
                             ? 15

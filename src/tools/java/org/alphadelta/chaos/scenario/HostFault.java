@@ -105,20 +105,20 @@ public enum HostFault implements Labeled {
       "The node goes on from its disk, without an operator.",
       Set.of(Mode.SIM),
       Set.of(Trait.ANY_MACHINE, Trait.AT_SYNC),
-      syncNumber()),
+      syncNumberParameter()),
   FAIL_AT_SYNC(
       "Makes one sync of a file, a directory or a database fail. A node that stops starts again at once.",
       "The node sends nothing that it could not sync.",
       Set.of(Mode.SIM),
       Set.of(Trait.ANY_MACHINE, Trait.AT_SYNC, Trait.BREAKS_DISK),
-      syncNumber()),
+      syncNumberParameter()),
   POWER_LOSS_AT_SYNC(
       "Cuts the power of the node's machine during one sync, and starts the node again at once.",
       "The node goes on from its disk, without an operator.",
       Set.of(Mode.SIM),
       Set.of(Trait.ANY_MACHINE, Trait.AT_SYNC, Trait.CUTS_POWER),
-      syncNumber(),
-      syncedFile()),
+      syncNumberParameter(),
+      syncedFileParameter()),
   COMMAND_POWER_LOSS(
       "Cuts the power during or right after an operator's command, on the machine of the node or of its signer.",
       "An interrupted command can be repeated, and a finished command has synced its work.",
@@ -166,13 +166,13 @@ public enum HostFault implements Labeled {
       "The machines notice the loss, and sign nothing twice.",
       CatalogEntry.ON_NODES,
       Set.of(Trait.CLUSTER, Trait.SERVER, Trait.LOSES_COMMITS),
-      copy()),
+      copyParameter()),
   DATABASE_RESTORE(
       "Does the same while the standbys are down. The holder dies at the restore, and starts 8s after the stale standbys.",
       "No stale machine vouches for the database, and nothing is signed twice.",
       CatalogEntry.ON_NODES,
       Set.of(Trait.CLUSTER, Trait.SERVER, Trait.LOSES_COMMITS),
-      copy()),
+      copyParameter()),
   DATABASE_FAILOVER(
       "Is short for 'database-rollback' with 'by = promotion'.",
       "The machines notice the loss, and sign nothing twice.",
@@ -279,8 +279,8 @@ public enum HostFault implements Labeled {
       "The signer has released no signature that it forgets.",
       Set.of(Mode.SIM),
       Set.of(Trait.SIGNER, Trait.AT_SYNC, Trait.CUTS_POWER),
-      syncNumber(),
-      syncedFile()),
+      syncNumberParameter(),
+      syncedFileParameter()),
   SIGNER_CUT(
       "Loses all that the node and its remote signer send each other, and closes their connection when the fault ends.",
       "The node recalls the signatures that it has missed, and sends them.",
@@ -378,7 +378,7 @@ public enum HostFault implements Labeled {
             label(), Category.HOST_FAULT, description, mustHold, modes, parameters, needs);
   }
 
-  private static Parameter copy() {
+  private static Parameter copyParameter() {
     return Parameter.optional(
             "by",
             Parameter.Type.WORD,
@@ -386,14 +386,14 @@ public enum HostFault implements Labeled {
         .oneOf(List.of("dump", "snapshot", "promotion"));
   }
 
-  private static Parameter syncedFile() {
+  private static Parameter syncedFileParameter() {
     return Parameter.optional(
         "file",
         Parameter.Type.WORD,
         "Counts only the syncs of paths that contain this text, such as journal, blocks or signing. The default is all.");
   }
 
-  private static Parameter syncNumber() {
+  private static Parameter syncNumberParameter() {
     return Parameter.optional(
         "sync",
         Parameter.Type.NUMBER,

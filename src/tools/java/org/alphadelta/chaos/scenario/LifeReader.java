@@ -43,22 +43,22 @@ final class LifeReader {
     ScenarioKey usual = root.get(EXPECT).get("operations");
     if (list.elements().isEmpty()) {
       if (usual.isGiven()) {
-        usual.refuse("'expect.operations' needs a 'life'. Remove it.");
+        usual.reportProblem("'expect.operations' needs a 'life'. Remove it.");
       }
       return List.of();
     }
     if (list.elements().size() > ScenarioLimits.OPERATIONS) {
-      list.refuse("A life may have at most " + ScenarioLimits.OPERATIONS + " operations.");
+      list.reportProblem("A life may have at most " + ScenarioLimits.OPERATIONS + " operations.");
       return List.of();
     }
     if (first.committee().deltaGate().isEmpty()) {
-      list.refuse("A life begins when Delta has started. Remove 'never'.");
+      list.reportProblem("A life begins when Delta has started. Remove 'never'.");
     }
     Stream.of(root.get("joiners"), root.get("calm"), root.get("end").get("height"))
         .filter(ScenarioKey::isGiven)
         .forEach(
             field ->
-                field.refuse(
+                field.reportProblem(
                     "A life goes by operations, not by heights. Remove '%s', or say it in 'life'."
                         .formatted(field.key())));
     Set<OperationOutcome> standard =
@@ -66,18 +66,18 @@ final class LifeReader {
             ? Set.of(OperationOutcome.DONE)
             : Set.of();
     for (ScenarioKey element : list.elements()) {
-      ScenarioKey field = element.named("");
+      ScenarioKey field = element.withKey("");
       if (!field.get("does").isGiven()) {
-        field.refuse("An operation needs 'does', as in { does = rotate, node = v1 }.");
+        field.reportProblem("An operation needs 'does', as in { does = rotate, node = v1 }.");
       }
       field
           .get("does")
           .oneOf("operation", known.keySet())
           .map(known::get)
-          .ifPresent(type -> read(type, field, standard));
+          .ifPresent(type -> readOperation(type, field, standard));
     }
     if (IntStream.range(0, life.size()).anyMatch(this::isLeftInBackground)) {
-      list.refuse(
+      list.reportProblem(
           "'lag', 'pay' and 'exchange' go on until 'settle'. Add { does = settle } after them.");
     }
     return List.copyOf(life);
@@ -89,7 +89,8 @@ final class LifeReader {
         && life.stream().skip(index + 1L).noneMatch(operation::isCompletedBy);
   }
 
-  private void read(OperationType type, ScenarioKey field, Set<OperationOutcome> standard) {
+  private void readOperation(
+      OperationType type, ScenarioKey field, Set<OperationOutcome> standard) {
     CatalogEntry entry = CatalogEntry.of(type);
     boolean ownsKey = entry.parameters().stream().anyMatch(one -> one.name().equals(EXPECT));
     Arguments arguments =
@@ -103,13 +104,15 @@ final class LifeReader {
             type,
             arguments,
             ownsKey || !field.get(EXPECT).isGiven() ? standard : readOutcomes(field.get(EXPECT)));
-    operation.newcomers().forEach(name -> nodes.add(name, field));
-    if (operation.asks(Request.Join.class) && !isAwaited(operation.node())) {
-      nodes.add(operation.node(), field);
+    operation.newcomers().forEach(name -> nodes.addNode(name, field));
+    if (operation.hasRequest(Request.Join.class) && !isAwaited(operation.node())) {
+      nodes.addNode(operation.node(), field);
     }
-    absence(operation).or(() -> findMistake(operation)).ifPresent(field::refuse);
+    describeIfNodeAbsent(operation)
+        .or(() -> findMistake(operation))
+        .ifPresent(field::reportProblem);
     life.add(operation);
-    if (operation.asks(Request.Restart.class)) {
+    if (operation.hasRequest(Request.Restart.class)) {
       present.clear();
     }
     present.addAll(operation.arrivals());
@@ -117,7 +120,7 @@ final class LifeReader {
 
   private static Set<OperationOutcome> readOutcomes(ScenarioKey field) {
     if (field.elements().isEmpty()) {
-      field.wrong("an outcome, or a list that is not empty");
+      field.reportWrongValue("an outcome, or a list that is not empty");
     }
     List<String> labels =
         field.someOf(
@@ -128,15 +131,15 @@ final class LifeReader {
 
   /** Returns whether an upgrade has listed a node that has yet to join. */
   private boolean isAwaited(String node) {
-    return earlier(one -> one.newcomers().contains(node))
-        && !earlier(one -> one.arrivals().contains(node));
+    return hasEarlierOperation(one -> one.newcomers().contains(node))
+        && !hasEarlierOperation(one -> one.arrivals().contains(node));
   }
 
-  private boolean earlier(Predicate<Operation> wanted) {
+  private boolean hasEarlierOperation(Predicate<Operation> wanted) {
     return life.stream().anyMatch(wanted);
   }
 
-  private Optional<String> absence(Operation operation) {
+  private Optional<String> describeIfNodeAbsent(Operation operation) {
     String node = operation.node();
     boolean isVotedOn = operation.change().filter(one -> !one.kind().isRequest()).isPresent();
     return OperationType.unless(

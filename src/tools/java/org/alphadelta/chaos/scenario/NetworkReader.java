@@ -55,12 +55,13 @@ final class NetworkReader {
     return List.copyOf(nodes);
   }
 
-  Scenario.Network network(ScenarioKey network) {
-    network.block(NETWORK_KEYS);
-    List<String> governors = committee(network.get("governors"), 1, Defaults.GOVERNORS);
-    List<String> validators = committee(network.get("validators"), 0, 0);
+  Scenario.Network parseNetwork(ScenarioKey network) {
+    network.checkKeys(NETWORK_KEYS);
+    List<String> governors = parseCommittee(network.get("governors"), 1, Defaults.GOVERNORS);
+    List<String> validators = parseCommittee(network.get("validators"), 0, 0);
     if (nodes.size() > ScenarioLimits.VALIDATORS) {
-      network.refuse("A scenario may have at most " + ScenarioLimits.VALIDATORS + " validators.");
+      network.reportProblem(
+          "A scenario may have at most " + ScenarioLimits.VALIDATORS + " validators.");
     }
     Duration interval =
         network
@@ -77,7 +78,7 @@ final class NetworkReader {
             .get("min-block-interval")
             .duration(Duration.ZERO, interval)
             .orElse(Defaults.minBlockInterval(interval, life)),
-        gate.is("never") ? OptionalLong.empty() : OptionalLong.of(gate(gate)),
+        gate.is("never") ? OptionalLong.empty() : OptionalLong.of(parseDeltaGate(gate)),
         new Scenario.Signers(
             network.get("remote-signers").someOf("validator", nodes),
             network
@@ -87,9 +88,9 @@ final class NetworkReader {
   }
 
   /** Reads the settings for whole nodes, and introduces the machines of the clusters. */
-  Deployment deployment(ScenarioKey field, Scenario.Network network) {
+  Deployment parseDeployment(ScenarioKey field, Scenario.Network network) {
     Deployment standard = Deployment.DEFAULT;
-    ScenarioKey numbers = field.get("parameters").block(Deployment.PARAMETERS);
+    ScenarioKey numbers = field.get("parameters").checkKeys(Deployment.PARAMETERS);
     SortedMap<String, Long> parameters = new TreeMap<>();
     Deployment.PARAMETERS.forEach(
         key ->
@@ -109,51 +110,55 @@ final class NetworkReader {
                 .duration(Duration.ZERO, Duration.ofSeconds(1))
                 .orElse(standard.linkDelay()),
             field.get("tokens").someOf("validator", network.members()),
-            texts(field.get("pruned")),
+            parseTexts(field.get("pruned")),
             field.get("machines").count(2, ScenarioLimits.MACHINES).orElse(standard.machines()),
             field.get("archives").count(0, ScenarioLimits.VALIDATORS).orElse(standard.archives()),
-            texts(field.get("settings")),
+            parseTexts(field.get("settings")),
             parameters,
-            sentries(field.get("sentries"), network),
-            releases(field.get("releases")));
+            parseSentries(field.get("sentries"), network),
+            parseReleases(field.get("releases")));
     deployment.settings().stream()
         .filter(setting -> !setting.contains("="))
         .forEach(
             setting ->
-                field.get("settings").refuse("Write the setting '" + setting + "' as KEY=VALUE."));
+                field
+                    .get("settings")
+                    .reportProblem("Write the setting '" + setting + "' as KEY=VALUE."));
     if (life) {
       network.clustered().stream()
           .flatMap(node -> deployment.machinesOf(node, network).stream().skip(1))
-          .forEach(machine -> add(machine, field.get("clustered")));
+          .forEach(machine -> addNode(machine, field.get("clustered")));
     }
     return deployment;
   }
 
-  private SortedMap<String, List<String>> sentries(ScenarioKey block, Scenario.Network network) {
+  private SortedMap<String, List<String>> parseSentries(
+      ScenarioKey block, Scenario.Network network) {
     SortedMap<String, List<String>> sentries = new TreeMap<>();
-    for (String validator : block.block(network.members()).keys()) {
+    for (String validator : block.checkKeys(network.members()).keys()) {
       ScenarioKey list = block.get(validator);
       if (list.elements().isEmpty() || list.elements().size() > Endpoint.MAX_SENTRIES) {
-        list.refuse("Name 1 to " + Endpoint.MAX_SENTRIES + " sentries, as in [s1, s2].");
+        list.reportProblem("Name 1 to " + Endpoint.MAX_SENTRIES + " sentries, as in [s1, s2].");
       }
       sentries.put(
-          validator, list.elements().stream().flatMap(one -> newNode(one).stream()).toList());
+          validator, list.elements().stream().flatMap(one -> parseNewNode(one).stream()).toList());
     }
     return sentries;
   }
 
-  private static SortedMap<String, Release> releases(ScenarioKey block) {
+  private static SortedMap<String, Release> parseReleases(ScenarioKey block) {
     SortedMap<String, Release> releases = new TreeMap<>();
     for (String name : block.keys()) {
-      ScenarioKey one = block.get(name).block(List.of("commit", "installation", "nodes"));
+      ScenarioKey one = block.get(name).checkKeys(List.of("commit", "installation", "nodes"));
       boolean isCommit = one.get("commit").isGiven();
       if (name.equals(Release.THIS)) {
-        one.refuse("'this' is the release that runs the scenario. Choose another name.");
+        one.reportProblem("'this' is the release that runs the scenario. Choose another name.");
       } else if (one.isBlock() && isCommit == one.get("installation").isGiven()) {
-        one.refuse("Give the release '" + name + "' either a 'commit' or an 'installation'.");
+        one.reportProblem(
+            "Give the release '" + name + "' either a 'commit' or an 'installation'.");
       }
       String source = one.get(isCommit ? "commit" : "installation").text().orElse("");
-      releases.put(name, new Release(isCommit, source, texts(one.get("nodes"))));
+      releases.put(name, new Release(isCommit, source, parseTexts(one.get("nodes"))));
     }
     return releases;
   }
@@ -167,23 +172,24 @@ final class NetworkReader {
       ScenarioKey list = block.get(name).get("nodes");
       for (String host : list.someOf("node", hosts)) {
         if (!taken.add(host)) {
-          list.refuse(host + " starts with two releases. Remove it from one.");
+          list.reportProblem(host + " starts with two releases. Remove it from one.");
         }
       }
     }
   }
 
-  private static List<String> texts(ScenarioKey list) {
+  private static List<String> parseTexts(ScenarioKey list) {
     return list.elements().stream().flatMap(one -> one.text().stream()).toList();
   }
 
   /** Reads the names for a network that is already running. The actors count as its governors. */
-  Scenario.Network running(ScenarioKey network, List<String> actors, Duration blockInterval) {
-    Scenario.Network named = network(network);
+  Scenario.Network parseRunningNetwork(
+      ScenarioKey network, List<String> actors, Duration blockInterval) {
+    Scenario.Network named = parseNetwork(network);
     List<String> governors = new ArrayList<>(named.governors());
     for (String actor : actors) {
       if (!named.members().contains(actor)) {
-        add(actor, network);
+        addNode(actor, network);
         governors.add(actor);
       }
     }
@@ -200,76 +206,77 @@ final class NetworkReader {
         Scenario.Signers.NONE);
   }
 
-  private static long gate(ScenarioKey gate) {
+  private static long parseDeltaGate(ScenarioKey gate) {
     return gate.number(1, ScenarioLimits.HEIGHT).orElse(Defaults.DELTA_GATE);
   }
 
   /** Reads a list of new names, or a count of validators that are named v1, v2 and so on. */
-  private List<String> committee(ScenarioKey field, int least, int standard) {
+  private List<String> parseCommittee(ScenarioKey field, int least, int standard) {
     int before = nodes.size();
     if (field.isList() && field.elements().size() >= least) {
-      field.elements().forEach(one -> one.text().ifPresent(name -> add(name, one)));
+      field.elements().forEach(one -> one.text().ifPresent(name -> addNode(name, one)));
     } else {
       Optional<Long> count =
           field.isNumber()
               ? field.number(least, ScenarioLimits.VALIDATORS)
-              : field.wrong("a count or a list of names, such as 4 or [v1, v2, v3, v4]");
-      Defaults.names(before, count.map(Long::intValue).orElse(standard))
-          .forEach(name -> add(name, field));
+              : field.reportWrongValue("a count or a list of names, such as 4 or [v1, v2, v3, v4]");
+      Defaults.validatorNames(before, count.map(Long::intValue).orElse(standard))
+          .forEach(name -> addNode(name, field));
     }
     return List.copyOf(nodes.subList(before, nodes.size()));
   }
 
   /** Reads the name of a node that no other key has introduced. */
-  Optional<String> newNode(ScenarioKey name) {
+  Optional<String> parseNewNode(ScenarioKey name) {
     Optional<String> text = name.text();
-    text.ifPresent(given -> add(given, name));
+    text.ifPresent(given -> addNode(given, name));
     return text;
   }
 
-  void add(String name, ScenarioKey where) {
+  void addNode(String name, ScenarioKey where) {
     if (!NAME.matcher(name).matches() || name.endsWith(TWIN)) {
-      where.refuse(
+      where.reportProblem(
           "'"
               + name
               + "' cannot name a node. Use up to 24 small letters, digits and hyphens, begin with"
               + " a letter, and do not end with '-twin'.");
     }
     if (nodes.contains(name)) {
-      where.refuse("Two nodes are named '" + name + "'. Rename one of them.");
+      where.reportProblem("Two nodes are named '" + name + "'. Rename one of them.");
     } else {
       nodes.add(name);
     }
   }
 
   /** Reads one joiner: a name, or a block with a name and a start. */
-  Optional<Scenario.Joiner> joiner(ScenarioKey joiner, Cast cast) {
+  Optional<Scenario.Joiner> parseJoiner(ScenarioKey joiner, Cast cast) {
     ScenarioKey name = joiner.isBlock() ? joiner.get("name") : joiner;
     if (joiner.isBlock()) {
-      joiner.block(List.of("name", "at", "chain")).get("at").block(List.of("height"));
+      joiner.checkKeys(List.of("name", "at", "chain")).get("at").checkKeys(List.of("height"));
     }
     if (!name.isGiven()) {
-      joiner.refuse("A joiner needs a name, as in { name = j1, at.height = 10 }.");
+      joiner.reportProblem("A joiner needs a name, as in { name = j1, at.height = 10 }.");
     }
-    ChainName chain = cast.chain(joiner.get("chain")).orElse(ChainName.ALPHA);
+    ChainName chain = cast.parseChain(joiner.get("chain")).orElse(ChainName.ALPHA);
     long height =
         joiner
             .get("at")
             .get("height")
             .number(1, ScenarioLimits.HEIGHT)
             .orElse(Defaults.JOINER_HEIGHT);
-    return newNode(name).map(given -> new Scenario.Joiner(given, chain, height));
+    return parseNewNode(name).map(given -> new Scenario.Joiner(given, chain, height));
   }
 
   /** Adds the outsiders and twins that the {@code byzantine} block introduces. */
-  void attackers(ScenarioKey byzantine, Scenario.Network network, Deployment deployment) {
+  void addAttackers(ScenarioKey byzantine, Scenario.Network network, Deployment deployment) {
     int outsiders = 0;
     for (String name : byzantine.keys()) {
       ScenarioKey rules = byzantine.get(name);
       if (!network.members().contains(name) && !deployment.allSentries().contains(name)) {
-        add(name, rules);
+        addNode(name, rules);
         if (++outsiders == ScenarioLimits.OUTSIDERS + 1) {
-          rules.refuse("A scenario may have at most " + ScenarioLimits.OUTSIDERS + " outsiders.");
+          rules.reportProblem(
+              "A scenario may have at most " + ScenarioLimits.OUTSIDERS + " outsiders.");
         }
       }
       if (rules.elements().stream().anyMatch(rule -> rule.get("does").is("twin"))) {

@@ -25,9 +25,9 @@ record ObservationReader(Cast cast, Set<Mode> modes) {
     for (String key : KEYS) {
       ScenarioKey list = expect.get(key);
       if (list.isGiven() && key.equals("fails-over") && modes.contains(Mode.REAL)) {
-        list.refuse("'fails-over' needs simulated nodes. Use --on sim.");
+        list.reportProblem("'fails-over' needs simulated nodes. Use --on sim.");
       } else if (list.isGiven() && modes.contains(Mode.ENGINE)) {
-        list.refuse("'" + key + "' needs whole nodes. Use --on sim.");
+        list.reportProblem("'" + key + "' needs whole nodes. Use --on sim.");
       }
       list.elements().forEach(element -> read(key, element).ifPresent(all::add));
     }
@@ -42,11 +42,11 @@ record ObservationReader(Cast cast, Set<Mode> modes) {
       return readMachine(element).map(Observation.MissesHeights::new);
     }
     if (!element.isBlock()) {
-      return element.wrong("a block such as { node = v1, ... }");
+      return element.reportWrongValue("a block such as { node = v1, ... }");
     }
     return switch (key) {
       case "reports" -> {
-        ScenarioKey names = element.block(List.of("node", "condition", "names")).get("names");
+        ScenarioKey names = element.checkKeys(List.of("node", "condition", "names")).get("names");
         Optional<List<String>> named =
             names.isGiven()
                 ? Optional.of(names.someOf("validator", cast.network().members()))
@@ -57,19 +57,19 @@ record ObservationReader(Cast cast, Set<Mode> modes) {
             (node, code) -> new Observation.Reports(node, code, named));
       }
       case "never-reports" -> {
-        element.block(List.of("node", "condition"));
+        element.checkKeys(List.of("node", "condition"));
         yield combine(
             readNode(element), readStatusCondition(element), Observation.NeverReports::new);
       }
       case "journals" -> readJournaled(element, Observation.Journals::new);
       case "never-journals" -> readJournaled(element, Observation.NeverJournals::new);
-      default -> readFailOver(element.block(List.of("node", "within", "reason")));
+      default -> readFailOver(element.checkKeys(List.of("node", "within", "reason")));
     };
   }
 
   private Optional<Observation> readJournaled(
       ScenarioKey element, BiFunction<String, String, Observation> create) {
-    element.block(List.of("node", "condition"));
+    element.checkKeys(List.of("node", "condition"));
     return combine(readNode(element), readCondition(element).map(ConditionCode::label), create);
   }
 
@@ -77,7 +77,7 @@ record ObservationReader(Cast cast, Set<Mode> modes) {
     String reason = element.get("reason").text().orElse("");
     Optional<String> cluster = readNode(element);
     if (cluster.isPresent() && !cast.network().clustered().contains(cluster.get())) {
-      element.refuse(
+      element.reportProblem(
           "'fails-over' needs a cluster. Add " + cluster.get() + " to 'network.clustered'.");
     }
     return combine(
@@ -106,7 +106,7 @@ record ObservationReader(Cast cast, Set<Mode> modes) {
   private static Optional<String> readStatusCondition(ScenarioKey element) {
     Optional<ConditionCode> code = readCondition(element);
     if (code.isPresent() && !code.get().isInStatus()) {
-      element.refuse(
+      element.reportProblem(
           "No status has '" + code.get().label() + "'. Use 'journals' or 'never-journals'.");
     }
     return code.map(ConditionCode::label);
@@ -114,7 +114,7 @@ record ObservationReader(Cast cast, Set<Mode> modes) {
 
   private static ScenarioKey require(ScenarioKey element, String key) {
     if (!element.get(key).isGiven()) {
-      element.refuse("Each element of '" + element.key() + "' needs '" + key + "'.");
+      element.reportProblem("Each element of '" + element.key() + "' needs '" + key + "'.");
     }
     return element.get(key);
   }

@@ -62,7 +62,7 @@ public record Operation(OperationType type, Arguments arguments, Set<OperationOu
     return request().filter(kind::isInstance).map(kind::cast);
   }
 
-  public boolean asks(Class<? extends Request> kind) {
+  public boolean hasRequest(Class<? extends Request> kind) {
     return request(kind).isPresent();
   }
 
@@ -99,7 +99,7 @@ public record Operation(OperationType type, Arguments arguments, Set<OperationOu
 
   /** Returns the nodes that this operation starts for the first time. */
   public List<String> arrivals() {
-    if (asks(Request.Join.class)) {
+    if (hasRequest(Request.Join.class)) {
       return List.of(node());
     }
     return upgrade().isPresent() ? List.of() : newcomers();

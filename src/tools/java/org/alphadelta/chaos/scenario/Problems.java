@@ -27,7 +27,7 @@ final class Problems {
   }
 
   /** Reports a name that is not known. {@code noun} says what it should have named. */
-  void unknown(int line, String noun, String typed, Collection<String> known) {
+  void addUnknownName(int line, String noun, String typed, Collection<String> known) {
     String shown = typed.substring(0, Math.min(typed.length(), MAX_COMPARED_CHARACTERS));
     String nearest =
         NearestKey.of(shown, known).map(name -> " Did you mean '" + name + "'?").orElse("");
@@ -43,7 +43,7 @@ final class Problems {
   }
 
   /** Returns the error that has one line for each problem, in the order of the file. */
-  OperatorError error() {
+  OperatorError toError() {
     return new OperatorError(
         ExitCode.USAGE,
         found.stream()

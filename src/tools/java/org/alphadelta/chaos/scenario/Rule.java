@@ -92,7 +92,7 @@ public record Rule(
   }
 
   /** Returns the same fault for another node. */
-  public Rule on(String node) {
+  public Rule withNode(String node) {
     return new Rule(
         id,
         does,

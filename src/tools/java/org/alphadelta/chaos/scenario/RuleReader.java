@@ -57,27 +57,28 @@ final class RuleReader {
   void readAll(ScenarioKey list, Optional<String> actor) {
     for (ScenarioKey element : list.elements()) {
       if (read.size() == ScenarioLimits.RULES) {
-        element.refuse("A scenario may have at most " + ScenarioLimits.RULES + " rules.");
+        element.reportProblem("A scenario may have at most " + ScenarioLimits.RULES + " rules.");
         return;
       }
-      ScenarioKey rule = element.named("");
+      ScenarioKey rule = element.withKey("");
       if (!element.isBlock()) {
-        element.wrong("a rule such as { does = " + (actor.isPresent() ? "mute" : "drop") + " }");
+        element.reportWrongValue(
+            "a rule such as { does = " + (actor.isPresent() ? "mute" : "drop") + " }");
       } else if (!rule.get("does").isGiven()) {
-        rule.refuse("This rule needs 'does = NAME'. 'adn chaos list' shows the names.");
+        rule.reportProblem("This rule needs 'does = NAME'. 'adn chaos list' shows the names.");
       } else {
-        read(rule, entry(rule.get("does"), actor), actor);
+        readRule(rule, findCatalogEntry(rule.get("does"), actor), actor);
       }
     }
   }
 
-  private Optional<CatalogEntry> entry(ScenarioKey does, Optional<String> actor) {
+  private Optional<CatalogEntry> findCatalogEntry(ScenarioKey does, Optional<String> actor) {
     List<String> behaviours = catalog.names(Category.BEHAVIOUR);
     List<String> faults = catalog.names(Category.NETWORK_FAULT, Category.HOST_FAULT);
     List<String> own = actor.isPresent() ? behaviours : faults;
     for (String misplaced : actor.isPresent() ? faults : behaviours) {
       if (does.is(misplaced) && !own.contains(misplaced)) {
-        does.refuse(
+        does.reportProblem(
             actor.isPresent()
                 ? "'" + misplaced + "' is a fault. Move this rule to 'faults'."
                 : "'" + misplaced + "' is a behaviour. Move this rule to 'byzantine.NODE'.");
@@ -88,13 +89,13 @@ final class RuleReader {
   }
 
   /** Reads a rule. The common keys are checked even if its kind is not known. */
-  private void read(ScenarioKey field, Optional<CatalogEntry> kind, Optional<String> actor) {
+  private void readRule(ScenarioKey field, Optional<CatalogEntry> kind, Optional<String> actor) {
     Window window =
         new Window(
-            cast.chain(field.get("chain")),
+            cast.parseChain(field.get("chain")),
             field.get("heights").span().orElse(Span.ALL),
             field.get("rounds").span().orElse(Span.ALL));
-    Optional<Trigger> at = trigger(field.get("at"), window);
+    Optional<Trigger> at = parseTrigger(field.get("at"), window);
     Optional<Duration> duration =
         field.get("for").duration(Duration.ofMillis(1), ScenarioLimits.RULE_DURATION);
     double chance = field.get("chance").probability().orElse(1.0);
@@ -102,14 +103,15 @@ final class RuleReader {
       return;
     }
     CatalogEntry entry = kind.get();
-    String id = id(field, entry.name(), actor);
+    String id = assignId(field, entry.name(), actor);
     Rule rule =
-        new Rule(id, entry.name(), actor, window, at, duration, chance, arguments(field, entry));
-    cast.check(entry, rule.node(), modes, field.get("does"));
+        new Rule(
+            id, entry.name(), actor, window, at, duration, chance, parseArguments(field, entry));
+    cast.checkNeedsAndModes(entry, rule.node(), modes, field.get("does"));
     read.put(rule, field);
   }
 
-  private String id(ScenarioKey field, String does, Optional<String> actor) {
+  private String assignId(ScenarioKey field, String does, Optional<String> actor) {
     long before =
         read.keySet().stream()
             .filter(rule -> rule.does().equals(does) && rule.actor().equals(actor))
@@ -117,36 +119,36 @@ final class RuleReader {
     ScenarioKey name = field.get("name");
     Optional<String> given = name.text();
     if (given.filter(text -> !NAME.matcher(text).matches()).isPresent()) {
-      name.wrong("at most 80 letters, digits, spaces and hyphens");
+      name.reportWrongValue("at most 80 letters, digits, spaces and hyphens");
     }
     String id = given.orElse(Rule.defaultId(does, actor, (int) before + 1));
     if (!ids.add(id)) {
-      name.refuse("Two rules are named '" + id + "'. Give this rule another 'name'.");
+      name.reportProblem("Two rules are named '" + id + "'. Give this rule another 'name'.");
     }
     return id;
   }
 
-  private Optional<Trigger> trigger(ScenarioKey at, Window window) {
+  private Optional<Trigger> parseTrigger(ScenarioKey at, Window window) {
     if (!at.isBlock()) {
-      return at.wrong("a position such as { height = 20 } or { signs = precommit }");
+      return at.reportWrongValue("a position such as { height = 20 } or { signs = precommit }");
     }
-    at.block(TRIGGER_KEYS);
+    at.checkKeys(TRIGGER_KEYS);
     Optional<Long> height = at.get("height").number(1, ScenarioLimits.HEIGHT);
     Optional<Long> round = at.get("round").number(0, ScenarioLimits.NUMBER);
     Optional<SigningStep> signs = at.get("signs").label("message", SIGNATURES);
     Optional<UpgradeStep> step = at.get("step").label("step", List.of(UpgradeStep.values()));
     Optional<String> by = at.get("by").oneOf("node", cast.nodes());
     if (at.keys().stream().allMatch("by"::equals)) {
-      at.refuse("'at' needs a height, a round, 'signs', 'step' or 'change'.");
+      at.reportProblem("'at' needs a height, a round, 'signs', 'step' or 'change'.");
     }
-    if (step.isPresent() && cast.upgrades() == 0) {
-      at.get("step").refuse("'at.step' names a step of an upgrade. " + Cast.UPGRADE_ADVICE);
+    if (step.isPresent() && cast.countUpgrades() == 0) {
+      at.get("step").reportProblem("'at.step' names a step of an upgrade. " + Cast.UPGRADE_ADVICE);
     }
     if (step.isPresent() && (height.isPresent() || round.isPresent() || signs.isPresent())) {
-      at.refuse("'at.step' cannot be combined with a height, a round or 'signs'.");
+      at.reportProblem("'at.step' cannot be combined with a height, a round or 'signs'.");
     }
     if (height.filter(first -> first > window.heights().last()).isPresent()) {
-      at.refuse("'at.height' is above this rule's heights, so the rule would never start.");
+      at.reportProblem("'at.height' is above this rule's heights, so the rule would never start.");
     }
     return Optional.of(
         new Trigger(
@@ -155,26 +157,28 @@ final class RuleReader {
             signs,
             step,
             by,
-            change(at, window)));
+            parseAtChange(at, window)));
   }
 
-  private Optional<Trigger.AtChange> change(ScenarioKey at, Window window) {
+  private Optional<Trigger.AtChange> parseAtChange(ScenarioKey at, Window window) {
     ScenarioKey change = at.get("change");
     if (!change.isGiven()) {
       if (at.get("offset").isGiven()) {
-        at.refuse("'at.offset' counts from a change. Add 'at.change = 1', or use 'at.height'.");
+        at.reportProblem(
+            "'at.offset' counts from a change. Add 'at.change = 1', or use 'at.height'.");
       }
       return Optional.empty();
     }
 
     if (cast.changes().isEmpty()) {
-      change.refuse("'at.change' names a change of the committee. Add one to 'life'.");
+      change.reportProblem("'at.change' names a change of the committee. Add one to 'life'.");
       return Optional.empty();
     }
     if (at.get("height").isGiven()
         || at.get("step").isGiven()
-        || window.counted().kind() != ChainKind.ALPHA) {
-      at.refuse("'at.change' gives an Alpha height. Remove 'at.height', 'at.step' or 'chain'.");
+        || window.heightChain().kind() != ChainKind.ALPHA) {
+      at.reportProblem(
+          "'at.change' gives an Alpha height. Remove 'at.height', 'at.step' or 'chain'.");
     }
     // The block that schedules a change is the first to show its height.
     long offset =
@@ -184,7 +188,7 @@ final class RuleReader {
         .map(number -> new Trigger.AtChange(number.intValue(), offset));
   }
 
-  private Arguments arguments(ScenarioKey rule, CatalogEntry entry) {
+  private Arguments parseArguments(ScenarioKey rule, CatalogEntry entry) {
     Arguments arguments = new ArgumentReader(cast.nodes()).read(rule, entry, COMMON_KEYS);
     if (rule.get(Rule.THROUGH_CALM).flag().orElse(false)) {
       arguments = arguments.with(Rule.THROUGH_CALM, new Arguments.Flag(true));
@@ -192,7 +196,7 @@ final class RuleReader {
     Optional<Span> during = rule.get(Rule.DURING).span();
     if (during.filter(span -> span.first() < 1 || span.first() > cast.life().size()).isPresent()) {
       rule.get(Rule.DURING)
-          .refuse(
+          .reportProblem(
               "'during' counts the operations of 'life' from 1, and this scenario has "
                   + cast.life().size()
                   + ".");

@@ -18,7 +18,7 @@ public record SafetyMargin(Stage stage, Set<String> faulty) {
   }
 
   /** Returns whether the honest running governors can approve a proposal, or attest a genesis. */
-  public boolean elects() {
+  public boolean canApprove() {
     return stage.approves(honest(stage.signing()));
   }
 
@@ -26,7 +26,7 @@ public record SafetyMargin(Stage stage, Set<String> faulty) {
    * Returns whether the honest running validators of some chains are a quorum without one node,
    * which may be "".
    */
-  public boolean decides(PairName pair, String without) {
+  public boolean canDecide(PairName pair, String without) {
     return 3 * honest(stage.signing(pair)).stream().filter(node -> !node.equals(without)).count()
         > 2L * stage.members(pair).size();
   }
@@ -58,12 +58,12 @@ public record SafetyMargin(Stage stage, Set<String> faulty) {
    * Returns whether a node gets over the loss of its blocks and its signing state. If the chains
    * wait for it, only honest peers can show it its last messages.
    */
-  public boolean recovers(String node) {
+  public boolean canRecover(String node) {
     PairName place = stage.place(node);
     List<String> members = stage.members(place);
     return isHonest(node)
         && hasSource(node, place)
-        && (decides(place, node)
+        && (canDecide(place, node)
             || (members.size() > 1 && honest(stage.signing(place)).equals(members)));
   }
 

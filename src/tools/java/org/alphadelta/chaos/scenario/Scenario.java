@@ -135,7 +135,7 @@ public record Scenario(
    */
   public record End(long height, Duration atMost) {
 
-    public End at(long otherHeight) {
+    public End withHeight(long otherHeight) {
       return new End(otherHeight, atMost);
     }
   }
@@ -221,7 +221,7 @@ public record Scenario(
    * Returns "holder" or "standby" if a fault chooses its machine by that role. Without a life, the
    * machines have no names, and the holder is the default.
    */
-  public Optional<String> aim(Rule fault) {
+  public Optional<String> targetRole(Rule fault) {
     return fault
         .node()
         .filter(this::isInCluster)
@@ -241,12 +241,12 @@ public record Scenario(
   }
 
   /** Returns the machines that a fault may strike. */
-  public List<String> targets(Rule fault) {
+  public List<String> targetMachines(Rule fault) {
     return fault
         .node()
         .map(
             node ->
-                aim(fault).isPresent()
+                targetRole(fault).isPresent()
                     ? deployment.machinesOf(nodeOf(node), network)
                     : List.of(node))
         .orElse(List.of());

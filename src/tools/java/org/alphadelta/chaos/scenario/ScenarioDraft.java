@@ -66,15 +66,17 @@ public final class ScenarioDraft {
   public void moveHeights(Move move) {
     rules =
         rules.stream()
-            .map(rule -> moved(rule, old -> move.height(rule.window().counted(), old)))
+            .map(
+                rule ->
+                    withMovedHeights(rule, old -> move.height(rule.window().heightChain(), old)))
             .toList();
     calm =
         calm.map(
             old -> new Scenario.Calm(move.height(ChainName.ALPHA, old.height()), old.atLatest()));
-    end = end.at(move.height(ChainName.ALPHA, end.height()));
+    end = end.withHeight(move.height(ChainName.ALPHA, end.height()));
   }
 
-  private static Rule moved(Rule rule, LongUnaryOperator move) {
+  private static Rule withMovedHeights(Rule rule, LongUnaryOperator move) {
     Window window = rule.window();
     long last = window.heights().last();
     Span heights =

@@ -41,32 +41,32 @@ record ScenarioKey(String key, @Nullable ConfigValue value, int line, Problems p
   }
 
   boolean isNumber() {
-    return plain() instanceof Number;
+    return unwrappedValue() instanceof Number;
   }
 
   boolean is(String word) {
-    return word.equals(plain());
+    return word.equals(unwrappedValue());
   }
 
   ScenarioKey get(String name) {
     ConfigValue inner = value instanceof ConfigObject block ? block.get(name) : null;
-    return at(key.isEmpty() ? name : key + "." + name, inner);
+    return child(key.isEmpty() ? name : key + "." + name, inner);
   }
 
-  private ScenarioKey at(String path, @Nullable ConfigValue inner) {
+  private ScenarioKey child(String path, @Nullable ConfigValue inner) {
     return new ScenarioKey(
         path, inner, inner == null ? line : inner.origin().lineNumber(), problems);
   }
 
   /** Returns this value under a shorter key, for the messages about the keys inside it. */
-  ScenarioKey named(String other) {
+  ScenarioKey withKey(String other) {
     return new ScenarioKey(other, value, line, problems);
   }
 
   /** Returns the keys of a block in the order of the file. */
   List<String> keys() {
     if (!(value instanceof ConfigObject block)) {
-      wrong("a block in { }");
+      reportWrongValue("a block in { }");
       return List.of();
     }
     return block.keySet().stream()
@@ -75,32 +75,34 @@ record ScenarioKey(String key, @Nullable ConfigValue value, int line, Problems p
   }
 
   /** Requires a block that has only these keys. */
-  ScenarioKey block(List<String> known) {
+  ScenarioKey checkKeys(List<String> known) {
     keys().stream()
         .filter(name -> !known.contains(name))
-        .forEach(name -> problems.unknown(get(name).line(), "key", name, known));
+        .forEach(name -> problems.addUnknownName(get(name).line(), "key", name, known));
     return this;
   }
 
   /** Returns the elements of a list. A single value counts as a list of one. */
   List<ScenarioKey> elements() {
     if (value instanceof ConfigList list) {
-      return list.stream().map(element -> at(key, element)).toList();
+      return list.stream().map(element -> child(key, element)).toList();
     }
     return isGiven() ? List.of(this) : List.of();
   }
 
   Optional<String> text() {
-    return plain() instanceof String text ? Optional.of(text) : wrong("a word or a quoted text");
+    return unwrappedValue() instanceof String text
+        ? Optional.of(text)
+        : reportWrongValue("a word or a quoted text");
   }
 
   /** Reads one of the known names. {@code noun} says what they name. */
   Optional<String> oneOf(String noun, Collection<String> known) {
-    if (!(plain() instanceof String text)) {
-      return wrong("the name of a " + noun);
+    if (!(unwrappedValue() instanceof String text)) {
+      return reportWrongValue("the name of a " + noun);
     }
     if (!known.contains(text)) {
-      problems.unknown(line, noun, text, known);
+      problems.addUnknownName(line, noun, text, known);
       return Optional.empty();
     }
     return Optional.of(text);
@@ -118,11 +120,13 @@ record ScenarioKey(String key, @Nullable ConfigValue value, int line, Problems p
 
   Optional<Long> number(long least, long most) {
     Optional<Long> whole =
-        plain() instanceof Integer || plain() instanceof Long
-            ? converted(given -> given.atKey("v").getLong("v"))
+        unwrappedValue() instanceof Integer || unwrappedValue() instanceof Long
+            ? tryConvert(given -> given.atKey("v").getLong("v"))
             : Optional.empty();
     String range = least == Long.MIN_VALUE ? "" : " from " + least + " to " + most;
-    return whole.filter(n -> least <= n && n <= most).or(() -> wrong("a whole number" + range));
+    return whole
+        .filter(n -> least <= n && n <= most)
+        .or(() -> reportWrongValue("a whole number" + range));
   }
 
   Optional<Integer> count(int least, int most) {
@@ -130,37 +134,39 @@ record ScenarioKey(String key, @Nullable ConfigValue value, int line, Problems p
   }
 
   Optional<Double> probability() {
-    return plain() instanceof Number number
+    return unwrappedValue() instanceof Number number
             && number.doubleValue() >= 0
             && number.doubleValue() <= 1
         ? Optional.of(number.doubleValue())
-        : wrong("a number from 0 to 1");
+        : reportWrongValue("a number from 0 to 1");
   }
 
   Optional<Boolean> flag() {
-    return converted(given -> given.atKey("v").getBoolean("v")).or(() -> wrong("true or false"));
+    return tryConvert(given -> given.atKey("v").getBoolean("v"))
+        .or(() -> reportWrongValue("true or false"));
   }
 
   Optional<Long> bytes() {
-    return converted(given -> given.atKey("v").getBytes("v"))
+    return tryConvert(given -> given.atKey("v").getBytes("v"))
         .filter(bytes -> bytes >= 0 && bytes <= ScenarioLimits.BYTES)
         .or(
             () ->
-                wrong("a size such as 64KiB, of at most " + (ScenarioLimits.BYTES >> 30) + "GiB"));
+                reportWrongValue(
+                    "a size such as 64KiB, of at most " + (ScenarioLimits.BYTES >> 30) + "GiB"));
   }
 
   /** Reads a duration in whole milliseconds. It needs a unit, because a bare 5 would mean 5ms. */
   Optional<Duration> duration(Duration least, Duration most) {
     String range = Durations.formatHocon(least) + " to " + Durations.formatHocon(most);
-    return converted(given -> given.atKey("v").getDuration("v"))
+    return tryConvert(given -> given.atKey("v").getDuration("v"))
         .filter(time -> time.isZero() || !isNumber())
         .map(time -> time.truncatedTo(ChronoUnit.MILLIS))
         .filter(time -> time.compareTo(least) >= 0 && time.compareTo(most) <= 0)
-        .or(() -> wrong("a duration with a unit, such as 500ms or 5s, from " + range));
+        .or(() -> reportWrongValue("a duration with a unit, such as 500ms or 5s, from " + range));
   }
 
   Optional<Span> span() {
-    Matcher parts = SPAN.matcher(String.valueOf(plain()).strip());
+    Matcher parts = SPAN.matcher(String.valueOf(unwrappedValue()).strip());
     if (parts.matches()) {
       long first = Long.parseLong(parts.group(1));
       long open = parts.group(2) == null ? first : Long.MAX_VALUE;
@@ -169,31 +175,32 @@ record ScenarioKey(String key, @Nullable ConfigValue value, int line, Problems p
         return Optional.of(new Span(first, last));
       }
     }
-    return wrong("a number or a rising range, such as \"7\", \"10-40\" or \"10-\"");
+    return reportWrongValue("a number or a rising range, such as \"7\", \"10-40\" or \"10-\"");
   }
 
-  void refuse(String sentence) {
+  void reportProblem(String sentence) {
     problems.add(line, sentence);
   }
 
   /** Reports that the value, if there is one, is not what is expected. */
-  <T> Optional<T> wrong(String expected) {
+  <T> Optional<T> reportWrongValue(String expected) {
     if (value != null) {
       String shown = value.render(ConfigRenderOptions.concise());
       String brief =
           shown.length() > MAX_SHOWN_CHARACTERS
               ? shown.substring(0, MAX_SHOWN_CHARACTERS) + "..."
               : shown;
-      refuse((key.isEmpty() ? "" : key + ": ") + "found " + brief + ", expected " + expected + ".");
+      reportProblem(
+          (key.isEmpty() ? "" : key + ": ") + "found " + brief + ", expected " + expected + ".");
     }
     return Optional.empty();
   }
 
-  private @Nullable Object plain() {
+  private @Nullable Object unwrappedValue() {
     return value == null ? null : value.unwrapped();
   }
 
-  private <T> Optional<T> converted(Function<ConfigValue, T> conversion) {
+  private <T> Optional<T> tryConvert(Function<ConfigValue, T> conversion) {
     try {
       return Optional.ofNullable(value).map(conversion);
     } catch (ConfigException | IllegalArgumentException wrongType) {

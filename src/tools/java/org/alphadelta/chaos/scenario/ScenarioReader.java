@@ -74,14 +74,14 @@ public final class ScenarioReader {
       BiFunction<Scenario, Mode, List<String>> refusals) {
     Problems problems = new Problems(name);
     ScenarioReader reader = new ScenarioReader(ScenarioText.parse(text, problems), catalog, modes);
-    Scenario scenario = reader.scenario(name, NetworkReader::network);
+    Scenario scenario = reader.parseScenario(name, NetworkReader::parseNetwork);
     if (problems.isEmpty()) {
       for (Mode mode : modes.stream().sorted().toList()) {
-        refusals.apply(scenario, mode).forEach(refusal -> reader.refuse(mode, refusal));
+        refusals.apply(scenario, mode).forEach(refusal -> reader.reportRefusal(mode, refusal));
       }
     }
     if (!problems.isEmpty()) {
-      throw problems.error();
+      throw problems.toError();
     }
     return scenario;
   }
@@ -105,36 +105,37 @@ public final class ScenarioReader {
     List<String> actors = root.get("byzantine").keys();
     ScenarioReader reader = new ScenarioReader(root, catalog, Set.of());
     Scenario scenario =
-        reader.scenario(name, (nodes, network) -> nodes.running(network, actors, blockInterval));
+        reader.parseScenario(
+            name, (nodes, network) -> nodes.parseRunningNetwork(network, actors, blockInterval));
     for (String key : List.of("faults", "joiners", "life")) {
       ScenarioKey field = root.get(key);
       if (field.isGiven() && !(field.isList() && field.elements().isEmpty())) {
-        field.refuse(
+        field.reportProblem(
             "One validator cannot do this alone. Remove '" + key + "', or use 'adn chaos run'.");
       }
     }
     if (problems.isEmpty() && scenario.byzantine().size() != 1) {
       root.get("byzantine")
-          .refuse(
+          .reportProblem(
               "Name exactly one node under 'byzantine', which stands for your validator, as in:"
                   + " byzantine.me = [{ does = equivocate-votes }]");
     }
     if (problems.isEmpty()) {
-      refusals.apply(scenario).forEach(refusal -> reader.placeOf(refusal).refuse(refusal));
+      refusals.apply(scenario).forEach(refusal -> reader.keyOf(refusal).reportProblem(refusal));
     }
     if (!problems.isEmpty()) {
-      throw problems.error();
+      throw problems.toError();
     }
     return scenario;
   }
 
-  private void refuse(Mode mode, String refusal) {
+  private void reportRefusal(Mode mode, String refusal) {
     String sentence = refusal.endsWith(".") ? refusal : refusal + ".";
-    placeOf(refusal).refuse("Cannot run with --on " + mode.label() + ": " + sentence);
+    keyOf(refusal).reportProblem("Cannot run with --on " + mode.label() + ": " + sentence);
   }
 
   /** Returns the rule that an engine's refusal names, or the block that it is about. */
-  private ScenarioKey placeOf(String refusal) {
+  private ScenarioKey keyOf(String refusal) {
     ScenarioKey block =
         refusal.contains("cluster")
             ? root.get("network").get("clustered")
@@ -146,34 +147,34 @@ public final class ScenarioReader {
         .orElse(block);
   }
 
-  private Scenario scenario(
+  private Scenario parseScenario(
       String file, BiFunction<NetworkReader, ScenarioKey, Scenario.Network> networks) {
     String name = file.substring(file.lastIndexOf('/') + 1).replaceFirst("(?<=.)\\.[^.]*$", "");
     checkTopLevel();
     NetworkReader nodes = new NetworkReader(!root.get("life").elements().isEmpty());
     Scenario.Network network = networks.apply(nodes, root.get("network"));
 
-    Deployment deployment = nodes.deployment(root.get("network"), network);
+    Deployment deployment = nodes.parseDeployment(root.get("network"), network);
     List<Operation> life =
         new LifeReader(nodes, Stage.first(network, deployment), catalog).readAll(root);
     Scenario.Network everyone = network.withNewcomersOf(life);
 
     Map<Scenario.Joiner, ScenarioKey> joiners =
-        joiners(nodes, new Cast(everyone, List.of(), true, deployment, life));
-    nodes.attackers(root.get("byzantine"), everyone, deployment);
+        parseJoiners(nodes, new Cast(everyone, List.of(), true, deployment, life));
+    nodes.addAttackers(root.get("byzantine"), everyone, deployment);
     root.get("network").get("pruned").someOf("node", nodes.nodes());
     nodes.checkReleases(root.get("network").get("releases"), Stage.first(network, deployment));
     Cast cast =
         new Cast(
             everyone,
             nodes.nodes(),
-            !joiners.isEmpty() || life.stream().anyMatch(one -> one.asks(Request.Join.class)),
+            !joiners.isEmpty() || life.stream().anyMatch(one -> one.hasRequest(Request.Join.class)),
             deployment,
             life);
-    rules.putAll(rules(cast));
+    rules.putAll(parseRules(cast));
     Defaults defaults =
         new Defaults(network, List.copyOf(rules.keySet()), List.copyOf(joiners.keySet()));
-    Scenario.End end = life.isEmpty() ? end(defaults) : end(Defaults.endOf(life));
+    Scenario.End end = life.isEmpty() ? parseEnd(defaults) : parseEnd(Defaults.endOf(life));
     joiners.forEach((joiner, field) -> checkStart(joiner.height(), field, end));
 
     return new Scenario(
@@ -181,16 +182,16 @@ public final class ScenarioReader {
         root.get("about").text().orElse(""),
         root.get("seed").number(Long.MIN_VALUE, Long.MAX_VALUE).orElse(Defaults.SEED),
         life.isEmpty() ? withImpliedClusters(network) : network,
-        load(root.get("load")),
+        parseTransferRate(root.get("load")),
         root.get("load")
             .get("workload")
             .oneOf("workload", catalog.names(CatalogEntry.Category.WORKLOAD))
             .orElse(Defaults.WORKLOAD),
         defaults.rules(),
         defaults.joiners(),
-        life.isEmpty() ? calm(root.get("calm"), defaults.calm(end)) : Optional.empty(),
+        life.isEmpty() ? parseCalm(root.get("calm"), defaults.calm(end)) : Optional.empty(),
         end,
-        expectations(root.get("expect"), cast),
+        parseExpectations(root.get("expect"), cast),
         deployment,
         life);
   }
@@ -215,33 +216,33 @@ public final class ScenarioReader {
     for (String key : root.keys()) {
       ScenarioKey field = root.get(key);
       if (NetworkReader.NETWORK_KEYS.contains(key)) {
-        field.refuse("Unknown key '" + key + "'. Did you mean 'network." + key + "'?");
+        field.reportProblem("Unknown key '" + key + "'. Did you mean 'network." + key + "'?");
       } else if (!KEYS.contains(key)) {
-        root.problems().unknown(field.line(), "key", key, KEYS);
+        root.problems().addUnknownName(field.line(), "key", key, KEYS);
       }
     }
   }
 
-  private static int load(ScenarioKey load) {
-    return load.block(List.of("transfers-per-second", "workload"))
+  private static int parseTransferRate(ScenarioKey load) {
+    return load.checkKeys(List.of("transfers-per-second", "workload"))
         .get("transfers-per-second")
         .count(0, ScenarioLimits.TRANSFERS_PER_SECOND)
         .orElse(Defaults.TRANSFERS_PER_SECOND);
   }
 
-  private Map<Scenario.Joiner, ScenarioKey> joiners(NetworkReader nodes, Cast cast) {
+  private Map<Scenario.Joiner, ScenarioKey> parseJoiners(NetworkReader nodes, Cast cast) {
     Map<Scenario.Joiner, ScenarioKey> joiners = new LinkedHashMap<>();
     for (ScenarioKey field : root.get("joiners").elements()) {
-      nodes.joiner(field, cast).ifPresent(joiner -> joiners.put(joiner, field));
+      nodes.parseJoiner(field, cast).ifPresent(joiner -> joiners.put(joiner, field));
     }
     if (joiners.size() > ScenarioLimits.JOINERS) {
       root.get("joiners")
-          .refuse("A scenario may have at most " + ScenarioLimits.JOINERS + " joiners.");
+          .reportProblem("A scenario may have at most " + ScenarioLimits.JOINERS + " joiners.");
     }
     return joiners;
   }
 
-  private Map<Rule, ScenarioKey> rules(Cast cast) {
+  private Map<Rule, ScenarioKey> parseRules(Cast cast) {
     RuleReader reader = new RuleReader(catalog, cast, modes);
     ScenarioKey byzantine = root.get("byzantine");
     byzantine.keys().forEach(node -> reader.readAll(byzantine.get(node), Optional.of(node)));
@@ -249,77 +250,78 @@ public final class ScenarioReader {
     return reader.rules();
   }
 
-  private Scenario.End end(Defaults defaults) {
-    ScenarioKey end = root.get("end").block(END_KEYS);
+  private Scenario.End parseEnd(Defaults defaults) {
+    ScenarioKey end = root.get("end").checkKeys(END_KEYS);
     boolean judgesCalm = root.get("expect").get("after-calm").isGiven();
-    long calmHeight = calmHeight(root.get("calm")).orElse(judgesCalm ? defaults.earliestCalm() : 0);
+    long calmHeight =
+        parseCalmHeight(root.get("calm")).orElse(judgesCalm ? defaults.earliestCalmHeight() : 0);
     long height =
         end.get("height")
             .number(1, ScenarioLimits.HEIGHT)
             .orElse(Math.max(defaults.endHeight(), calmHeight + Defaults.CALM_HEIGHTS));
-    Duration standard = defaults.atMost(height);
+    Duration standard = defaults.timeLimit(height);
     Duration atMost =
         end.get("at-most")
             .duration(MILLISECOND, ScenarioLimits.RUN_DURATION)
             .or(
                 () ->
-                    calmTime(root.get("calm"))
+                    parseCalmTime(root.get("calm"))
                         .filter(time -> time.compareTo(standard) >= 0)
                         .map(standard::plus))
             .orElse(standard);
     return new Scenario.End(height, atMost);
   }
 
-  private Scenario.End end(Scenario.End ofLife) {
-    ScenarioKey atMost = root.get("end").block(END_KEYS).get("at-most");
+  private Scenario.End parseEnd(Scenario.End ofLife) {
+    ScenarioKey atMost = root.get("end").checkKeys(END_KEYS).get("at-most");
     return new Scenario.End(
         ofLife.height(),
         atMost.duration(MILLISECOND, ScenarioLimits.RUN_DURATION).orElse(ofLife.atMost()));
   }
 
-  private static Optional<Long> calmHeight(ScenarioKey calm) {
+  private static Optional<Long> parseCalmHeight(ScenarioKey calm) {
     return calm.get("height").number(1, ScenarioLimits.NUMBER);
   }
 
-  private static Optional<Duration> calmTime(ScenarioKey calm) {
+  private static Optional<Duration> parseCalmTime(ScenarioKey calm) {
     return calm.get("at-latest").duration(Duration.ZERO, ScenarioLimits.RUN_DURATION);
   }
 
-  private static Optional<Scenario.Calm> calm(ScenarioKey calm, Scenario.Calm standard) {
+  private static Optional<Scenario.Calm> parseCalm(ScenarioKey calm, Scenario.Calm standard) {
     if (calm.is("never")) {
       return Optional.empty();
     }
-    calm.block(List.of("height", "at-latest"));
+    calm.checkKeys(List.of("height", "at-latest"));
     return Optional.of(
         new Scenario.Calm(
-            calmHeight(calm).orElse(standard.height()),
-            calmTime(calm).orElse(standard.atLatest())));
+            parseCalmHeight(calm).orElse(standard.height()),
+            parseCalmTime(calm).orElse(standard.atLatest())));
   }
 
   private static void checkStart(long height, ScenarioKey where, Scenario.End end) {
     if (height > end.height()) {
-      where.refuse(
+      where.reportProblem(
           "This would start at height %s, but the run ends at height %s. Start earlier, or raise 'end.height'."
               .formatted(height, end.height()));
     }
   }
 
-  private Scenario.Expectations expectations(ScenarioKey expect, Cast cast) {
-    expect.block(
+  private Scenario.Expectations parseExpectations(ScenarioKey expect, Cast cast) {
+    expect.checkKeys(
         Stream.concat(
                 Stream.of("sometimes", "evidence-against", "after-calm", "operations"),
                 ObservationReader.KEYS.stream())
             .toList());
     ScenarioKey afterCalm =
-        expect.get("after-calm").block(List.of("decides-within-rounds", "all-caught-up"));
+        expect.get("after-calm").checkKeys(List.of("decides-within-rounds", "all-caught-up"));
     if (afterCalm.isGiven() && root.get("calm").is("never")) {
-      afterCalm.refuse("'after-calm' needs a calm period. Remove 'calm = never'.");
+      afterCalm.reportProblem("'after-calm' needs a calm period. Remove 'calm = never'.");
     }
     List<String> situations = new ArrayList<>();
     for (ScenarioKey field : expect.get("sometimes").elements()) {
       Optional<CatalogEntry> entry =
           field.oneOf("situation", catalog.names(Category.SOMETIMES)).flatMap(catalog::find);
-      entry.ifPresent(known -> cast.check(known, Optional.empty(), modes, field));
+      entry.ifPresent(known -> cast.checkNeedsAndModes(known, Optional.empty(), modes, field));
       entry.ifPresent(known -> situations.add(known.name()));
     }
     return new Scenario.Expectations(

@@ -34,7 +34,7 @@ final class ScenarioText {
   static ScenarioKey parse(String text, Problems problems) {
     if (text.length() > ScenarioLimits.CHARACTERS) {
       problems.add(1, "A scenario may have at most " + ScenarioLimits.CHARACTERS + " characters.");
-      throw problems.error();
+      throw problems.toError();
     }
     List<String> lines = text.lines().toList();
     try {
@@ -57,7 +57,7 @@ final class ScenarioText {
     } catch (StackOverflowError deep) {
       problems.add(1, "The blocks or lists of this file are nested too deeply.");
     }
-    throw problems.error();
+    throw problems.toError();
   }
 
   /** In HOCON a second list silently replaces the first, which would drop rules from the test. */

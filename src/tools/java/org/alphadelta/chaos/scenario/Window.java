@@ -14,7 +14,7 @@ public record Window(Optional<ChainName> chain, Span heights, Span rounds) {
   /**
    * Returns the chain on which the heights of this window, and of the rule's trigger, are counted.
    */
-  public ChainName counted() {
+  public ChainName heightChain() {
     return chain.orElse(ChainName.ALPHA);
   }
 }

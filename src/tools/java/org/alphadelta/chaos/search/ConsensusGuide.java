@@ -34,7 +34,7 @@ public final class ConsensusGuide implements Explorer.Guide {
 
   /** The smallest scenario that has reached a state, and how much attention the state has had. */
   private record Discovery(Scenario scenario, ConsensusStates.Place place, long visits) {
-    Discovery and(Discovery later) {
+    Discovery merge(Discovery later) {
       Discovery kept = later.scenario.rules().size() <= scenario.rules().size() ? later : this;
       return new Discovery(kept.scenario, kept.place, visits + later.visits);
     }
@@ -59,7 +59,7 @@ public final class ConsensusGuide implements Explorer.Guide {
     this.dice = new Dice(seed);
     this.variations = new Variations(generator, dice);
     for (int turn = 0; turn < SOLO_TURNS; turn++) {
-      solos.addAll(generator.solos(dice));
+      solos.addAll(generator.drawSingleBehaviourScenarios(dice));
     }
   }
 
@@ -76,32 +76,33 @@ public final class ConsensusGuide implements Explorer.Guide {
 
   @Override
   public List<Explorer.Trial> plan() {
-    return Stream.generate(this::next)
+    return Stream.generate(this::nextScenario)
         .limit(BATCH)
         .map(
             scenario -> {
               ConsensusStates states = new ConsensusStates();
-              return new Explorer.Trial(scenario, states, () -> learn(scenario, states));
+              return new Explorer.Trial(
+                  scenario, states, () -> recordDiscoveries(scenario, states));
             })
         .toList();
   }
 
-  private void learn(Scenario scenario, ConsensusStates states) {
-    heights += states.heights();
+  private void recordDiscoveries(Scenario scenario, ConsensusStates states) {
+    heights += states.countHeights();
 
     states
-        .reached()
+        .reachedStates()
         .forEach(
             (state, place) ->
-                discoveries.merge(state, new Discovery(scenario, place, 1), Discovery::and));
+                discoveries.merge(state, new Discovery(scenario, place, 1), Discovery::merge));
   }
 
-  private Scenario next() {
+  private Scenario nextScenario() {
     if (!solos.isEmpty() && dice.oneIn(SOLO_EVERY)) {
       return solos.remove();
     }
     if (discoveries.isEmpty() || dice.oneIn(FRESH_EVERY)) {
-      return generator.brief(dice);
+      return generator.drawShortScenario(dice);
     }
     Discovery parent = pickRare();
     Scenario varied = variations.vary(parent.scenario(), parent.place());

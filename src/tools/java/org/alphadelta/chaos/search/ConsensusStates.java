@@ -64,12 +64,12 @@ final class ConsensusStates implements Consumer<Entry> {
   private boolean calm;
 
   /** Returns the states in the order in which the run reached them. */
-  Map<String, Place> reached() {
+  Map<String, Place> reachedStates() {
     return reached;
   }
 
   /** Returns the number of heights, on all chains, at which an honest validator has signed. */
-  long heights() {
+  long countHeights() {
     return heights.values().stream().filter(height -> !height.lastSigned.isEmpty()).count();
   }
 
@@ -78,9 +78,9 @@ final class ConsensusStates implements Consumer<Entry> {
     millis = entry.millis();
     Event event = entry.event();
     if (event instanceof Event.MessageSent(long id, Transmission sent)) {
-      sent.position().ifPresent(position -> sent(sent, position));
+      sent.position().ifPresent(position -> onMessageSent(sent, position));
     } else if (event instanceof Event.NodeStopped stopped) {
-      stopped(stopped);
+      onNodeStopped(stopped);
     } else if (event instanceof Event.CalmStarted) {
       calm = true;
     } else if (event instanceof Event.RunStarted started) {
@@ -94,7 +94,7 @@ final class ConsensusStates implements Consumer<Entry> {
     }
   }
 
-  private void sent(Transmission sent, Position position) {
+  private void onMessageSent(Transmission sent, Position position) {
     Height height = new Height(sent.chain().orElseThrow(), position.height());
     Progress progress = heights.computeIfAbsent(height, first -> new Progress());
     ConsensusMessage message = sent.consensus().orElseThrow();
@@ -102,20 +102,20 @@ final class ConsensusStates implements Consumer<Entry> {
       BlockProposal proposal = m.proposal().proposal();
       progress.proposals.putIfAbsent(proposal.round(), proposal);
       if (isNew(sent.from(), proposal.proposer(), position, progress)) {
-        signed(sent.from(), height, position, Optional.of(proposal.value()));
+        onSigned(sent.from(), height, position, Optional.of(proposal.value()));
       }
     } else if (message instanceof ConsensusMessage.VoteMessage m) {
       Vote vote = m.vote().vote();
       if (vote.type() == VoteType.PREVOTE && vote.value().isPresent()) {
-        count(new Polka(vote.round(), vote.value().get()), vote.validator(), progress);
+        addPrevote(new Polka(vote.round(), vote.value().get()), vote.validator(), progress);
       }
       if (isNew(sent.from(), vote.validator(), position, progress)) {
-        signed(sent.from(), height, position, vote.value());
+        onSigned(sent.from(), height, position, vote.value());
       }
     }
   }
 
-  private void count(Polka polka, PublicKey voter, Progress progress) {
+  private void addPrevote(Polka polka, PublicKey voter, Progress progress) {
     Set<PublicKey> voters = progress.prevoters.computeIfAbsent(polka, first -> new HashSet<>());
     if (voters.add(voter) && voters.size() == 2 * members / 3 + 1) {
       progress.polkas.add(polka);
@@ -128,7 +128,7 @@ final class ConsensusStates implements Consumer<Entry> {
         && roster.find(node).filter(n -> !n.byzantine() && n.keys().contains(signer)).isPresent();
   }
 
-  private void signed(String node, Height height, Position position, Optional<Hash> value) {
+  private void onSigned(String node, Height height, Position position, Optional<Hash> value) {
     Progress progress = Objects.requireNonNull(heights.get(height));
     int round = position.round();
     progress.lastSigned.put(node, position);
@@ -136,25 +136,31 @@ final class ConsensusStates implements Consumer<Entry> {
     progress.roundAtCalm = calm ? progress.roundAtCalm : progress.round;
     signingAt.put(node, height);
     Place place = new Place(height.chain(), height.number(), round, millis);
-    reach(
+    recordState(
         place,
         "signs",
         position.step(),
         value.isPresent(),
         Math.min(round, MANY),
-        lockAgainstProposal(progress, node, round),
+        describeLockAndProposal(progress, node, round),
         progress.restarted.contains(node));
     if (position.step() == SigningStep.PRECOMMIT) {
       value.ifPresent(locked -> progress.locks.put(node, new Polka(round, locked)));
-      reach(place, "locks", spread(progress.locks.values()), spread(progress.polkas), calm);
+      recordState(
+          place,
+          "locks",
+          summarizePolkas(progress.locks.values()),
+          summarizePolkas(progress.polkas),
+          calm);
     }
     if (calm && position.step() == SigningStep.PREVOTE) {
-      reach(place, "recovers", members, round - progress.roundAtCalm, !progress.locks.isEmpty());
+      recordState(
+          place, "recovers", members, round - progress.roundAtCalm, !progress.locks.isEmpty());
     }
   }
 
   /** Describes the round's proposal as a node sees it: the cases of lines 22 to 32 of the paper. */
-  private static String lockAgainstProposal(Progress progress, String node, int round) {
+  private static String describeLockAndProposal(Progress progress, String node, int round) {
     BlockProposal proposal = progress.proposals.get(round);
     Polka lock = progress.locks.get(node);
     if (proposal == null) {
@@ -172,7 +178,7 @@ final class ConsensusStates implements Consumer<Entry> {
   }
 
   /** Returns how many locks or polkas there are, for how many blocks, and from how many rounds. */
-  private static List<Long> spread(Collection<Polka> all) {
+  private static List<Long> summarizePolkas(Collection<Polka> all) {
     return Stream.of(
             all.stream(),
             all.stream().map(Polka::value).distinct(),
@@ -181,14 +187,14 @@ final class ConsensusStates implements Consumer<Entry> {
         .toList();
   }
 
-  private void stopped(Event.NodeStopped stopped) {
+  private void onNodeStopped(Event.NodeStopped stopped) {
     Height height = signingAt.get(stopped.node());
     if (height == null) {
       return;
     }
     Progress progress = Objects.requireNonNull(heights.get(height));
     Position last = progress.lastSigned.getOrDefault(stopped.node(), Position.NONE);
-    reach(
+    recordState(
         new Place(height.chain(), height.number(), last.round(), millis),
         "stops",
         stopped.cause(),
@@ -198,7 +204,7 @@ final class ConsensusStates implements Consumer<Entry> {
         progress.restarted.add(stopped.node()));
   }
 
-  private void reach(Place place, Object... parts) {
+  private void recordState(Place place, Object... parts) {
     reached.putIfAbsent(place.chain() + Arrays.toString(parts), place);
   }
 }

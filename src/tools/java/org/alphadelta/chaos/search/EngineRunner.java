@@ -46,7 +46,7 @@ public record EngineRunner(
     RunHistory history = new RunHistory();
     history.subscribe(checker);
     history.subscribe(reader);
-    BooleanSupplier stop = () -> checker.violated() || cancelled.getAsBoolean();
+    BooleanSupplier stop = () -> checker.isViolated() || cancelled.getAsBoolean();
     Simulator.run(scenario, behaviors, history, new Simulator.Options(cache, engines, stop));
     return checker.result();
   }
@@ -58,7 +58,7 @@ public record EngineRunner(
     } catch (OperatorError refused) {
       return false;
     }
-    return Simulator.refusals(scenario).isEmpty();
+    return Simulator.listRefusals(scenario).isEmpty();
   }
 
   /** Returns everything that a scenario can name. */
@@ -68,7 +68,9 @@ public record EngineRunner(
     HostFault.ofRules().map(HostFault::entry).forEach(entries::add);
     OperationList.builtIn().forEach(one -> entries.add(CatalogEntry.of(one.type())));
     entries.addAll(Checker.catalog());
-    properties.get().forEach(one -> entries.add(Checker.entry(one, CatalogEntry.Category.ALWAYS)));
+    properties
+        .get()
+        .forEach(one -> entries.add(Checker.toCatalogEntry(one, CatalogEntry.Category.ALWAYS)));
     return new Catalog(entries);
   }
 

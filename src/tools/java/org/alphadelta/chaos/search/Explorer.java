@@ -91,7 +91,7 @@ public final class Explorer implements AutoCloseable {
   }
 
   /** Replaces the listener that receives each run, after it was counted. */
-  public void onRun(Consumer<Run> listener) {
+  public void setRunListener(Consumer<Run> listener) {
     this.listener = listener;
   }
 
@@ -100,12 +100,12 @@ public final class Explorer implements AutoCloseable {
     return validInARow;
   }
 
-  public long runs() {
+  public long runCount() {
     return runs;
   }
 
   /** Returns the number of runs, including those that have begun and do not count yet. */
-  public long begun() {
+  public long startedRunCount() {
     return runs + uncounted.size();
   }
 
@@ -129,7 +129,7 @@ public final class Explorer implements AutoCloseable {
       CompletableFuture<?>[] running =
           uncounted.stream().filter(run -> !run.isDone()).toArray(CompletableFuture<?>[]::new);
       if (!uncounted.isEmpty() && uncounted.element().isDone()) {
-        Optional<Failure> failure = uncounted.remove().join().flatMap(this::count);
+        Optional<Failure> failure = uncounted.remove().join().flatMap(this::recordRun);
         if (failure.isPresent()) {
           return failure;
         }
@@ -144,7 +144,7 @@ public final class Explorer implements AutoCloseable {
         CompletableFuture.anyOf(running).exceptionally(thrown -> Optional.empty()).join();
       }
     }
-    abandonRuns();
+    awaitAndDiscardRuns();
     return Optional.empty();
   }
 
@@ -160,7 +160,7 @@ public final class Explorer implements AutoCloseable {
     }
   }
 
-  private void abandonRuns() {
+  private void awaitAndDiscardRuns() {
     while (!uncounted.isEmpty()) {
       uncounted.remove().join();
     }
@@ -170,10 +170,10 @@ public final class Explorer implements AutoCloseable {
   @Override
   public void close() {
     isClosed = true;
-    abandonRuns();
+    awaitAndDiscardRuns();
   }
 
-  private Optional<Failure> count(Run run) {
+  private Optional<Failure> recordRun(Run run) {
     runs++;
     run.trial().completed().run();
     validInARow = run.verdict() == Verdict.VALID ? validInARow + 1 : 0;

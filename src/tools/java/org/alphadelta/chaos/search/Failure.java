@@ -36,7 +36,7 @@ public record Failure(
 
     /** Judges a run of a search. A rule that never fires is no fault, because nobody chose it. */
     public Verdict verdict(Scenario scenario, Result result) {
-      if (!result.violated().isEmpty()) {
+      if (!result.violatedProperties().isEmpty()) {
         return Verdict.INVALID;
       }
       boolean isChecked =
@@ -49,7 +49,7 @@ public record Failure(
 
     /** Returns the run's violation of the first property that {@code counts}. */
     public Optional<Failure> failure(Scenario scenario, Result result, Predicate<String> counts) {
-      return result.violated().stream()
+      return result.violatedProperties().stream()
           .map(Result.PropertyResult::name)
           .filter(counts)
           .findFirst()
@@ -58,7 +58,7 @@ public record Failure(
   }
 
   /** Runs a scenario, and returns its violation of the first property that {@code counts}. */
-  public static Optional<Failure> of(
+  public static Optional<Failure> runAndFind(
       Scenario scenario,
       Runner runner,
       Consumer<Entry> reader,
@@ -69,13 +69,13 @@ public record Failure(
     return watch.failure(scenario, result, counts).filter(any -> !cancelled.getAsBoolean());
   }
 
-  Failure in(Scenario other) {
+  Failure withScenario(Scenario other) {
     return new Failure(other, result, property, reachedCalm, operations);
   }
 
   /** Returns the first violation of the property. */
   public Optional<Result.Finding> finding() {
-    return result.violated().stream()
+    return result.violatedProperties().stream()
         .filter(violated -> violated.name().equals(property))
         .flatMap(violated -> violated.findings().stream())
         .findFirst();

@@ -63,9 +63,9 @@ record FaultBurst(
   private static final Duration HOUR = Duration.ofHours(1);
 
   /** Draws this many kinds. */
-  static List<Kind> kinds(int count, Dice dice) {
+  static List<Kind> drawKinds(int count, Dice dice) {
     List<Kind> general = List.copyOf(EnumSet.complementOf(EnumSet.of(Kind.RIVAL_LOCKS)));
-    List<Kind> kinds = new ArrayList<>(dice.some(count, general));
+    List<Kind> kinds = new ArrayList<>(dice.sample(count, general));
     if (dice.oneIn(2)) {
       // Most rules of consensus matter only when locks outlive their round.
       kinds.set(0, Kind.RIVAL_LOCKS);
@@ -73,121 +73,134 @@ record FaultBurst(
     return kinds;
   }
 
-  List<Rule> rules(Kind kind) {
+  List<Rule> drawRules(Kind kind) {
     List<RuleDraft> rules =
         switch (kind) {
-          case LOSS -> List.of(ongoing(NetworkFault.DROP).percent(5 * dice.between(1, 8)));
-          case LOST_PROPOSALS -> List.of(aimed(MessageKind.PROPOSAL));
+          case LOSS ->
+              List.of(
+                  ruleForWholeBurst(NetworkFault.DROP).withChancePercent(5 * dice.between(1, 8)));
+          case LOST_PROPOSALS -> List.of(drawTargetedDrop(MessageKind.PROPOSAL));
           case HIDDEN_POLKAS ->
               List.of(
                   dice.oneIn(3)
-                      ? aimed(MessageKind.PREVOTE)
-                      : aimed(MessageKind.PREVOTE, MessageKind.POLKA));
+                      ? drawTargetedDrop(MessageKind.PREVOTE)
+                      : drawTargetedDrop(MessageKind.PREVOTE, MessageKind.POLKA));
           case RIVAL_LOCKS ->
               List.of(
-                  drop(MessageKind.POLKA),
-                  drop(MessageKind.PROPOSAL, MessageKind.PREVOTE, MessageKind.REPAIR)
-                      .percent(5 * dice.between(6, 10)));
-          case LOST_PRECOMMITS -> List.of(aimed(MessageKind.PRECOMMIT));
+                  dropRule(MessageKind.POLKA),
+                  dropRule(MessageKind.PROPOSAL, MessageKind.PREVOTE, MessageKind.REPAIR)
+                      .withChancePercent(5 * dice.between(6, 10)));
+          case LOST_PRECOMMITS -> List.of(drawTargetedDrop(MessageKind.PRECOMMIT));
           case LOST_REPAIRS ->
               List.of(
-                  drop(MessageKind.POLKA, MessageKind.REPAIR, MessageKind.BLOCKS)
-                      .percent(5 * dice.between(6, 17)));
-          case LONE_DECISION -> loneDecision();
-          case HIDDEN_PROGRESS -> List.of(ongoing(NetworkFault.DROP).flag("ahead"));
+                  dropRule(MessageKind.POLKA, MessageKind.REPAIR, MessageKind.BLOCKS)
+                      .withChancePercent(5 * dice.between(6, 17)));
+          case LONE_DECISION -> drawLoneDecision();
+          case HIDDEN_PROGRESS -> List.of(ruleForWholeBurst(NetworkFault.DROP).withFlag("ahead"));
           case JITTER ->
-              List.of(ongoing(NetworkFault.REORDER).with("within", dice.millis(300, 3_000)));
-          case DELAYS -> List.of(delay());
-          case NOISE -> List.of(noise());
-          case PARTITION -> network.members().size() > 1 ? List.of(partition()) : List.of();
-          case CRASHES -> dice.part(honest).stream().map(this::crash).toList();
-          case CRASHES_AT_LOCKS -> crashesAtLocks();
-          case BLACKOUT -> blackout();
-          case DISK_ERRORS -> List.of(diskError(dice.among(honest)));
-          case WRONG_CLOCKS -> wrongClocks();
+              List.of(
+                  ruleForWholeBurst(NetworkFault.REORDER).with("within", dice.millis(300, 3_000)));
+          case DELAYS -> List.of(drawDelay());
+          case NOISE -> List.of(drawNoise());
+          case PARTITION -> network.members().size() > 1 ? List.of(drawPartition()) : List.of();
+          case CRASHES -> dice.properSubset(honest).stream().map(this::drawCrash).toList();
+          case CRASHES_AT_LOCKS -> drawCrashesAtLocks();
+          case BLACKOUT -> drawBlackout();
+          case DISK_ERRORS -> List.of(drawDiskError(dice.among(honest)));
+          case WRONG_CLOCKS -> drawWrongClocks();
         };
     return rules.stream().map(RuleDraft::build).toList();
   }
 
-  private RuleDraft ongoing(Labeled fault) {
-    RuleDraft rule = new RuleDraft(fault).in(window);
+  private RuleDraft ruleForWholeBurst(Labeled fault) {
+    RuleDraft rule = new RuleDraft(fault).inWindow(window);
     length.ifPresent(rule::lasting);
     return rule;
   }
 
-  private RuleDraft drop(MessageKind... kinds) {
-    return ongoing(NetworkFault.DROP).of(kinds);
+  private RuleDraft dropRule(MessageKind... kinds) {
+    return ruleForWholeBurst(NetworkFault.DROP).ofKinds(kinds);
   }
 
   /** Drops these kinds of message at random, or on chosen links, in the first rounds or in all. */
-  private RuleDraft aimed(MessageKind... kinds) {
-    RuleDraft rule = drop(kinds);
+  private RuleDraft drawTargetedDrop(MessageKind... kinds) {
+    RuleDraft rule = dropRule(kinds);
     if (window.rounds().equals(Span.ALL) && dice.oneIn(2)) {
       rule.rounds(new Span(0, dice.between(0, 3)));
     }
     return switch (dice.between(1, 4)) {
-      case 1 -> rule.with("to", dice.part(network.members())).percent(dice.oneIn(2) ? 100 : 75);
-      case 2 -> rule.with("from", dice.part(network.members())).percent(dice.oneIn(2) ? 100 : 75);
-      default -> rule.percent(5 * dice.between(4, 14));
+      case 1 ->
+          rule.with("to", dice.properSubset(network.members()))
+              .withChancePercent(dice.oneIn(2) ? 100 : 75);
+      case 2 ->
+          rule.with("from", dice.properSubset(network.members()))
+              .withChancePercent(dice.oneIn(2) ? 100 : 75);
+      default -> rule.withChancePercent(5 * dice.between(4, 14));
     };
   }
 
-  private List<RuleDraft> loneDecision() {
-    List<String> others = dice.some(Math.max(1, network.members().size() - 1), network.members());
+  private List<RuleDraft> drawLoneDecision() {
+    List<String> others = dice.sample(Math.max(1, network.members().size() - 1), network.members());
     return List.of(
-        drop(MessageKind.PRECOMMIT).with("to", others).rounds(new Span(0, 0)).percent(85),
-        ongoing(NetworkFault.DROP).flag("ahead"));
+        dropRule(MessageKind.PRECOMMIT)
+            .with("to", others)
+            .rounds(new Span(0, 0))
+            .withChancePercent(85),
+        ruleForWholeBurst(NetworkFault.DROP).withFlag("ahead"));
   }
 
-  private RuleDraft delay() {
+  private RuleDraft drawDelay() {
     if (dice.oneIn(3)) {
-      return ongoing(NetworkFault.REORDER)
+      return ruleForWholeBurst(NetworkFault.REORDER)
           .with("within", Duration.ofSeconds(90))
-          .percent(dice.between(1, 5));
+          .withChancePercent(dice.between(1, 5));
     }
     MessageKind kind =
         dice.among(List.of(MessageKind.PROPOSAL, MessageKind.PREVOTE, MessageKind.PRECOMMIT));
-    return ongoing(NetworkFault.DELAY)
-        .of(kind)
+    return ruleForWholeBurst(NetworkFault.DELAY)
+        .ofKinds(kind)
         .with("by", dice.millis(300, 4_000))
-        .percent(10 * dice.between(3, 8));
+        .withChancePercent(10 * dice.between(3, 8));
   }
 
-  private RuleDraft noise() {
+  private RuleDraft drawNoise() {
     return switch (dice.between(1, 4)) {
-      case 1 -> ongoing(NetworkFault.CORRUPT).percent(dice.between(1, 5));
+      case 1 -> ruleForWholeBurst(NetworkFault.CORRUPT).withChancePercent(dice.between(1, 5));
       case 2 ->
-          ongoing(NetworkFault.LIMIT_BANDWIDTH)
+          ruleForWholeBurst(NetworkFault.LIMIT_BANDWIDTH)
               .with("per-second", new Arguments.Amount(1_024L * dice.between(2, 16)));
-      default -> ongoing(NetworkFault.DUPLICATE).percent(5 * dice.between(1, 6));
+      default ->
+          ruleForWholeBurst(NetworkFault.DUPLICATE).withChancePercent(5 * dice.between(1, 6));
     };
   }
 
-  private RuleDraft partition() {
+  private RuleDraft drawPartition() {
     List<String> side =
-        dice.oneIn(2) ? dice.some(1, network.members()) : dice.part(network.members());
+        dice.oneIn(2) ? dice.sample(1, network.members()) : dice.properSubset(network.members());
     RuleDraft rule =
-        ongoing(NetworkFault.PARTITION).with("sides", new Arguments.Sides(List.of(side)));
+        ruleForWholeBurst(NetworkFault.PARTITION).with("sides", new Arguments.Sides(List.of(side)));
     if (dice.oneIn(3)) {
-      rule.flag("one-way");
+      rule.withFlag("one-way");
     }
     return dice.oneIn(3) ? rule : rule.with("flaps-every", dice.millis(500, 5_000));
   }
 
-  private RuleDraft crash(String node) {
+  private RuleDraft drawCrash(String node) {
     return switch (dice.between(1, 10)) {
       case 1 ->
-          ongoing(HostFault.RESTART_STORM)
+          ruleForWholeBurst(HostFault.RESTART_STORM)
               .rounds(Span.ALL)
-              .on(node)
+              .onNode(node)
               .with("every", dice.millis(200, 5_000));
-      case 2 -> afterVotes(HostFault.TORN_WRITE, node);
-      case 3 -> afterVotes(dice.oneIn(2) ? HostFault.KILL : HostFault.PAUSE, node);
+      case 2 -> drawFaultAfterVotes(HostFault.TORN_WRITE, node);
+      case 3 -> drawFaultAfterVotes(dice.oneIn(2) ? HostFault.KILL : HostFault.PAUSE, node);
       // Without a signature in its trigger, the fault strikes at a random disk operation.
       case 4, 5 ->
-          afterVotes(HostFault.POWER_LOSS, node).at(inRound(dice.between(0, 2))).percent(100);
-      case 6, 7 -> afterVotes(HostFault.POWER_LOSS, node);
-      default -> afterVotes(HostFault.POWER_LOSS, node).flag("after-next-signature");
+          drawFaultAfterVotes(HostFault.POWER_LOSS, node)
+              .at(roundTrigger(dice.between(0, 2)))
+              .withChancePercent(100);
+      case 6, 7 -> drawFaultAfterVotes(HostFault.POWER_LOSS, node);
+      default -> drawFaultAfterVotes(HostFault.POWER_LOSS, node).withFlag("after-next-signature");
     };
   }
 
@@ -195,49 +208,49 @@ record FaultBurst(
    * Also restarts one validator after its prevote. Its questions make the others sync their logs,
    * so that only the last prevote of the polka is in danger.
    */
-  private List<RuleDraft> crashesAtLocks() {
+  private List<RuleDraft> drawCrashesAtLocks() {
     List<RuleDraft> rules = new ArrayList<>();
-    for (String node : dice.shuffled(dice.some(3, honest))) {
+    for (String node : dice.shuffled(dice.sample(3, honest))) {
       rules.add(
           rules.isEmpty() && honest.size() > 1
-              ? afterPrevotes(HostFault.KILL, node).lasting(dice.millis(50, 300))
-              : afterPrevotes(HostFault.POWER_LOSS, node)
+              ? drawFaultAfterPrevotes(HostFault.KILL, node).lasting(dice.millis(50, 300))
+              : drawFaultAfterPrevotes(HostFault.POWER_LOSS, node)
                   .lasting(dice.millis(600, 1_400))
-                  .flag("after-next-signature"));
+                  .withFlag("after-next-signature"));
     }
     return rules;
   }
 
-  private RuleDraft afterPrevotes(HostFault fault, String node) {
+  private RuleDraft drawFaultAfterPrevotes(HostFault fault, String node) {
     Trigger prevote = Trigger.ANY.signing(Optional.of(SigningStep.PREVOTE));
-    return afterVotes(fault, node).at(prevote).percent(70);
+    return drawFaultAfterVotes(fault, node).at(prevote).withChancePercent(70);
   }
 
-  private Trigger inRound(int later) {
+  private Trigger roundTrigger(int later) {
     return Trigger.ANY.fromRound((int) window.rounds().first() + later);
   }
 
-  private RuleDraft diskError(String node) {
+  private RuleDraft drawDiskError(String node) {
     List<HostFault> faults =
         List.of(
             HostFault.FULL_DISK, HostFault.IO_ERROR, HostFault.FAILED_FSYNC, HostFault.SLOW_FSYNC);
-    return afterVotes(dice.among(faults), node);
+    return drawFaultAfterVotes(dice.among(faults), node);
   }
 
   /** Strikes again and again, each time just after a vote has left the node. */
-  private RuleDraft afterVotes(HostFault fault, String node) {
+  private RuleDraft drawFaultAfterVotes(HostFault fault, String node) {
     return new RuleDraft(fault)
-        .in(new Window(window.chain(), window.heights(), Span.ALL))
-        .on(node)
-        .at(signature(OptionalLong.empty(), Optional.empty()))
+        .inWindow(new Window(window.chain(), window.heights(), Span.ALL))
+        .onNode(node)
+        .at(drawSignatureTrigger(OptionalLong.empty(), Optional.empty()))
         .lasting(dice.millis(100, 3_000))
-        .percent(10 * dice.between(2, 6));
+        .withChancePercent(10 * dice.between(2, 6));
   }
 
   /** Cuts the power of all honest validators at the same moment. */
-  private List<RuleDraft> blackout() {
+  private List<RuleDraft> drawBlackout() {
     Trigger moment =
-        signature(
+        drawSignatureTrigger(
             OptionalLong.of(Math.max(1, window.heights().first())),
             Optional.of(dice.among(honest)));
     Window chain = new Window(window.chain(), Span.ALL, Span.ALL);
@@ -245,25 +258,30 @@ record FaultBurst(
         .map(
             node ->
                 new RuleDraft(HostFault.POWER_LOSS)
-                    .in(chain)
-                    .on(node)
+                    .inWindow(chain)
+                    .onNode(node)
                     .at(moment)
                     .lasting(dice.millis(100, 5_000)))
         .toList();
   }
 
-  private Trigger signature(OptionalLong height, Optional<String> by) {
+  private Trigger drawSignatureTrigger(OptionalLong height, Optional<String> by) {
     int round = (int) window.rounds().first();
     Trigger any = Trigger.ANY.fromHeight(height).signing(Optional.of(dice.among(VOTES))).by(by);
     return round == 0 ? any : any.fromRound(round);
   }
 
   /** Sets some clocks, or all, an hour wrong. They agree with each other. */
-  private List<RuleDraft> wrongClocks() {
+  private List<RuleDraft> drawWrongClocks() {
     Duration by = dice.oneIn(3) ? HOUR.negated() : HOUR;
-    return (dice.oneIn(2) ? network.members() : dice.part(network.members()))
+    return (dice.oneIn(2) ? network.members() : dice.properSubset(network.members()))
         .stream()
-            .map(node -> ongoing(HostFault.CLOCK_JUMP).rounds(Span.ALL).on(node).with("by", by))
+            .map(
+                node ->
+                    ruleForWholeBurst(HostFault.CLOCK_JUMP)
+                        .rounds(Span.ALL)
+                        .onNode(node)
+                        .with("by", by))
             .toList();
   }
 }

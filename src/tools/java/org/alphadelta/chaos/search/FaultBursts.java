@@ -45,7 +45,7 @@ final class FaultBursts {
   }
 
   /** Adds short bursts that strike a validator just as it locks, and a calm period. */
-  static Scenario aroundLocks(Scenario scenario, Dice dice) {
+  static Scenario withBurstsAtLocks(Scenario scenario, Dice dice) {
     Scenario stormy = scenario;
     long last = scenario.end().height();
     for (long height = 1;
@@ -56,27 +56,27 @@ final class FaultBursts {
       Window window = new Window(Optional.empty(), new Span(height, height), Span.ALL);
       stormy = withFault(stormy, kind, window, Optional.of(dice.millis(500, 2_000)), dice);
     }
-    return calmed(
+    return withCalmPeriod(
         stormy, new Scenario.Calm(last + 1, dice.millis(2_000, 8_000).multipliedBy(last)));
   }
 
   private static Scenario withOneBurst(Scenario scenario, Dice dice) {
     Scenario stormy = scenario;
-    for (FaultBurst.Kind kind : FaultBurst.kinds(dice.between(2, 4), dice)) {
+    for (FaultBurst.Kind kind : FaultBurst.drawKinds(dice.between(2, 4), dice)) {
       stormy = withFault(stormy, kind, Window.EVERYWHERE, Optional.empty(), dice);
     }
-    return calmed(
+    return withCalmPeriod(
         stormy, new Scenario.Calm(scenario.end().height() + 1, dice.millis(2_000, 40_000)));
   }
 
   private static Scenario withBursts(Scenario scenario, Dice dice) {
-    List<FaultBurst.Kind> kinds = FaultBurst.kinds(dice.between(3, 8), dice);
+    List<FaultBurst.Kind> kinds = FaultBurst.drawKinds(dice.between(3, 8), dice);
     Scenario stormy = scenario;
     Duration total = Duration.ZERO;
 
     for (Window window : burstWindows(scenario, dice)) {
       Duration length = dice.millis(2_000, 10_000);
-      for (FaultBurst.Kind kind : dice.some(dice.between(2, 4), kinds)) {
+      for (FaultBurst.Kind kind : dice.sample(dice.between(2, 4), kinds)) {
         stormy = withFault(stormy, kind, window, Optional.of(length), dice);
       }
       total = total.plus(length);
@@ -85,7 +85,7 @@ final class FaultBursts {
     Duration paced = scenario.network().blockInterval().multipliedBy(last);
     // A calm period that begins in the middle of a burst tests the recovery from that burst.
     Duration atLatest = paced.plusMillis(total.toMillis() / 100 * dice.between(60, 120));
-    return calmed(stormy, new Scenario.Calm(last - 1, atLatest));
+    return withCalmPeriod(stormy, new Scenario.Calm(last - 1, atLatest));
   }
 
   /** Spreads bursts over the heights. */
@@ -108,26 +108,26 @@ final class FaultBursts {
       Window window,
       Optional<Duration> length,
       Dice dice) {
-    List<String> honest = ScenarioGenerator.honest(scenario);
+    List<String> honest = ScenarioGenerator.honestValidators(scenario);
     if (honest.isEmpty() || scenario.faults().stream().anyMatch(rule -> needsQuiet(rule, window))) {
       return scenario;
     }
     FaultBurst burst = new FaultBurst(scenario.network(), honest, window, length, dice);
-    List<Rule> rules = RuleDraft.join(scenario.rules(), burst.rules(kind));
+    List<Rule> rules = RuleDraft.mergeWithFreshIds(scenario.rules(), burst.drawRules(kind));
     return rules.size() > ScenarioLimits.RULES ? scenario : scenario.withRules(rules);
   }
 
   private static boolean needsQuiet(Rule rule, Window window) {
     long height = RuleSchedule.firstHeight(rule);
-    return Tolerance.forgets(rule)
+    return Tolerance.mayForgetSignatures(rule)
         && (window.chain().isPresent()
             || (window.heights().first() <= height + 2 * QUIET_HEIGHTS
                 && window.heights().last() >= height - QUIET_HEIGHTS));
   }
 
   /** Sets the calm period, and expects of it only what consensus promises. */
-  static Scenario calmed(Scenario scenario, Scenario.Calm calm) {
-    int rounds = 2 * Tolerance.of(scenario.validators().size()) + 2;
+  static Scenario withCalmPeriod(Scenario scenario, Scenario.Calm calm) {
+    int rounds = 2 * Tolerance.maxFaulty(scenario.validators().size()) + 2;
     Scenario.End end = scenario.end();
     Duration perHeight =
         PATIENCE_PER_HEIGHT

@@ -62,24 +62,25 @@ public final class Features implements Consumer<Entry> {
           end.failure().isEmpty()
               && isDone == scenario.life().get(end.number() - 1).willSucceed(model);
       if (isAsExpected) {
-        complete(end.number(), rule -> fired.contains(rule.id()));
+        recordOperation(end.number(), rule -> fired.contains(rule.id()));
       }
     }
   }
 
   /** Returns the pairs that have met in the history so far. */
-  public Set<String> met() {
+  public Set<String> coveredPairs() {
     return met;
   }
 
   /** Returns the pairs that meet if all operations complete and all rules fire. */
-  public static Set<String> planned(Scenario scenario) {
+  public static Set<String> plannedPairs(Scenario scenario) {
     Features all = new Features(scenario);
-    IntStream.rangeClosed(1, scenario.life().size()).forEach(n -> all.complete(n, rule -> true));
+    IntStream.rangeClosed(1, scenario.life().size())
+        .forEach(n -> all.recordOperation(n, rule -> true));
     return all.met;
   }
 
-  private void complete(int number, Predicate<Rule> acted) {
+  private void recordOperation(int number, Predicate<Rule> acted) {
     Operation operation = scenario.life().get(number - 1);
     for (Part part : parts(model, operation)) {
       Stream<String> rules =
@@ -120,18 +121,18 @@ public final class Features implements Consumer<Entry> {
             operation.willComeToNothing(before)
                 ? "refusal"
                 : operation.change().isPresent() ? "lapse" : "rejection";
-      } else if (operation.asks(Request.Restart.class)) {
+      } else if (operation.hasRequest(Request.Restart.class)) {
         name = operation.arguments().list("lost").contains(node) ? "lost-key" : name;
       } else if (after.pair() != before.pair()) {
         String moving = after.network() == NetworkId.MAINNET ? "handover" : "upgrade";
         name = after.place(node) != after.pair() ? "staying" : moving;
       }
-      parts.add(new Part(node, name, of(node, before, operation)));
+      parts.add(new Part(node, name, featuresOf(node, before, operation)));
     }
     return parts;
   }
 
-  private static Set<String> of(String node, Stage model, Operation operation) {
+  private static Set<String> featuresOf(String node, Stage model, Operation operation) {
     Map<String, Boolean> has = new HashMap<>();
     boolean member = model.committee().members().contains(node);
     boolean remote = model.committee().hasSigner(node);
@@ -151,18 +152,20 @@ public final class Features implements Consumer<Entry> {
     has.put("private", model.deployment().sentries().containsKey(node));
     has.put("stopped", model.stopped().contains(node));
     has.put("halted", !model.hasQuorum());
-    has.put("no-margin", Tolerance.of(model.committee().members().size()) == 0);
+    has.put("no-margin", Tolerance.maxFaulty(model.committee().members().size()) == 0);
     has.put("proposed", model.forecast().upgrade().isPresent());
     operation.request(Request.Join.class).ifPresent(join -> has.put(join.pins() + "-pins", true));
     has.put(
         "snapshot",
-        operation.asks(Request.Join.class)
+        operation.hasRequest(Request.Join.class)
             && model.forecast().hasSnapshot()
             && model.deployment().pruned().contains(node));
     has.put("trading", model.forecast().trades());
     has.put("lagging", model.forecast().lagging().contains(node));
     List<Operation> past = model.forecast().past();
-    has.put("new-parameters", past.stream().anyMatch(one -> one.asks(Request.NewParameters.class)));
+    has.put(
+        "new-parameters",
+        past.stream().anyMatch(one -> one.hasRequest(Request.NewParameters.class)));
     has.put("changed", past.stream().anyMatch(one -> one.change().isPresent()));
     Stream.concat(past.stream(), Stream.of(operation))
         .flatMap(one -> one.upgrade().stream())
@@ -170,7 +173,8 @@ public final class Features implements Consumer<Entry> {
         .ifPresent(upgrade -> has.put(upgrade.inherits() ? "inheriting" : "listing", true));
     has.put(
         "followed",
-        past.stream().anyMatch(one -> one.asks(Request.Follow.class) && one.node().equals(node)));
+        past.stream()
+            .anyMatch(one -> one.hasRequest(Request.Follow.class) && one.node().equals(node)));
     has.put("rotated", model.forecast().hasChanged(Change.Kind.ROTATE, node));
     return Maps.filterValues(has, present -> present).keySet();
   }

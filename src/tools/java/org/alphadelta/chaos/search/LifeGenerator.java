@@ -50,7 +50,7 @@ public final class LifeGenerator {
 
   /** The operations that meet an open upgrade on the chain. */
   private static final List<OperationType> RIVALS =
-      named(
+      typesNamed(
           "set-parameters",
           "set-parameters",
           "add",
@@ -61,7 +61,7 @@ public final class LifeGenerator {
           "leave",
           "propose");
 
-  private static final List<OperationType> CLOSING = named("start", "activate", "settle");
+  private static final List<OperationType> CLOSING = typesNamed("start", "activate", "settle");
 
   private final Catalog catalog;
   private final Dice dice;
@@ -76,7 +76,7 @@ public final class LifeGenerator {
     this.catalog = catalog;
     this.dice = dice;
     founders =
-        Defaults.names(
+        Defaults.validatorNames(
             0,
             dice.among(
                 hasCluster
@@ -85,7 +85,7 @@ public final class LifeGenerator {
     liars =
         dice.oneIn(12)
             ? List.of(OUTSIDER)
-            : dice.some(dice.between(0, Tolerance.of(founders.size())), founders);
+            : dice.sample(dice.between(0, Tolerance.maxFaulty(founders.size())), founders);
     hasFaults = hasCluster || !dice.oneIn(3);
   }
 
@@ -103,13 +103,13 @@ public final class LifeGenerator {
   }
 
   private Optional<Scenario> draw(long seed) {
-    Stage first = deployment(seed % 2 == 0 ? List.of(Deployment.FEW_STATES) : List.of());
+    Stage first = drawFirstStage(seed % 2 == 0 ? List.of(Deployment.FEW_STATES) : List.of());
     SafetyMargin now = new SafetyMargin(first, Set.copyOf(liars));
     List<Rule> rules = new ArrayList<>();
     int length = dice.between(4, hasCluster ? 6 : 9);
     while (life.size() < length || isUnfinished(now.stage())) {
       Stage model = now.stage();
-      Optional<Operation> next = next(now, life.size() >= length);
+      Optional<Operation> next = drawNextOperation(now, life.size() >= length);
       if (next.isEmpty() || life.size() == MAX_OPERATIONS) {
         return Optional.empty();
       }
@@ -126,7 +126,7 @@ public final class LifeGenerator {
       return Optional.empty();
     }
     Operation drill = Operation.of("drill", Arguments.NONE);
-    if (dice.oneIn(hasCluster ? 5 : 2) && LifeTolerance.survives(now, drill)) {
+    if (dice.oneIn(hasCluster ? 5 : 2) && LifeTolerance.canSurvive(now, drill)) {
       life.add(drill);
     }
     List<String> pruned =
@@ -145,7 +145,7 @@ public final class LifeGenerator {
                           first.deployment().tokens(),
                           pruned);
               d.life = life;
-              d.rules = RuleDraft.join(List.of(), rules);
+              d.rules = RuleDraft.mergeWithFreshIds(List.of(), rules);
             }));
   }
 
@@ -154,10 +154,12 @@ public final class LifeGenerator {
   }
 
   /** About one operation in ten is drawn because it cannot succeed. */
-  private Optional<Operation> next(SafetyMargin now, boolean closes) {
+  private Optional<Operation> drawNextOperation(SafetyMargin now, boolean closes) {
     Stage model = now.stage();
     List<Operation> wishes =
-        closes ? operations(CLOSING, model, false).limit(10).toList() : sequels(model);
+        closes
+            ? drawOperations(CLOSING, model, false).limit(10).toList()
+            : drawLikelySuccessors(model);
     boolean fails = !closes && dice.oneIn(10);
     List<OperationType> kinds =
         fails
@@ -165,29 +167,31 @@ public final class LifeGenerator {
             : TYPES;
     return Stream.concat(
             wishes.stream(),
-            operations(kinds, model, fails)
+            drawOperations(kinds, model, fails)
                 .filter(
-                    one -> one.asks(Request.Activation.class) || one.willSucceed(model) != fails))
-        .filter(one -> LifeTolerance.survives(now, one))
+                    one ->
+                        one.hasRequest(Request.Activation.class)
+                            || one.willSucceed(model) != fails))
+        .filter(one -> LifeTolerance.canSurvive(now, one))
         .filter(one -> one.expectedAfter(model).places().size() <= Drawing.MAX_NODES)
         .findFirst();
   }
 
   /** Returns operations that build on the last one, and that chance would seldom put there. */
-  private List<Operation> sequels(Stage model) {
+  private List<Operation> drawLikelySuccessors(Stage model) {
     if (life.isEmpty() || dice.oneIn(3)) {
       return List.of();
     }
     Operation last = life.getLast();
     if (last.name().equals("propose") && model.forecast().isUpgrading()) {
-      return operations(RIVALS, model, false).limit(2).toList();
+      return drawOperations(RIVALS, model, false).limit(2).toList();
     }
     if (model.forecast().hasSnapshot()
         && model.deployment().pruned().containsAll(drawing(model, false).newNames(1))) {
-      return operations(named("join"), model, false).limit(2).toList();
+      return drawOperations(typesNamed("join"), model, false).limit(2).toList();
     }
     if (last.arguments().flag("admin")) {
-      return operations(named("fail-over", "wait"), model, false).limit(4).toList();
+      return drawOperations(typesNamed("fail-over", "wait"), model, false).limit(4).toList();
     }
     List<String> clustered = model.committee().clustered();
     if (!clustered.isEmpty()
@@ -200,25 +204,25 @@ public final class LifeGenerator {
               pay.type(), pay.arguments().with("admin", new Arguments.Flag(true)), pay.expected()));
     }
     if (hasCluster && model.forecast().proposals() == 0 && dice.oneIn(4)) {
-      return operations(named("fail-over"), model, false).limit(2).toList();
+      return drawOperations(typesNamed("fail-over"), model, false).limit(2).toList();
     }
     if (last.name().equals("lag")) {
       return List.of(Operation.of(dice.among(List.of("pay", "exchange")), last.node()));
     }
     boolean wasRejected =
-        (last.name().equals("upgrade") || last.asks(Request.Activation.class))
+        (last.name().equals("upgrade") || last.hasRequest(Request.Activation.class))
             && (model.forecast().past().isEmpty()
                 || !model.forecast().past().getLast().equals(last));
     return Stream.concat(
-            each(2, last.arguments().list("kept")).stream()
+            chooseEach(2, last.arguments().list("kept")).stream()
                 .map(node -> Operation.of("follow", node)),
-            operations(named("upgrade"), model, false)
+            drawOperations(typesNamed("upgrade"), model, false)
                 .limit(wasRejected ? 10 : 0)
                 .filter(one -> one.willSucceed(model)))
         .toList();
   }
 
-  private Stream<Operation> operations(List<OperationType> kinds, Stage model, boolean fails) {
+  private Stream<Operation> drawOperations(List<OperationType> kinds, Stage model, boolean fails) {
     Drawing drawing = drawing(model, fails);
     return Stream.generate(() -> dice.among(kinds))
         .map(type -> new Operation(type, type.draw(drawing)))
@@ -229,16 +233,16 @@ public final class LifeGenerator {
     return new Drawing(dice, model, life, founders, liars, votingPeriod(), fails);
   }
 
-  private static List<OperationType> named(String... names) {
+  private static List<OperationType> typesNamed(String... names) {
     return Stream.of(names).map(OperationList::named).toList();
   }
 
   /** Tokens are rare, because they need real processes. */
-  private Stage deployment(List<String> settings) {
-    List<String> special = dice.some(2, honest(founders));
+  private Stage drawFirstStage(List<String> settings) {
+    List<String> special = dice.sample(2, honest(founders));
     boolean real = dice.oneIn(10);
     List<String> clustered =
-        hasCluster ? dice.some(founders.size() < 4 && dice.oneIn(6) ? 2 : 1, special) : List.of();
+        hasCluster ? dice.sample(founders.size() < 4 && dice.oneIn(6) ? 2 : 1, special) : List.of();
     int governors = dice.oneIn(2) ? founders.size() : dice.between(1, founders.size());
     Scenario.Network network =
         BLANK
@@ -259,7 +263,7 @@ public final class LifeGenerator {
       sentries.put(dice.among(special), List.of("s1", "s2").subList(0, dice.between(1, 2)));
     }
     List<String> pruned =
-        dice.oneIn(4) ? each(2, List.of(special.getFirst(), "n1", "n2")) : List.of();
+        dice.oneIn(4) ? chooseEach(2, List.of(special.getFirst(), "n1", "n2")) : List.of();
     // One archive must have all blocks and a public address.
     int archives = 1 + pruned.size() + sentries.size();
     return Stage.first(
@@ -268,7 +272,7 @@ public final class LifeGenerator {
             dice.among(List.of(NetworkId.DEVNET, NetworkId.TESTNET, NetworkId.TESTNET)),
             hasFaults && dice.oneIn(hasCluster ? 3 : 2),
             Deployment.DEFAULT.linkDelay(),
-            real ? each(2, special) : List.of(),
+            real ? chooseEach(2, special) : List.of(),
             pruned,
             hasCluster && dice.oneIn(4) ? 3 : Deployment.DEFAULT.machines(),
             archives,
@@ -283,7 +287,7 @@ public final class LifeGenerator {
     return (hasFaults ? 30 : 12) + 3L * founders.size();
   }
 
-  private List<String> each(int oneIn, List<String> nodes) {
+  private List<String> chooseEach(int oneIn, List<String> nodes) {
     return nodes.stream().filter(any -> dice.oneIn(oneIn)).toList();
   }
 

@@ -159,19 +159,19 @@ public final class LifeGuide implements Explorer.Guide {
 
   private List<Explorer.Trial> plan(boolean hasCluster) {
     while (recent.size() > lookahead()) {
-      known.addAll(recent.remove().met());
+      known.addAll(recent.remove().coveredPairs());
     }
     if (!hasCluster && (begun + 1) % RIVALS_EVERY == 0) {
       Scenario rivals = RivalLife.draw(catalog, dice.seed());
       if (canRun.test(rivals)) {
-        return List.of(trial(rivals));
+        return List.of(registerTrial(rivals));
       }
     }
     List<Scenario> lives =
         Stream.generate(() -> LifeGenerator.draw(catalog, dice.seed(), hasCluster))
             .limit(begun < DENSE_LIVES ? CANDIDATES : LATER_CANDIDATES)
             .toList();
-    Map<Scenario, Set<String>> pairs = Maps.toMap(lives, Features::planned);
+    Map<Scenario, Set<String>> pairs = Maps.toMap(lives, Features::plannedPairs);
     pairs.values().forEach(drawn::addAll);
     Set<String> done = new TreeSet<>();
     lastThemes.forEach(done::addAll);
@@ -184,7 +184,7 @@ public final class LifeGuide implements Explorer.Guide {
         .map(Candidate::life)
         .filter(canRun)
         .limit(1)
-        .map(this::trial)
+        .map(this::registerTrial)
         .toList();
   }
 
@@ -203,7 +203,7 @@ public final class LifeGuide implements Explorer.Guide {
             .mapToLong(
                 theme -> theme.startsWith(".* ") ? OPERATION_WEIGHT : begun < DENSE_LIVES ? 1 : 0)
             .sum(),
-        (novelty(pairs) + PAIRS_PER_THEME * added.size()) / nodes(life));
+        (novelty(pairs) + PAIRS_PER_THEME * added.size()) / estimateCost(life));
   }
 
   private Set<String> themes(Set<String> pairs) {
@@ -226,17 +226,17 @@ public final class LifeGuide implements Explorer.Guide {
         .sum();
   }
 
-  private Explorer.Trial trial(Scenario life) {
+  private Explorer.Trial registerTrial(Scenario life) {
     Features features = new Features(life);
     begun++;
     // A life that may be skipped must not steer the next.
     if (life.network().clustered().isEmpty()) {
       recent.add(features);
     }
-    Set<String> planned = Features.planned(life);
+    Set<String> planned = Features.plannedPairs(life);
     tried.addAll(planned);
     lastThemes.add(themes(planned));
-    return new Explorer.Trial(life, features, () -> met.addAll(features.met()));
+    return new Explorer.Trial(life, features, () -> met.addAll(features.coveredPairs()));
   }
 
   @Override
@@ -248,14 +248,14 @@ public final class LifeGuide implements Explorer.Guide {
    * Returns the lines of a report that lists, for each operation, the features that it has met and
    * those that it has not.
    */
-  public List<String> pairs() {
+  public List<String> describeCoveredPairs() {
     List<String> lines = new ArrayList<>();
-    list("Not covered", Sets.difference(drawn, met), lines);
-    list("Covered", met, lines);
+    appendSection("Not covered", Sets.difference(drawn, met), lines);
+    appendSection("Covered", met, lines);
     return lines;
   }
 
-  private static void list(String title, Set<String> pairs, List<String> lines) {
+  private static void appendSection(String title, Set<String> pairs, List<String> lines) {
     Map<String, String> rows = new TreeMap<>();
     pairs.stream()
         .map(Splitter.on(Features.AND)::splitToList)
@@ -265,7 +265,7 @@ public final class LifeGuide implements Explorer.Guide {
   }
 
   /** The cost of a life grows with its machines and databases. */
-  private static int nodes(Scenario life) {
+  private static int estimateCost(Scenario life) {
     return Math.max(
         Defaults.GOVERNORS,
         life.expectedStageAfter(life.life().size()).places().size()

@@ -1,6 +1,6 @@
 package org.alphadelta.chaos.search;
 
-import static org.alphadelta.chaos.search.Reductions.except;
+import static org.alphadelta.chaos.search.Reductions.withoutNode;
 
 import com.google.common.collect.Maps;
 import java.util.ArrayList;
@@ -21,10 +21,10 @@ final class LifeReductions {
   private LifeReductions() {}
 
   /** Removes the operations that had not begun when the run failed. */
-  static Scenario cut(Failure failure) {
+  static Scenario withoutUnstartedOperations(Failure failure) {
     Scenario scenario = failure.scenario();
     while (scenario.life().size() > Math.max(1, failure.operations())) {
-      scenario = without(scenario, scenario.life().size());
+      scenario = withoutOperationAt(scenario, scenario.life().size());
     }
     return scenario;
   }
@@ -33,23 +33,29 @@ final class LifeReductions {
   static List<Scenario> withoutOperation(Failure failure) {
     return IntStream.iterate(failure.scenario().life().size(), n -> n > 0, n -> n - 1)
         .boxed()
-        .flatMap(n -> withoutEither(failure.scenario(), n))
+        .flatMap(n -> removalCandidates(failure.scenario(), n))
         .filter(Scenario::isLife)
         .toList();
   }
 
-  private static Scenario without(Scenario scenario, int number) {
+  private static Scenario withoutOperationAt(Scenario scenario, int number) {
     return ScenarioDraft.of(
         scenario,
         d -> {
           d.life = withoutExpectations(d.life);
           Operation gone = d.life.remove(number - 1);
-          d.rules = d.rules.stream().flatMap(rule -> renumbered(rule, number, d).stream()).toList();
+          d.rules =
+              d.rules.stream()
+                  .flatMap(rule -> renumberOperations(rule, number, d).stream())
+                  .toList();
           if (gone.arrivals().contains(gone.node())) {
             Deployment was = d.deployment;
             d.deployment =
                 was.with(
-                    was.startsAs(), was.relays(), was.tokens(), except(was.pruned(), gone.node()));
+                    was.startsAs(),
+                    was.relays(),
+                    was.tokens(),
+                    withoutNode(was.pruned(), gone.node()));
           }
         });
   }
@@ -60,7 +66,7 @@ final class LifeReductions {
         life.stream().map(one -> new Operation(one.type(), one.arguments())).toList());
   }
 
-  private static Optional<Rule> renumbered(Rule rule, int gone, ScenarioDraft d) {
+  private static Optional<Rule> renumberOperations(Rule rule, int gone, ScenarioDraft d) {
     if (rule.during().isEmpty()) {
       return Optional.of(rule);
     }
@@ -73,15 +79,15 @@ final class LifeReductions {
   }
 
   /** Removes an operation alone, and then together with the later one that completes it. */
-  private static Stream<Scenario> withoutEither(Scenario scenario, int number) {
+  private static Stream<Scenario> removalCandidates(Scenario scenario, int number) {
     Operation first = scenario.life().get(number - 1);
     return Stream.concat(
             Stream.of(scenario),
             IntStream.range(number, scenario.life().size())
                 .filter(i -> first.isCompletedBy(scenario.life().get(i)))
                 .limit(1)
-                .mapToObj(i -> without(scenario, i + 1)))
-        .map(rest -> without(rest, number));
+                .mapToObj(i -> withoutOperationAt(scenario, i + 1)))
+        .map(rest -> withoutOperationAt(rest, number));
   }
 
   /** Leaves one optional argument of one operation out. */

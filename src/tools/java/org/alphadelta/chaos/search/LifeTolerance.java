@@ -15,10 +15,10 @@ import org.alphadelta.chaos.scenario.Stage;
 final class LifeTolerance {
   private LifeTolerance() {}
 
-  static boolean holds(Scenario scenario, Set<String> faulty) {
+  static boolean isTolerable(Scenario scenario, Set<String> faulty) {
     SafetyMargin now = new SafetyMargin(scenario.firstStage(), faulty);
     for (Operation operation : scenario.life()) {
-      if (!survives(now, operation)) {
+      if (!canSurvive(now, operation)) {
         return false;
       }
       now = now.after(operation);
@@ -27,14 +27,14 @@ final class LifeTolerance {
   }
 
   /** The newest chains may halt for lack of validators, but must never depend on a liar. */
-  static boolean survives(SafetyMargin now, Operation operation) {
+  static boolean canSurvive(SafetyMargin now, Operation operation) {
     Stage before = now.stage();
     if (!operation.applies(before)) {
       return false;
     }
     if (operation.willComeToNothing(before)) {
       return before.hasQuorum()
-          ? now.isHonest(operation.node()) && now.elects()
+          ? now.isHonest(operation.node()) && now.canApprove()
           : operation.expectedOutcome(before) == OperationOutcome.STALLED;
     }
     SafetyMargin next = now.after(operation);
@@ -47,17 +47,17 @@ final class LifeTolerance {
         && operation.type().isSafe(operation.arguments(), now)
         && after.forecast().lagging().stream()
             .allMatch(node -> next.hasSource(node, after.place(node)))
-        && feedsPrunedClusters(now)
-        && feedsPrunedClusters(next)
+        && hasSourcesForPrunedClusters(now)
+        && hasSourcesForPrunedClusters(next)
         && after.deployment().sentries().values().stream()
             .allMatch(sentries -> next.honest(sentries).stream().anyMatch(after::runs))
         && (after.hasQuorum()
-            ? next.decides(after.pair(), "") && (!mayBegin || next.elects())
+            ? next.canDecide(after.pair(), "") && (!mayBegin || next.canApprove())
             : mayHalt);
   }
 
   /** Chains go on while a machine is away, for more blocks than its own cluster keeps. */
-  private static boolean feedsPrunedClusters(SafetyMargin margin) {
+  private static boolean hasSourcesForPrunedClusters(SafetyMargin margin) {
     Stage stage = margin.stage();
     return stage.running().stream()
         .filter(node -> stage.isClustered(node) && stage.deployment().pruned().contains(node))

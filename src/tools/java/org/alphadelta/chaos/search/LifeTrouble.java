@@ -120,19 +120,20 @@ record LifeTrouble(
         && dice.oneIn(2)) {
       rules.add(
           new RuleDraft(HostFault.COMMAND_POWER_LOSS)
-              .on(operation.node())
+              .onNode(operation.node())
               .with("command", new Text(dice.among(operation.type().writingCommands())))
               .with("sync", new Arguments.Amount(dice.between(1, dice.oneIn(2) ? 8 : 60))));
     }
     if (!operation.has(Trait.BRIEF)) {
       for (String liar : liars.stream().filter(one -> !model.isDead(one)).toList()) {
-        lies(liar, operation).forEach(lie -> rules.add(new RuleDraft(lie.name()).by(liar)));
+        drawLies(liar, operation)
+            .forEach(lie -> rules.add(new RuleDraft(lie.name()).byActor(liar)));
         drawSlotGrab(liar, operation).ifPresent(rules::add);
       }
       if (hasFaults) {
-        faults(operation).forEach(fault -> rules.add(fault.lasting(dice.millis(1000, 4000))));
+        drawFaults(operation).forEach(fault -> rules.add(fault.lasting(dice.millis(1000, 4000))));
         for (String node : model.running().stream().filter(model::isClustered).toList()) {
-          rules.addAll(ofCluster(node, operation));
+          rules.addAll(drawClusterFaults(node, operation));
         }
       }
     }
@@ -141,7 +142,7 @@ record LifeTrouble(
         .toList();
   }
 
-  private List<CatalogEntry> lies(String liar, Operation operation) {
+  private List<CatalogEntry> drawLies(String liar, Operation operation) {
     boolean mustSend = operation.upgrade().isPresent() || operation.node().equals(liar);
     // A retired quorum may deceive an observer that has no recent pin.
     boolean steals =
@@ -162,15 +163,15 @@ record LifeTrouble(
                     !(mustSend && lie.name().equals("mute"))
                         && (steals || !lie.name().equals(Rule.RETIRED_KEYS)))
             .filter(lie -> !UNFIT.contains(lie.name()) && !lie.name().startsWith(Rule.FLOOD_PREFIX))
-            .filter(lie -> lie.needs().stream().allMatch(need -> has(liar, need, operation)))
+            .filter(lie -> lie.needs().stream().allMatch(need -> meetsNeed(liar, need, operation)))
             .toList();
     List<CatalogEntry> aimed =
         lies.stream()
             .filter(lie -> !Set.of(Need.MEMBER, Need.GOVERNOR).containsAll(lie.needs()))
             .toList();
     return Stream.concat(
-            dice.some(dice.between(0, 1), aimed).stream(),
-            dice.some(dice.between(0, 3), lies).stream())
+            dice.sample(dice.between(0, 1), aimed).stream(),
+            dice.sample(dice.between(0, 3), lies).stream())
         .distinct()
         .toList();
   }
@@ -183,19 +184,21 @@ record LifeTrouble(
                 node -> !liars.contains(node) && !model.deployment().sentries().containsKey(node))
             .filter(node -> model.place(node) == model.place(liar))
             .toList();
-    if (victims.isEmpty() || !has(liar, Need.MEMBER, operation) || !dice.oneIn(12)) {
+    if (victims.isEmpty() || !meetsNeed(liar, Need.MEMBER, operation) || !dice.oneIn(12)) {
       return Optional.empty();
     }
-    return Optional.of(new RuleDraft(SLOT_GRAB).by(liar).with("to", List.of(dice.among(victims))));
+    return Optional.of(
+        new RuleDraft(SLOT_GRAB).byActor(liar).with("to", List.of(dice.among(victims))));
   }
 
-  private boolean has(String liar, Need need, Operation operation) {
+  private boolean meetsNeed(String liar, Need need, Operation operation) {
     return switch (need) {
       case MEMBER -> model.signing(model.place(liar)).contains(liar);
       case GOVERNOR -> model.committee().governors().contains(liar);
-      case UPGRADE -> operation.upgrade().isPresent() || operation.asks(Request.Activation.class);
+      case UPGRADE ->
+          operation.upgrade().isPresent() || operation.hasRequest(Request.Activation.class);
       case YES_VOTE -> operation.expectedAfter(model).place(liar) != model.place(liar);
-      case JOINER -> operation.asks(Request.Join.class);
+      case JOINER -> operation.hasRequest(Request.Join.class);
       case LIFE -> true;
       case CLUSTER -> false;
       case SENTRIES -> !model.deployment().sentries().isEmpty();
@@ -204,7 +207,7 @@ record LifeTrouble(
     };
   }
 
-  private List<RuleDraft> faults(Operation operation) {
+  private List<RuleDraft> drawFaults(Operation operation) {
     Stage after = operation.expectedAfter(model);
     boolean upgrades = after.older().size() > model.older().size();
     List<String> nodes =
@@ -226,26 +229,26 @@ record LifeTrouble(
     List<RuleDraft> faults =
         operation.upgrade().filter(one -> !one.awaitsDecision()).isPresent()
                 || dice.oneIn(upgrades ? 2 : 8)
-            ? outage(nodes.stream().filter(after.signing()::contains).toList())
+            ? drawQuorumOutage(nodes.stream().filter(after.signing()::contains).toList())
             : List.of(
                 model.deployment().relays() && !dice.oneIn(3)
-                    ? networkFault(node)
-                    : hostFault(node, after));
+                    ? drawNetworkFault(node)
+                    : drawHostFault(node, after));
     if (upgrades && after.signing().contains(node)) {
-      UpgradeStep step = step(operation, after);
+      UpgradeStep step = drawUpgradeStep(operation, after);
       faults.forEach(fault -> fault.at(Trigger.atStep(step).by(Optional.of(node))));
     }
     return faults;
   }
 
-  private UpgradeStep step(Operation operation, Stage after) {
+  private UpgradeStep drawUpgradeStep(Operation operation, Stage after) {
     List<UpgradeStep> steps = after.network() == NetworkId.MAINNET ? HANDOVER : SWAP;
     // The preflight comes with the vote.
     return dice.among(steps.subList(operation.upgrade().isPresent() ? 0 : 1, steps.size()));
   }
 
-  private RuleDraft aimed(HostFault fault, String node) {
-    RuleDraft rule = new RuleDraft(fault).on(node);
+  private RuleDraft drawTargetedFault(HostFault fault, String node) {
+    RuleDraft rule = new RuleDraft(fault).onNode(node);
     return model.isClustered(node) && fault.strikesOneMachine()
         ? rule.with(
             "machine",
@@ -260,10 +263,10 @@ record LifeTrouble(
    * comes alone, because the guide promises its detection only if a machine has seen the lost
    * writes.
    */
-  private List<RuleDraft> ofCluster(String node, Operation operation) {
+  private List<RuleDraft> drawClusterFaults(String node, Operation operation) {
     Stage after = operation.expectedAfter(model);
     boolean moves = after.older().size() > model.older().size() && after.signing().contains(node);
-    if (operation.asks(Request.Restart.class)
+    if (operation.hasRequest(Request.Restart.class)
         || (operation.node().equals(node) && operation.has(Trait.TAKES_MACHINE))
         || (!moves && dice.oneIn(3))) {
       return List.of();
@@ -283,19 +286,19 @@ record LifeTrouble(
                         && !(mayEnd && kind.strikesServer()))
             .toList();
     HostFault first = dice.among(kinds);
-    List<RuleDraft> faults = new ArrayList<>(List.of(ofCluster(first, node, after)));
+    List<RuleDraft> faults = new ArrayList<>(List.of(drawClusterFault(first, node, after)));
     if (first == HostFault.DATABASE_CLOCK_JUMP) {
-      faults.add(aimed(HostFault.PAUSE, node));
+      faults.add(drawTargetedFault(HostFault.PAUSE, node));
       faults.forEach(one -> one.lasting(OUTAGE));
     } else if (!first.losesCommits() && dice.oneIn(4)) {
       faults.add(
-          ofCluster(
+          drawClusterFault(
               dice.among(kinds.stream().filter(kind -> !kind.losesCommits()).toList()),
               node,
               after));
     }
     if (moves) {
-      Trigger at = Trigger.atStep(step(operation, after));
+      Trigger at = Trigger.atStep(drawUpgradeStep(operation, after));
       faults.forEach(fault -> fault.at(at));
     } else if (model.deployment().relays() && dice.oneIn(2)) {
       Trigger at =
@@ -310,7 +313,7 @@ record LifeTrouble(
               Optional.of(ChainName.of(model.place(node), ChainKind.ALPHA)), Span.ALL, Span.ALL);
       faults.stream()
           .filter(any -> model.founding() == PairName.SOURCE)
-          .forEach(fault -> fault.in(alpha).at(at));
+          .forEach(fault -> fault.inWindow(alpha).at(at));
     }
     return faults;
   }
@@ -318,8 +321,8 @@ record LifeTrouble(
   /**
    * Some faults last until a takeover is overdue, unless an open upgrade would activate meanwhile.
    */
-  private RuleDraft ofCluster(HostFault kind, String node, Stage after) {
-    RuleDraft fault = aimed(kind, node).lasting(dice.millis(1000, 9000));
+  private RuleDraft drawClusterFault(HostFault kind, String node, Stage after) {
+    RuleDraft fault = drawTargetedFault(kind, node).lasting(dice.millis(1000, 9000));
     if (LASTING.contains(kind) && after.forecast().proposals() == 0 && dice.oneIn(4)) {
       fault.lasting(
           kind == HostFault.HUNG_DISK ? Duration.ofSeconds(dice.oneIn(4) ? 75 : 35) : OUTAGE);
@@ -330,7 +333,7 @@ record LifeTrouble(
       case HUNG_DISK ->
           switch (dice.between(0, 5)) {
             case 0 -> fault;
-            case 1, 2 -> fault.flag("every-access");
+            case 1, 2 -> fault.withFlag("every-access");
             case 3 ->
                 fault.with(
                     "directory",
@@ -347,8 +350,9 @@ record LifeTrouble(
   }
 
   /** Takes a third of the committee or more away, so that the chains lose their quorum. */
-  private List<RuleDraft> outage(List<String> validators) {
-    List<String> lost = dice.some(Tolerance.of(model.committee().members().size()) + 1, validators);
+  private List<RuleDraft> drawQuorumOutage(List<String> validators) {
+    List<String> lost =
+        dice.sample(Tolerance.maxFaulty(model.committee().members().size()) + 1, validators);
     if (model.deployment().relays() && !lost.isEmpty() && dice.oneIn(2)) {
       return List.of(partition(lost));
     }
@@ -364,21 +368,21 @@ record LifeTrouble(
                 .toList());
     return kind == HostFault.TOTAL_POWER_LOSS
         ? List.of(new RuleDraft(kind))
-        : lost.stream().map(node -> aimed(kind, node)).toList();
+        : lost.stream().map(node -> drawTargetedFault(kind, node)).toList();
   }
 
-  private RuleDraft networkFault(String node) {
+  private RuleDraft drawNetworkFault(String node) {
     NetworkFault kind = dice.among(List.of(NetworkFault.values()));
     return kind == NetworkFault.PARTITION
         ? partition(List.of(node))
-        : new RuleDraft(kind).percent(30);
+        : new RuleDraft(kind).withChancePercent(30);
   }
 
   private static RuleDraft partition(List<String> side) {
     return new RuleDraft(NetworkFault.PARTITION).with("sides", new Arguments.Sides(List.of(side)));
   }
 
-  private RuleDraft hostFault(String node, Stage after) {
+  private RuleDraft drawHostFault(String node, Stage after) {
     boolean cutsPower = canStrike(HostFault.POWER_LOSS) && dice.oneIn(3);
     HostFault drawn =
         dice.among(
@@ -389,9 +393,9 @@ record LifeTrouble(
                 .filter(kind -> !kind.needsSigner() || after.committee().hasSigner(node))
                 .filter(kind -> !kind.needsCluster())
                 .toList());
-    RuleDraft fault = aimed(drawn, node);
+    RuleDraft fault = drawTargetedFault(drawn, node);
     if (drawn == HostFault.HUNG_DISK) {
-      return fault.flag("every-access");
+      return fault.withFlag("every-access");
     }
     return drawn.countsSyncs()
         ? fault.with("sync", new Arguments.Amount(dice.between(1, 30)))

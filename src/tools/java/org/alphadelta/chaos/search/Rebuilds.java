@@ -44,10 +44,11 @@ final class Rebuilds {
    */
   static Scenario addTo(Scenario stormy, Dice dice) {
     Scenario sound =
-        stormy.withRules(stormy.rules().stream().filter(rule -> !Tolerance.forgets(rule)).toList());
+        stormy.withRules(
+            stormy.rules().stream().filter(rule -> !Tolerance.mayForgetSignatures(rule)).toList());
     Scenario.Network network = sound.network();
-    List<String> honest = ScenarioGenerator.honest(sound);
-    List<String> signing = dice.oneIn(2) ? honest : dice.part(honest);
+    List<String> honest = ScenarioGenerator.honestValidators(sound);
+    List<String> signing = dice.oneIn(2) ? honest : dice.properSubset(honest);
     String victim = dice.among(signing);
     Rebuilds faults = new Rebuilds(sound, dice);
     for (int i = dice.between(2, MAX_INCIDENTS); i > 0; i--) {
@@ -60,7 +61,9 @@ final class Rebuilds {
         d -> {
           d.network = network.with(network.clustered(), signers);
           d.rules =
-              RuleDraft.join(d.rules, faults.rules).stream().limit(ScenarioLimits.RULES).toList();
+              RuleDraft.mergeWithFreshIds(d.rules, faults.rules).stream()
+                  .limit(ScenarioLimits.RULES)
+                  .toList();
         });
   }
 
@@ -71,23 +74,23 @@ final class Rebuilds {
   private void addIncident(String victim, String withSigner, List<String> honest) {
     long height = dice.between(1, (int) scenario.end().height());
     Window window = new Window(Optional.of(ChainName.ALPHA), Span.ALL, Span.ALL);
-    Trigger moment = moment(height, victim);
+    Trigger moment = drawTrigger(height, victim);
     add(
-        new RuleDraft(dice.among(SIGNER_FAULTS)).on(withSigner).in(window),
-        moment(height, withSigner));
+        new RuleDraft(dice.among(SIGNER_FAULTS)).onNode(withSigner).inWindow(window),
+        drawTrigger(height, withSigner));
 
     HostFault fault = dice.oneIn(3) ? HostFault.RESTORED_DISK : HostFault.LOST_DISK;
-    add(new RuleDraft(fault).on(victim).in(window), moment);
+    add(new RuleDraft(fault).onNode(victim).inWindow(window), moment);
     if (dice.oneIn(3)) {
-      add(new RuleDraft(HostFault.POWER_LOSS).on(dice.among(honest)).in(window), moment);
+      add(new RuleDraft(HostFault.POWER_LOSS).onNode(dice.among(honest)).inWindow(window), moment);
     }
     if (!dice.oneIn(4)) {
       long open = Math.max(1, height - dice.between(0, 1));
       add(
           new RuleDraft(NetworkFault.DROP)
-              .of(MessageKind.PRECOMMIT)
+              .ofKinds(MessageKind.PRECOMMIT)
               .with("from", dice.oneIn(2) ? List.of(victim) : honest)
-              .in(window),
+              .inWindow(window),
           Trigger.atHeight(open));
     }
   }
@@ -97,7 +100,7 @@ final class Rebuilds {
   }
 
   /** Draws the start of a height or a signature there. */
-  private Trigger moment(long height, String node) {
+  private Trigger drawTrigger(long height, String node) {
     SigningStep step = dice.among(STEPS);
     Optional<SigningStep> signs = dice.oneIn(4) ? Optional.empty() : Optional.of(step);
     return Trigger.atHeight(height).signing(signs).by(signs.map(any -> node));

@@ -143,7 +143,7 @@ final class Reductions {
     return members.reversed().stream()
         .filter(node -> members.size() > (scenario.isLife() ? 1 : FEWEST_VALIDATORS))
         .filter(node -> !scenario.expect().evidenceAgainst().contains(node))
-        .map(node -> ScenarioDraft.of(scenario, d -> remove(d, node)))
+        .map(node -> ScenarioDraft.of(scenario, d -> removeValidator(d, node)))
         .toList();
   }
 
@@ -151,7 +151,7 @@ final class Reductions {
   private static void uncluster(ScenarioDraft d, String node) {
     List<String> machines = d.deployment.machinesOf(node, d.network);
     Predicate<Rule> isOwn = rule -> rule.node().filter(machines::contains).isPresent();
-    d.network = d.network.with(except(d.network.clustered(), node), d.network.signers());
+    d.network = d.network.with(withoutNode(d.network.clustered(), node), d.network.signers());
     d.rules =
         d.rules.stream()
             .filter(
@@ -161,22 +161,23 @@ final class Reductions {
             .map(
                 rule ->
                     isOwn.test(rule)
-                        ? new RuleDraft(rule).on(node).without("machine").build()
+                        ? new RuleDraft(rule).onNode(node).without("machine").build()
                         : rule)
             .toList();
   }
 
-  private static void remove(ScenarioDraft d, String node) {
+  private static void removeValidator(ScenarioDraft d, String node) {
     Scenario.Network n = d.network;
-    var signers = new Scenario.Signers(except(n.signers().nodes(), node), n.signers().distance());
+    var signers =
+        new Scenario.Signers(withoutNode(n.signers().nodes(), node), n.signers().distance());
     d.network =
-        n.withCommittee(except(n.governors(), node), except(n.validators(), node))
-            .with(except(n.clustered(), node), signers);
+        n.withCommittee(withoutNode(n.governors(), node), withoutNode(n.validators(), node))
+            .with(withoutNode(n.clustered(), node), signers);
 
-    d.rules = d.rules.stream().flatMap(rule -> except(rule, node).stream()).toList();
+    d.rules = d.rules.stream().flatMap(rule -> withoutNode(rule, node).stream()).toList();
   }
 
-  private static Optional<Rule> except(Rule rule, String node) {
+  private static Optional<Rule> withoutNode(Rule rule, String node) {
     if (rule.node().equals(Optional.of(node))
         || rule.at().flatMap(Trigger::by).equals(Optional.of(node))) {
       return Optional.empty();
@@ -187,10 +188,13 @@ final class Reductions {
         if (words.equals(List.of(node))) {
           return Optional.empty(); // An empty list would mean all nodes.
         }
-        draft.with(argument.getKey(), except(words, node));
+        draft.with(argument.getKey(), withoutNode(words, node));
       } else if (argument.getValue() instanceof Arguments.Sides(List<List<String>> sides)) {
         List<List<String>> left =
-            sides.stream().map(side -> except(side, node)).filter(side -> !side.isEmpty()).toList();
+            sides.stream()
+                .map(side -> withoutNode(side, node))
+                .filter(side -> !side.isEmpty())
+                .toList();
         if (left.isEmpty()) {
           return Optional.empty();
         }
@@ -200,7 +204,7 @@ final class Reductions {
     return Optional.of(draft.build());
   }
 
-  static List<String> except(List<String> nodes, String node) {
+  static List<String> withoutNode(List<String> nodes, String node) {
     return nodes.stream().filter(other -> !other.equals(node)).toList();
   }
 
@@ -224,12 +228,12 @@ final class Reductions {
             height ->
                 ScenarioDraft.of(
                     without(scenario, rule -> startsAfter(rule, height)),
-                    d -> d.end = d.end.at(height)))
+                    d -> d.end = d.end.withHeight(height)))
         .toList();
   }
 
   private static boolean startsAfter(Rule rule, long height) {
-    return rule.window().counted().pair() == PairName.SOURCE
+    return rule.window().heightChain().pair() == PairName.SOURCE
         && RuleSchedule.firstHeight(rule) > height;
   }
 
@@ -247,22 +251,22 @@ final class Reductions {
     return LongStream.of(turns, most, most - 1, most / 2)
         .filter(by -> by > 0)
         .distinct()
-        .mapToObj(by -> ScenarioDraft.of(scenario, d -> shift(d, by)))
+        .mapToObj(by -> ScenarioDraft.of(scenario, d -> lowerHeights(d, by)))
         .toList();
   }
 
-  private static void shift(ScenarioDraft d, long by) {
+  private static void lowerHeights(ScenarioDraft d, long by) {
     d.rules = d.rules.stream().filter(rule -> rule.window().heights().last() > by).toList();
     d.moveHeights((chain, height) -> height == 0 ? 0 : Math.max(1, height - by));
   }
 
   /** Narrows the heights of one rule, or shortens one of its lists. */
-  static List<Scenario> narrower(Failure failure) {
+  static List<Scenario> narrowedCandidates(Failure failure) {
     Scenario scenario = failure.scenario();
     List<Scenario> candidates = new ArrayList<>();
     for (Rule rule : scenario.rules()) {
       if (!isPinned(scenario, rule)) {
-        for (Rule narrow : narrower(rule, failure.height())) {
+        for (Rule narrow : narrowedCandidates(rule, failure.height())) {
           candidates.add(
               scenario.withRules(
                   scenario.rules().stream().map(r -> r.equals(rule) ? narrow : r).toList()));
@@ -272,11 +276,11 @@ final class Reductions {
     return candidates;
   }
 
-  private static List<Rule> narrower(Rule rule, long failedAt) {
+  private static List<Rule> narrowedCandidates(Rule rule, long failedAt) {
     List<Rule> narrower = new ArrayList<>();
     long first = Math.max(1, rule.window().heights().first());
     long last = Math.min(failedAt, rule.window().heights().last());
-    if (rule.window().counted() == ChainName.ALPHA && first <= last) {
+    if (rule.window().heightChain() == ChainName.ALPHA && first <= last) {
       long middle = (first + last) / 2;
       Stream.of(
               new Span(last, last),
@@ -291,7 +295,7 @@ final class Reductions {
       List<String> words = rule.arguments().list(name);
       if (words.size() > 1) {
         words.forEach(
-            word -> narrower.add(new RuleDraft(rule).with(name, except(words, word)).build()));
+            word -> narrower.add(new RuleDraft(rule).with(name, withoutNode(words, word)).build()));
       }
     }
     return narrower;
@@ -302,7 +306,7 @@ final class Reductions {
     Scenario scenario = failure.scenario();
     boolean numbered = scenario.rules().stream().anyMatch(rule -> rule.id().contains("#"));
     return numbered
-        ? List.of(scenario.withRules(RuleDraft.join(List.of(), scenario.rules())))
+        ? List.of(scenario.withRules(RuleDraft.mergeWithFreshIds(List.of(), scenario.rules())))
         : List.of();
   }
 }

@@ -22,7 +22,7 @@ final class Rounds {
 
   /** Loses the first three proposals of each height, so that most validators get a later turn. */
   static Scenario withLateDecisions(Scenario scenario) {
-    return with(scenario, List.of(drop(MessageKind.PROPOSAL).rounds(new Span(0, 2))));
+    return withFaults(scenario, List.of(dropRule(MessageKind.PROPOSAL).rounds(new Span(0, 2))));
   }
 
   /**
@@ -32,20 +32,21 @@ final class Rounds {
   static Scenario withRivalLocks(Scenario scenario, Dice dice) {
     List<String> nodes = dice.shuffled(scenario.network().members());
     List<RuleDraft> rules = new ArrayList<>();
-    rules.add(drop(MessageKind.POLKA, MessageKind.REPAIR));
+    rules.add(dropRule(MessageKind.POLKA, MessageKind.REPAIR));
     // Without the last validator's prevote, a polka needs each of the others.
-    rules.add(drop(MessageKind.PROPOSAL).with("to", List.of(nodes.getLast())).rounds(only(0)));
+    rules.add(
+        dropRule(MessageKind.PROPOSAL).with("to", List.of(nodes.getLast())).rounds(singleRound(0)));
     rules.add(lonePolka(nodes.getFirst(), 0));
     int last = dice.between(1, 2);
     for (int round = 1; round <= last; round++) {
       rules.add(
           dice.oneIn(3)
-              ? drop(MessageKind.PROPOSAL).rounds(only(round))
+              ? dropRule(MessageKind.PROPOSAL).rounds(singleRound(round))
               : lonePolka(dice.among(nodes.subList(1, nodes.size())), round));
     }
     // At height 1, validators need the answers of their peers before they sign anything.
     rules.forEach(rule -> rule.heights(new Span(2, scenario.end().height())));
-    return with(scenario, rules);
+    return withFaults(scenario, rules);
   }
 
   /**
@@ -54,34 +55,35 @@ final class Rounds {
    */
   static Scenario withStraggler(Scenario scenario, Dice dice) {
     String node = dice.among(scenario.network().members());
-    return with(
+    return withFaults(
         scenario,
         List.of(
             new RuleDraft(NetworkFault.DELAY)
-                .of(MessageKind.PREVOTE, MessageKind.PRECOMMIT)
+                .ofKinds(MessageKind.PREVOTE, MessageKind.PRECOMMIT)
                 .with("to", List.of(node))
                 .with("by", dice.millis(500, 1_200)),
-            new RuleDraft(HostFault.SLOW_FSYNC).on(node).with("by", dice.millis(100, 300))));
+            new RuleDraft(HostFault.SLOW_FSYNC).onNode(node).with("by", dice.millis(100, 300))));
   }
 
   /** Keeps a validator's prevote from the others, so that only this validator can count it. */
   private static RuleDraft lonePolka(String node, int round) {
-    return drop(MessageKind.PREVOTE).with("from", List.of(node)).rounds(only(round));
+    return dropRule(MessageKind.PREVOTE).with("from", List.of(node)).rounds(singleRound(round));
   }
 
-  private static Span only(int round) {
+  private static Span singleRound(int round) {
     return new Span(round, round);
   }
 
-  private static RuleDraft drop(MessageKind... kinds) {
-    return new RuleDraft(NetworkFault.DROP).of(kinds);
+  private static RuleDraft dropRule(MessageKind... kinds) {
+    return new RuleDraft(NetworkFault.DROP).ofKinds(kinds);
   }
 
-  private static Scenario with(Scenario scenario, List<RuleDraft> faults) {
+  private static Scenario withFaults(Scenario scenario, List<RuleDraft> faults) {
     List<Rule> rules =
-        RuleDraft.join(scenario.rules(), faults.stream().map(RuleDraft::build).toList());
+        RuleDraft.mergeWithFreshIds(
+            scenario.rules(), faults.stream().map(RuleDraft::build).toList());
     long last = scenario.end().height();
-    return FaultBursts.calmed(
+    return FaultBursts.withCalmPeriod(
         scenario.withRules(rules), new Scenario.Calm(last + 1, TIME_PER_HEIGHT.multipliedBy(last)));
   }
 }

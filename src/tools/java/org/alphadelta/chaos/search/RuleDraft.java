@@ -52,7 +52,7 @@ final class RuleDraft {
    * Returns {@code rules} and {@code more}, behaviours first and grouped by node as in a file. Each
    * new rule gets the first default id that is free.
    */
-  static List<Rule> join(List<Rule> rules, List<Rule> more) {
+  static List<Rule> mergeWithFreshIds(List<Rule> rules, List<Rule> more) {
     List<Rule> all = new ArrayList<>(rules);
     Set<String> taken = new HashSet<>();
     rules.forEach(rule -> taken.add(rule.id()));
@@ -70,22 +70,22 @@ final class RuleDraft {
     return all;
   }
 
-  RuleDraft by(String node) {
+  RuleDraft byActor(String node) {
     actor = Optional.of(node);
     return this;
   }
 
-  RuleDraft in(Window where) {
+  RuleDraft inWindow(Window where) {
     window = where;
     return this;
   }
 
   RuleDraft heights(Span heights) {
-    return in(new Window(window.chain(), heights, window.rounds()));
+    return inWindow(new Window(window.chain(), heights, window.rounds()));
   }
 
   RuleDraft rounds(Span rounds) {
-    return in(new Window(window.chain(), window.heights(), rounds));
+    return inWindow(new Window(window.chain(), window.heights(), rounds));
   }
 
   RuleDraft at(Trigger trigger) {
@@ -102,7 +102,7 @@ final class RuleDraft {
     return with(Rule.DURING, new Arguments.Range(operations));
   }
 
-  RuleDraft percent(int percent) {
+  RuleDraft withChancePercent(int percent) {
     chance = percent / 100.0;
     return this;
   }
@@ -125,15 +125,15 @@ final class RuleDraft {
     return this;
   }
 
-  RuleDraft flag(String name) {
+  RuleDraft withFlag(String name) {
     return with(name, new Arguments.Flag(true));
   }
 
-  RuleDraft on(String node) {
+  RuleDraft onNode(String node) {
     return with("node", new Arguments.Text(node));
   }
 
-  RuleDraft of(MessageKind... kinds) {
+  RuleDraft ofKinds(MessageKind... kinds) {
     return with("kind", Stream.of(kinds).map(MessageKind::label).toList());
   }
 

@@ -42,7 +42,7 @@ public final class ScenarioGenerator {
   /** One in this many seeds has only one to three validators, all of them honest. */
   private static final int TINY_EVERY = 10;
 
-  /** One in this many seeds of a campaign is given to {@link #loneLocks}. */
+  /** One in this many seeds of a campaign is given to {@link #withLoneLocks}. */
   private static final int LONE_LOCK_EVERY = 12;
 
   /** A flood costs more than all other messages of a run, so it lasts only for these heights. */
@@ -91,23 +91,23 @@ public final class ScenarioGenerator {
     Dice dice = new Dice(seed);
     if (shape.signers()) {
       int size = SIGNER_SIZES.get(Math.floorMod(seed, SIGNER_SIZES.size()));
-      return Rebuilds.addTo(stormy(seed, size, shape, dice), dice);
+      return Rebuilds.addTo(drawFaultyScenario(seed, size, shape, dice), dice);
     }
 
     int size =
         Math.floorMod(seed, TINY_EVERY) == 0
             ? 1 + Math.floorMod(seed / TINY_EVERY, 3)
             : SIZES.get(Math.floorMod(seed, SIZES.size()));
-    return stormy(seed, size, shape, dice);
+    return drawFaultyScenario(seed, size, shape, dice);
   }
 
-  private Scenario stormy(long seed, int size, Shape shape, Dice dice) {
-    Scenario quiet = quiet("seed-" + seed, seed, size, shape);
+  private Scenario drawFaultyScenario(long seed, int size, Shape shape, Dice dice) {
+    Scenario quiet = faultFreeScenario("seed-" + seed, seed, size, shape);
     if (!shape.delta() && size == 4 && Math.floorMod(seed, LONE_LOCK_EVERY) == 6) {
-      return loneLocks(quiet, dice);
+      return withLoneLocks(quiet, dice);
     }
     Scenario faulty = withFaultyValidators(quiet, dice);
-    Scenario hurried = shape.minBlockInterval().isZero() ? faulty : hurrying(faulty);
+    Scenario hurried = shape.minBlockInterval().isZero() ? faulty : withHurryingLiars(faulty);
     return FaultBursts.addTo(hurried, dice);
   }
 
@@ -115,75 +115,76 @@ public final class ScenarioGenerator {
    * Lets single validators lock, and then cuts their power or corrects the clocks. Nobody else has
    * seen the polka, so the peers cannot make up for what the validator forgets.
    */
-  private Scenario loneLocks(Scenario quiet, Dice dice) {
+  private Scenario withLoneLocks(Scenario quiet, Dice dice) {
     Scenario lying =
-        named("lone-polka")
+        findBehaviour("lone-polka")
             .map(kind -> withByzantine(quiet, kind, dice, rule -> rule))
             .orElse(quiet);
-    return FaultBursts.aroundLocks(lying, dice);
+    return FaultBursts.withBurstsAtLocks(lying, dice);
   }
 
-  private Optional<CatalogEntry> named(String behaviour) {
+  private Optional<CatalogEntry> findBehaviour(String behaviour) {
     return behaviours.stream().filter(kind -> kind.name().equals(behaviour)).findFirst();
   }
 
   /** Lets every Byzantine validator ignore the minimum block interval. */
-  private Scenario hurrying(Scenario scenario) {
+  private Scenario withHurryingLiars(Scenario scenario) {
     List<Rule> more =
-        named("hurry").stream()
-            .flatMap(kind -> scenario.byzantine().stream().map(node -> behaviour(kind, node)))
+        findBehaviour("hurry").stream()
+            .flatMap(kind -> scenario.byzantine().stream().map(node -> behaviourRule(kind, node)))
             .toList();
-    return scenario.withRules(RuleDraft.join(scenario.rules(), more));
+    return scenario.withRules(RuleDraft.mergeWithFreshIds(scenario.rules(), more));
   }
 
   /** Returns a scenario of a few heights and validators, in which most heights take many rounds. */
-  Scenario brief(Dice dice) {
+  Scenario drawShortScenario(Dice dice) {
     int size = dice.among(SMALL_SIZES);
     return switch (dice.between(1, 11)) {
-      case 1, 2, 3, 4 -> loneLocks(small(4, 1, dice), dice);
-      case 5, 6, 7 -> attacked(small(size, dice.between(1, 3), dice), dice);
-      case 8 -> Rounds.withRivalLocks(small(4, 4, dice), dice);
-      case 9 -> Rounds.withStraggler(small(4, 2, dice), dice);
-      default -> hiddenLocks(dice.between(4, 7), dice);
+      case 1, 2, 3, 4 -> withLoneLocks(smallScenario(4, 1, dice), dice);
+      case 5, 6, 7 -> withAttacksAndBursts(smallScenario(size, dice.between(1, 3), dice), dice);
+      case 8 -> Rounds.withRivalLocks(smallScenario(4, 4, dice), dice);
+      case 9 -> Rounds.withStraggler(smallScenario(4, 2, dice), dice);
+      default -> drawHiddenLockScenario(dice.between(4, 7), dice);
     };
   }
 
-  private static Scenario small(int size, int heights, Dice dice) {
-    return quiet(EXPLORED, dice.seed(), size, Shape.plain(heights));
+  private static Scenario smallScenario(int size, int heights, Dice dice) {
+    return faultFreeScenario(EXPLORED, dice.seed(), size, Shape.plain(heights));
   }
 
   /** Tests how many rounds a healthy network needs to overcome a lock that few validators know. */
-  private Scenario hiddenLocks(int size, Dice dice) {
-    Scenario healthy = small(size, size, dice);
-    return named("hidden-lock")
-        .map(kind -> solo(healthy, kind, dice))
-        .orElseGet(() -> attacked(healthy, dice));
+  private Scenario drawHiddenLockScenario(int size, Dice dice) {
+    Scenario healthy = smallScenario(size, size, dice);
+    return findBehaviour("hidden-lock")
+        .map(kind -> withSingleBehaviour(healthy, kind, dice))
+        .orElseGet(() -> withAttacksAndBursts(healthy, dice));
   }
 
-  private static Scenario solo(Scenario network, CatalogEntry kind, Dice dice) {
+  private static Scenario withSingleBehaviour(Scenario network, CatalogEntry kind, Dice dice) {
     Scenario healthy = network.withSeed(dice.seed());
     Scenario solo = withByzantine(healthy, kind, dice, rule -> rule);
-    return FaultBursts.calmed(solo, new Scenario.Calm(1, Duration.ZERO));
+    return FaultBursts.withCalmPeriod(solo, new Scenario.Calm(1, Duration.ZERO));
   }
 
   /**
    * Returns scenarios in which each behaviour acts alone: on a healthy network, and on one whose
    * first rounds fail, because some attacks are possible only in a later round.
    */
-  List<Scenario> solos(Dice dice) {
+  List<Scenario> drawSingleBehaviourScenarios(Dice dice) {
     List<Scenario> solos = new ArrayList<>();
     for (int size : SMALL_SIZES.stream().distinct().toList()) {
       // Every validator proposes once.
-      Scenario network = quiet(EXPLORED, 0, size, Shape.plain(size));
-      behaviours.forEach(kind -> solos.add(solo(network, kind, dice)));
+      Scenario network = faultFreeScenario(EXPLORED, 0, size, Shape.plain(size));
+      behaviours.forEach(kind -> solos.add(withSingleBehaviour(network, kind, dice)));
     }
-    Scenario slow = small(4, 2, dice);
-    behaviours.forEach(kind -> solos.add(Rounds.withLateDecisions(solo(slow, kind, dice))));
+    Scenario slow = smallScenario(4, 2, dice);
+    behaviours.forEach(
+        kind -> solos.add(Rounds.withLateDecisions(withSingleBehaviour(slow, kind, dice))));
     return dice.shuffled(solos);
   }
 
-  private static Scenario quiet(String name, long seed, int size, Shape shape) {
-    List<String> members = Defaults.names(0, size);
+  private static Scenario faultFreeScenario(String name, long seed, int size, Shape shape) {
+    List<String> members = Defaults.validatorNames(0, size);
     return new Scenario(
         name,
         "Random faults and Byzantine validators that consensus must survive.",
@@ -207,7 +208,7 @@ public final class ScenarioGenerator {
         List.of());
   }
 
-  private Scenario attacked(Scenario frame, Dice dice) {
+  private Scenario withAttacksAndBursts(Scenario frame, Dice dice) {
     return FaultBursts.addTo(withFaultyValidators(frame, dice), dice);
   }
 
@@ -216,23 +217,23 @@ public final class ScenarioGenerator {
     if (dice.oneIn(FaultBursts.isShort(frame) ? 12 : 5)) {
       scenario = withDamagedDisk(scenario, dice);
     }
-    int most = Tolerance.of(frame.network().members().size());
-    List<CatalogEntry> kinds = dice.some(dice.oneIn(3) ? most : 1, behaviours);
+    int most = Tolerance.maxFaulty(frame.network().members().size());
+    List<CatalogEntry> kinds = dice.sample(dice.oneIn(3) ? most : 1, behaviours);
     for (int i = dice.oneIn(4) ? dice.between(0, most) : most; i > 0 && !kinds.isEmpty(); i--) {
       scenario = withByzantine(scenario, dice.among(kinds), dice, rule -> rule);
     }
     return scenario;
   }
 
-  List<CatalogEntry> usable() {
+  List<CatalogEntry> usableBehaviours() {
     return behaviours;
   }
 
-  static Rule behaviour(CatalogEntry kind, String node) {
+  static Rule behaviourRule(CatalogEntry kind, String node) {
     return new RuleDraft(kind.name())
-        .by(node)
+        .byActor(node)
         .heights(kind.name().equals("future-flood") ? FLOODED_HEIGHTS : Span.ALL)
-        .flag(Rule.THROUGH_CALM)
+        .withFlag(Rule.THROUGH_CALM)
         .build();
   }
 
@@ -241,15 +242,18 @@ public final class ScenarioGenerator {
       Scenario scenario, CatalogEntry kind, Dice dice, UnaryOperator<Rule> change) {
 
     return withFaulty(
-        scenario, dice.shuffled(honest(scenario)), node -> change.apply(behaviour(kind, node)));
+        scenario,
+        dice.shuffled(honestValidators(scenario)),
+        node -> change.apply(behaviourRule(kind, node)));
   }
 
   private static Scenario withFaulty(
       Scenario scenario, List<String> nodes, Function<String, Rule> fault) {
     for (String node : nodes) {
       Scenario more =
-          scenario.withRules(RuleDraft.join(scenario.rules(), List.of(fault.apply(node))));
-      if (Tolerance.holds(more)) {
+          scenario.withRules(
+              RuleDraft.mergeWithFreshIds(scenario.rules(), List.of(fault.apply(node))));
+      if (Tolerance.isTolerable(more)) {
         return more;
       }
     }
@@ -267,27 +271,30 @@ public final class ScenarioGenerator {
             .at(Trigger.atHeight(height))
             .lasting(dice.millis(10, 1_500));
     Scenario damaged =
-        withFaulty(scenario, dice.shuffled(honest(scenario)), node -> damage.on(node).build());
+        withFaulty(
+            scenario,
+            dice.shuffled(honestValidators(scenario)),
+            node -> damage.onNode(node).build());
     if (damaged.equals(scenario) || dice.oneIn(4)) {
       return damaged;
     }
     Rule loss =
         new RuleDraft(NetworkFault.DROP)
-            .of(MessageKind.PRECOMMIT)
-            .with("from", honest(damaged))
+            .ofKinds(MessageKind.PRECOMMIT)
+            .with("from", honestValidators(damaged))
             .heights(new Span(height, height))
             .build();
-    return damaged.withRules(RuleDraft.join(damaged.rules(), List.of(loss)));
+    return damaged.withRules(RuleDraft.mergeWithFreshIds(damaged.rules(), List.of(loss)));
   }
 
   /** Returns the validators that are not faulty. */
-  static List<String> honest(Scenario scenario) {
-    Set<String> faulty = Tolerance.faulty(scenario.rules());
+  static List<String> honestValidators(Scenario scenario) {
+    Set<String> faulty = Tolerance.faultyNodes(scenario.rules());
     return scenario.validators().stream().filter(node -> !faulty.contains(node)).toList();
   }
 
   /** Returns a scenario with bursts. Groups of seeds take the {@link #STORMS} in turn. */
-  public Scenario storms(long seed) {
+  public Scenario burstScenario(long seed) {
     return scenario(seed, STORMS.get(Math.floorMod(seed / SIZES.size(), STORMS.size())));
   }
 }

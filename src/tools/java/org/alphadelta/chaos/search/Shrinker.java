@@ -79,7 +79,7 @@ public final class Shrinker {
     this.best = failure;
     this.runner = runner;
     this.cancelled = cancelled;
-    this.tolerated = Tolerance.holds(failure.scenario());
+    this.tolerated = Tolerance.isTolerable(failure.scenario());
     tried.add(failure.scenario());
   }
 
@@ -90,14 +90,14 @@ public final class Shrinker {
   }
 
   /** Returns a condition that holds once this much real time has passed. */
-  public static BooleanSupplier after(Duration limit) {
+  public static BooleanSupplier deadlineAfter(Duration limit) {
     long start = System.nanoTime();
     return () -> Duration.ofNanos(System.nanoTime() - start).compareTo(limit) >= 0;
   }
 
-  /** Like {@link #after(Duration)}, but also holds once the work is cancelled. */
-  public static BooleanSupplier after(Duration limit, BooleanSupplier cancelled) {
-    BooleanSupplier timeUp = after(limit);
+  /** Like {@link #deadlineAfter(Duration)}, but also holds once the work is cancelled. */
+  public static BooleanSupplier deadlineAfter(Duration limit, BooleanSupplier cancelled) {
+    BooleanSupplier timeUp = deadlineAfter(limit);
     return () -> cancelled.getAsBoolean() || timeUp.getAsBoolean();
   }
 
@@ -109,15 +109,15 @@ public final class Shrinker {
     }
     String about = "A small scenario that violates " + best.property() + ".";
     Scenario smallest = ScenarioDraft.of(best.scenario(), d -> d.about = about);
-    return new Shrunk(best.in(smallest), runs, !isCutShort && !cancelled.getAsBoolean());
+    return new Shrunk(best.withScenario(smallest), runs, !isCutShort && !cancelled.getAsBoolean());
   }
 
   private void shrinkLife() {
 
-    exhaust(
+    reduceToFixpoint(
         List.of(
             Reductions::withoutIdleRules,
-            failure -> List.of(LifeReductions.cut(failure)),
+            failure -> List.of(LifeReductions.withoutUnstartedOperations(failure)),
             Reductions::withoutRules,
             Reductions::withoutRuleGroups,
             LifeReductions::withoutOperation,
@@ -129,26 +129,28 @@ public final class Shrinker {
 
   private void shrinkSimulation() {
     do {
-      exhaust(REMOVALS);
+      reduceToFixpoint(REMOVALS);
     } while (removeWithOtherSeeds());
-    while (withOtherSeeds(Reductions::endingEarlier, FEW_SEEDS)) {
-      exhaust(REMOVALS);
+    while (tryWithOtherSeeds(Reductions::endingEarlier, FEW_SEEDS)) {
+      reduceToFixpoint(REMOVALS);
     }
-    withOtherSeeds(Reductions::withoutNames, FEW_SEEDS);
-    exhaust(Stream.<Reduction>concat(REMOVALS.stream(), Stream.of(Reductions::narrower)).toList());
+    tryWithOtherSeeds(Reductions::withoutNames, FEW_SEEDS);
+    reduceToFixpoint(
+        Stream.<Reduction>concat(REMOVALS.stream(), Stream.of(Reductions::narrowedCandidates))
+            .toList());
   }
 
   /** Applies reductions with the current seed until none of them keeps the failure. */
-  private void exhaust(List<Reduction> reductions) {
+  private void reduceToFixpoint(List<Reduction> reductions) {
     Failure before;
     do {
       before = best;
-      reductions.forEach(this::sweep);
+      reductions.forEach(this::applyReduction);
     } while (!best.equals(before));
   }
 
   /** Goes through the candidates of a reduction once, and continues after each success. */
-  private void sweep(Reduction reduction) {
+  private void applyReduction(Reduction reduction) {
     int next = 0;
     while (true) {
       List<Scenario> candidates = reduction.apply(best);
@@ -162,16 +164,16 @@ public final class Shrinker {
   private boolean removeWithOtherSeeds() {
     int most = best.scenario().rules().size() <= FEW_RULES ? FEW_SEEDS : MAX_SEEDS;
     for (int seeds = FEW_SEEDS; seeds <= most && !isCutShort; seeds *= 2) {
-      if (withOtherSeeds(Reductions::startingSooner, seeds / 2)
-          || withOtherSeeds(Reductions::withoutOneRule, seeds)
-          || withOtherSeeds(Reductions::withoutValidator, seeds / 4)) {
+      if (tryWithOtherSeeds(Reductions::startingSooner, seeds / 2)
+          || tryWithOtherSeeds(Reductions::withoutOneRule, seeds)
+          || tryWithOtherSeeds(Reductions::withoutValidator, seeds / 4)) {
         return true;
       }
     }
     return false;
   }
 
-  private boolean withOtherSeeds(Reduction reduction, int seeds) {
+  private boolean tryWithOtherSeeds(Reduction reduction, int seeds) {
     List<Scenario> candidates = reduction.apply(best).stream().filter(this::isSensible).toList();
     LongStream all =
         LongStream.concat(LongStream.of(best.scenario().seed()), LongStream.rangeClosed(1, seeds));
@@ -181,7 +183,7 @@ public final class Shrinker {
 
   private boolean isSensible(Scenario candidate) {
     return !candidate.equals(best.scenario())
-        && (!tolerated || Tolerance.holds(candidate))
+        && (!tolerated || Tolerance.isTolerable(candidate))
         && runner.accepts(candidate);
   }
 
@@ -196,7 +198,8 @@ public final class Shrinker {
       }
       List<Scenario> batch =
           ImmutableList.copyOf(Iterators.limit(untried, Math.min(runner.atOnce(), budget - runs)));
-      List<Optional<Failure>> failures = Parallel.map(batch.size(), i -> attempt(batch.get(i)));
+      List<Optional<Failure>> failures =
+          Parallel.map(batch.size(), i -> runCandidate(batch.get(i)));
       for (int i = 0; i < batch.size(); i++) {
         tried.add(batch.get(i));
         runs++;
@@ -209,7 +212,7 @@ public final class Shrinker {
     return false;
   }
 
-  private Optional<Failure> attempt(Scenario candidate) {
-    return Failure.of(candidate, runner, entry -> {}, best.property()::equals, cancelled);
+  private Optional<Failure> runCandidate(Scenario candidate) {
+    return Failure.runAndFind(candidate, runner, entry -> {}, best.property()::equals, cancelled);
   }
 }

@@ -19,19 +19,19 @@ final class Tolerance {
   private Tolerance() {}
 
   /** Returns the most faulty validators that a committee of this size survives. */
-  static int of(int members) {
+  static int maxFaulty(int members) {
     return Math.max(0, members - 1) / 3;
   }
 
   /** Returns whether fewer than a third are faulty in every committee, also after an upgrade. */
-  static boolean holds(Scenario scenario) {
+  static boolean isTolerable(Scenario scenario) {
     Set<String> faulty =
-        faulty(scenario.rules().stream().filter(rule -> !isRebuild(rule, scenario)).toList());
+        faultyNodes(scenario.rules().stream().filter(rule -> !isRebuild(rule, scenario)).toList());
     if (scenario.isLife()) {
-      return LifeTolerance.holds(scenario, faulty);
+      return LifeTolerance.isTolerable(scenario, faulty);
     }
     List<String> members = scenario.network().members();
-    return members.stream().filter(faulty::contains).count() <= of(members.size());
+    return members.stream().filter(faulty::contains).count() <= maxFaulty(members.size());
   }
 
   private static boolean isRebuild(Rule rule, Scenario scenario) {
@@ -40,14 +40,14 @@ final class Tolerance {
   }
 
   /** Returns whether a fault can make its node forget signatures. */
-  static boolean forgets(Rule rule) {
+  static boolean mayForgetSignatures(Rule rule) {
     return FORGETTING.contains(rule.does());
   }
 
   /** Returns the nodes that lie, may forget their signatures, or never recover from a fault. */
-  static Set<String> faulty(List<Rule> rules) {
+  static Set<String> faultyNodes(List<Rule> rules) {
     return rules.stream()
-        .filter(r -> r.actor().isPresent() || r.outlastsCalm() || forgets(r))
+        .filter(r -> r.actor().isPresent() || r.outlastsCalm() || mayForgetSignatures(r))
         .flatMap(rule -> rule.node().stream())
         .collect(Collectors.toUnmodifiableSet());
   }

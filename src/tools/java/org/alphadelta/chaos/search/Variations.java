@@ -26,25 +26,25 @@ record Variations(ScenarioGenerator generator, Dice dice) {
     return switch (dice.between(0, 10)) {
       case 0, 1, 2 -> parent.withSeed(dice.seed());
       case 3 -> withoutRule(parent);
-      case 4 -> withFault(trimmed(parent), Window.EVERYWHERE).withSeed(dice.seed());
-      case 5, 6 -> withFault(trimmed(parent), from(place));
+      case 4 -> withFault(trimRules(parent), Window.EVERYWHERE).withSeed(dice.seed());
+      case 5, 6 -> withFault(trimRules(parent), drawWindowFrom(place));
       case 7 -> withBehaviour(parent, Optional.empty());
-      case 8 -> calmAt(withBehaviour(parent, Optional.of(place)), place);
+      case 8 -> withCalmAfter(withBehaviour(parent, Optional.of(place)), place);
       case 9 -> withBehaviour(parent, Optional.of(place));
-      default -> calmAt(parent, place);
+      default -> withCalmAfter(parent, place);
     };
   }
 
-  private Scenario trimmed(Scenario scenario) {
+  private Scenario trimRules(Scenario scenario) {
     return scenario.rules().size() > MANY_RULES ? withoutRule(scenario) : scenario;
   }
 
   private Scenario withoutRule(Scenario scenario) {
     return scenario.withRules(
-        dice.some(Math.max(0, scenario.rules().size() - 1), scenario.rules()));
+        dice.sample(Math.max(0, scenario.rules().size() - 1), scenario.rules()));
   }
 
-  private Window from(ConsensusStates.Place place) {
+  private Window drawWindowFrom(ConsensusStates.Place place) {
     int first = place.round() + dice.between(0, 1);
     return new Window(
         Optional.of(place.chain()).filter(chain -> chain != ChainName.ALPHA),
@@ -53,13 +53,13 @@ record Variations(ScenarioGenerator generator, Dice dice) {
   }
 
   private Scenario withFault(Scenario scenario, Window window) {
-    FaultBurst.Kind kind = dice.among(FaultBurst.kinds(1, dice));
+    FaultBurst.Kind kind = dice.among(FaultBurst.drawKinds(1, dice));
     return FaultBursts.withFault(scenario, kind, window, Optional.empty(), dice);
   }
 
   /** Makes one more validator Byzantine, or gives a Byzantine node another behaviour. */
   private Scenario withBehaviour(Scenario scenario, Optional<ConsensusStates.Place> from) {
-    List<CatalogEntry> kinds = generator.usable();
+    List<CatalogEntry> kinds = generator.usableBehaviours();
     if (kinds.isEmpty()) {
       return scenario;
     }
@@ -72,11 +72,12 @@ record Variations(ScenarioGenerator generator, Dice dice) {
     String node = dice.among(scenario.byzantine());
     List<Rule> kept = new ArrayList<>(scenario.rules());
     kept.removeAll(
-        dice.some(
+        dice.sample(
             from.isPresent() && scenario.rulesOf(node).size() == 1 ? 0 : 1,
             scenario.rulesOf(node)));
     return scenario.withRules(
-        RuleDraft.join(kept, List.of(timed.apply(ScenarioGenerator.behaviour(kind, node)))));
+        RuleDraft.mergeWithFreshIds(
+            kept, List.of(timed.apply(ScenarioGenerator.behaviourRule(kind, node)))));
   }
 
   private static Rule startingAt(Rule rule, ConsensusStates.Place place) {
@@ -85,8 +86,9 @@ record Variations(ScenarioGenerator generator, Dice dice) {
   }
 
   /** Begins the calm period right after the state, to test that the chain recovers from it. */
-  private Scenario calmAt(Scenario scenario, ConsensusStates.Place place) {
+  private Scenario withCalmAfter(Scenario scenario, ConsensusStates.Place place) {
     Duration time = Duration.ofMillis(place.millis()).plus(dice.millis(10, 1_500));
-    return FaultBursts.calmed(scenario, new Scenario.Calm(scenario.end().height() + 1, time));
+    return FaultBursts.withCalmPeriod(
+        scenario, new Scenario.Calm(scenario.end().height() + 1, time));
   }
 }

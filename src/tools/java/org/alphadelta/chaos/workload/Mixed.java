@@ -80,7 +80,7 @@ public final class Mixed implements Workload {
   @Override
   public List<SignedTransaction> next(Client client) {
     Draws draws = client.draws();
-    TransferPublic terms = terms(client, draws.of("first")).build();
+    TransferPublic terms = drawTerms(client, draws.of("first")).build();
     SignedTransaction first = client.sign(terms);
     SignedTransaction old = previous.put(client.books().id(), client.keys().publicKey(), first);
     if (!client.books().defects(first, client.books().height()).isEmpty()) {
@@ -91,19 +91,19 @@ public final class Mixed implements Workload {
         : List.of(first);
   }
 
-  private static Terms terms(Client client, Draws draws) {
+  private static Terms drawTerms(Client client, Draws draws) {
     Books books = client.books();
-    Terms terms = new Terms(recipient(client, draws.of("recipient")));
+    Terms terms = new Terms(drawRecipient(client, draws.of("recipient")));
     int most = TransferPublic.MAX_MEMO_BYTES;
     terms.memo =
-        bytes(
+        drawBytes(
             draws.of("memo"),
             draws.of("length").among(List.of(0, 0, 0, 0, 1, 32, draws.below(most), most)));
     if (draws.of("has nonce").chance(0.4)) {
       terms.idempotent = draws.of("idempotent").chance(0.6);
       Draws key = draws.of("key");
       terms.nonce =
-          bytes(
+          drawBytes(
               key.of("known").chance(0.7) ? new Draws(key.below(IDEMPOTENCY_KEYS)) : key,
               TransferPublic.NONCE_BYTES);
     }
@@ -134,12 +134,12 @@ public final class Mixed implements Workload {
     return terms;
   }
 
-  private static PublicKey recipient(Client client, Draws draws) {
+  private static PublicKey drawRecipient(Client client, Draws draws) {
     Draws which = draws.of("which");
     Books books = client.books();
     return switch (draws.below(8)) {
       case 0 -> client.keys().publicKey();
-      case 1 -> Roster.keysOf("recipient " + which.below(1_000)).publicKey();
+      case 1 -> Roster.deriveKeys("recipient " + which.below(1_000)).publicKey();
       case 2 -> which.among(books.validators().isEmpty() ? client.clients() : books.validators());
       case 3, 4 ->
           IntStream.range(0, 8)
@@ -155,7 +155,7 @@ public final class Mixed implements Workload {
     Draws draws = client.draws().of("extra");
     Books books = client.books();
     TransferPublic first = (TransferPublic) valid.transaction().payload();
-    Terms other = terms(client, draws.of("terms"));
+    Terms other = drawTerms(client, draws.of("terms"));
     long credits = client.account().credits();
     long sequence = client.account().nextSequence();
     boolean barely = draws.of("barely").chance(0.7);
@@ -211,7 +211,7 @@ public final class Mixed implements Workload {
         yield List.of(valid, client.sign(other.build(), sequence + 1));
       }
       case SAME_KEY -> {
-        other.nonce = bytes(draws, TransferPublic.NONCE_BYTES);
+        other.nonce = drawBytes(draws, TransferPublic.NONCE_BYTES);
         other.idempotent = true;
         other.maxFee = Long.MAX_VALUE;
         yield List.of(client.sign(other.build()), client.sign(other.build(), sequence + 1));
@@ -219,7 +219,7 @@ public final class Mixed implements Workload {
     };
   }
 
-  private static Bytes bytes(Draws draws, int length) {
+  private static Bytes drawBytes(Draws draws, int length) {
     byte[] bytes = new byte[length];
     new Random(draws.state()).nextBytes(bytes);
     return Bytes.of(bytes);

@@ -17,6 +17,6 @@ public final class NewAccounts implements Workload {
   @Override
   public List<SignedTransaction> next(Client client) {
     return List.of(
-        client.sign(new TransferPublic(Roster.keysOf("account " + accounts++).publicKey(), 1)));
+        client.sign(new TransferPublic(Roster.deriveKeys("account " + accounts++).publicKey(), 1)));
   }
 }

@@ -85,23 +85,23 @@ final class PlayedChain implements AutoCloseable {
   void begin() {
     if (!begun) {
       begun = true;
-      awaitTurn(head.nextHeight());
+      scheduleProposal(head.nextHeight());
     }
   }
 
-  void gossiped(List<SignedTransaction> transfers) {
+  void onGossip(List<SignedTransaction> transfers) {
     transfers.forEach(signed -> pool.put(signed.signature(), signed));
   }
 
-  void proposed(Block block) {
+  void onProposal(Block block) {
     proposed.put(block.hash(), block);
     List<Vote> waiting = List.copyOf(unanswered);
     unanswered.clear();
-    waiting.forEach(this::voted);
+    waiting.forEach(this::onRealVote);
   }
 
-  void proposed(CompactBlock compact) {
-    PartialBlock.of(compact, pool.values()).block().ifPresent(this::proposed);
+  void onProposal(CompactBlock compact) {
+    PartialBlock.of(compact, pool.values()).tryAssemble().ifPresent(this::onProposal);
   }
 
   Duration gossipInterval() {
@@ -112,12 +112,12 @@ final class PlayedChain implements AutoCloseable {
     return Optional.ofNullable(proposed.get(value));
   }
 
-  Optional<CertifiedBlock> decided() {
+  Optional<CertifiedBlock> lastDecided() {
     return decided;
   }
 
   /** Repeats a vote of the real validator, once the members have its block. */
-  void voted(Vote real) {
+  void onRealVote(Vote real) {
     Optional<Hash> missing = real.value().filter(value -> !proposed.containsKey(value));
     if (real.height() == head.nextHeight() && missing.isPresent()) {
       unanswered.add(real);
@@ -127,7 +127,7 @@ final class PlayedChain implements AutoCloseable {
       return;
     }
     List<VoteSignature> votes =
-        members.stream().map(member -> member.second(head.chain(), real)).toList();
+        members.stream().map(member -> member.castSameVote(head.chain(), real)).toList();
     if (real.type() == VoteType.PRECOMMIT && real.height() == head.nextHeight()) {
       real.value()
           .ifPresentOrElse(
@@ -140,13 +140,13 @@ final class PlayedChain implements AutoCloseable {
     Block block = block(certificate.value()).orElseThrow();
     CertifiedBlock certified = new CertifiedBlock(block, certificate);
     decided = Optional.of(certified);
-    awaitTurn(block.height() + 1);
+    scheduleProposal(block.height() + 1);
     if (!(BlockRules.check(head, block, alpha, TRUSTING) instanceof BlockVerdict.Valid valid)) {
       throw new IllegalStateException("cannot execute block " + block.height());
     }
     head = Ledger.applied(head, certified, valid.executed()).storeIn(store);
     pool.values().removeIf(signed -> isSpent(signed.transaction()));
-    members.forEach(PlayedMember::heightEnded);
+    members.forEach(PlayedMember::onHeightEnded);
     proposed.clear();
     turns.clear();
   }
@@ -155,7 +155,7 @@ final class PlayedChain implements AutoCloseable {
     return transfer.sequence() < head.state().account(transfer.sender()).nextSequence();
   }
 
-  private void awaitTurn(long height) {
+  private void scheduleProposal(long height) {
     ChainParameters timing = head.parameters();
     long millis = pool.isEmpty() ? timing.blockIntervalMillis() : timing.minBlockIntervalMillis();
     timer.after(Duration.ofMillis(millis), () -> propose(height, 0));
@@ -173,12 +173,12 @@ final class PlayedChain implements AutoCloseable {
   private void propose(PlayedMember member, int round) {
     List<SignedTransaction> candidates = new ArrayList<>(pool.values());
     if (head.kind() == ChainKind.ALPHA) {
-      candidates.addAll(member.gather());
+      candidates.addAll(member.beginProposal());
     }
     if (BlockBuilder.build(
             head, alpha, member.key(), System.currentTimeMillis(), candidates, TRUSTING)
         instanceof BuiltBlock.Built built) {
-      proposed(built.block());
+      onProposal(built.block());
       member.propose(built.block(), round, head.committee().size());
     }
   }

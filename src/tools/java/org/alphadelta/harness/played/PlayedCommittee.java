@@ -109,14 +109,14 @@ public final class PlayedCommittee implements AutoCloseable {
             folder.resolve("alpha"),
             Optional.empty(),
             members,
-            this::after);
+            this::schedule);
     this.delta =
         new PlayedChain(
             origin(genesis.delta(), real, accounts),
             folder.resolve("delta"),
             Optional.of(alpha),
             members,
-            this::after);
+            this::schedule);
   }
 
   /** A large genesis holds only the root of its accounts. */
@@ -131,32 +131,36 @@ public final class PlayedCommittee implements AutoCloseable {
 
   /** Connects in the background, as soon as the real node is ready. Nobody acts before all have. */
   public void start() {
-    after(
+    schedule(
         Duration.ZERO,
         () -> {
-          await(() -> real.height(ChainKind.ALPHA) >= 0 && introduces());
+          await(() -> real.height(ChainKind.ALPHA) >= 0 && tryIntroduce());
           keys.forEach(this::connect);
         });
   }
 
   /** Returns the Alpha block of this height if it is the newest. Any thread may call this. */
   public Optional<CertifiedBlock> decided(long height) {
-    return alpha.decided().filter(newest -> newest.block().height() == height);
+    return alpha.lastDecided().filter(newest -> newest.block().height() == height);
   }
 
   /** Hands a client's transfer to a random played member. Any thread may call this. */
   public void enter(SignedTransaction transfer) {
-    after(Duration.ZERO, () -> members.get(random.nextInt(members.size())).enter(transfer));
+    schedule(
+        Duration.ZERO, () -> members.get(random.nextInt(members.size())).submitTransfer(transfer));
   }
 
   private void connect(KeyPair key) {
-    await(() -> dials(key));
+    await(() -> tryDial(key));
     WireClient link = links.getLast();
     PlayedMember member =
-        new PlayedMember(key, link, alpha.gossipInterval(), this::after, alpha::gossiped);
+        new PlayedMember(key, link, alpha.gossipInterval(), this::schedule, alpha::onGossip);
     boolean first = members.isEmpty();
     members.add(member);
-    Thread.ofPlatform().daemon().name("played-member").start(() -> listen(link, member, first));
+    Thread.ofPlatform()
+        .daemon()
+        .name("played-member")
+        .start(() -> readMessages(link, member, first));
   }
 
   private static void await(BooleanSupplier connected) {
@@ -166,7 +170,7 @@ public final class PlayedCommittee implements AutoCloseable {
   }
 
   /** A node closes the first connection of a member from a new host, and accepts the next. */
-  private boolean introduces() {
+  private boolean tryIntroduce() {
     try (WireClient link = dial(keys.getLast())) {
       while (true) {
         if (link.next() instanceof PeerMessage.Recognition(var verdict)) {
@@ -183,7 +187,7 @@ public final class PlayedCommittee implements AutoCloseable {
         real.p2pPort(), network.pair(), KeyPair.generate(random), Optional.of(key));
   }
 
-  private boolean dials(KeyPair key) {
+  private boolean tryDial(KeyPair key) {
     try {
       return links.add(dial(key));
     } catch (IOException notYet) {
@@ -192,16 +196,16 @@ public final class PlayedCommittee implements AutoCloseable {
   }
 
   /** The first member reads the node's broadcasts for all. */
-  private void listen(WireClient link, PlayedMember member, boolean first) {
+  private void readMessages(WireClient link, PlayedMember member, boolean first) {
     try {
       while (true) {
         PeerMessage message = link.next();
         if (message instanceof PeerMessage.Goodbye goodbye) {
           throw new IOException("the node said " + goodbye);
         }
-        after(Duration.ZERO, () -> answer(member, message));
+        schedule(Duration.ZERO, () -> answer(member, message));
         if (first) {
-          after(Duration.ZERO, () -> follow(message));
+          schedule(Duration.ZERO, () -> onBroadcast(message));
         }
       }
     } catch (IOException e) {
@@ -240,19 +244,20 @@ public final class PlayedCommittee implements AutoCloseable {
     }
   }
 
-  private void follow(PeerMessage message) {
+  private void onBroadcast(PeerMessage message) {
     switch (message) {
-      case PeerMessage.TransactionGossip gossip -> alpha.gossiped(gossip.transactions());
-      case CompactMessage.CompactBody(var kind, CompactBlock block) -> chain(kind).proposed(block);
+      case PeerMessage.TransactionGossip gossip -> alpha.onGossip(gossip.transactions());
+      case CompactMessage.CompactBody(var kind, CompactBlock block) ->
+          chain(kind).onProposal(block);
       case PeerMessage.ConsensusFrame(var kind, ConsensusMessage.ValueResponse whole) ->
-          chain(kind).proposed(Block.CODEC.decode(whole.body()).orThrow());
+          chain(kind).onProposal(Block.CODEC.decode(whole.body()).orThrow());
       case PeerMessage.ConsensusFrame(var kind, ConsensusMessage.ProposalMessage proposal) ->
           proposal
               .body()
-              .ifPresent(body -> chain(kind).proposed(Block.CODEC.decode(body).orThrow()));
+              .ifPresent(body -> chain(kind).onProposal(Block.CODEC.decode(body).orThrow()));
       case PeerMessage.ConsensusFrame(var kind, ConsensusMessage.VoteMessage(SignedVote signed))
           when signed.vote().validator().equals(real.key()) ->
-          chain(kind).voted(signed.vote());
+          chain(kind).onRealVote(signed.vote());
       default -> {}
     }
   }
@@ -261,7 +266,7 @@ public final class PlayedCommittee implements AutoCloseable {
     return kind == ChainKind.ALPHA ? alpha : delta;
   }
 
-  private void after(Duration delay, Runnable task) {
+  private void schedule(Duration delay, Runnable task) {
     Runnable guarded =
         () -> {
           try {

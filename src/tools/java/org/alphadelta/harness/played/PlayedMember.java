@@ -62,7 +62,7 @@ final class PlayedMember {
   }
 
   /** Takes a client's transfer. The first after a pause is gossiped at once. */
-  void enter(SignedTransaction transfer) {
+  void submitTransfer(SignedTransaction transfer) {
     fresh.add(transfer);
     recent.add(List.of(transfer), gossipInterval, clock.millis());
     if (!collecting) {
@@ -71,8 +71,8 @@ final class PlayedMember {
   }
 
   /** Begins a proposal, and returns the transfers that only this member knows. */
-  List<SignedTransaction> gather() {
-    sender.attach(recent.ids(clock.millis()));
+  List<SignedTransaction> beginProposal() {
+    sender.setAttachedTransactions(recent.ids(clock.millis()));
     return List.copyOf(fresh);
   }
 
@@ -92,18 +92,18 @@ final class PlayedMember {
         new BlockProposal(block.height(), round, block.hash(), Optional.empty(), key());
     SignedProposal signed =
         new SignedProposal(proposal, key.sign(proposal.signingBytes(chain)), Optional.empty());
-    Optional<CompactBlock> compact = sender.abbreviate(block, committee);
+    Optional<CompactBlock> compact = sender.compactIfWorthwhile(block, committee);
     compact.ifPresent(body -> send(new CompactMessage.CompactBody(chain.kind(), body)));
     Optional<Bytes> whole = compact.isPresent() ? Optional.empty() : Optional.of(block.canonical());
     send(chain.kind(), new ConsensusMessage.ProposalMessage(signed, whole));
   }
 
-  void heightEnded() {
-    sender.heightEnded();
+  void onHeightEnded() {
+    sender.onHeightEnded();
   }
 
   /** Casts the same vote as the real validator. */
-  VoteSignature second(ChainId chain, Vote real) {
+  VoteSignature castSameVote(ChainId chain, Vote real) {
     Vote own = new Vote(real.type(), real.height(), real.round(), real.value(), key());
     Signature signature = key.sign(own.signingBytes(chain));
     send(chain.kind(), new ConsensusMessage.VoteMessage(new SignedVote(own, signature)));

@@ -79,7 +79,7 @@ final class ClassRewriter extends ClassVisitor {
 
   private record Replacement(Class<?> owner, Handle target) {}
 
-  private static final ListMultimap<Member, Replacement> REPLACEMENTS = replacements();
+  private static final ListMultimap<Member, Replacement> REPLACEMENTS = collectReplacements();
 
   private String className = "";
 
@@ -94,7 +94,7 @@ final class ClassRewriter extends ClassVisitor {
     return out.toByteArray();
   }
 
-  private static ListMultimap<Member, Replacement> replacements() {
+  private static ListMultimap<Member, Replacement> collectReplacements() {
     ListMultimap<Member, Replacement> all = ArrayListMultimap.create();
     for (Class<?> table : TABLES) {
       for (Method method : table.getDeclaredMethods()) {
@@ -232,7 +232,7 @@ final class ClassRewriter extends ClassVisitor {
       if (!packed.equals(descriptor)) {
         packArguments(Type.getArgumentCount(descriptor));
       }
-      call(target.get());
+      emitCall(target.get());
       if (constructs) {
         // Drop the two references to the unused object, which lie below the result.
         List.of(DUP_X2, POP, POP2).forEach(super::visitInsn);
@@ -249,7 +249,7 @@ final class ClassRewriter extends ClassVisitor {
       }
     }
 
-    private void call(Handle target) {
+    private void emitCall(Handle target) {
       super.visitMethodInsn(
           INVOKESTATIC, target.getOwner(), target.getName(), target.getDesc(), false);
     }
@@ -261,7 +261,7 @@ final class ClassRewriter extends ClassVisitor {
               ? replacement(owner, name, "()" + descriptor, false)
               : Optional.empty();
       target.ifPresentOrElse(
-          this::call, () -> super.visitFieldInsn(opcode, owner, name, descriptor));
+          this::emitCall, () -> super.visitFieldInsn(opcode, owner, name, descriptor));
     }
 
     /** Treats a method reference, whose target is the second argument of its bootstrap method. */
@@ -331,7 +331,7 @@ final class ClassRewriter extends ClassVisitor {
       this.isStatic = isStatic;
     }
 
-    private void monitor(int opcode) {
+    private void emitMonitorInstruction(int opcode) {
       if (isStatic) {
         super.visitLdcInsn(Type.getObjectType(className));
       } else {
@@ -343,14 +343,14 @@ final class ClassRewriter extends ClassVisitor {
     @Override
     public void visitCode() {
       super.visitCode();
-      monitor(MONITORENTER);
+      emitMonitorInstruction(MONITORENTER);
       super.visitLabel(start);
     }
 
     @Override
     public void visitInsn(int opcode) {
       if (opcode >= IRETURN && opcode <= RETURN) {
-        monitor(MONITOREXIT);
+        emitMonitorInstruction(MONITOREXIT);
       }
       super.visitInsn(opcode);
     }
@@ -366,7 +366,7 @@ final class ClassRewriter extends ClassVisitor {
           new Object[] {className},
           1,
           new Object[] {"java/lang/Throwable"});
-      monitor(MONITOREXIT);
+      emitMonitorInstruction(MONITOREXIT);
       super.visitInsn(ATHROW);
       super.visitMaxs(stack, locals);
     }

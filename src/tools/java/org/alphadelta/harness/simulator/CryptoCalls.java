@@ -25,24 +25,24 @@ public final class CryptoCalls {
   public static SignatureVerifier verifier() {
     SignatureVerifier real = Ed25519.verifier();
     return (key, message, signature) ->
-        once(List.of(key, message, signature), () -> real.verify(key, message, signature));
+        memoize(List.of(key, message, signature), () -> real.verify(key, message, signature));
   }
 
   @Replaces(Ed25519.class)
   public static boolean isValid(PublicKey key) {
-    return once(key, () -> Ed25519.isValid(key));
+    return memoize(key, () -> Ed25519.isValid(key));
   }
 
   @Replaces(GenesisHeader.class)
   public static Hash hash(GenesisHeader self) {
-    return once(self, self::hash);
+    return memoize(self, self::hash);
   }
 
   @Replaces(SecretKeyFactory.class)
   public static SecretKey generateSecret(SecretKeyFactory self, KeySpec spec)
       throws InvalidKeySpecException {
     return spec instanceof PBEKeySpec from
-        ? once(
+        ? memoize(
             List.of(
                 self.getAlgorithm(),
                 new String(from.getPassword()),
@@ -58,7 +58,7 @@ public final class CryptoCalls {
   }
 
   @SuppressWarnings("unchecked")
-  private static <T, E extends Exception> T once(Object input, Computation<T, E> computation)
+  private static <T, E extends Exception> T memoize(Object input, Computation<T, E> computation)
       throws E {
     Map<Object, Object> known = Simulation.current().computed;
     Object result = known.get(input);

@@ -48,7 +48,7 @@ public final class FileCalls {
   private FileCalls() {}
 
   /** Each call that opens, changes or closes a file comes here, and so waits for a frozen disk. */
-  private static WriteCache cache() {
+  private static WriteCache awaitWriteCache() {
     awaitAccess();
     return SimulatedProcess.current().computer.map(own -> own.cache).orElse(NO_CACHE);
   }
@@ -57,15 +57,16 @@ public final class FileCalls {
     SimulatedProcess.current().awaitAccess();
   }
 
-  private static void disown(Closeable resource) throws IOException {
+  private static void unregisterAndClose(Closeable resource) throws IOException {
     SimulatedProcess.current().open.remove(resource);
-    cache().closed(resource);
+    awaitWriteCache().closed(resource);
     resource.close();
   }
 
-  private static <T extends AutoCloseable> T owned(T resource, Path path) throws IOException {
+  private static <T extends AutoCloseable> T registerOpen(T resource, Path path)
+      throws IOException {
     SimulatedProcess.current().open.put(resource, path);
-    cache().opened(resource, path);
+    awaitWriteCache().opened(resource, path);
     return resource;
   }
 
@@ -78,34 +79,34 @@ public final class FileCalls {
   public static FileChannel open(Path file, Set<OpenOption> options, FileAttribute<?>[] attributes)
       throws IOException {
     WriteCache.Call<FileChannel> call = () -> FileChannel.open(file, options, attributes);
-    return owned(
+    return registerOpen(
         options.contains(StandardOpenOption.TRUNCATE_EXISTING)
-            ? cache().writing(call, file)
-            : cache().naming(call, file),
+            ? awaitWriteCache().writing(call, file)
+            : awaitWriteCache().naming(call, file),
         file);
   }
 
   @Replaces(FileChannel.class)
   public static int write(FileChannel self, ByteBuffer bytes) throws IOException {
-    cache().changing(self, self.position(), self.position() + bytes.remaining());
+    awaitWriteCache().changing(self, self.position(), self.position() + bytes.remaining());
     return self.write(bytes);
   }
 
   @Replaces(FileChannel.class)
   public static int write(FileChannel self, ByteBuffer bytes, long position) throws IOException {
-    cache().changing(self, position, position + bytes.remaining());
+    awaitWriteCache().changing(self, position, position + bytes.remaining());
     return self.write(bytes, position);
   }
 
   @Replaces(FileChannel.class)
   public static FileChannel truncate(FileChannel self, long size) throws IOException {
-    cache().changing(self, size, Long.MAX_VALUE);
+    awaitWriteCache().changing(self, size, Long.MAX_VALUE);
     return self.truncate(size);
   }
 
   @Replaces(FileChannel.class)
   public static void close(FileChannel self) throws IOException {
-    disown(self);
+    unregisterAndClose(self);
   }
 
   @Replaces(FileChannel.class)
@@ -117,7 +118,7 @@ public final class FileCalls {
       throw new ClosedChannelException();
     }
     process.riskPowerCut(self, false);
-    cache().synced(self);
+    awaitWriteCache().synced(self);
     process.riskPowerCut(self, true);
   }
 
@@ -140,20 +141,21 @@ public final class FileCalls {
   @Replaces(DBFactory.class)
   public static DB open(DBFactory self, File directory, Options options) throws IOException {
     Path path = directory.toPath();
-    DB database = owned(cache().naming(() -> self.open(directory, options), path), path);
-    cache().syncedLog(database);
-    cache().synced(database);
+    DB database =
+        registerOpen(awaitWriteCache().naming(() -> self.open(directory, options), path), path);
+    awaitWriteCache().syncedLog(database);
+    awaitWriteCache().synced(database);
     return database;
   }
 
   @Replaces(DB.class)
   public static void close(DB self) throws IOException {
-    disown(self);
+    unregisterAndClose(self);
   }
 
   @Replaces(DB.class)
   public static Snapshot write(DB self, WriteBatch batch, WriteOptions options) {
-    return log(self, options, unsynced -> self.write(batch, unsynced));
+    return writeToLevelDb(self, options, unsynced -> self.write(batch, unsynced));
   }
 
   @Replaces(DB.class)
@@ -163,7 +165,7 @@ public final class FileCalls {
 
   @Replaces(DB.class)
   public static Snapshot put(DB self, byte[] key, byte[] value, WriteOptions options) {
-    return log(self, options, unsynced -> self.put(key, value, unsynced));
+    return writeToLevelDb(self, options, unsynced -> self.put(key, value, unsynced));
   }
 
   @Replaces(DB.class)
@@ -172,17 +174,17 @@ public final class FileCalls {
   }
 
   /** The time of the sync passes first, because LevelDB shows readers no batch that awaits it. */
-  private static Snapshot log(
+  private static Snapshot writeToLevelDb(
       DB database, WriteOptions options, Function<WriteOptions, Snapshot> write) {
     SimulatedProcess process = SimulatedProcess.current();
     if (options.sync()) {
       process.awaitDisk(database);
     }
     Snapshot written = write.apply(new WriteOptions().snapshot(options.snapshot()));
-    cache().logged(database);
+    awaitWriteCache().logged(database);
     if (options.sync()) {
       process.riskPowerCut(database, false);
-      cache().syncedLog(database);
+      awaitWriteCache().syncedLog(database);
       process.riskPowerCut(database, true);
       try {
         process.reportSync(database);
@@ -195,13 +197,13 @@ public final class FileCalls {
 
   @Replaces(Files.class)
   public static Path createFile(Path file, FileAttribute<?>[] attributes) throws IOException {
-    return cache().naming(() -> Files.createFile(file, attributes), file);
+    return awaitWriteCache().naming(() -> Files.createFile(file, attributes), file);
   }
 
   @Replaces(Files.class)
   public static Path createDirectory(Path directory, FileAttribute<?>[] attributes)
       throws IOException {
-    return cache().naming(() -> Files.createDirectory(directory, attributes), directory);
+    return awaitWriteCache().naming(() -> Files.createDirectory(directory, attributes), directory);
   }
 
   @Replaces(Files.class)
@@ -211,19 +213,20 @@ public final class FileCalls {
     if (parent != null && Files.notExists(parent)) {
       createDirectories(parent, attributes);
     }
-    return cache().naming(() -> Files.createDirectories(directory, attributes), directory);
+    return awaitWriteCache()
+        .naming(() -> Files.createDirectories(directory, attributes), directory);
   }
 
   @Replaces(Files.class)
   public static Path createTempFile(
       Path parent, String prefix, String suffix, FileAttribute<?>[] attributes) throws IOException {
-    return cache().named(Files.createTempFile(parent, prefix, suffix, attributes));
+    return awaitWriteCache().named(Files.createTempFile(parent, prefix, suffix, attributes));
   }
 
   @Replaces(Files.class)
   public static Path createTempDirectory(Path parent, String prefix, FileAttribute<?>[] attributes)
       throws IOException {
-    return cache().named(Files.createTempDirectory(parent, prefix, attributes));
+    return awaitWriteCache().named(Files.createTempDirectory(parent, prefix, attributes));
   }
 
   @Replaces(Files.class)
@@ -236,12 +239,12 @@ public final class FileCalls {
 
   @Replaces(Files.class)
   public static Path createLink(Path link, Path file) throws IOException {
-    return cache().naming(() -> Files.createLink(link, file), link);
+    return awaitWriteCache().naming(() -> Files.createLink(link, file), link);
   }
 
   @Replaces(Files.class)
   public static Path move(Path from, Path to, CopyOption[] options) throws IOException {
-    return cache().naming(() -> Files.move(from, to, options), from, to);
+    return awaitWriteCache().naming(() -> Files.move(from, to, options), from, to);
   }
 
   @Replaces(Files.class)
@@ -253,40 +256,40 @@ public final class FileCalls {
 
   @Replaces(Files.class)
   public static boolean deleteIfExists(Path path) throws IOException {
-    return cache().naming(() -> Files.deleteIfExists(path), path);
+    return awaitWriteCache().naming(() -> Files.deleteIfExists(path), path);
   }
 
   @Replaces(Files.class)
   public static Path copy(Path from, Path to, CopyOption[] options) throws IOException {
-    return cache().writing(() -> Files.copy(from, to, options), to);
+    return awaitWriteCache().writing(() -> Files.copy(from, to, options), to);
   }
 
   @Replaces(Files.class)
   public static long copy(InputStream from, Path to, CopyOption[] options) throws IOException {
-    return cache().writing(() -> Files.copy(from, to, options), to);
+    return awaitWriteCache().writing(() -> Files.copy(from, to, options), to);
   }
 
   @Replaces(Files.class)
   public static OutputStream newOutputStream(Path file, OpenOption[] options) throws IOException {
-    return cache().writing(() -> Files.newOutputStream(file, options), file);
+    return awaitWriteCache().writing(() -> Files.newOutputStream(file, options), file);
   }
 
   @Replaces(Files.class)
   public static BufferedWriter newBufferedWriter(Path file, OpenOption[] options)
       throws IOException {
-    return cache().writing(() -> Files.newBufferedWriter(file, options), file);
+    return awaitWriteCache().writing(() -> Files.newBufferedWriter(file, options), file);
   }
 
   @Replaces(Files.class)
   public static Path write(Path file, byte[] content, OpenOption[] options) throws IOException {
-    cache().writing(() -> Files.write(file, content, options), file);
+    awaitWriteCache().writing(() -> Files.write(file, content, options), file);
     if (List.of(options).contains(StandardOpenOption.DSYNC)
         || List.of(options).contains(StandardOpenOption.SYNC)) {
-      FileChannel channel = owned(FileChannel.open(file), file);
+      FileChannel channel = registerOpen(FileChannel.open(file), file);
       try {
         force(channel, false);
       } finally {
-        disown(channel);
+        unregisterAndClose(channel);
       }
     }
     return file;

@@ -178,14 +178,14 @@ public final class HttpCalls {
         port.gateway.filter(any -> !port.isClosed()).orElseThrow(ConnectException::new);
     port.requestsInProgress++;
     try {
-      return gateway.answerUnlimited(call(request, lastEventId), request.headers()::firstValue);
+      return gateway.answerUnlimited(toCall(request, lastEventId), request.headers()::firstValue);
     } finally {
       port.requestsInProgress--;
       port.changes.wakeAll();
     }
   }
 
-  private static Call call(HttpRequest request, Optional<String> lastEventId) {
+  private static Call toCall(HttpRequest request, Optional<String> lastEventId) {
     Map<String, String> query = new TreeMap<>();
     for (String field :
         Splitter.on('&')
@@ -200,12 +200,12 @@ public final class HttpCalls {
         Map.of(),
         query,
         request.headers().firstValue("Content-Type").orElse("none"),
-        request.bodyPublisher().map(HttpCalls::content).orElse(Bytes.EMPTY),
+        request.bodyPublisher().map(HttpCalls::readRequestBody).orElse(Bytes.EMPTY),
         lastEventId,
         true);
   }
 
-  private static Bytes content(HttpRequest.BodyPublisher body) {
+  private static Bytes readRequestBody(HttpRequest.BodyPublisher body) {
     ByteBuffer all = ByteBuffer.allocate((int) body.contentLength());
     body.subscribe(
         new Flow.Subscriber<ByteBuffer>() {

@@ -58,7 +58,7 @@ final class Inode implements Closeable {
       unsyncedBytes += to == Long.MAX_VALUE ? 0 : to - from;
       for (long at = from - from % SECTOR_BYTES; at < Math.min(to, size); at += SECTOR_BYTES) {
         if (!syncedSectors.containsKey(at)) {
-          syncedSectors.put(at, sector(file, at));
+          syncedSectors.put(at, readSector(file, at));
         }
       }
     }
@@ -110,7 +110,7 @@ final class Inode implements Closeable {
     file.setLength(size);
   }
 
-  private static byte[] sector(RandomAccessFile file, long at) throws IOException {
+  private static byte[] readSector(RandomAccessFile file, long at) throws IOException {
     byte[] bytes = new byte[SECTOR_BYTES];
     file.seek(at);
     file.readFully(bytes, 0, Math.clamp(file.length() - at, 0, SECTOR_BYTES));

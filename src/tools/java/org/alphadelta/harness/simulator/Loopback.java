@@ -81,7 +81,7 @@ final class Loopback {
     near.belongTo(SimulatedProcess.current());
     near.peer.belongTo(port.process);
     if (to instanceof InetSocketAddress ip && wires.get(ip.getPort()) instanceof Wire wire) {
-      near.lay(wire);
+      near.attachWire(wire);
     }
     port.backlog.add(near.peer);
     port.changes.wakeAll();
@@ -178,7 +178,7 @@ final class Loopback {
       process.open.put(this, Path.of(""));
     }
 
-    private void lay(Wire between) {
+    private void attachWire(Wire between) {
       wire = between;
       peer.wire = between;
       establishedNanos = between.carrier().simulation.nanos() + 2 * between.delayNanos();

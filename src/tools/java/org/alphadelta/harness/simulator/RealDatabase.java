@@ -38,7 +38,7 @@ public final class RealDatabase implements AutoCloseable {
   public RealDatabase(Class<? extends IntSupplier> server) {
     ClassLoader outside = server.getClassLoader().getParent();
     this.port =
-        real(
+        callOutsideSimulation(
             () ->
                 outside
                     .loadClass(server.getName())
@@ -46,12 +46,12 @@ public final class RealDatabase implements AutoCloseable {
                     .getConstructor()
                     .newInstance()
                     .getAsInt());
-    administer("CREATE DATABASE \"" + name + "\" TEMPLATE adn");
+    runAsSuperuser("CREATE DATABASE \"" + name + "\" TEMPLATE adn");
     process.open.put(this, Path.of(""));
     this.own = connect(SUPERUSER);
   }
 
-  private void administer(String sql) {
+  private void runAsSuperuser(String sql) {
     try (Backend backend = new Backend(SUPERUSER)) {
       backend.query(sql);
     }
@@ -70,7 +70,7 @@ public final class RealDatabase implements AutoCloseable {
   }
 
   /** At the end of a run, the carrier itself closes what is open. */
-  private <T> T real(Callable<T> work) {
+  private <T> T callOutsideSimulation(Callable<T> work) {
     try {
       return Thread.currentThread().isVirtual() ? Simulation.outside(work) : work.call();
     } catch (Exception e) {
@@ -85,19 +85,20 @@ public final class RealDatabase implements AutoCloseable {
   public void close() {
     if (process.open.remove(this) != null) {
       List.copyOf(backends).forEach(Backend::close);
-      administer("DROP DATABASE \"" + name + "\"");
+      runAsSuperuser("DROP DATABASE \"" + name + "\"");
     }
   }
 
   /** One session, and the server's process behind it. */
   public final class Backend implements AutoCloseable {
-    private final Socket socket = real(() -> new Socket(InetAddress.getLoopbackAddress(), port));
+    private final Socket socket =
+        callOutsideSimulation(() -> new Socket(InetAddress.getLoopbackAddress(), port));
     private final DataInputStream in;
     private final List<PostgresMessage> greeting;
 
     private Backend(Map<String, String> parameters) {
       this.in =
-          real(
+          callOutsideSimulation(
               () -> {
                 socket.setTcpNoDelay(true);
                 return new DataInputStream(new BufferedInputStream(socket.getInputStream()));
@@ -121,7 +122,7 @@ public final class RealDatabase implements AutoCloseable {
 
     /** Sends messages, and returns all answers until the server is ready or ends the session. */
     public List<PostgresMessage> exchange(List<PostgresMessage> request) {
-      return real(
+      return callOutsideSimulation(
           () -> {
             PostgresMessage.write(request, socket.getOutputStream());
             return PostgresMessage.readThrough(
@@ -155,7 +156,7 @@ public final class RealDatabase implements AutoCloseable {
     @Override
     public void close() {
       if (backends.remove(this)) {
-        real(this::awaitExit);
+        callOutsideSimulation(this::awaitExit);
       }
     }
 

@@ -50,7 +50,7 @@ final class SimulatedLink implements MachineLink {
 
   @Override
   public void open(Consumer<MachineMessage> receiver) {
-    machine.list(new MachinePort.Listed(self, true));
+    machine.publishOwnEntry(new MachinePort.Listed(self, true));
     process.execute(() -> accept(receiver));
   }
 
@@ -108,6 +108,6 @@ final class SimulatedLink implements MachineLink {
   @Override
   public void close() {
     port.close();
-    machine.list(new MachinePort.Listed(self, false));
+    machine.publishOwnEntry(new MachinePort.Listed(self, false));
   }
 }

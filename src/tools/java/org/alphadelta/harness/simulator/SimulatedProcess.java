@@ -402,15 +402,15 @@ public final class SimulatedProcess extends Process {
 
   @Override
   public InputStream getInputStream() {
-    return piped(output.out());
+    return inputOfPipe(output.out());
   }
 
   @Override
   public InputStream getErrorStream() {
-    return piped(output.err());
+    return inputOfPipe(output.err());
   }
 
-  private static InputStream piped(OutputStream stream) {
+  private static InputStream inputOfPipe(OutputStream stream) {
     return stream instanceof Loopback.End end ? end.peer().input() : InputStream.nullInputStream();
   }
 

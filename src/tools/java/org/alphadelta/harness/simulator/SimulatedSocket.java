@@ -38,12 +38,12 @@ final class SimulatedSocket extends SocketImpl {
 
   @Override
   protected void accept(SocketImpl accepted) throws IOException {
-    ((SimulatedSocket) accepted).use(listening.orElseThrow().accept());
+    ((SimulatedSocket) accepted).attachConnection(listening.orElseThrow().accept());
   }
 
   @Override
   protected void connect(SocketAddress to, int timeout) throws IOException {
-    use(network.connect(local, to));
+    attachConnection(network.connect(local, to));
   }
 
   @Override
@@ -56,7 +56,7 @@ final class SimulatedSocket extends SocketImpl {
     throw new UnsupportedOperationException();
   }
 
-  private void use(Loopback.End connected) {
+  private void attachConnection(Loopback.End connected) {
     end = Optional.of(connected);
     InetSocketAddress remote = (InetSocketAddress) connected.peer().address;
     address = remote.getAddress();

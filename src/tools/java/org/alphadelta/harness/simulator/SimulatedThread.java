@@ -41,9 +41,10 @@ final class SimulatedThread {
   private static final int TRACED_FRAMES = 3;
 
   // The JDK has no public way to give a virtual thread a scheduler, or to find a lock's owner.
-  private static final Method NEW_THREAD = hidden("java.lang.ThreadBuilders", "newVirtualThread");
+  private static final Method NEW_THREAD =
+      accessJdkMethod("java.lang.ThreadBuilders", "newVirtualThread");
   private static final Method LOCK_OWNER =
-      hidden(AbstractOwnableSynchronizer.class.getName(), "getExclusiveOwnerThread");
+      accessJdkMethod(AbstractOwnableSynchronizer.class.getName(), "getExclusiveOwnerThread");
 
   private static @Nullable SimulatedThread running;
 
@@ -78,7 +79,7 @@ final class SimulatedThread {
     thread.setUncaughtExceptionHandler(process::uncaught);
   }
 
-  private static Method hidden(String type, String name) {
+  private static Method accessJdkMethod(String type, String name) {
     Method method =
         Stream.of(Class.forName(Object.class.getModule(), type).getDeclaredMethods())
             .filter(one -> one.getName().equals(name))

@@ -91,7 +91,7 @@ public final class TimeCalls {
     void run() throws InterruptedException;
   }
 
-  private static boolean inTime(long timeout, TimeUnit unit, Wait wait)
+  private static boolean awaitWithTimeout(long timeout, TimeUnit unit, Wait wait)
       throws InterruptedException {
     return SimulatedThread.current()
         .within(
@@ -105,19 +105,19 @@ public final class TimeCalls {
 
   @Replaces(Thread.class)
   public static boolean join(Thread self, Duration timeout) throws InterruptedException {
-    return inTime(timeout.toNanos(), TimeUnit.NANOSECONDS, self::join);
+    return awaitWithTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS, self::join);
   }
 
   @Replaces(TimeUnit.class)
   public static void timedJoin(TimeUnit self, Thread thread, long timeout)
       throws InterruptedException {
-    inTime(timeout, self, thread::join);
+    awaitWithTimeout(timeout, self, thread::join);
   }
 
   @Replaces(CountDownLatch.class)
   public static boolean await(CountDownLatch self, long timeout, TimeUnit unit)
       throws InterruptedException {
-    return inTime(timeout, unit, self::await);
+    return awaitWithTimeout(timeout, unit, self::await);
   }
 
   @Replaces(Semaphore.class)
@@ -129,19 +129,20 @@ public final class TimeCalls {
   @Replaces(Semaphore.class)
   public static boolean tryAcquire(Semaphore self, int permits, long timeout, TimeUnit unit)
       throws InterruptedException {
-    return inTime(timeout, unit, () -> self.acquire(permits));
+    return awaitWithTimeout(timeout, unit, () -> self.acquire(permits));
   }
 
   @Replaces(Lock.class)
   public static boolean tryLock(Lock self, long timeout, TimeUnit unit)
       throws InterruptedException {
-    return self.tryLock() || inTime(timeout, unit, self::lockInterruptibly);
+    return self.tryLock() || awaitWithTimeout(timeout, unit, self::lockInterruptibly);
   }
 
   @Replaces(AbstractQueuedSynchronizer.class)
   public static boolean tryAcquireSharedNanos(
       AbstractQueuedSynchronizer self, int count, long nanos) throws InterruptedException {
-    return inTime(nanos, TimeUnit.NANOSECONDS, () -> self.acquireSharedInterruptibly(count));
+    return awaitWithTimeout(
+        nanos, TimeUnit.NANOSECONDS, () -> self.acquireSharedInterruptibly(count));
   }
 
   @Replaces(BlockingQueue.class)
@@ -188,17 +189,17 @@ public final class TimeCalls {
   @Replaces(CompletableFuture.class)
   public static <T> CompletableFuture<T> orTimeout(
       CompletableFuture<T> self, long timeout, TimeUnit unit) {
-    return unlessDone(
+    return scheduleUnlessDone(
         self, unit.toNanos(timeout), () -> self.completeExceptionally(new TimeoutException()));
   }
 
   @Replaces(CompletableFuture.class)
   public static <T> CompletableFuture<T> completeOnTimeout(
       CompletableFuture<T> self, T value, long timeout, TimeUnit unit) {
-    return unlessDone(self, unit.toNanos(timeout), () -> self.complete(value));
+    return scheduleUnlessDone(self, unit.toNanos(timeout), () -> self.complete(value));
   }
 
-  private static <T> CompletableFuture<T> unlessDone(
+  private static <T> CompletableFuture<T> scheduleUnlessDone(
       CompletableFuture<T> future, long nanos, Runnable completion) {
     SimulatedProcess process = SimulatedProcess.current();
     if (!future.isDone()) {
@@ -217,6 +218,7 @@ public final class TimeCalls {
   @Replaces(CompletableFuture.class)
   public static Executor delayedExecutor(long delay, TimeUnit unit, Executor executor) {
     return task ->
-        unlessDone(new CompletableFuture<>(), unit.toNanos(delay), () -> executor.execute(task));
+        scheduleUnlessDone(
+            new CompletableFuture<>(), unit.toNanos(delay), () -> executor.execute(task));
   }
 }

@@ -84,12 +84,12 @@ final class WriteCache implements Closeable {
     }
     List<Optional<Inode>> before = new ArrayList<>();
     for (Path path : paths) {
-      before.add(hold(path));
+      before.add(trackInode(path));
     }
     T result = call.run();
     List<Binding> change = new ArrayList<>();
     for (int i = 0; i < paths.length; i++) {
-      binding(paths[i], before.get(i)).ifPresent(change::add);
+      findChangedBinding(paths[i], before.get(i)).ifPresent(change::add);
     }
     if (change.size() == paths.length) {
       changes.add(change);
@@ -100,26 +100,28 @@ final class WriteCache implements Closeable {
 
   /** Notes a new file or directory whose name the JDK has chosen. */
   Path named(Path path) throws IOException {
-    binding(path, Optional.empty()).map(List::of).ifPresent(changes::add);
+    findChangedBinding(path, Optional.empty()).map(List::of).ifPresent(changes::add);
     return path;
   }
 
-  private Optional<Binding> binding(Path path, Optional<Inode> before) throws IOException {
-    Optional<Inode> after = hold(path);
+  private Optional<Binding> findChangedBinding(Path path, Optional<Inode> before)
+      throws IOException {
+    Optional<Inode> after = trackInode(path);
     String text = String.valueOf(path.getFileName());
     return after.equals(before)
         ? Optional.empty()
-        : hold(path.resolveSibling(".")).map(in -> new Binding(new Name(in, text), before, after));
+        : trackInode(path.resolveSibling("."))
+            .map(in -> new Binding(new Name(in, text), before, after));
   }
 
   /** Runs a call that may create a file, and may change any of its content. */
   <T> T writing(Call<T> call, Path file) throws IOException {
-    Optional<Inode> before = hold(file);
+    Optional<Inode> before = trackInode(file);
     if (before.isPresent()) {
       before.get().changing(0, Long.MAX_VALUE);
     }
     T result = naming(call, file);
-    Optional<Inode> after = hold(file);
+    Optional<Inode> after = trackInode(file);
     if (!after.equals(before) && Files.isRegularFile(file)) {
       after.ifPresent(Inode::created);
     }
@@ -128,7 +130,7 @@ final class WriteCache implements Closeable {
 
   /** Ties a channel or a LevelDB to its inode, which may get another name while it is open. */
   void opened(AutoCloseable handle, Path path) throws IOException {
-    hold(path).ifPresent(inode -> open.put(handle, inode));
+    trackInode(path).ifPresent(inode -> open.put(handle, inode));
   }
 
   void closed(AutoCloseable handle) {
@@ -177,7 +179,7 @@ final class WriteCache implements Closeable {
         () ->
             losesAll ? Fate.LOST : List.of(Fate.values()).get(random.nextInt(Fate.values().length));
     Map<Inode, Path> places = new HashMap<>();
-    locate(root, places);
+    locateInodes(root, places);
     SortedMap<Path, String> lost = new TreeMap<>();
     for (Inode inode : inodes.values()) {
       Optional<Path> place = Optional.ofNullable(places.get(inode));
@@ -203,7 +205,8 @@ final class WriteCache implements Closeable {
     }
     Set<Name> settled = new HashSet<>();
     for (List<Binding> change : changes.reversed()) {
-      if (change.stream().allMatch(one -> !settled.contains(one.name()) && holds(one, places))
+      if (change.stream()
+              .allMatch(one -> !settled.contains(one.name()) && isStillBound(one, places))
           && fates.get() == Fate.LOST) {
         lost.merge(
             undo(change, places), describe(change), (content, name) -> name + ", and " + content);
@@ -223,12 +226,12 @@ final class WriteCache implements Closeable {
   }
 
   /** Returns whether a name is still as a change has left it. */
-  private boolean holds(Binding binding, Map<Inode, Path> places) {
+  private boolean isStillBound(Binding binding, Map<Inode, Path> places) {
     Path directory = places.get(binding.name().directory());
     if (directory == null) {
       return false;
     }
-    Optional<Object> found = key(directory.resolve(binding.name().text()));
+    Optional<Object> found = readFileKey(directory.resolve(binding.name().text()));
     return binding.after().isEmpty()
         ? found.isEmpty()
         : binding.after().equals(found.map(inodes::get));
@@ -245,12 +248,12 @@ final class WriteCache implements Closeable {
     if (paths.size() == 1) {
       deleteTree(target);
     } else {
-      locate(Files.move(target, paths.getFirst()), places);
+      locateInodes(Files.move(target, paths.getFirst()), places);
     }
     Optional<Inode> replaced = change.getLast().before();
     if (replaced.isPresent()) {
       replaced.get().reappear(target);
-      inodes.put(key(target).orElseThrow(), replaced.get());
+      inodes.put(readFileKey(target).orElseThrow(), replaced.get());
       places.put(replaced.get(), target);
     }
     return target;
@@ -288,10 +291,10 @@ final class WriteCache implements Closeable {
     }
   }
 
-  private void locate(Path path, Map<Inode, Path> places) {
-    key(path).map(inodes::get).ifPresent(inode -> places.put(inode, path));
+  private void locateInodes(Path path, Map<Inode, Path> places) {
+    readFileKey(path).map(inodes::get).ifPresent(inode -> places.put(inode, path));
     if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
-      children(path).forEach(child -> locate(child, places));
+      children(path).forEach(child -> locateInodes(child, places));
     }
   }
 
@@ -302,16 +305,16 @@ final class WriteCache implements Closeable {
         .map(directory::resolve);
   }
 
-  private Optional<Inode> hold(Path path) throws IOException {
+  private Optional<Inode> trackInode(Path path) throws IOException {
     Optional<Object> key =
-        isTracked.test(path) && !Files.isSymbolicLink(path) ? key(path) : Optional.empty();
+        isTracked.test(path) && !Files.isSymbolicLink(path) ? readFileKey(path) : Optional.empty();
     if (key.isPresent() && !inodes.containsKey(key.get())) {
       inodes.put(key.get(), new Inode(path));
     }
     return key.map(inodes::get);
   }
 
-  private static Optional<Object> key(Path path) {
+  private static Optional<Object> readFileKey(Path path) {
     try {
       return Optional.of(
           Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS)

@@ -48,8 +48,8 @@ public record BalanceCopy(
     long addedCredits = 0;
     for (GenesisAccount account : funded) {
       if (state.account(account.owner()).balance() == 0) {
-        changes.put(account.owner().bytes(), value(account.balance()));
-        addedAccounts += state.existing(account.owner()).isEmpty() ? 1 : 0;
+        changes.put(account.owner().bytes(), encodeAccount(account.balance()));
+        addedAccounts += state.findAccount(account.owner()).isEmpty() ? 1 : 0;
         addedCredits += account.balance();
       }
     }
@@ -64,13 +64,13 @@ public record BalanceCopy(
     Optional<PublicKey> payer = Optional.empty();
     if (walk.supply < 0) { // beyond 2^63 - 1
       payer = Optional.of(new PublicKey(walk.richest));
-      changes.put(walk.richest, value(walk.maxBalance - addedCredits));
+      changes.put(walk.richest, encodeAccount(walk.maxBalance - addedCredits));
       outline = new Walk().divide(tree.with(changes), writer);
     }
     files.write(outline);
     return new BalanceCopy(
-        new AccountsRoot(outline.root(), outline.entries()),
-        outline.entries() - addedAccounts,
+        new AccountsRoot(outline.root(), outline.countEntries()),
+        outline.countEntries() - addedAccounts,
         walk.supply - addedCredits,
         walk.receipts,
         payer);
@@ -84,13 +84,14 @@ public record BalanceCopy(
     Map<Bytes, Bytes> unused = new HashMap<>();
     for (GenesisAccount sender : senders) {
       state
-          .existing(sender.owner())
-          .ifPresent(account -> unused.put(sender.owner().bytes(), value(account.balance())));
+          .findAccount(sender.owner())
+          .ifPresent(
+              account -> unused.put(sender.owner().bytes(), encodeAccount(account.balance())));
     }
     return state.trees().getFirst().with(unused).root().hash();
   }
 
-  private static Bytes value(long balance) {
+  private static Bytes encodeAccount(long balance) {
     return new Account(balance, 0).canonical();
   }
 
@@ -120,7 +121,9 @@ public record BalanceCopy(
         maxBalance = account.balance();
         richest = leaf.key();
       }
-      return account.nextSequence() == 0 ? leaf : Leaf.of(leaf.key(), value(account.balance()));
+      return account.nextSequence() == 0
+          ? leaf
+          : Leaf.of(leaf.key(), encodeAccount(account.balance()));
     }
   }
 }

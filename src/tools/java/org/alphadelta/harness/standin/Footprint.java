@@ -20,12 +20,12 @@ public final class Footprint {
 
   public Footprint(Path home) {
     this.home = home;
-    this.firstBytes = bytes(home, new HashSet<>());
+    this.firstBytes = measureBytes(home, new HashSet<>());
     this.maxBytes = firstBytes;
   }
 
   public void sample(long pid) {
-    maxBytes = Math.max(maxBytes, bytes(home, new HashSet<>()));
+    maxBytes = Math.max(maxBytes, measureBytes(home, new HashSet<>()));
     try {
       maxResidentMib = Math.max(maxResidentMib, Memory.of(pid).nowMib());
     } catch (IOException exited) {
@@ -42,14 +42,14 @@ public final class Footprint {
   }
 
   /** Counts a file with several hard links once. */
-  private static long bytes(Path path, Set<Object> seen) {
+  private static long measureBytes(Path path, Set<Object> seen) {
     try {
       BasicFileAttributes file = Files.readAttributes(path, BasicFileAttributes.class);
       if (!file.isDirectory()) {
         return seen.add(Objects.requireNonNullElse(file.fileKey(), path)) ? file.size() : 0;
       }
       try (Stream<Path> children = Files.list(path)) {
-        return children.mapToLong(child -> bytes(child, seen)).sum();
+        return children.mapToLong(child -> measureBytes(child, seen)).sum();
       }
     } catch (IOException | UncheckedIOException deletedMeanwhile) {
       return 0;

@@ -25,7 +25,7 @@ public record Headroom(Path directory, BooleanSupplier interrupted) {
   private static final long ACCOUNT_BYTES = 600;
 
   /** Fails with exit code 4 after Ctrl-C, or with 12 if the disk is nearly full. */
-  public void check() {
+  public void requireCanContinue() {
     if (interrupted.getAsBoolean()) {
       throw new OperatorError(ExitCode.CANNOT_TELL, "Interrupted.");
     }
@@ -33,7 +33,7 @@ public record Headroom(Path directory, BooleanSupplier interrupted) {
   }
 
   /** Fails with exit code 12 or 4 unless so many nodes fit, each with so many accounts. */
-  public void requireNodes(int nodes, long accounts) throws IOException {
+  public void requireRoomForNodes(int nodes, long accounts) throws IOException {
     requireDisk(LongMath.saturatedMultiply(nodes * ACCOUNT_BYTES, accounts));
     long available = Memory.availableMib().orElse(Long.MAX_VALUE);
     if (available < nodes * NODE_MIB) {
@@ -52,8 +52,8 @@ public record Headroom(Path directory, BooleanSupplier interrupted) {
           "The disk of %s has %s free, but needs %s. Choose another disk with --dir."
               .formatted(
                   directory,
-                  Quantities.bytes(free),
-                  Quantities.bytes(LongMath.saturatedAdd(bytes, SPARE_BYTES))));
+                  Quantities.formatBytes(free),
+                  Quantities.formatBytes(LongMath.saturatedAdd(bytes, SPARE_BYTES))));
     }
   }
 }

@@ -47,9 +47,9 @@ public final class HomeState implements AutoCloseable {
 
   /** Fails with exit code 2 if {@code directory} and any folder of a home contain each other. */
   public static void requireApart(Path home, Path directory) throws IOException {
-    Path copy = resolved(directory);
+    Path copy = toRealPath(directory);
     for (Path folder : Volumes.dataFolders(new HomeLayout(home))) {
-      if (copy.startsWith(resolved(folder)) || resolved(folder).startsWith(copy)) {
+      if (copy.startsWith(toRealPath(folder)) || toRealPath(folder).startsWith(copy)) {
         throw OperatorError.usage(
             directory
                 + " overlaps the home "
@@ -59,17 +59,17 @@ public final class HomeState implements AutoCloseable {
     }
   }
 
-  private static Path resolved(Path path) throws IOException {
+  private static Path toRealPath(Path path) throws IOException {
     Path existing = Volumes.nearestExisting(path);
     return existing.toRealPath().resolve(existing.relativize(path.toAbsolutePath())).normalize();
   }
 
   /** Returns the genesis of the chains that a home runs. Fails with exit code 4 if it has none. */
-  public static GenesisPair running(Path home) {
+  public static GenesisPair readCurrentGenesis(Path home) {
     HomeView view = new HomeView(new HomeLayout(home));
-    return view.current()
+    return view.readCurrentPair()
         .filter(id -> Stream.of(ChainKind.values()).allMatch(kind -> view.hasStore(id, kind)))
-        .flatMap(view::genesis)
+        .flatMap(view::readGenesis)
         .orElseThrow(HomeState::notStarted);
   }
 
@@ -81,10 +81,10 @@ public final class HomeState implements AutoCloseable {
 
   /** Copies the stores into the directory of {@code room}, where they stay until {@link #close}. */
   public static HomeState read(Path home, Headroom room) throws IOException {
-    HomeState state = new HomeState(running(home), room);
+    HomeState state = new HomeState(readCurrentGenesis(home), room);
     try {
       for (ChainKind kind : ChainKind.values()) {
-        state.open(kind, new HomeLayout(home).blocks(state.pair.id(), kind));
+        state.openStoreCopy(kind, new HomeLayout(home).blocks(state.pair.id(), kind));
       }
       return state;
     } catch (IOException | RuntimeException e) {
@@ -93,8 +93,8 @@ public final class HomeState implements AutoCloseable {
     }
   }
 
-  private void open(ChainKind kind, Path blocks) throws IOException {
-    room.check();
+  private void openStoreCopy(ChainKind kind, Path blocks) throws IOException {
+    room.requireCanContinue();
     Path copy = Files.createDirectories(scratch.resolve(kind.label()));
     // Linux links a file only for its owner, and within one mount.
     if (!Volumes.shareMount(blocks, copy) || !Files.getOwner(blocks).equals(Files.getOwner(copy))) {
@@ -116,10 +116,10 @@ public final class HomeState implements AutoCloseable {
   }
 
   /** Writes a chain's balances into a genesis directory. See {@link BalanceCopy#write}. */
-  public BalanceCopy copy(ChainKind kind, List<GenesisAccount> funded, Path genesis) {
+  public BalanceCopy copyBalances(ChainKind kind, List<GenesisAccount> funded, Path genesis) {
     StateFiles files =
         new StateFiles(new FileDisk(), genesis.toAbsolutePath().resolve(AccountsFile.STATE));
-    return BalanceCopy.write(state(kind), funded, files, room::check);
+    return BalanceCopy.write(state(kind), funded, files, room::requireCanContinue);
   }
 
   /** Returns a chain's parameters, with the newest that a vote has set. */

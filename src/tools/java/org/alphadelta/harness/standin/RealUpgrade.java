@@ -52,7 +52,7 @@ record RealUpgrade(
    */
   static RealUpgrade find(HomeState state, Rehearsal.Request request) throws IOException {
     GovernanceState governance = state.state(ChainKind.ALPHA).governance();
-    Proposal proposal = chosen(governance, request.id(), state.height(ChainKind.ALPHA));
+    Proposal proposal = selectProposal(governance, request.id(), state.height(ChainKind.ALPHA));
     HomeLayout home = new HomeLayout(request.home());
     Committee voters = governance.changes().committees(state.pair().committee()).current();
     Path accounts =
@@ -63,7 +63,7 @@ record RealUpgrade(
     return new RealUpgrade(
         proposal.id(),
         state.pair(),
-        rebuilt(
+        rebuildGenesis(
             proposal.terms().alphaHeader(),
             proposal.terms().deltaHeader(),
             request.params().orElse(home.parameters())),
@@ -72,19 +72,22 @@ record RealUpgrade(
         new StateFiles(new ReadOnlyDisk(), accounts));
   }
 
-  private static Proposal chosen(GovernanceState governance, Optional<HashPrefix> id, long height) {
-    if (id.isEmpty() && governance.open().size() > 1) {
+  private static Proposal selectProposal(
+      GovernanceState governance, Optional<HashPrefix> id, long height) {
+    if (id.isEmpty() && governance.openProposals().size() > 1) {
       throw OperatorError.usage(
           "Several upgrades are proposed. Name one of "
-              + governance.open().stream()
+              + governance.openProposals().stream()
                   .map(one -> one.id().brief())
                   .collect(Collectors.joining(", "))
               + ".");
     }
     Optional<Proposal> found =
         id.isPresent()
-            ? id.get().among(governance.proposals().keySet()).flatMap(governance::proposal)
-            : governance.open().stream().findFirst();
+            ? id.get()
+                .findUniqueMatch(governance.proposals().keySet())
+                .flatMap(governance::proposal)
+            : governance.openProposals().stream().findFirst();
     Proposal proposal =
         found.orElseThrow(
             () ->
@@ -100,12 +103,12 @@ record RealUpgrade(
   }
 
   /** The stand-ins generate a genesis of their own, which would hide a fault of the real one. */
-  static GenesisPair rebuilt(GenesisHeader alpha, GenesisHeader delta, Path files)
+  static GenesisPair rebuildGenesis(GenesisHeader alpha, GenesisHeader delta, Path files)
       throws IOException {
     GenesisPair proposed =
         new GenesisPair(
-            new Genesis(alpha, ParameterFiles.parameters(files, new Cid(alpha.parameters()))),
-            new Genesis(delta, ParameterFiles.parameters(files, new Cid(delta.parameters()))));
+            new Genesis(alpha, ParameterFiles.readByCid(files, new Cid(alpha.parameters()))),
+            new Genesis(delta, ParameterFiles.readByCid(files, new Cid(delta.parameters()))));
     OperatorError.requireValid(
         "Do not vote Yes. The proposed genesis is invalid", GenesisGenerator.check(proposed));
     return proposed;
@@ -120,7 +123,7 @@ record RealUpgrade(
   }
 
   /** Returns the number of accounts that the target genesis of a chain has of its own. */
-  long ownAccounts(ChainKind kind) {
+  long countOwnAccounts(ChainKind kind) {
     GenesisParameters parameters = target.of(kind).parameters();
     return parameters.stored().map(AccountsRoot::count).orElse((long) parameters.accounts().size());
   }
@@ -132,7 +135,8 @@ record RealUpgrade(
                 List.of(target.alpha().parameters(), target.delta().parameters()),
                 accounts,
                 new ProgressLine(shell))
-            .check(Optional.of(new StateFiles(new FileDisk(), new HomeLayout(home).state())));
+            .verifyAndCopy(
+                Optional.of(new StateFiles(new FileDisk(), new HomeLayout(home).state())));
     if (!missing.isEmpty()) {
       throw new OperatorError(
           ExitCode.CANNOT_TELL,

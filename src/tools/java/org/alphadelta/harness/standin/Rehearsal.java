@@ -71,7 +71,7 @@ public final class Rehearsal {
    */
   public RehearsalReport run() throws IOException {
     Terminal terminal =
-        Terminal.open(room.directory().resolve("commands.sh"), typed -> room.check());
+        Terminal.open(room.directory().resolve("commands.sh"), typed -> room.requireCanContinue());
     try {
       RealUpgrade real;
       RehearsalPlan plan;
@@ -82,85 +82,86 @@ public final class Rehearsal {
           terminal.on(NetworkId.MAINNET).type("version").orThrow();
         }
         progress.accept("Copy the balances to " + room.directory());
-        plan = found(state, real, terminal);
+        plan = createStandInNetwork(state, real, terminal);
       }
       try (LiveNetwork network = LiveNetwork.open(room.directory())) {
-        return upgrade(real, plan, network, new StandInUpgrade(network, terminal, room));
+        return runUpgrade(real, plan, network, new StandInUpgrade(network, terminal, room));
       }
     } catch (MissionFailed failure) {
-      room.check();
+      room.requireCanContinue();
       throw new OperatorError(
           ExitCode.CANNOT_TELL, "Cannot set the rehearsal up: " + failure.getMessage());
     }
   }
 
-  private RehearsalPlan found(HomeState state, RealUpgrade real, Terminal terminal)
+  private RehearsalPlan createStandInNetwork(HomeState state, RealUpgrade real, Terminal terminal)
       throws IOException {
-    room.requireNodes(
+    room.requireRoomForNodes(
         request.validators(),
         Stream.of(ChainKind.values())
-            .mapToLong(real::ownAccounts)
+            .mapToLong(real::countOwnAccounts)
             .reduce(state.estimatedAccounts(), LongMath::saturatedAdd));
     List<LiveMember> nodes =
-        LiveNetwork.homes(
+        LiveNetwork.createHomes(
             room.directory(),
             real.source().id().network(),
-            LiveNetwork.ports(request.validators()),
+            LiveNetwork.reservePorts(request.validators()),
             SlowLinks.none(),
             List.of());
     for (LiveMember node : nodes) {
-      room.check();
+      room.requireCanContinue();
       real.copyAccountsTo(node.home(), shell);
     }
     RehearsalPlan plan = new RehearsalPlan(real.source(), real.target(), StandIns.of(nodes));
     Path genesis = room.directory().resolve("genesis");
     for (ChainKind kind : ChainKind.values()) {
-      copies.put(kind, state.copy(kind, plan.senders(), genesis));
+      copies.put(kind, state.copyBalances(kind, plan.senders(), genesis));
       heights.put(kind, state.height(kind));
     }
-    StandIns.write(
+    StandIns.writeGenesis(
         genesis,
         Optional.empty(),
-        kind -> plan.source(kind, state.parameters(kind), copy(kind).stored()));
-    LiveNetwork.install(genesis, nodes, terminal.setup());
+        kind -> plan.sourceParameters(kind, state.parameters(kind), balanceCopy(kind).stored()));
+    LiveNetwork.installGenesis(genesis, nodes, terminal.setup());
     return plan;
   }
 
-  private BalanceCopy copy(ChainKind kind) {
+  private BalanceCopy balanceCopy(ChainKind kind) {
     return Objects.requireNonNull(copies.get(kind));
   }
 
-  private RehearsalReport upgrade(
+  private RehearsalReport runUpgrade(
       RealUpgrade real, RehearsalPlan plan, LiveNetwork network, StandInUpgrade nodes)
       throws IOException {
     Path files = room.directory().resolve("successor");
     GenesisPairId target =
-        StandIns.write(files, Optional.of(network.pair().alpha()), plan::target).id();
-    progress.accept("Start " + Quantities.counted(request.validators(), "stand-in validator"));
-    Footprint footprint = nodes.start(plan.submission());
+        StandIns.writeGenesis(files, Optional.of(network.pair().alpha()), plan::targetParameters)
+            .id();
+    progress.accept("Start " + Quantities.formatCount(request.validators(), "stand-in validator"));
+    Footprint footprint = nodes.start(plan.submissionHeight());
     long heapBytes = nodes.heapBytes();
     Optional<String> failure = Optional.empty();
     try {
       progress.accept("Propose the upgrade, vote Yes and prepare");
-      nodes.approve(files, plan.activation());
+      nodes.proposeAndApprove(files, plan.activationHeight());
 
       progress.accept("Activate, and wait for both new chains");
-      nodes.activate(plan.activation(), target);
+      nodes.activate(plan.activationHeight(), target);
       progress.accept("Compare the balances");
       // A graceful stop could write a class-data archive into the installation.
       network.members().forEach(network::kill);
       HomeLayout home = new HomeLayout(network.members().getFirst().home());
-      compareBalances(real, plan, home);
+      requireExpectedBalances(real, plan, home);
       long activated =
-          time(
+          readBlockTimeMillis(
               (real.isHandover() ? home.archive() : home).blocks(network.pair(), ChainKind.ALPHA),
-              plan.activation());
+              plan.activationHeight());
       for (ChainKind kind : ChainKind.values()) {
-        long measured = time(home.blocks(target, kind), 1) - activated;
+        long measured = readBlockTimeMillis(home.blocks(target, kind), 1) - activated;
         pauses.put(kind, LongMath.saturatedAdd(measured, plan.skippedMillis(kind)));
       }
     } catch (MissionFailed failed) {
-      room.check();
+      room.requireCanContinue();
       failure = Optional.of(String.valueOf(failed.getMessage()));
     }
     return new RehearsalReport(
@@ -180,14 +181,16 @@ public final class Rehearsal {
             real, plan, copies.values().stream().mapToLong(BalanceCopy::receipts).sum()));
   }
 
-  private void compareBalances(RealUpgrade real, RehearsalPlan plan, HomeLayout home)
+  private void requireExpectedBalances(RealUpgrade real, RehearsalPlan plan, HomeLayout home)
       throws IOException {
     try (HomeState after = HomeState.read(home.root(), room)) {
       for (ChainKind kind : ChainKind.values()) {
         Hash expected =
             real.inherits()
-                ? copy(kind).stored().root()
-                : GenesisGenerator.roots(real.target().of(kind).parameters()).getFirst().hash();
+                ? balanceCopy(kind).stored().root()
+                : GenesisGenerator.initialTreeRoots(real.target().of(kind).parameters())
+                    .getFirst()
+                    .hash();
         if (!BalanceCopy.root(after.state(kind), plan.senders()).equals(expected)) {
           throw new MissionFailed("The new " + kind + " has wrong balances.");
         }
@@ -195,7 +198,7 @@ public final class Rehearsal {
     }
   }
 
-  private static long time(Path store, long height) {
+  private static long readBlockTimeMillis(Path store, long height) {
     return StoredBlocks.read(store, Set.of(height))
         .blocks()
         .firstEntry()
@@ -206,13 +209,13 @@ public final class Rehearsal {
   }
 
   private RehearsalReport.ChainFigures figures(RealUpgrade real, ChainKind kind) {
-    BalanceCopy copy = copy(kind);
+    BalanceCopy copy = balanceCopy(kind);
     return new RehearsalReport.ChainFigures(
         kind,
         Objects.requireNonNull(heights.get(kind)),
         copy.accounts(),
         copy.supply(),
-        real.inherits() ? copy.accounts() : real.ownAccounts(kind),
+        real.inherits() ? copy.accounts() : real.countOwnAccounts(kind),
         Optional.ofNullable(pauses.get(kind)));
   }
 }

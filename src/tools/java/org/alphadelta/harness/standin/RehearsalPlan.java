@@ -25,7 +25,7 @@ record RehearsalPlan(GenesisPair realSource, GenesisPair realTarget, StandIns st
    * Returns the parameters of a source chain. Alpha makes blocks only on demand, so no vote can be
    * late. It charges no fees, so the transfers that drive it change no balance.
    */
-  GenesisParameters source(ChainKind kind, ChainParameters real, AccountsRoot accounts) {
+  GenesisParameters sourceParameters(ChainKind kind, ChainParameters real, AccountsRoot accounts) {
     ChainParameters chain =
         kind == ChainKind.ALPHA
             ? new ChainParameters(
@@ -33,7 +33,7 @@ record RehearsalPlan(GenesisPair realSource, GenesisPair realTarget, StandIns st
                 votingPeriod(),
                 notice(),
                 FREEZE,
-                activation(),
+                activationHeight(),
                 0,
                 0,
                 0,
@@ -41,13 +41,15 @@ record RehearsalPlan(GenesisPair realSource, GenesisPair realTarget, StandIns st
                 0,
                 real.rulesVersion(),
                 real.maxBlockBytes())
-            : standIns.fitted(real, MAX_INTERVAL_MILLIS);
-    return standIns.first(realSource.id().network(), kind, chain, List.of()).with(accounts);
+            : standIns.fitParameters(real, MAX_INTERVAL_MILLIS);
+    return standIns
+        .firstGenesisParameters(realSource.id().network(), kind, chain, List.of())
+        .with(accounts);
   }
 
   /** Returns the accounts that send transactions during the rehearsal. */
   List<GenesisAccount> senders() {
-    return standIns.funded(List.of(BlockTrigger.sender()));
+    return standIns.fundedAccounts(List.of(BlockTrigger.sender()));
   }
 
   /** Each validator needs a block for its vote, and one for its readiness report. */
@@ -60,36 +62,36 @@ record RehearsalPlan(GenesisPair realSource, GenesisPair realTarget, StandIns st
   }
 
   /** Returns the Alpha height after which the proposal is submitted. */
-  long submission() {
+  long submissionHeight() {
     return StandIns.DELTA_GATE + 1;
   }
 
-  long activation() {
-    return 2 * submission() + votingPeriod() + notice();
+  long activationHeight() {
+    return 2 * submissionHeight() + votingPeriod() + notice();
   }
 
   /** Returns the proposed parameters of a target chain, with the stand-ins as its committee. */
-  GenesisParameters target(ChainKind kind) {
+  GenesisParameters targetParameters(ChainKind kind) {
     GenesisParameters real = realTarget.of(kind).parameters();
     return new GenesisParameters(
         real.network(),
         real.network() == realSource.id().network() ? 1 : 0,
         kind,
-        standIns.fitted(real.chain(), MAX_INTERVAL_MILLIS),
-        gate(),
+        standIns.fitParameters(real.chain(), MAX_INTERVAL_MILLIS),
+        deltaGate(),
         standIns.committee(),
         real.accounts(),
         real.stored(),
         real.inherits());
   }
 
-  private long gate() {
+  private long deltaGate() {
     return Math.min(
         realTarget.alpha().parameters().deltaMinAlphaBlocks(),
-        GenesisHeader.MAX_QUICK_BLOCKS + MAX_GATE_MILLIS / interval());
+        GenesisHeader.MAX_QUICK_BLOCKS + MAX_GATE_MILLIS / blockIntervalMillis());
   }
 
-  private long interval() {
+  private long blockIntervalMillis() {
     return Math.min(
         realTarget.alpha().parameters().chain().blockIntervalMillis(), MAX_INTERVAL_MILLIS);
   }
@@ -100,8 +102,8 @@ record RehearsalPlan(GenesisPair realSource, GenesisPair realTarget, StandIns st
     boolean gated = kind == ChainKind.DELTA;
     long quick = realTarget.alpha().header().quickBlocks();
     long realBlocks = Math.max(0, (gated ? real.deltaMinAlphaBlocks() : 1) - quick);
-    long blocks = Math.max(0, (gated ? gate() : 1) - quick);
+    long blocks = Math.max(0, (gated ? deltaGate() : 1) - quick);
     return LongMath.saturatedMultiply(realBlocks, real.chain().blockIntervalMillis())
-        - blocks * interval();
+        - blocks * blockIntervalMillis();
   }
 }

@@ -67,7 +67,7 @@ public record RehearsalReport(
     lines.add(
         "Slow or absent validators, and traffic. %s played the new committee of %s."
             .formatted(
-                Quantities.counted(plan.standIns().committee().size(), "stand-in"),
+                Quantities.formatCount(plan.standIns().committee().size(), "stand-in"),
                 real.target().committee().size()));
     lines.add(
         "Your node's settings, disks, keys, signer, cluster and sentries. Run 'adn upgrade preflight'.");
@@ -77,7 +77,7 @@ public record RehearsalReport(
     }
     if (real.inherits() && receipts > 0) {
       lines.add(
-          Quantities.counted(receipts, "receipt")
+          Quantities.formatCount(receipts, "receipt")
               + " of idempotent transfers. Each needs the disk space of three accounts.");
     }
     for (ChainKind kind : ChainKind.values()) {
@@ -119,11 +119,11 @@ public record RehearsalReport(
           "%-9s %s with %s at height %s%s"
               .formatted(
                   one.chain(),
-                  Quantities.counted(one.accounts(), "account"),
-                  Quantities.credits(one.supply()),
+                  Quantities.formatCount(one.accounts(), "account"),
+                  Quantities.formatCredits(one.supply()),
                   one.height(),
                   dropsBalances
-                      ? ", replaced by " + Quantities.counted(one.accountsAfter(), "account")
+                      ? ", replaced by " + Quantities.formatCount(one.accountsAfter(), "account")
                       : ""));
     }
     if (completed) {
@@ -140,13 +140,14 @@ public record RehearsalReport(
     lines.add(
         "disk      %s more; your home has %s free%s"
             .formatted(
-                Quantities.bytes(needs.diskBytes()),
-                Quantities.bytes(needs.freeDiskBytes()),
+                Quantities.formatBytes(needs.diskBytes()),
+                Quantities.formatBytes(needs.freeDiskBytes()),
                 needs.fitDisk() ? "" : ", which is TOO LITTLE"));
     lines.add(
         "memory    %s resident, with a heap of %s"
             .formatted(
-                Quantities.bytes(needs.residentBytes()), Quantities.bytes(needs.heapBytes())));
+                Quantities.formatBytes(needs.residentBytes()),
+                Quantities.formatBytes(needs.heapBytes())));
     lines.add("not rehearsed:");
     notRehearsed.forEach(line -> lines.add("  - " + line));
     return lines;

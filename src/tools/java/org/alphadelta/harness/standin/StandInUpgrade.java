@@ -62,11 +62,11 @@ final class StandInUpgrade {
   /** Runs both source chains until Alpha has this height. Measures the first node from then on. */
   Footprint start(long height) {
     network.members().forEach(node -> start(node, launch.node(node.home(), false)));
-    runTo(height);
+    setTargetHeight(height);
     await(
         "the first blocks",
         node -> node.newestHeight() >= height && node.height(ChainKind.DELTA) > 0);
-    runTo(0);
+    setTargetHeight(0);
     footprint = Optional.of(new Footprint(first.home()));
     return footprint.get();
   }
@@ -74,10 +74,10 @@ final class StandInUpgrade {
   private void start(LiveMember node, List<String> command) {
 
     network.start(node.name(), command);
-    Memory.sacrifice(network.pid(node));
+    Memory.markForOomKill(network.pid(node));
   }
 
-  private void runTo(long height) {
+  private void setTargetHeight(long height) {
     network.trigger(network.pair().chain(ChainKind.ALPHA)).runTo(height);
   }
 
@@ -86,7 +86,7 @@ final class StandInUpgrade {
   }
 
   /** Proposes the genesis in a directory, and returns when all have voted Yes and are ready. */
-  void approve(Path target, long activation) {
+  void proposeAndApprove(Path target, long activation) {
     Path terms = target.resolve("upgrade.terms");
     terminal.adn(
         "proposal draft %s --params %s --home %s --activation-height %s --readiness-required",
@@ -110,7 +110,7 @@ final class StandInUpgrade {
 
   /** Returns when both target chains have a block on every node. */
   void activate(long activation, GenesisPairId target) {
-    runTo(activation);
+    setTargetHeight(activation);
     await(
         "the new chains",
         node ->
@@ -139,8 +139,10 @@ final class StandInUpgrade {
   }
 
   private void supervise() {
-    room.check();
-    network.members().forEach(node -> network.exitCode(node).ifPresent(code -> exited(node, code)));
+    room.requireCanContinue();
+    network
+        .members()
+        .forEach(node -> network.exitCode(node).ifPresent(code -> onNodeExited(node, code)));
     footprint.ifPresent(meter -> meter.sample(network.pid(first)));
     Optional<ConditionJson> obstacle =
         network.members().stream()
@@ -154,9 +156,9 @@ final class StandInUpgrade {
     }
   }
 
-  private void exited(LiveMember node, int code) {
+  private void onNodeExited(LiveMember node, int code) {
     if (code == ExitCode.OTHER_BUILD) {
-      start(node, OtherBuilds.of(launch).mainnet("start", "--home", node.home().toString()));
+      start(node, OtherBuilds.of(launch).mainnetCommand("start", "--home", node.home().toString()));
     } else if (code == ExitCode.DONE || code > SIGNALLED) {
       throw new OperatorError(
           ExitCode.CANNOT_TELL,

@@ -46,7 +46,8 @@ public record StandIns(Committee committee) {
             nodes.stream()
                 .map(
                     node ->
-                        new Member(node.key(), Role.GOVERNOR).named(DisplayName.parse(node.name())))
+                        new Member(node.key(), Role.GOVERNOR)
+                            .withName(DisplayName.parse(node.name())))
                 .toList()));
   }
 
@@ -59,21 +60,21 @@ public record StandIns(Committee committee) {
   }
 
   /** Returns an account for each validator and for each of these keys. */
-  public List<GenesisAccount> funded(List<PublicKey> others) {
+  public List<GenesisAccount> fundedAccounts(List<PublicKey> others) {
     return Stream.concat(committee.keys().stream(), others.stream())
         .map(key -> new GenesisAccount(key, CREDITS))
         .toList();
   }
 
   /** Returns the parameters of a first genesis. A later one would need the proof of its upgrade. */
-  public GenesisParameters first(
+  public GenesisParameters firstGenesisParameters(
       NetworkId network, ChainKind kind, ChainParameters chain, List<GenesisAccount> accounts) {
     return GenesisParameters.of(
-        network, 0, kind, fitted(chain, Long.MAX_VALUE), DELTA_GATE, committee, accounts);
+        network, 0, kind, fitParameters(chain, Long.MAX_VALUE), DELTA_GATE, committee, accounts);
   }
 
   /** Limits the block interval, and lengthens a notice that is too short for this committee. */
-  ChainParameters fitted(ChainParameters real, long maxIntervalMillis) {
+  ChainParameters fitParameters(ChainParameters real, long maxIntervalMillis) {
     long notice = Math.max(real.notice(), real.freeze() + committee.size());
     return new ChainParameters(
         Math.min(real.blockIntervalMillis(), maxIntervalMillis),
@@ -91,11 +92,11 @@ public record StandIns(Committee committee) {
   }
 
   /** Generates a genesis, and writes it into a directory as {@code adn genesis create} does. */
-  public static GenesisPair write(
+  public static GenesisPair writeGenesis(
       Path directory, Optional<Hash> predecessor, Function<ChainKind, GenesisParameters> parameters)
       throws IOException {
     GenesisPair pair =
-        GenesisGenerator.pair(
+        GenesisGenerator.generatePair(
             parameters.apply(ChainKind.ALPHA), parameters.apply(ChainKind.DELTA), predecessor);
     Files.createDirectories(directory);
     for (ChainKind kind : ChainKind.values()) {
@@ -104,7 +105,7 @@ public record StandIns(Committee committee) {
           pair.of(kind).parameters().canonical().toArray());
     }
     Files.write(directory.resolve("genesis.pair"), pair.canonical().toArray());
-    Files.writeString(directory.resolve("pins.json"), PinFile.text(Pins.of(pair)));
+    Files.writeString(directory.resolve("pins.json"), PinFile.format(Pins.of(pair)));
     return pair;
   }
 }

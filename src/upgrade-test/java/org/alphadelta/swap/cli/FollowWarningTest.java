@@ -15,6 +15,6 @@ class FollowWarningTest {
     "7, 1 fault instead of 2"
   })
   void saysWhetherTheOldChainsLoseTheirQuorumOrTheirTolerance(int members, String loss) {
-    assertThat(FollowWarning.loss(members)).contains(loss);
+    assertThat(FollowWarning.describeMemberLoss(members)).contains(loss);
   }
 }

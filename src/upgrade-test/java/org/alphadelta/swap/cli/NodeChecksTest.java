@@ -65,7 +65,7 @@ class NodeChecksTest {
   }
 
   private String block(Address proposer) {
-    JsonNode json = Json.tree(BlockJson.of(chains.alphaBlocks.getLast()));
+    JsonNode json = Json.toTree(BlockJson.of(chains.alphaBlocks.getLast()));
     json.withObjectProperty("header").put("proposer", proposer.toString()).put("time_millis", TIME);
     return json.toString();
   }
@@ -81,7 +81,7 @@ class NodeChecksTest {
           () -> node.on(LATEST, head(height.incrementAndGet())), 0, 20, TimeUnit.MILLISECONDS);
       Check check =
           new NodeChecks(client(), InstantSource.fixed(Instant.ofEpochMilli(now)), patience)
-              .clock();
+              .checkClock();
       chain.shutdownNow();
       return check;
     }
@@ -112,7 +112,7 @@ class NodeChecksTest {
     node.on(LATEST, head(7)).otherwise(200, block(OTHER));
     assertThat(
             new NodeChecks(client(), InstantSource.system(), Duration.ofMillis(500))
-                .clock()
+                .checkClock()
                 .answer())
         .isEqualTo(Answer.NOT_YET);
   }
@@ -140,13 +140,13 @@ class NodeChecksTest {
   @Test
   void reportsBothCommitteesAndWhetherTheProposalCanPass() {
     NodeChecks checks = new NodeChecks(client(), InstantSource.system());
-    assertThat(checks.split(PROPOSAL).answer()).isEqualTo(Answer.FAILS);
+    assertThat(checks.checkCommitteeSplit(PROPOSAL).answer()).isEqualTo(Answer.FAILS);
     tally(true);
-    assertThat(checks.split(PROPOSAL).answer()).isEqualTo(Answer.OK);
-    assertThat(checks.split(PROPOSAL).detail())
+    assertThat(checks.checkCommitteeSplit(PROPOSAL).answer()).isEqualTo(Answer.OK);
+    assertThat(checks.checkCommitteeSplit(PROPOSAL).detail())
         .contains("keeps 1 validators (faults tolerated: none)", "has 5 (faults tolerated: 1)");
     tally(false);
-    assertThat(checks.split(PROPOSAL).answer()).isEqualTo(Answer.FAILS);
+    assertThat(checks.checkCommitteeSplit(PROPOSAL).answer()).isEqualTo(Answer.FAILS);
   }
 
   private void tally(boolean open) {

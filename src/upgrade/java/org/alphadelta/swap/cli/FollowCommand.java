@@ -102,9 +102,9 @@ final class FollowCommand extends AdnCommand {
 
   @Override
   protected int run() throws IOException, ConfigException, InterruptedException {
-    HomeLayout existing = home.existing();
-    NodeHttpClient admin = AdminAccess.node(existing.root(), shell());
-    StatusJson status = status(admin);
+    HomeLayout existing = home.requireHome();
+    NodeHttpClient admin = AdminAccess.adminClient(existing.root(), shell());
+    StatusJson status = fetchHolderStatus(admin);
     GenesisPairId current =
         status
             .pair()
@@ -114,26 +114,26 @@ final class FollowCommand extends AdnCommand {
                     new OperatorError(
                         ExitCode.UNREACHABLE,
                         "The node has not opened its chains yet. Try again when 'adn status' shows them."));
-    NodeConfig config = HomeFiles.config(existing, context());
-    List<UpgradeCertificate> missed = missed(config, current);
+    NodeConfig config = HomeFiles.loadConfig(existing, context());
+    List<UpgradeCertificate> missed = findMissedUpgrades(config, current);
     if (missed.isEmpty()) {
-      return nothingToFollow(status, current);
+      return reportNothingToFollow(status, current);
     }
     GenesisPairId last = UpgradeCertificates.successor(missed.getLast().terms());
     if (Progression.isFinal(last.network())) {
       requireSeat(admin.get(STATUS, StatusJson.class));
     }
-    SentryAdvice.forFollowing(config, last.network(), context()::runs).ifPresent(this::say);
-    warn(missed, status);
+    SentryAdvice.forFollowing(config, last.network(), context()::canRun).ifPresent(this::printNote);
+    warnAndConfirm(missed, status);
     for (UpgradeCertificate upgrade : missed) {
       try {
         other.ifPresent(url -> copyParameters(upgrade, NodeHttpClient.at(url), admin));
       } catch (OperatorError notCopied) {
-        say(
+        printNote(
             "note: the node must get the parameter files from its peers: "
                 + notCopied.getMessage());
       }
-      follow(upgrade, admin);
+      followAndAwaitUpgrade(upgrade, admin);
     }
     boolean handedOver = Progression.isFinal(last.network());
     print(
@@ -150,7 +150,7 @@ final class FollowCommand extends AdnCommand {
   }
 
   /** Returns the status of the node that carries out upgrades. In a cluster, that is the holder. */
-  private static StatusJson status(NodeHttpClient admin) {
+  private static StatusJson fetchHolderStatus(NodeHttpClient admin) {
     StatusJson own = admin.get(STATUS, StatusJson.class);
     return own.seat().isPresent() ? admin.get("/v1/admin/holder/status", StatusJson.class) : own;
   }
@@ -169,21 +169,25 @@ final class FollowCommand extends AdnCommand {
   }
 
   /** Returns the proven upgrades from the current chains on, oldest first. */
-  private List<UpgradeCertificate> missed(NodeConfig config, GenesisPairId current)
+  private List<UpgradeCertificate> findMissedUpgrades(NodeConfig config, GenesisPairId current)
       throws IOException, ConfigException {
     List<UpgradeCertificate> offered =
-        new ArrayList<>(new CertificateStore(new ReadOnlyDisk(), config.home()).all());
-    other.map(NodeHttpClient::at).map(RemoteGenesis::upgrades).ifPresent(offered::addAll);
+        new ArrayList<>(new CertificateStore(new ReadOnlyDisk(), config.home()).readAll());
+    other
+        .map(NodeHttpClient::at)
+        .map(RemoteGenesis::fetchUpgradeCertificates)
+        .ifPresent(offered::addAll);
     List<UpgradeCertificate> named = new ArrayList<>();
     for (Path file : files) {
       named.add(CertificateCommand.read(file));
     }
     offered.addAll(named);
-    Trust trust = Trust.of(HomeFiles.pins(config)).withCertificates(offered, Ed25519.verifier());
-    if (trust.dispute().isPresent()) {
-      throw OperatorError.no(trust.dispute().get().message());
+    Trust trust =
+        Trust.of(HomeFiles.readPins(config)).withCertificates(offered, Ed25519.verifier());
+    if (trust.findDispute().isPresent()) {
+      throw OperatorError.no(trust.findDispute().get().message());
     }
-    List<UpgradeCertificate> line = trust.line().certificates();
+    List<UpgradeCertificate> line = trust.succession().certificates();
     for (int i = 0; i < named.size(); i++) {
       if (!line.stream()
           .map(UpgradeCertificate::activation)
@@ -199,7 +203,7 @@ final class FollowCommand extends AdnCommand {
         .toList();
   }
 
-  private int nothingToFollow(StatusJson status, GenesisPairId current) {
+  private int reportNothingToFollow(StatusJson status, GenesisPairId current) {
     boolean hasSplit = status.scheduled().filter(ScheduledJson::activated).isPresent();
     if (hasSplit
         || status
@@ -219,8 +223,8 @@ final class FollowCommand extends AdnCommand {
     return ExitCode.DONE;
   }
 
-  private void warn(List<UpgradeCertificate> missed, StatusJson status) {
-    List<PublicKey> own = new ArrayList<>(home.existing().validatorKeyFiles().publicKeys());
+  private void warnAndConfirm(List<UpgradeCertificate> missed, StatusJson status) {
+    List<PublicKey> own = new ArrayList<>(home.requireHome().validatorKeyFiles().readPublicKeys());
     status.validator().ifPresent(validator -> own.add(validator.key()));
     status.firstKey().ifPresent(own::add);
     Optional<Long> height = status.chain(ChainKind.ALPHA).map(ChainStatusJson::height);
@@ -230,7 +234,7 @@ final class FollowCommand extends AdnCommand {
               key -> status.firstKey().isPresent() && own.contains(key),
               height.filter(any -> upgrade.equals(missed.getFirst())))
           .lines()
-          .forEach(this::say);
+          .forEach(this::printNote);
     }
     confirm.require(
         shell(), "This node will leave the old chains, and can never sign there again.");
@@ -240,7 +244,7 @@ final class FollowCommand extends AdnCommand {
   private static void copyParameters(
       UpgradeCertificate upgrade, NodeHttpClient from, NodeHttpClient admin) {
     GenesisPairId target = UpgradeCertificates.successor(upgrade.terms());
-    RemoteGenesis.earlier(from, target.network(), target.generation())
+    RemoteGenesis.fetchEarlierPair(from, target.network(), target.generation())
         .filter(pair -> pair.id().equals(target))
         .ifPresent(
             pair -> {
@@ -254,20 +258,20 @@ final class FollowCommand extends AdnCommand {
    * Gives the node the choice, and waits by reading its status. A restart or a takeover forgets the
    * choice until it is journaled, so the choice is sent again if the status suggests one.
    */
-  private void follow(UpgradeCertificate upgrade, NodeHttpClient admin)
+  private void followAndAwaitUpgrade(UpgradeCertificate upgrade, NodeHttpClient admin)
       throws InterruptedException {
     GenesisPairId target = UpgradeCertificates.successor(upgrade.terms());
     boolean isHandover = Progression.isFinal(target.network());
-    Path handedOver = home.existing().upgradeInfo();
+    Path handedOver = home.requireHome().upgradeInfo();
     Deadline deadline = new Deadline(timeoutSeconds);
     String advice = "Run the command again, or see docs/runbooks/left-behind.md.";
-    progress().busy("Following the upgrade to " + target);
+    progress().showActivity("Following the upgrade to " + target);
     int signerPolls = 0;
     int polls = 0;
     boolean isAccepted = false;
     Optional<Long> epoch = Optional.empty();
     do {
-      Optional<StatusJson> now = deadline.attempt(() -> Optional.of(status(admin)));
+      Optional<StatusJson> now = deadline.tryRequest(() -> Optional.of(fetchHolderStatus(admin)));
       if (isHandover
           ? Files.exists(handedOver)
           : now.flatMap(StatusJson::pair)
@@ -299,7 +303,7 @@ final class FollowCommand extends AdnCommand {
               .filter(why -> why.startsWith(Obstacle.Kind.SIGNER_AWAITED.label()))
               .isPresent();
       if (awaitsSigner && signerPolls == 0) {
-        say(
+        printNote(
             "Waiting for the signer. Its operator must approve the certificate that 'adn signer approvals' lists.");
       }
       Optional<Long> epochNow = now.flatMap(StatusJson::seat).map(seat -> seat.epoch());
@@ -324,9 +328,9 @@ final class FollowCommand extends AdnCommand {
             && !NodeHttpClient.isRefusal(notNow, "not-ready")) {
           throw notNow;
         }
-        deadline.note(notNow);
+        deadline.recordFailure(notNow);
       }
-    } while (deadline.pause());
-    throw deadline.exceeded("the upgrade to " + target, advice);
+    } while (deadline.awaitNextPoll());
+    throw deadline.timeoutError("the upgrade to " + target, advice);
   }
 }

@@ -33,8 +33,8 @@ record FollowWarning(
         lenientFormat(
             "%s was upgraded to %s at Alpha height %s.",
             source, target, upgrade.activation().height()));
-    if (isIn(upgrade.stayers())) {
-      lines.add("- " + loss(upgrade.stayers().size()));
+    if (hasOwnKeyIn(upgrade.stayers())) {
+      lines.add("- " + describeMemberLoss(upgrade.stayers().size()));
     }
     alphaHeight
         .map(height -> height - upgrade.activation().height())
@@ -44,12 +44,12 @@ record FollowWarning(
                 lines.add(
                     lenientFormat(
                         "- The old Alpha has grown by %s since. No payment that the old chains have made since their split counts on the new ones.",
-                        Quantities.counted(blocks, "block"))));
+                        Quantities.formatCount(blocks, "block"))));
     lines.add(
-        isIn(next)
+        hasOwnKeyIn(next)
             ? lenientFormat(
                 "- This validator will sign on the new chains, whose committee has %s.",
-                Quantities.counted(next.size(), "member"))
+                Quantities.formatCount(next.size(), "member"))
             : "- This node is not in the first committee of the new chains, and will follow them without signing.");
     if (Progression.isFinal(target.network())) {
       lines.add(
@@ -61,22 +61,22 @@ record FollowWarning(
   /**
    * A committee cannot change after a split, so the validator goes on counting as a failed member.
    */
-  static String loss(int members) {
+  static String describeMemberLoss(int members) {
     if (members == 1) {
       return "This validator is the only member of the old chains. They will stop for good.";
     }
     String lose = lenientFormat("The old chains lose 1 of their %s members", members);
-    if (!Quorum.agreement(members - 1, members)) {
+    if (!Quorum.isConsensusQuorum(members - 1, members)) {
       return lose + ", and with it their quorum. They will stop for good.";
     }
     return lenientFormat(
         "%s. They will tolerate %s instead of %s, and fewer if others have left too.",
         lose,
-        Quantities.counted(Quorum.margin(members - 1, members), "fault"),
+        Quantities.formatCount(Quorum.margin(members - 1, members), "fault"),
         Quorum.margin(members, members));
   }
 
-  private boolean isIn(Committee committee) {
+  private boolean hasOwnKeyIn(Committee committee) {
     return committee.keys().stream().anyMatch(isOwn);
   }
 }

@@ -61,13 +61,16 @@ final class NodeChecks {
    * proposer may lie, so a difference counts only if more than a third of the committee show it, or
    * if a proposer shows it twice before any other contradicts it.
    */
-  Check clock() throws InterruptedException {
+  Check checkClock() throws InterruptedException {
     StatusJson status = node.get("/v1/node/status", StatusJson.class);
-    if (isAlone(status)) {
+    if (isSoleValidator(status)) {
       return new Check("clock", Answer.OK, "there is no other validator to compare clocks with");
     }
     Optional<Address> self =
-        status.validator().map(KeyJson::address).or(() -> status.firstKey().flatMap(this::member));
+        status
+            .validator()
+            .map(KeyJson::address)
+            .or(() -> status.firstKey().flatMap(this::fetchMemberAddress));
     MonotonicClock elapsed = MonotonicClock.system();
     long end = elapsed.millis() + patience.toMillis();
     long seen = node.get("/network/alpha/height/latest", HeadJson.class).height();
@@ -78,16 +81,17 @@ final class NodeChecks {
       long height = node.get("/network/alpha/height/latest", HeadJson.class).height();
       if (height > seen) {
         long now = clock.millis();
-        HeaderJson header = header(height);
+        HeaderJson header = fetchAlphaHeader(height);
         if (!self.equals(Optional.of(header.proposer()))) {
-          Check check = compared(now - header.timeMillis(), height);
+          Check check = checkClockOffset(now - header.timeMillis(), height);
           if (check.answer() == Answer.OK) {
             return check;
           }
-          if (header.timeMillis() > now && followsParent(header, height)) {
-            return reportedByNode();
+          if (header.timeMillis() > now && hasEarliestAllowedTime(header, height)) {
+            return fetchNodeClockVerdict();
           }
-          if (!differing.add(header.proposer()) || Quorum.oneHonest(differing.size(), committee)) {
+          if (!differing.add(header.proposer())
+              || Quorum.exceedsOneThird(differing.size(), committee)) {
             return check;
           }
         }
@@ -103,7 +107,7 @@ final class NodeChecks {
   }
 
   /** A standby signs with no key, so its status has only the validator's first one. */
-  private Optional<Address> member(PublicKey firstKey) {
+  private Optional<Address> fetchMemberAddress(PublicKey firstKey) {
     record Members(List<MemberJson> members) {}
     return node.get("/network/alpha/committee/latest", Members.class).members().stream()
         .filter(member -> member.firstKey().equals(firstKey))
@@ -111,7 +115,7 @@ final class NodeChecks {
         .findFirst();
   }
 
-  private HeaderJson header(long height) {
+  private HeaderJson fetchAlphaHeader(long height) {
     return node.get("/network/alpha/block/" + height, BlockJson.class).header();
   }
 
@@ -119,12 +123,12 @@ final class NodeChecks {
    * Returns whether a block has the earliest time that its parent allows. Such a time says nothing
    * about the proposer's clock, which may be far behind it.
    */
-  private boolean followsParent(HeaderJson header, long height) {
-    return height > 1 && header.timeMillis() == header(height - 1).timeMillis() + 1;
+  private boolean hasEarliestAllowedTime(HeaderJson header, long height) {
+    return height > 1 && header.timeMillis() == fetchAlphaHeader(height - 1).timeMillis() + 1;
   }
 
   /** Returns the node's own verdict, which rests on the clocks that its peers announce. */
-  private Check reportedByNode() {
+  private Check fetchNodeClockVerdict() {
     return node.get("/v1/node/status", StatusJson.class).conditions().stream()
         .filter(one -> one.code().equals(CLOCK_WRONG) || one.sentence().contains(CLOCK_WRONG))
         .findFirst()
@@ -138,14 +142,14 @@ final class NodeChecks {
   }
 
   /** Returns whether this validator is the only member of its Alpha committee. */
-  private static boolean isAlone(StatusJson status) {
+  private static boolean isSoleValidator(StatusJson status) {
     return status
         .chain(ChainKind.ALPHA)
         .filter(chain -> !chain.role().equals("observer") && chain.committeeSize() == 1)
         .isPresent();
   }
 
-  private static Check compared(long aheadMillis, long height) {
+  private static Check checkClockOffset(long aheadMillis, long height) {
     long bound = BlockExecutor.MAX_DRIFT_MILLIS;
     return new Check(
         "clock",
@@ -164,16 +168,16 @@ final class NodeChecks {
    * the current votes, and how many faults each could tolerate. The check fails if the proposal can
    * no longer be approved.
    */
-  Check split(Hash proposal) {
+  Check checkCommitteeSplit(Hash proposal) {
     return node.find("/v1/proposals/" + proposal.hex() + "/tally", TallyJson.class)
-        .map(NodeChecks::split)
+        .map(NodeChecks::checkCommitteeSplit)
         .orElseGet(
             () ->
                 new Check(
                     "split", Answer.FAILS, "the node's current chain does not have this proposal"));
   }
 
-  private static Check split(TallyJson tally) {
+  private static Check checkCommitteeSplit(TallyJson tally) {
     boolean open = tally.canStillPass();
     ToleranceJson sides = tally.tolerates();
     return new Check(

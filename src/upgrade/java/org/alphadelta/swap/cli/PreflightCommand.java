@@ -68,31 +68,31 @@ final class PreflightCommand extends AdnCommand {
 
   @Override
   protected int run() throws IOException, ConfigException, InterruptedException {
-    HomeLayout existing = home.existing();
-    NodeConfig config = HomeFiles.config(existing, context());
+    HomeLayout existing = home.requireHome();
+    NodeConfig config = HomeFiles.loadConfig(existing, context());
     NodeEnvironment environment =
         new NodeEnvironment(
                 new FileDisk(),
                 existing,
                 Ed25519.verifier(),
                 Optional.empty(),
-                HomeFiles.pins(config))
+                HomeFiles.readPins(config))
             .with(IpfsKeys.gateways(config.settings(), shell().environment()));
     Journal journal = Journal.ofHome(existing.root(), context());
     Optional<NodeChecks> running =
-        NodeOption.ifRunning(existing, context())
+        NodeOption.findRunningNode(existing, context())
             .map(node -> new NodeChecks(node, InstantSource.system()));
     Preflight preflight =
         new Preflight(
             environment, config.settings().get(UpgradeCommand.FREE_SPACE), running.isPresent());
-    progress().busy("Checking");
-    List<Check> checks = new ArrayList<>(preflight.machineChecks());
+    progress().showActivity("Checking");
+    List<Check> checks = new ArrayList<>(preflight.runMachineChecks());
     checks.add(
         running.isPresent()
-            ? running.get().clock()
+            ? running.get().checkClock()
             : new Check(
                 "clock", Answer.NOT_YET, "the node is stopped; start it to compare clocks"));
-    Optional<Proposal> proposal = proposal(journal);
+    Optional<Proposal> proposal = findProposal(journal);
     if (proposal.isEmpty()) {
       checks.add(
           new Check(
@@ -100,15 +100,17 @@ final class PreflightCommand extends AdnCommand {
               Answer.NOT_YET,
               "this node's journal has no proposal" + id.map(i -> " with id " + i).orElse("")));
     } else {
-      SentryAdvice.forLeaving(config, proposal.get().terms().targetNetwork(), context()::runs)
-          .ifPresent(this::say);
-      checks.addAll(genesis(preflight, environment, proposal.get()));
-      running.ifPresent(node -> checks.add(node.split(proposal.get().id())));
+      SentryAdvice.forLeaving(config, proposal.get().terms().targetNetwork(), context()::canRun)
+          .ifPresent(this::printNote);
+      checks.addAll(runProposalChecks(preflight, environment, proposal.get()));
+      running.ifPresent(node -> checks.add(node.checkCommitteeSplit(proposal.get().id())));
     }
-    return printResult(proposal.map(Proposal::id).or(() -> id.flatMap(HashPrefix::whole)), checks);
+    return printResult(
+        proposal.map(Proposal::id).or(() -> id.flatMap(HashPrefix::asFullHash)), checks);
   }
 
-  private List<Check> genesis(Preflight preflight, NodeEnvironment environment, Proposal proposal)
+  private List<Check> runProposalChecks(
+      Preflight preflight, NodeEnvironment environment, Proposal proposal)
       throws IOException, InterruptedException {
     GenesisPairId source =
         new ChainPointer(environment.disk(), environment.home())
@@ -133,8 +135,8 @@ final class PreflightCommand extends AdnCommand {
     checks.add(
         new Check(
             "proposal", Answer.OK, "activates at height " + proposal.terms().activationHeight()));
-    checks.add(Preflight.build(context()::runs, Launcher.ofProcess(), proposal.terms()));
-    checks.addAll(preflight.genesisChecks(source, proposal.terms()));
+    checks.add(Preflight.checkBuild(context()::canRun, Launcher.ofProcess(), proposal.terms()));
+    checks.addAll(preflight.runGenesisChecks(source, proposal.terms()));
     return checks;
   }
 
@@ -142,18 +144,19 @@ final class PreflightCommand extends AdnCommand {
    * Finds the proposal in this node's journal. Without an id, it returns the newest open proposal,
    * or the newest proposal if none is open.
    */
-  private Optional<Proposal> proposal(Journal journal) {
+  private Optional<Proposal> findProposal(Journal journal) {
     List<Proposal> found = new ArrayList<>();
     Set<Hash> ended = new HashSet<>();
     for (GovernorEvent event :
-        journal.events(Streams.GOVERNOR, GovernorEvent.class, context().codecs())) {
+        journal.readEvents(Streams.GOVERNOR, GovernorEvent.class, context().codecs())) {
       if (event instanceof GovernorEvent.ProposalRecorded recorded) {
         found.addFirst(recorded.proposal());
       } else if (event instanceof GovernorEvent.StatusRecorded status) {
         ended.add(status.proposal());
       }
     }
-    Optional<Hash> wanted = id.flatMap(typed -> typed.among(Json.list(found, Proposal::id)));
+    Optional<Hash> wanted =
+        id.flatMap(typed -> typed.findUniqueMatch(Json.mapList(found, Proposal::id)));
     return found.stream()
         .filter(proposal -> id.isEmpty() || wanted.equals(Optional.of(proposal.id())))
         .min(Comparator.comparing(proposal -> ended.contains(proposal.id())));
@@ -165,7 +168,7 @@ final class PreflightCommand extends AdnCommand {
     boolean waits = checks.stream().anyMatch(c -> c.answer() == Answer.NOT_YET);
     record Row(String name, String answer, String detail) {}
     record Report(Optional<Hash> proposalId, boolean ready, List<Row> checks) {}
-    List<Row> rows = Json.list(checks, c -> new Row(c.name(), c.answer().label(), c.detail()));
+    List<Row> rows = Json.mapList(checks, c -> new Row(c.name(), c.answer().label(), c.detail()));
     Table table = new Table();
     rows.forEach(row -> table.row(row.answer(), row.name(), row.detail()));
     print(table, new Report(proposal, !fails && !waits, rows));

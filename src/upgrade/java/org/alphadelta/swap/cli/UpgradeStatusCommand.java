@@ -51,25 +51,26 @@ final class UpgradeStatusCommand extends AdnCommand {
 
   @Override
   protected int run() throws IOException, ConfigException, InterruptedException {
-    Optional<HomeLayout> home = where.home().map(HomeFiles::existing);
+    Optional<HomeLayout> home = where.home().map(HomeFiles::requireHome);
     Optional<NodeHttpClient> node =
         home.isPresent()
-            ? NodeOption.ifRunning(home.get(), context())
-            : Optional.of(where.publicPort(context()));
+            ? NodeOption.findRunningNode(home.get(), context())
+            : Optional.of(where.publicClient(context()));
     // A machine of a cluster may not be the one that upgrades, so its database knows better.
     boolean readsJournal =
         home.isPresent()
-            && (node.isEmpty() || SharedRecords.shared(home.get(), context()).isPresent());
+            && (node.isEmpty()
+                || SharedRecords.findClusterConfig(home.get(), context()).isPresent());
     Optional<Journal> journal =
         readsJournal ? Optional.of(Journal.ofHome(home.get().root(), context())) : Optional.empty();
     Supplier<UpgradesJson> upgrades =
         () ->
             journal
-                .map(found -> upgrades(found, context().codecs()))
+                .map(found -> readUpgrades(found, context().codecs()))
                 .orElseGet(() -> node.orElseThrow().get("/v1/upgrades", UpgradesJson.class));
     if (!watches) {
       UpgradesJson json = upgrades.get();
-      print(text(json), json);
+      print(formatUpgrades(json), json);
       return ExitCode.DONE;
     }
     if (node.isEmpty()) {
@@ -77,11 +78,11 @@ final class UpgradeStatusCommand extends AdnCommand {
           ExitCode.UNREACHABLE,
           "node unreachable: the node is stopped. Start it, or leave out --watch.");
     }
-    Watch.until(
+    Watch.pollUntil(
         UpgradeStatusCommand::isDone,
         upgrades::get,
-        UpgradeStatusCommand::text,
-        json -> print(text(json), json));
+        UpgradeStatusCommand::formatUpgrades,
+        json -> print(formatUpgrades(json), json));
     return ExitCode.DONE;
   }
 
@@ -92,28 +93,29 @@ final class UpgradeStatusCommand extends AdnCommand {
   }
 
   /** Builds from the journal what a node answers to {@code /v1/upgrades}. */
-  private static UpgradesJson upgrades(Journal journal, EventCodecs codecs) {
+  private static UpgradesJson readUpgrades(Journal journal, EventCodecs codecs) {
     ChainSwapState state = ChainSwapState.EMPTY;
-    for (ChainSwapEvent event : journal.events(ChainSwap.STREAM, ChainSwapEvent.class, codecs)) {
-      state = state.after(event);
+    for (ChainSwapEvent event :
+        journal.readEvents(ChainSwap.STREAM, ChainSwapEvent.class, codecs)) {
+      state = state.withEvent(event);
     }
     return new UpgradesJson(
-        Stream.concat(state.shown().stream(), state.known().stream())
+        Stream.concat(state.upgradeForStatus().stream(), state.knownUpgrades().stream())
             .distinct()
-            .map(UpgradeStatusCommand::json)
+            .map(UpgradeStatusCommand::toJson)
             .toList());
   }
 
-  private static UpgradeJson json(Upgrade upgrade) {
+  private static UpgradeJson toJson(Upgrade upgrade) {
     return new UpgradeJson(
         upgrade.proposal(),
         upgrade.label(),
         Optional.of(PairJson.of(upgrade.target())),
         upgrade.obstacle().map(Obstacle::sentence),
-        UpgradeStatusText.of(upgrade));
+        UpgradeStatusText.describe(upgrade));
   }
 
-  private static List<String> text(UpgradesJson json) {
+  private static List<String> formatUpgrades(UpgradesJson json) {
     Table table = new Table();
     for (UpgradeJson upgrade : json.upgrades()) {
       table

@@ -99,7 +99,7 @@ class ChaosNodeIT {
     HomeLayout home = new HomeLayout(v2.home());
     for (ChainKind kind : ChainKind.values()) {
       SignRecord forgetful =
-          SignRecord.fresh(network.pair().chain(kind), new ValidatorId(v2.key()));
+          SignRecord.initial(network.pair().chain(kind), new ValidatorId(v2.key()));
       FileSignState.overwrite(new FileDisk(), home, forgetful);
       Files.deleteIfExists(home.consensusLog(network.pair(), kind));
     }
@@ -124,8 +124,8 @@ class ChaosNodeIT {
             new ChaosNodeSetup(member.name(), member.home(), SCENARIO, contacts, List.of()),
             event -> fired.add(((Event.RuleFired) event).rule()));
     agents.add(agent);
-    agent.follow(new Event.RunStarted(Mode.REAL, new Roster(nodes)));
-    agent.follow(new Event.GenesisCreated(PairName.SOURCE, network.genesis()));
+    agent.onEvent(new Event.RunStarted(Mode.REAL, new Roster(nodes)));
+    agent.onEvent(new Event.GenesisCreated(PairName.SOURCE, network.genesis()));
     return agent;
   }
 
@@ -134,7 +134,7 @@ class ChaosNodeIT {
         member,
         Launch.start(
             agent.command(Launch.ofBuiltJar()),
-            OperatorCommands.environment(System.getenv()),
+            OperatorCommands.withoutNodeVariables(System.getenv()),
             network.log(member)));
   }
 

@@ -40,7 +40,7 @@ class GuestTest {
   @Test
   void countsHeightsFromTheOneAfterItsFirstVote() {
     for (long height = 500; height <= 504; height++) {
-      guest.sending(prevote(PairName.SOURCE, height));
+      guest.onOutgoing(prevote(PairName.SOURCE, height));
     }
     assertThat(host.wire)
         .extracting(sent -> sent.position().orElseThrow().height())
@@ -49,16 +49,16 @@ class GuestTest {
 
   @Test
   void isHonestOnTheChainsOfAnUpgrade() {
-    guest.sending(prevote(PairName.SOURCE, 500));
-    guest.sending(prevote(PairName.SOURCE, 502));
-    guest.sending(prevote(PairName.TARGET, 1));
+    guest.onOutgoing(prevote(PairName.SOURCE, 500));
+    guest.onOutgoing(prevote(PairName.SOURCE, 502));
+    guest.onOutgoing(prevote(PairName.TARGET, 1));
     assertThat(host.wire.getLast()).isEqualTo(prevote(PairName.TARGET, 1));
   }
 
   @Test
   void keepsGossipedAddressesFromTheNode() {
     PeerMessage addresses = new GenesisMessage.Endpoints(List.of());
-    guest.receiving(new Transmission("v1", "v4", PairName.SOURCE, addresses));
+    guest.onIncoming(new Transmission("v1", "v4", PairName.SOURCE, addresses));
     assertThat(host.delivered).isEmpty();
   }
 

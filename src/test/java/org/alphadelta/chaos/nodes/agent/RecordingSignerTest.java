@@ -47,12 +47,12 @@ class RecordingSignerTest {
     origin.declareNew();
     SignedVote own = new Forger(CHAIN, KEY).vote(VoteType.PREVOTE, 10, 0, Optional.empty()).vote();
     SignRecord record =
-        SignRecord.fresh(CHAIN, new ValidatorId(KEY.publicKey()))
-            .signed(new OwnMessage.OfVote(own));
+        SignRecord.initial(CHAIN, new ValidatorId(KEY.publicKey()))
+            .withSigned(new OwnMessage.OfVote(own));
     FileSignState.overwrite(new FileDisk(), home, record);
     watermarks = new Watermarks(home);
     RecordingSigner signer = new RecordingSigner(KEY, watermarks);
-    signer.reached(CHAIN, 10);
+    signer.onHeightReached(CHAIN, 10);
     forger = new Forger(CHAIN, signer);
   }
 
@@ -66,7 +66,7 @@ class RecordingSignerTest {
 
     assertThat(origin.isKnown()).isTrue();
     assertThat(raised.contradicts(forged)).isFalse();
-    assertThat(raised.judge(forged)).isInstanceOf(SigningVerdict.Refused.class);
+    assertThat(raised.checkSigning(forged)).isInstanceOf(SigningVerdict.Refused.class);
     assertThat(raised.watermark().height()).isEqualTo(height);
     try (var file = new FileDisk().open(home.signState(CHAIN, new ValidatorId(KEY.publicKey())))) {
       assertThat(FileSignState.read(home.signing(), file)).isEqualTo(raised);

@@ -27,7 +27,7 @@ final class AgentLink {
   }
 
   /** Waits for the signals that precede {@link Signal.Start}. The first is the setup. */
-  List<Signal> briefing() throws IOException {
+  List<Signal> awaitBriefing() throws IOException {
     List<Signal> signals = new ArrayList<>();
     while (true) {
       Signal next = link.receive().orElseThrow(() -> new IOException("the run has ended"));
@@ -39,12 +39,12 @@ final class AgentLink {
   }
 
   /** Passes all later signals to a reader, on a thread of their own. */
-  void follow(Consumer<Signal> reader) {
-    Thread.ofPlatform().daemon().name("chaos-signals-in").start(() -> read(reader));
+  void startReader(Consumer<Signal> reader) {
+    Thread.ofPlatform().daemon().name("chaos-signals-in").start(() -> readUntilClosed(reader));
     Runtime.getRuntime().addShutdownHook(new Thread(this::flush, "chaos-flush"));
   }
 
-  private void read(Consumer<Signal> reader) {
+  private void readUntilClosed(Consumer<Signal> reader) {
     for (Optional<Signal> next = link.receive(); next.isPresent(); next = link.receive()) {
       if (next.get() instanceof Signal.Flush) {
         flushed.release();

@@ -57,44 +57,46 @@ public final class ChaosNode {
     this.agent = agent;
     this.setup = setup;
     this.thread = new HostThread(this::fail);
-    this.faults = new InjectedFaults(this::fired, () -> Runtime.getRuntime().halt(KILLED));
+    this.faults = new InjectedFaults(this::recordFired, () -> Runtime.getRuntime().halt(KILLED));
   }
 
   public static void main(String[] arguments)
       throws IOException, ConfigException, KeyFileException {
     Dial.disableNameCache();
     AgentLink agent = new AgentLink(Path.of(System.getProperty(SOCKET, "")));
-    List<Signal> briefing = agent.briefing();
+    List<Signal> briefing = agent.awaitBriefing();
     System.exit(new ChaosNode(agent, (Signal.Setup) briefing.getFirst()).run(briefing, arguments));
   }
 
   private int run(List<Signal> briefing, String[] arguments)
       throws ConfigException, KeyFileException {
     HomeLayout home = new HomeLayout(Path.of(arguments[arguments.length - 1]));
-    PeerInterceptor peers = setup.scenario().isEmpty() ? PeerInterceptor.NONE : byzantine(home);
-    briefing.forEach(this::follow);
-    agent.follow(this::follow);
+    PeerInterceptor peers =
+        setup.scenario().isEmpty() ? PeerInterceptor.NONE : createByzantineInterceptor(home);
+    briefing.forEach(this::onSignal);
+    agent.startReader(this::onSignal);
     NodeWiring real = NodeWiring.standard();
     return Main.start(
         context,
         new NodeWiring(
-            faults.disk(real.disk()),
+            faults.wrapDisk(real.disk()),
             real.verifier(),
-            faults.clock(real.clock()),
+            faults.wrapClock(real.clock()),
             peers,
             real.http()),
         arguments);
   }
 
-  private PeerInterceptor byzantine(HomeLayout home) throws ConfigException, KeyFileException {
+  private PeerInterceptor createByzantineInterceptor(HomeLayout home)
+      throws ConfigException, KeyFileException {
     OwnVoteFilter.install();
-    NodeConfig config = HomeFiles.config(home, context);
+    NodeConfig config = HomeFiles.loadConfig(home, context);
     // A liar whose key is at a signer has kept a copy, because no signer would sign its lies.
     Signer key =
         Files.exists(home.validatorKey())
             ? HomeFiles.readKeys(config).all().getFirst()
-            : KeyFiles.find(home.root(), Roster.keysOf(setup.name()).publicKey())
-                .orElse(HomeFiles.nodeKey(config));
+            : KeyFiles.find(home.root(), Roster.deriveKeys(setup.name()).publicKey())
+                .orElse(HomeFiles.readNodeKey(config));
     Watermarks watermarks = new Watermarks(home);
     Behaviors behaviors =
         Behaviors.consensus()
@@ -102,30 +104,31 @@ public final class ChaosNode {
             .and(Behaviors.load(setup.jars().stream().map(Path::of).toList()));
     if (setup.guest()) {
       RecordingSigner signer = new RecordingSigner(key, watermarks);
-      NodeHost host = host(new NodeHost.Identity(config, signer));
-      Guest guest = new Guest(host, scenario(behaviors), behaviors, signer);
-      host.watch(guest::record);
-      followers.add(guest::follow);
+      NodeHost host = createHost(new NodeHost.Identity(config, signer));
+      Guest guest = new Guest(host, parseScenario(behaviors), behaviors, signer);
+      host.setSendListener(guest::record);
+      followers.add(guest::onEvent);
       return new Interception(host, guest);
     }
     try (HomeLock lock = HomeFiles.lock(home)) {
       watermarks.coverStoredBlocks();
     }
-    NodeHost host = host(new NodeHost.Identity(config, key));
+    NodeHost host = createHost(new NodeHost.Identity(config, key));
     ScheduledAdversary adversary =
-        new ScheduledAdversary(host, scenario(behaviors), behaviors, ScheduledAdversary.NOBODY);
-    followers.add(adversary::follow);
+        new ScheduledAdversary(
+            host, parseScenario(behaviors), behaviors, ScheduledAdversary.NOBODY);
+    followers.add(adversary::onEvent);
     adversary.start();
     return new Interception(host, adversary);
   }
 
-  private NodeHost host(NodeHost.Identity identity) {
+  private NodeHost createHost(NodeHost.Identity identity) {
     NodeHost host = new NodeHost(setup, identity, thread, agent::record);
-    followers.add(host::follow);
+    followers.add(host::onEvent);
     return host;
   }
 
-  private Scenario scenario(Behaviors behaviors) {
+  private Scenario parseScenario(Behaviors behaviors) {
     Catalog catalog =
         new Catalog(
             Stream.of(
@@ -137,19 +140,19 @@ public final class ChaosNode {
     return ScenarioReader.read("scenario", setup.scenario(), catalog);
   }
 
-  private void follow(Signal signal) {
-    faults.follow(signal);
+  private void onSignal(Signal signal) {
+    faults.onSignal(signal);
     if (signal instanceof Signal.Happened(String line) && !followers.isEmpty()) {
-      thread.after(
+      thread.schedule(
           0,
           () -> {
-            Event event = HistoryJson.read(line);
+            Event event = HistoryJson.decode(line);
             followers.forEach(follower -> follower.accept(event));
           });
     }
   }
 
-  private void fired(String rule, String action) {
+  private void recordFired(String rule, String action) {
     agent.record(new Event.RuleFired(rule, setup.name(), action, Optional.empty()));
     agent.flush();
   }

@@ -31,11 +31,11 @@ final class Connections {
     this.pairs = pairs;
   }
 
-  void opened(PeerConnection connection) {
+  void onOpened(PeerConnection connection) {
     open.addFirst(connection);
   }
 
-  void closed(PeerConnection connection) {
+  void onClosed(PeerConnection connection) {
     open.remove(connection);
   }
 
@@ -92,7 +92,7 @@ final class Connections {
   private Optional<PeerConnection> find(String peer, PairName pair, PeerMessage message) {
     return Stream.concat(inHand.stream(), open.stream())
         .filter(c -> names.apply(c).equals(peer) && pairs.apply(c) == pair)
-        .filter(c -> c.pair().isPresent() || c.scope().phase().takes(message.frameKind()))
+        .filter(c -> c.pair().isPresent() || c.scope().phase().accepts(message.frameKind()))
         .findFirst();
   }
 }

@@ -47,47 +47,49 @@ final class Guest implements Interceptor, RuleSchedule.Listener {
     this.signer = signer;
   }
 
-  void follow(Event event) {
+  void onEvent(Event event) {
     ended |= event instanceof Event.RunEnded;
-    adversary.ifPresent(running -> running.follow(event));
+    adversary.ifPresent(running -> running.onEvent(event));
   }
 
   @Override
-  public void sending(Transmission outgoing) {
+  public void onOutgoing(Transmission outgoing) {
     if (outgoing.pair() == PairName.TARGET) {
       host.transmit(outgoing);
       return;
     }
     if (outgoing.message() instanceof PeerMessage.ChainStatus status) {
-      stored(status.chain(), status.height());
+      onBlockStored(status.chain(), status.height());
     }
     if (adversary.isEmpty() && !ended && outgoing.chain().equals(Optional.of(ChainName.ALPHA))) {
-      outgoing.position().ifPresent(position -> join(position.height()));
+      outgoing.position().ifPresent(position -> startAdversary(position.height()));
     }
-    adversary.ifPresentOrElse(running -> running.sending(outgoing), () -> host.transmit(outgoing));
-    noteCalm();
+    adversary.ifPresentOrElse(
+        running -> running.onOutgoing(outgoing), () -> host.transmit(outgoing));
+    recordCalmOnce();
   }
 
   @Override
-  public void receiving(Transmission incoming) {
+  public void onIncoming(Transmission incoming) {
     if (incoming.message() instanceof GenesisMessage.Endpoints) {
       return;
     }
     record(incoming);
     adversary
         .filter(running -> incoming.pair() == PairName.SOURCE)
-        .ifPresentOrElse(running -> running.receiving(incoming), () -> host.deliver(incoming));
+        .ifPresentOrElse(running -> running.onIncoming(incoming), () -> host.deliver(incoming));
   }
 
-  private void stored(ChainKind kind, long height) {
+  private void onBlockStored(ChainKind kind, long height) {
     heights.merge(ChainName.of(PairName.SOURCE, kind), height, Math::max);
-    signer.reached(host.genesis(PairName.SOURCE).orElseThrow().id().chain(kind), height + 1);
+    signer.onHeightReached(
+        host.genesis(PairName.SOURCE).orElseThrow().id().chain(kind), height + 1);
   }
 
   /** Peers answer only a node that has caught up, and a node signs only after their answers. */
-  private void join(long alphaHeight) {
-    stored(ChainKind.ALPHA, alphaHeight - 1);
-    stored(ChainKind.DELTA, 0);
+  private void startAdversary(long alphaHeight) {
+    onBlockStored(ChainKind.ALPHA, alphaHeight - 1);
+    onBlockStored(ChainKind.DELTA, 0);
     Map<ChainName, Long> before = new EnumMap<>(heights);
     before.put(ChainName.ALPHA, alphaHeight);
     before.forEach(
@@ -101,15 +103,16 @@ final class Guest implements Interceptor, RuleSchedule.Listener {
     started.start();
     scenario
         .calm()
-        .ifPresent(latest -> host.scheduler().after(latest.atLatest().toMillis(), this::calm));
+        .ifPresent(
+            latest -> host.scheduler().schedule(latest.atLatest().toMillis(), this::beginCalm));
   }
 
-  private void calm() {
-    follow(new Event.CalmStarted());
-    noteCalm();
+  private void beginCalm() {
+    onEvent(new Event.CalmStarted());
+    recordCalmOnce();
   }
 
-  private void noteCalm() {
+  private void recordCalmOnce() {
     if (!calm && adversary.filter(ScheduledAdversary::isCalm).isPresent()) {
       calm = true;
       host.record(new Event.CalmStarted());
@@ -128,12 +131,12 @@ final class Guest implements Interceptor, RuleSchedule.Listener {
   }
 
   @Override
-  public void started(Rule rule) {
+  public void onRuleStarted(Rule rule) {
     host.record(new Event.RuleStarted(rule.id()));
   }
 
   @Override
-  public void ended(Rule rule) {
+  public void onRuleEnded(Rule rule) {
     host.record(new Event.RuleEnded(rule.id()));
   }
 }

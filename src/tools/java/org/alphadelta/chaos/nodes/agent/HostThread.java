@@ -27,7 +27,7 @@ final class HostThread implements Scheduler {
   }
 
   @Override
-  public void after(long millis, Runnable action) {
+  public void schedule(long millis, Runnable action) {
     Executor due =
         millis <= 0
             ? thread

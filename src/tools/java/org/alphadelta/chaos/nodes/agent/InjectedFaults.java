@@ -40,7 +40,7 @@ final class InjectedFaults {
     this.halt = halt;
   }
 
-  void follow(Signal signal) {
+  void onSignal(Signal signal) {
     if (signal instanceof Signal.Inject inject) {
       on.put(inject.rule(), inject);
     } else if (signal instanceof Signal.Lift(String rule)) {
@@ -49,7 +49,7 @@ final class InjectedFaults {
     }
   }
 
-  InstantSource clock(InstantSource real) {
+  InstantSource wrapClock(InstantSource real) {
     return () -> real.instant().plusMillis(jumpMillis());
   }
 
@@ -64,7 +64,7 @@ final class InjectedFaults {
     return millis;
   }
 
-  Disk disk(Disk real) {
+  Disk wrapDisk(Disk real) {
     return new FaultedDisk(real);
   }
 
@@ -72,7 +72,7 @@ final class InjectedFaults {
     return on.values().stream().filter(rule -> rule.fault() == fault).toList();
   }
 
-  private void fail(HostFault fault, String operation, Path path, String reason) {
+  private void throwIfActive(HostFault fault, String operation, Path path, String reason) {
     List<Signal.Inject> rules = rulesOf(fault);
     if (!rules.isEmpty()) {
       rules.forEach(
@@ -82,19 +82,19 @@ final class InjectedFaults {
   }
 
   private void beforeGrowth(String operation, Path path) {
-    fail(HostFault.FULL_DISK, operation, path, "No space left on device");
-    fail(HostFault.IO_ERROR, operation, path, IO_ERROR);
+    throwIfActive(HostFault.FULL_DISK, operation, path, "No space left on device");
+    throwIfActive(HostFault.IO_ERROR, operation, path, IO_ERROR);
   }
 
   private void beforeSync(Path path) {
     for (Signal.Inject slow : rulesOf(HostFault.SLOW_FSYNC)) {
       fired.accept(slow.rule(), "delays the sync of " + path.getFileName());
       // The node's watchdog must see the delay as a part of the call, as with a real disk.
-      try (Underway call = Underway.disk(path)) {
+      try (Underway call = Underway.beginDiskCall(path)) {
         Uninterruptibles.sleepUninterruptibly(Duration.ofMillis(slow.byMillis()));
       }
     }
-    fail(HostFault.FAILED_FSYNC, "sync", path, IO_ERROR);
+    throwIfActive(HostFault.FAILED_FSYNC, "sync", path, IO_ERROR);
   }
 
   private final class FaultedDisk implements Disk {
@@ -163,7 +163,7 @@ final class InjectedFaults {
 
     @Override
     public Bytes read(long position, int length) {
-      fail(HostFault.IO_ERROR, "read", path, IO_ERROR);
+      throwIfActive(HostFault.IO_ERROR, "read", path, IO_ERROR);
       return real.read(position, length);
     }
 

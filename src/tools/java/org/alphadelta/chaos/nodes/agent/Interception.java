@@ -11,35 +11,35 @@ import org.alphadelta.wire.PeerMessage;
 /** Takes every message of a node, and gives it to the behaviours on the host's thread. */
 record Interception(NodeHost host, Interceptor behaviours) implements PeerInterceptor {
   @Override
-  public void opened(PeerConnection connection) {
-    PeerInterceptor.needWholeBlocks(connection);
+  public void onPeerConnected(PeerConnection connection) {
+    PeerInterceptor.disableCompactBlocks(connection);
     host.execute(
         () -> {
           host.learnPair(connection);
-          host.connections().opened(connection);
+          host.connections().onOpened(connection);
         });
   }
 
   @Override
-  public void closed(PeerConnection connection, Departure why) {
-    host.execute(() -> host.connections().closed(connection));
+  public void onPeerDisconnected(PeerConnection connection, Departure why) {
+    host.execute(() -> host.connections().onClosed(connection));
   }
 
   @Override
-  public boolean takesOutgoing(PeerConnection to, PeerMessage message, Runnable written) {
+  public boolean interceptOutgoing(PeerConnection to, PeerMessage message, Runnable written) {
     host.execute(
         () -> {
           Transmission outgoing =
               new Transmission(host.name(), host.nameOf(to), host.pairOf(to), message);
-          host.connections().handle(to, written, () -> behaviours.sending(outgoing));
+          host.connections().handle(to, written, () -> behaviours.onOutgoing(outgoing));
         });
     return true;
   }
 
   @Override
-  public boolean takesIncoming(PeerConnection.Received received) {
+  public boolean interceptIncoming(PeerConnection.Received received) {
     if (received.message() instanceof CompactMessage.CompactBody) {
-      received.done(); // the node then fetches the whole block, and the behaviours see it
+      received.acknowledge(); // the node then fetches the whole block, and the behaviours see it
       return true;
     }
     PeerConnection from = received.connection();
@@ -48,8 +48,8 @@ record Interception(NodeHost host, Interceptor behaviours) implements PeerInterc
           Transmission incoming =
               new Transmission(
                   host.nameOf(from), host.name(), host.pairOf(from), received.message());
-          host.connections().handle(from, () -> {}, () -> behaviours.receiving(incoming));
-          received.done();
+          host.connections().handle(from, () -> {}, () -> behaviours.onIncoming(incoming));
+          received.acknowledge();
         });
     return true;
   }

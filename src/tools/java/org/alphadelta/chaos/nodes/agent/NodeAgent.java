@@ -82,7 +82,7 @@ public final class NodeAgent implements AutoCloseable {
         new Signal.Setup(
             setup.name(),
             guest,
-            setup.scenario().rulesOf(actor).isEmpty() ? "" : text(setup.scenario()),
+            setup.scenario().rulesOf(actor).isEmpty() ? "" : formatScenario(setup.scenario()),
             setup.contacts(),
             setup.jars().stream().map(jar -> jar.toAbsolutePath().toString()).toList()));
   }
@@ -91,7 +91,7 @@ public final class NodeAgent implements AutoCloseable {
    * Leaves out the expectations and the user's operations, which may name classes that the node
    * does not know.
    */
-  private static String text(Scenario all) {
+  private static String formatScenario(Scenario all) {
     return ScenarioWriter.write(
         ScenarioDraft.of(
             all,
@@ -140,7 +140,7 @@ public final class NodeAgent implements AutoCloseable {
 
   /** Returns the command line that starts the node, also for a restart. */
   public List<String> command(Launch launch) {
-    return launch.node(
+    return launch.nodeCommand(
         setup.home(), ChaosNode.class, List.of("-D" + ChaosNode.SOCKET + "=" + socket()));
   }
 
@@ -152,47 +152,47 @@ public final class NodeAgent implements AutoCloseable {
    * @throws OperatorError once, if a behaviour has thrown an exception. The process has then
    *     stopped, and the run cannot go on.
    */
-  public void follow(Event event) {
+  public void onEvent(Event event) {
     String failed = failure.getAndSet(null);
     if (failed != null) {
       throw OperatorError.usage(failed);
     }
     if (event instanceof Event.RuleStarted(String id)) {
-      followRule(id, event);
+      forwardRuleEvent(id, event);
     } else if (event instanceof Event.RuleEnded(String id)) {
-      followRule(id, event);
+      forwardRuleEvent(id, event);
     } else if (event instanceof Event.GenesisCreated created) {
-      tell("genesis " + created.pair(), Signal.Happened.of(event));
-      brief();
+      rememberAndSend("genesis " + created.pair(), Signal.Happened.of(event));
+      sendBriefingIfReady();
     } else if (event instanceof Event.KeyAdded added) {
-      tell("key " + added.key(), Signal.Happened.of(event));
+      rememberAndSend("key " + added.key(), Signal.Happened.of(event));
     } else if (event instanceof Event.BlockStored stored && setup.scenario().isLife()) {
-      followBlock(stored);
+      forwardCommitteeBlock(stored);
     } else if (event instanceof Event.RunStarted
         || event instanceof Event.OperationStarted
         || event instanceof Event.CalmStarted
         || event instanceof Event.RunEnded) {
-      tell(event.getClass().getName(), Signal.Happened.of(event));
+      rememberAndSend(event.getClass().getName(), Signal.Happened.of(event));
     }
   }
 
   /** Tells once of each block that proposes or makes a change of the committee. */
-  private synchronized void followBlock(Event.BlockStored stored) {
+  private synchronized void forwardCommitteeBlock(Event.BlockStored stored) {
     Block block = stored.block().block();
     String subject = stored.chain() + " " + block.height();
     if ((block.header().endsEpoch()
             || !NodeHost.changesIn(block).isEmpty()
             || !NodeHost.yesVotersIn(block).isEmpty())
         && !briefing.containsKey(subject)) {
-      tell(subject, Signal.Happened.of(stored));
+      rememberAndSend(subject, Signal.Happened.of(stored));
     }
   }
 
   /** The node times a repeating rule itself, since it sees the signatures that trigger it. */
-  private void followRule(String id, Event event) {
+  private void forwardRuleEvent(String id, Event event) {
     if (setup.scenario().rulesOf(actor).stream()
         .anyMatch(rule -> rule.id().equals(id) && rule.at().filter(Trigger::repeats).isEmpty())) {
-      tell("rule " + id, Signal.Happened.of(event));
+      rememberAndSend("rule " + id, Signal.Happened.of(event));
     }
   }
 
@@ -202,7 +202,7 @@ public final class NodeAgent implements AutoCloseable {
         rule.arguments()
             .duration("by")
             .orElse(fault == HostFault.CLOCK_JUMP ? CLOCK_JUMP : SLOW_FSYNC);
-    tell(subject(fault, rule.id()), new Signal.Inject(rule.id(), fault, by.toMillis()));
+    rememberAndSend(subject(fault, rule.id()), new Signal.Inject(rule.id(), fault, by.toMillis()));
   }
 
   public synchronized void lift(HostFault fault, Rule rule) {
@@ -214,7 +214,7 @@ public final class NodeAgent implements AutoCloseable {
     return fault + " " + rule;
   }
 
-  private synchronized void tell(String subject, Signal signal) {
+  private synchronized void rememberAndSend(String subject, Signal signal) {
     briefing.put(subject, signal);
     send(signal);
   }
@@ -224,7 +224,7 @@ public final class NodeAgent implements AutoCloseable {
   }
 
   /** Tells a new process everything so far, once that includes a genesis. */
-  private synchronized void brief() {
+  private synchronized void sendBriefingIfReady() {
     if (link.isPresent()
         && !briefed
         && briefing.keySet().stream().anyMatch(subject -> subject.startsWith("genesis "))) {
@@ -237,7 +237,7 @@ public final class NodeAgent implements AutoCloseable {
   private void serve() {
     while (server.isOpen()) {
       try (SignalLink process = new SignalLink(server.accept())) {
-        use(Optional.of(process));
+        setLink(Optional.of(process));
         for (var next = process.receive(); next.isPresent(); next = process.receive()) {
           receive(next.get());
         }
@@ -247,20 +247,20 @@ public final class NodeAgent implements AutoCloseable {
         failure.compareAndSet(
             null, "Cannot record an event of " + setup.name() + ": " + e.getMessage());
       } finally {
-        use(Optional.empty());
+        setLink(Optional.empty());
       }
     }
   }
 
-  private synchronized void use(Optional<SignalLink> process) {
+  private synchronized void setLink(Optional<SignalLink> process) {
     link = process;
     briefed = false;
-    brief();
+    sendBriefingIfReady();
   }
 
   private void receive(Signal signal) {
     if (signal instanceof Signal.Happened(String line)) {
-      Event event = HistoryJson.read(line);
+      Event event = HistoryJson.decode(line);
       if (event instanceof Event.RuleFired fired) {
         forgetTornWrite(fired.rule());
       }

@@ -67,8 +67,8 @@ final class NodeHost implements ProcessHost {
     this.history = history;
   }
 
-  void follow(Event event) {
-    roster = roster.after(event);
+  void onEvent(Event event) {
+    roster = roster.afterEvent(event);
     if (event instanceof Event.GenesisCreated(PairName name, GenesisPair genesis)) {
       pairs.put(name, genesis);
     } else if (event instanceof Event.KeyAdded(String node, PublicKey key) && node.equals(name())) {
@@ -76,12 +76,12 @@ final class NodeHost implements ProcessHost {
     } else if (event instanceof Event.BlockStored stored) {
       proposed.addAll(changesIn(stored.block().block()));
       yes.putAll(yesVotersIn(stored.block().block()));
-      follow(stored.chain(), stored.block().block().header());
+      updateCommittee(stored.chain(), stored.block().block().header());
     }
   }
 
   /** Finds the committee that a header names, among the results of all proposals. */
-  private void follow(ChainName chain, Header header) {
+  private void updateCommittee(ChainName chain, Header header) {
     CommitteeHistory known = committees(chain).orElseThrow();
     Committee now = known.current();
     Stream.concat(
@@ -89,14 +89,16 @@ final class NodeHost implements ProcessHost {
             proposed.stream()
                 .filter(change -> change.member().stream().allMatch(now::contains))
                 .filter(
-                    change -> change.incoming().stream().noneMatch(one -> now.contains(one.key())))
-                .flatMap(change -> applied(change, now).stream()))
+                    change ->
+                        change.incomingApplication().stream()
+                            .noneMatch(one -> now.contains(one.key())))
+                .flatMap(change -> tryApply(change, now).stream()))
         .filter(next -> header.endsEpoch() && next.hash().equals(header.nextCommittee()))
         .findFirst()
         .ifPresent(
             next -> {
-              committees.put(chain, known.after(header.height(), next));
-              keys.follow(next);
+              committees.put(chain, known.withChange(header.height(), next));
+              keys.updateCurrentKey(next);
             });
   }
 
@@ -104,7 +106,7 @@ final class NodeHost implements ProcessHost {
    * Returns empty if a change no longer fits, such as the addition of a member that has since
    * rotated its key.
    */
-  private static Optional<Committee> applied(ValidatorChange change, Committee committee) {
+  private static Optional<Committee> tryApply(ValidatorChange change, Committee committee) {
     try {
       return Optional.of(change.applyTo(committee));
     } catch (IllegalArgumentException outdated) {
@@ -126,13 +128,13 @@ final class NodeHost implements ProcessHost {
   void learnPair(PeerConnection connection) {
     if (pairOf(connection) == PairName.TARGET && !pairs.containsKey(PairName.TARGET)) {
       new ChainDirectory(new FileDisk(), new HomeLayout(home()), connection.pair().orElseThrow())
-          .genesis()
+          .readGenesis()
           .ifPresent(genesis -> pairs.put(PairName.TARGET, genesis));
     }
   }
 
   /** Sets the receiver of every message that is put on the wire. */
-  void watch(Consumer<Transmission> sent) {
+  void setSendListener(Consumer<Transmission> sent) {
     watcher = sent;
   }
 
@@ -145,7 +147,7 @@ final class NodeHost implements ProcessHost {
         .filter(contact -> contact.nodeKey().equals(connection.nodeKey()))
         .map(Contact::name)
         .findFirst()
-        .or(() -> connection.member().map(roster::nameOf))
+        .or(() -> connection.firstMemberKey().map(roster::nameOf))
         .orElseGet(connection.nodeKey()::brief);
   }
 
@@ -188,7 +190,8 @@ final class NodeHost implements ProcessHost {
     return genesis(chain.pair())
         .flatMap(
             pair ->
-                StoredBlocks.tree(new HomeLayout(home()).blocks(pair.id(), chain.kind()), height));
+                StoredBlocks.readBlockTree(
+                    new HomeLayout(home()).blocks(pair.id(), chain.kind()), height));
   }
 
   @Override
@@ -249,7 +252,7 @@ final class NodeHost implements ProcessHost {
 
   @Override
   public void execute(Runnable action) {
-    scheduler.after(0, action);
+    scheduler.schedule(0, action);
   }
 
   /** Returns the Yes voters in a block, by their proposal. */

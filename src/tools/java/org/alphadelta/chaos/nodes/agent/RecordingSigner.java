@@ -50,7 +50,7 @@ final class RecordingSigner implements Signer {
   }
 
   /** Reports the height that one of the home's chains is deciding. */
-  synchronized void reached(ChainId chain, long height) {
+  synchronized void onHeightReached(ChainId chain, long height) {
     heights.merge(chain, height, Math::max);
   }
 
@@ -62,13 +62,13 @@ final class RecordingSigner implements Signer {
   @Override
   public Signature sign(Bytes message) {
     Optional<Signable> parts = SIGNABLE.decode(message).toOptional();
-    Optional<Position> position = parts.flatMap(known -> position(known.content()));
-    return position.isEmpty() || note(parts.orElseThrow().chain(), position.get())
+    Optional<Position> position = parts.flatMap(known -> decodePosition(known.content()));
+    return position.isEmpty() || tryRecordPosition(parts.orElseThrow().chain(), position.get())
         ? key.sign(message)
         : INVALID;
   }
 
-  private static Optional<Position> position(Bytes content) {
+  private static Optional<Position> decodePosition(Bytes content) {
     return Vote.CODEC
         .decode(content)
         .toOptional()
@@ -83,7 +83,7 @@ final class RecordingSigner implements Signer {
   }
 
   /** Returns whether the position may be signed. */
-  private synchronized boolean note(ChainId chain, Position position) {
+  private synchronized boolean tryRecordPosition(ChainId chain, Position position) {
     Long height = heights.get(chain);
     if (height == null) {
       return true; // No signing state of this home is about that chain.
@@ -97,7 +97,7 @@ final class RecordingSigner implements Signer {
           position.round() < FAR_ROUND
               ? position
               : new Position(position.height(), Integer.MAX_VALUE, SigningStep.PRECOMMIT));
-      watermarks.hold(key.publicKey(), newest);
+      watermarks.recordForgedPositions(key.publicKey(), newest);
     }
     return true;
   }

@@ -23,10 +23,10 @@ final class ScheduledAdversary implements Interceptor {
   static final RuleSchedule.Listener NOBODY =
       new RuleSchedule.Listener() {
         @Override
-        public void started(Rule rule) {}
+        public void onRuleStarted(Rule rule) {}
 
         @Override
-        public void ended(Rule rule) {}
+        public void onRuleEnded(Rule rule) {}
       };
 
   private final Scenario scenario;
@@ -61,58 +61,59 @@ final class ScheduledAdversary implements Interceptor {
     return schedule.isCalm();
   }
 
-  void follow(Event event) {
+  void onEvent(Event event) {
     if (event instanceof Event.RuleStarted(String id)) {
-      rule(id).ifPresent(schedule::start);
-      schedule.reached(ChainName.ALPHA, 1);
+      findRule(id).ifPresent(schedule::start);
+      schedule.onHeightReached(ChainName.ALPHA, 1);
     } else if (event instanceof Event.RuleEnded(String id)) {
-      rule(id).ifPresent(schedule::finish);
+      findRule(id).ifPresent(schedule::endForGood);
     } else if (event instanceof Event.OperationStarted(int number)) {
-      schedule.operating(number);
+      schedule.onOperationStarted(number);
     } else if (event instanceof Event.CalmStarted) {
-      schedule.calm();
+      schedule.beginCalm();
     } else if (event instanceof Event.RunEnded) {
       adversary.stop();
     }
   }
 
-  private Optional<Rule> rule(String id) {
+  private Optional<Rule> findRule(String id) {
     return rules.stream().filter(rule -> rule.id().equals(id)).findFirst();
   }
 
   @Override
-  public void sending(Transmission outgoing) {
+  public void onOutgoing(Transmission outgoing) {
     if (outgoing.message() instanceof PeerMessage.ChainStatus status && status.height() > 0) {
-      reached(outgoing.chain().orElseThrow(), status.height() + 1);
+      onHeightReached(outgoing.chain().orElseThrow(), status.height() + 1);
     }
     outgoing
         .position()
         .ifPresent(
             position -> {
-              reached(outgoing.chain().orElseThrow(), position.height());
-              schedule.signed(actor, outgoing.chain().orElseThrow(), position);
+              onHeightReached(outgoing.chain().orElseThrow(), position.height());
+              schedule.onSigned(actor, outgoing.chain().orElseThrow(), position);
             });
-    adversary.sending(outgoing);
+    adversary.onOutgoing(outgoing);
   }
 
-  private void reached(ChainName chain, long height) {
+  private void onHeightReached(ChainName chain, long height) {
     if (chain == ChainName.ALPHA && height == 1) {
       return; // Other nodes may still be starting. The run says when the first rules begin.
     }
     if (chain == ChainName.ALPHA
         && scenario.calm().filter(calm -> height >= calm.height()).isPresent()) {
-      schedule.calm();
+      schedule.beginCalm();
     }
-    schedule.reached(chain, height);
+    schedule.onHeightReached(chain, height);
   }
 
   @Override
-  public void receiving(Transmission incoming) {
+  public void onIncoming(Transmission incoming) {
     incoming
         .position()
         .filter(position -> !incoming.from().equals(actor))
         .ifPresent(
-            position -> schedule.signed(incoming.from(), incoming.chain().orElseThrow(), position));
-    adversary.receiving(incoming);
+            position ->
+                schedule.onSigned(incoming.from(), incoming.chain().orElseThrow(), position));
+    adversary.onIncoming(incoming);
   }
 }

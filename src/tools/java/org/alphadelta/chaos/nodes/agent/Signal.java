@@ -28,7 +28,7 @@ sealed interface Signal {
   /** An event of the run for the node, or of the node for the run, as a line of a history. */
   record Happened(String event) implements Signal {
     static Happened of(Event event) {
-      return new Happened(HistoryJson.write(event));
+      return new Happened(HistoryJson.encode(event));
     }
   }
 

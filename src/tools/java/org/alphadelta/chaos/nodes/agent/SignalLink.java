@@ -63,7 +63,7 @@ final class SignalLink implements AutoCloseable {
       OutputStream out = new BufferedOutputStream(Channels.newOutputStream(channel));
       while (true) {
         Signal next = waiting.take();
-        out.write((next.getClass().getSimpleName() + Json.tree(next) + "\n").getBytes(UTF_8));
+        out.write((next.getClass().getSimpleName() + Json.toTree(next) + "\n").getBytes(UTF_8));
         if (waiting.isEmpty()) {
           out.flush();
         }

@@ -35,8 +35,8 @@ public record Watermarks(HomeLayout home) {
 
   /** Covers the key's vote in the newest block of each chain, which a start checks. */
   void coverStoredBlocks() {
-    for (GenesisPair pair : ChainDirectory.all(new FileDisk(), home)) {
-      for (SignRecord record : records()) {
+    for (GenesisPair pair : ChainDirectory.readAllPairs(new FileDisk(), home)) {
+      for (SignRecord record : readSigningStates()) {
         if (record.chain().equals(pair.id().chain(record.chain().kind()))) {
           coverNewest(record, home.blocks(pair.id(), record.chain().kind()));
         }
@@ -45,11 +45,11 @@ public record Watermarks(HomeLayout home) {
   }
 
   private void coverNewest(SignRecord record, Path blocks) {
-    long newest = StoredBlocks.height(blocks);
-    List<PublicKey> keys = new ValidatorKeyFiles(home.validatorKey()).publicKeys();
+    long newest = StoredBlocks.readHeight(blocks);
+    List<PublicKey> keys = new ValidatorKeyFiles(home.validatorKey()).readPublicKeys();
     for (CommittedBlock block : StoredBlocks.read(blocks, Set.of(newest)).blocks().values()) {
       if (new OwnSignatures(keys::contains)
-          .in(block.certificate().orElseThrow()).stream()
+          .findIn(block.certificate().orElseThrow()).stream()
               .anyMatch(vote -> record.contradicts(new OwnMessage.OfVote(vote)))) {
         FileSignState.overwrite(new FileDisk(), home, record.covering(newest));
       }
@@ -60,14 +60,14 @@ public record Watermarks(HomeLayout home) {
    * Notes durably how far behaviours have signed. Until {@link #release}, {@code adn start} refuses
    * the home.
    */
-  void hold(PublicKey key, Map<ChainId, Position> newest) {
+  void recordForgedPositions(PublicKey key, Map<ChainId, Position> newest) {
     List<String> lines = new ArrayList<>();
     newest.forEach(
         (chain, position) ->
             lines.add(
                 FORGED
-                    + SignRecord.fresh(chain, new ValidatorId(key))
-                        .raisedTo(position)
+                    + SignRecord.initial(chain, new ValidatorId(key))
+                        .withRaisedWatermark(position)
                         .canonical()
                         .hex()));
     marker().set(lines);
@@ -78,33 +78,37 @@ public record Watermarks(HomeLayout home) {
    * Returns the signing states that the home would need in order to cover what behaviours have
    * signed. It is empty once the node itself has signed later messages. The node may be running.
    */
-  public List<SignRecord> missing() {
+  public List<SignRecord> missingSigningStates() {
     List<SignRecord> missing = new ArrayList<>();
-    for (SignRecord forged : held()) {
-      records().stream()
+    for (SignRecord forged : readForgedPositions()) {
+      readSigningStates().stream()
           .filter(
               own ->
                   own.chain().equals(forged.chain()) && own.validator().equals(forged.validator()))
           .filter(own -> own.watermark().compareTo(forged.watermark()) <= 0)
-          .forEach(own -> missing.add(raised(own, forged.watermark())));
+          .forEach(own -> missing.add(raiseTo(own, forged.watermark())));
     }
     return missing;
   }
 
   /** Forgets the node's own message at an equal position, which a forged one would contradict. */
-  private static SignRecord raised(SignRecord own, Position forged) {
+  private static SignRecord raiseTo(SignRecord own, Position forged) {
     return own.watermark().equals(forged)
         ? new SignRecord(
             own.chain(), own.validator(), forged, Optional.empty(), own.ordinal(), own.lastHeight())
-        : own.raisedTo(forged);
+        : own.withRaisedWatermark(forged);
   }
 
-  /** Stores the {@link #missing} signing states, returns them, and lets the home start again. */
+  /**
+   * Stores the {@link #missingSigningStates} signing states, returns them, and lets the home start
+   * again.
+   */
   public List<SignRecord> release() {
-    List<SignRecord> raised = missing();
+    List<SignRecord> raised = missingSigningStates();
     raised.forEach(record -> FileSignState.overwrite(new FileDisk(), home, record));
     if (isHeld()) {
-      new SigningOrigin(new FileDisk(), home, held().getFirst().validator()).resume();
+      new SigningOrigin(new FileDisk(), home, readForgedPositions().getFirst().validator())
+          .resume();
       marker().clear();
     }
     return raised;
@@ -112,11 +116,11 @@ public record Watermarks(HomeLayout home) {
 
   /** Returns whether behaviours have signed something since the last {@link #release}. */
   public boolean isHeld() {
-    return !held().isEmpty();
+    return !readForgedPositions().isEmpty();
   }
 
-  private List<SignRecord> held() {
-    return marker().lines().stream()
+  private List<SignRecord> readForgedPositions() {
+    return marker().readLines().stream()
         .filter(line -> line.startsWith(FORGED))
         .map(
             line -> SignRecord.CODEC.decode(Bytes.ofHex(line.substring(FORGED.length()))).orThrow())
@@ -127,9 +131,9 @@ public record Watermarks(HomeLayout home) {
     return new SigningHold.Marker(new FileDisk(), home.root().resolve("forged"));
   }
 
-  private List<SignRecord> records() {
+  private List<SignRecord> readSigningStates() {
     return new SigningFolder(home)
-        .entries().stream()
+        .readEntries().stream()
             .filter(SigningFolder.State.class::isInstance)
             .map(entry -> ((SigningFolder.State) entry).record())
             .toList();
