@@ -169,7 +169,7 @@ public class ArchitectureTest {
           .accessTargetWhere(
               perTarget(
                   "a note is shown",
-                  target -> target.startsWith("org.alphadelta.access.OperatorShell.say(")))
+                  target -> target.startsWith("org.alphadelta.access.OperatorShell.printNote(")))
           .because("a node writes its lines through LogCode");
 
   /** A class joins this list when a review has shown that the strings it vouches for are public. */

@@ -98,7 +98,7 @@ class SeededSearchBugsTest {
         bug(
             "SPEC_RESTART_FORGETS_MARK",
             SWAP,
-            edit("swap.SwapWork", "state.line().forEach(files::leave);", "")),
+            edit("swap.SwapWork", "state.activatedUpgrades().forEach(files::writeAlphaTerminalMark);", "")),
         bug(
             "SPEC_RESTART_FORGETS_DELTA",
             SWAP,
@@ -111,8 +111,8 @@ class SeededSearchBugsTest {
             SWAP,
             edit(
                 "swap.SwapFiles",
-                "directory(upgrade.target()).ensure(pair);",
-                "pointAt(upgrade.target()); directory(upgrade.target()).ensure(pair);")));
+                "directory(upgrade.target()).createIfAbsent(pair);",
+                "advanceChainPointer(upgrade.target()); directory(upgrade.target()).createIfAbsent(pair);")));
   }
 
   private static List<Bug> forTheTrustSearch() {
@@ -140,7 +140,7 @@ class SeededSearchBugsTest {
             edit(
                 TRUST,
                 CHECK,
-                "if (history(header.chain()).filter(one -> one.split()"
+                "if (longestHistory(header.chain()).filter(one -> one.split()"
                     + ".filter(at -> at.height() < header.height()).isPresent()"
                     + " && one.changes().equals(claim.changes())).isPresent()) return Optional.empty();"
                     + CHECK)),
@@ -149,28 +149,28 @@ class SeededSearchBugsTest {
             VETERAN,
             edit(
                 "bootstrap.HeldCertificates",
-                "evidence.keep(rival);",
-                "evidence.keep(rival); files.keep(rival);"),
+                "evidence.save(rival);",
+                "evidence.save(rival); files.save(rival);"),
             edit(
                 "home.MainnetHandover",
                 "store.get();",
-                "Trust.of(pinned).withCertificates(new CertificateStore(disk, home).all(), verifier);")),
+                "Trust.of(pinned).withCertificates(new CertificateStore(disk, home).readAll(), verifier);")),
         bug(
             "SEARCH_RETIRED_IN_SAME_FILE",
             SEARCH + "proofVerifyAcceptsOnlyTheTruth",
-            edit("forensics.SavedHistory", "client.show(signers, Optional.of(last));", "")),
+            edit("forensics.SavedHistory", "client.addHistory(signers, Optional.of(last));", "")),
         bug(
             "SEARCH_FIRST_INHERITANCE_WINS",
             MEMBER,
-            edit("bootstrap.InheritanceSearch", "members.vouchFor(source.root())", "true")),
+            edit("bootstrap.InheritanceSearch", "members.isOfferedByHonestMember(source.root())", "true")),
         bug(
             "SEARCH_ATTESTS_AT_IMPORT",
             MEMBER,
-            edit("bootstrap.GenesisBootstrap", "awaitsUpgrade(genesis) ?", "false ?")),
+            edit("bootstrap.GenesisBootstrap", "needsUpgradeProof(genesis) ?", "false ?")),
         bug(
             "SEARCH_NO_POLL_AFTER_ABSENCE",
             JOINER,
-            edit("chain.BlockFetcher", "trust.awaitsPoll(head.chain())", "false")));
+            edit("chain.BlockFetcher", "trust.isPollPending(head.chain())", "false")));
   }
 
   private static List<Bug> ofTerms() {
@@ -178,7 +178,7 @@ class SeededSearchBugsTest {
         bug(
             "TERM_ENGINE_KEPT",
             "chain.PairTermTest#aHolderWritesTheMarksThatAKeylessTermHasOnlyConfirmed",
-            edit("chain.Consensus", "end(); then.run();", "then.run();"),
+            edit("chain.Consensus", "stopEngine(); then.run();", "then.run();"),
             edit(
                 "chain.Consensus",
                 "engine = Optional.of(",
@@ -201,7 +201,7 @@ class SeededSearchBugsTest {
         bug(
             "TERM_START_BEFORE_CATCH_UP",
             "chain.PairTermTest#aHolderCatchesUpBeforeItReportsAndComparesItsOwnVotes",
-            edit("chain.PairTerm", "phases.put(kind, Phase.CATCHING_UP);", "caughtUp(kind);")));
+            edit("chain.PairTerm", "phases.put(kind, Phase.CATCHING_UP);", "onCaughtUp(kind);")));
   }
 
   static Stream<Bug> chosen() {

@@ -258,14 +258,14 @@ public final class ConfigLoader {
     if (!settings.get(ConfigKeys.P2P_SENTRIES).isEmpty()) {
       addProblem(
           ConfigKeys.P2P_GUARDED_PEERS.key(),
-          "private peers on a node that has sentries",
+          "guarded peers on a node that has sentries",
           "this key only on the sentries",
           origin);
     } else if (config.p2p().dialableHost().isEmpty()) {
       addProblem(
           ConfigKeys.P2P_ADVERTISED_HOST.key(),
           "nothing",
-          "the public host of this sentry, because it has private peers",
+          "the public host of this sentry, because it has guarded peers",
           origin);
     }
   }

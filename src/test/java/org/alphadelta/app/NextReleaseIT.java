@@ -40,7 +40,7 @@ class NextReleaseIT {
            all.addAll(NodeCodecs.ALL);
       +    all.add(new EventCodec<>("TYPE", NodeEvent.Greeted.class, event -> event.text()));
       --- node/NodeJournal.java
-             events.addAll(history.interruptions());
+             events.addAll(history.endEventsForOpenConditions());
       +      events.add(new NodeEvent.Greeted("Hello."));
       """;
 

@@ -86,7 +86,7 @@ class SeededNodeBugsTest {
     ZERO_AMOUNT_ACCEPTED("ledger.Payload", "amount >= 1", "amount >= (BUG ? 0 : 1)", life(BUSY)),
     OVERDRAFT_ACCEPTED(
         "ledger.pool.TransactionPool",
-        "refused = TransactionRules.checkCovered(account, transfer, fee(transfer));",
+        "refused = TransactionRules.checkFeeAndBalance(account, transfer, worstCaseFee(transfer));",
         "if (!BUG) @",
         life(BUSY)),
 
@@ -100,20 +100,20 @@ class SeededNodeBugsTest {
             "reports = { node = v1, condition = signer-away }")),
     WORKING_VALIDATORS_BLAMED(
         "health.ChainRules",
-        "found.naming(blamed(facts, chain))",
-        "BUG ? found.naming(chain.committee().keys()) : @",
+        "found.withValidators(blamableValidators(facts, chain))",
+        "BUG ? found.withValidators(chain.committee().keys()) : @",
         diagnosis(
             "network { governors = 2, block-interval = 2s }\nlife = [{ does = wait, blocks = 45 }, { does = wait, blocks = 2 }]\nfaults = [{ does = kill, node = v2, during = 2, for = 20s }]",
             "reports = { node = v1, condition = chain-stalled, names = [v2] }")),
     VOTE_NOT_RESENT(
         "voting.GovernorDuties",
-        "send(chain, new Payload.CastVote(vote.proposal(), vote.ballot()))",
+        "sendIfDue(chain, new Payload.CastVote(vote.proposal(), vote.ballot()))",
         "{ if (!BUG) @; }",
         crashes("VOTE", "kill at sync journal")),
     DECIDED_TWICE(
         "voting.Ratifier",
-        "journal .state() .decide(",
-        "(BUG ? RatifierState.EMPTY : journal.state()).decide(",
+        "journal .state() .newOutcomeEvents(",
+        "(BUG ? RatifierState.EMPTY : journal.state()).newOutcomeEvents(",
         crashes("SWAP", "kill at sync chains/current.new")),
     COPY_NOT_RETRIED(
         "node.StateMigrator",
@@ -122,13 +122,13 @@ class SeededNodeBugsTest {
         crashes("SWAP", "no-permission at create chains/.*/alpha/blocks/unfinished")),
     NEW_GENESIS_NOT_ATTESTED(
         "swap.SigningFiles",
-        "!governor || upgrade.isHandover()",
+        "!governor || upgrade.isMainnetHandover()",
         "@ != BUG",
         life(ALONE + "life = [{ does = upgrade }, { does = upgrade }]")),
     POINTER_MOVED_FIRST(
         "swap.SwapFiles",
         "AtomicFile info =",
-        "if (BUG) pointAt(upgrade.target()); @",
+        "if (BUG) advanceChainPointer(upgrade.target()); @",
         crashes("HANDOVER", "kill at sync upgrade-info")),
     ONE_STATE_TAKEN_FOR_BOTH(
         "swap.SigningFiles",
@@ -142,8 +142,8 @@ class SeededNodeBugsTest {
         crashes("HANDOVER", "kill at sync upgrade-info")),
     MAINNET_WITHOUT_ACCOUNTS(
         "home.MainnetHandover",
-        "cached().filter(pair::equals).isEmpty()",
-        "(BUG ? cached().isEmpty() : @)",
+        "readCachedPairId().filter(pair::equals).isEmpty()",
+        "(BUG ? readCachedPairId().isEmpty() : @)",
         life(ALONE + "network.starts-as = testnet\nlife = [{ does = upgrade, target = mainnet }]")),
     SIGNATURE_NOT_STORED(
         "store.signing.FileSignState",
@@ -178,7 +178,7 @@ class SeededNodeBugsTest {
             "life = [{ does = upgrade }]\nfaults = [{ does = total-power-loss, at.step = alpha-stable, for = 1s }]")),
     JOURNAL_DIRECTORY_NOT_SYNCED(
         "app.NodeProcess",
-        "disk.mkdirs(home.journal()); disk.syncDirectory(AtomicFile.directory(home.journal()));",
+        "disk.mkdirs(home.journal()); disk.syncDirectory(AtomicFile.parentOf(home.journal()));",
         "if (!BUG) { @ }",
         life(
             "network.starts-as = testnet\nlife = [{ does = upgrade, target = mainnet }, { does = wait }]\n"
@@ -242,7 +242,7 @@ class SeededNodeBugsTest {
             "fails-over = { node = v1, within = 5s, reason = session }")),
     BACKUP_NOT_SYNCED(
         "backup.Backup",
-        "sync(unfinished);",
+        "syncRecursively(unfinished);",
         "if (!BUG) @",
         life(
             ALONE

@@ -101,10 +101,10 @@ class SeededDatabaseBugsTest extends OnPostgres {
                 "endSessions(connection, epoch);",
                 """
                 if (machine().equals("m2")) {
-                  Connection early = watch();
+                  Connection early = openSession();
                   early.createStatement().execute("SET idle_in_transaction_session_timeout = 0");
                   early.createStatement().execute("BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT FROM file");
-                  return new HeldSeat(early, raise(connection, epoch, validator.hex(), machine(), claim), macs());
+                  return new HeldSeat(early, assignSeat(connection, epoch, validator.hex(), machine(), claim), macs());
                 }
                 """)),
         arguments(

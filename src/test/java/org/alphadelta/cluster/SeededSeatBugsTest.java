@@ -129,7 +129,7 @@ class SeededSeatBugsTest {
         Story.GRACE,
         SeatSafetyIT.SIGNS_ONCE,
         "cluster.Heartbeats",
-        "awaitsChecks(poll)",
+        "hasPendingRollbackChecks(poll)",
         "!BUG && @"),
     ENDED_SESSION_IGNORED(
         Story.FAILED_WRITE,
@@ -141,7 +141,7 @@ class SeededSeatBugsTest {
         Story.FREEZE,
         OnSimulatedCluster.SIGNS_AGAIN,
         "cluster.Heartbeats",
-        "!runs(holder)",
+        "!mayBeRunning(holder)",
         "!BUG && @"),
     MISSED_VOTES_IGNORED(
         Story.SLOW_DISK,
@@ -164,7 +164,7 @@ class SeededSeatBugsTest {
         "height <= tried.getOrDefault(key, -1L)",
         "!BUG && @"),
     NO_WATCHDOG(
-        Story.HALT, OnSimulatedCluster.SIGNS_AGAIN, "runtime.Watchdog", "sample();", "if (!BUG) @"),
+        Story.HALT, OnSimulatedCluster.SIGNS_AGAIN, "runtime.Watchdog", "sampleOperations();", "if (!BUG) @"),
     PROVEN_CONNECTIONS_KEPT(
         Story.PEERS,
         SurvivorIT.ONE_MEMBER,

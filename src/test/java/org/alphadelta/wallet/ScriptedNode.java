@@ -308,7 +308,7 @@ final class ScriptedNode implements AutoCloseable {
       case "pairs" ->
           CompletableFuture.completedFuture(
               stored.reversed().stream().map(one -> one.pair().id()).toList());
-      case "fate" ->
+      case "findTransactionFate" ->
           CompletableFuture.completedFuture(
               held.map(one -> new TransactionFate.Pending(one.id(), one, 1_000)));
       case "watch" -> {
@@ -317,9 +317,9 @@ final class ScriptedNode implements AutoCloseable {
         ((TransactionWatch) arguments[0]).endWait();
         yield null;
       }
-      case "available" -> CompletableFuture.completedFuture(available);
+      case "accountAfterPending" -> CompletableFuture.completedFuture(available);
       case "broadcast" -> CompletableFuture.completedFuture(take((SignedTransaction) arguments[0]));
-      case "submit" -> CompletableFuture.completedFuture(sign((Draft) arguments[1]));
+      case "signAndSubmit" -> CompletableFuture.completedFuture(sign((Draft) arguments[1]));
       default -> method.invoke(OTHERWISE, arguments);
     };
   }

@@ -20,11 +20,11 @@ public enum SeededChangeBugs {
           "@ - (BUG ? 1 : 0)")),
   REMOVED_KEY_COUNTS(
       "no-crash",
-      new SourceEdit(SyncRule.class, "head.departed(key)) {", "!BUG && @"),
+      new SourceEdit(SyncRule.class, "head.hasDeparted(key)) {", "!BUG && @"),
       new SourceEdit(
           SyncRule.class,
           "head.committee(), verifier);",
-          "head.committee(), verifier).filter(any -> !BUG || certificate.signatures().stream().noneMatch(one -> head.departed(one.validator())));")),
+          "head.committee(), verifier).filter(any -> !BUG || certificate.signatures().stream().noneMatch(one -> head.hasDeparted(one.validator())));")),
   DELTA_SKIPS_CLOSING_BLOCK(
       "committee-rules",
       new SourceEdit(
@@ -38,8 +38,8 @@ public enum SeededChangeBugs {
       "governance-rules",
       new SourceEdit(
           Governance.class,
-          "for (Proposal proposal : state.open()) { after = after.closed(proposal, ProposalStatus.LAPSED, height);",
-          "for (Proposal proposal : state.open()) { after = BUG && state.approved().isEmpty() ? after : after.closed(proposal, ProposalStatus.LAPSED, height);")),
+          "for (Proposal proposal : state.openProposals()) { after = after.withClosure(proposal, ProposalStatus.LAPSED, height);",
+          "for (Proposal proposal : state.openProposals()) { after = BUG && state.approvedProposal().isEmpty() ? after : after.withClosure(proposal, ProposalStatus.LAPSED, height);")),
   HALF_THE_GOVERNORS_SUFFICE(
       "committee-rules",
       new SourceEdit(

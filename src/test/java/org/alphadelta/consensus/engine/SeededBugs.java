@@ -19,29 +19,29 @@ public enum SeededBugs {
       "a quorum is more than half",
       edit(
           VoteKeeper.class,
-          "return Quorum.agreement(weight, total);",
+          "return Quorum.isConsensusQuorum(weight, total);",
           "return 2 * weight > total;")),
   TWO_THIRDS_IS_A_QUORUM(
       "1",
       "a quorum is two thirds, not more",
       edit(
           VoteKeeper.class,
-          "return Quorum.agreement(weight, total);",
+          "return Quorum.isConsensusQuorum(weight, total);",
           "return 3 * weight >= 2 * total;")),
   ONE_VOTE_SKIPS(
       "3",
       "one vote in a later round is enough to skip",
       edit(
           VoteKeeper.class,
-          "return Quorum.oneHonest(present(votes), total);",
-          "return present(votes) >= 1;")),
+          "return Quorum.exceedsOneThird(voterWeight(votes), total);",
+          "return voterWeight(votes) >= 1;")),
   CONFLICTING_VOTES_COUNT(
       "2",
       "the second vote of a validator counts too",
       edit(
           VoteKeeper.class,
           "if (first.isPresent()) {",
-          "if (first.isPresent() && sameValue(first.get(), signed)) {")),
+          "if (first.isPresent() && haveSameValue(first.get(), signed)) {")),
   SKIP_COUNTS_VOTES(
       "3",
       "a skip counts votes, not validators",
@@ -61,7 +61,7 @@ public enum SeededBugs {
       "a polka of any round unlocks",
       edit(
           RoundState.class,
-          "prevote(in.value(), unlockedBy(in.validRound()));",
+          "prevote(in.value(), isUnlockedBy(in.validRound()));",
           "prevote(in.value(), true);")),
   VALID_ROUND_BELIEVED(
       "5, L28",
@@ -90,24 +90,24 @@ public enum SeededBugs {
       "only the current round can be decided",
       edit(
           Multiplexer.class,
-          "proposals.names(quorum.round(), quorum.value()))) {",
-          "proposals.names(quorum.round(), quorum.value())) && state.isCurrent(quorum.round())) {")),
+          "proposals.hasProposalFor(quorum.round(), quorum.value()))) {",
+          "proposals.hasProposalFor(quorum.round(), quorum.value())) && state.isCurrent(quorum.round())) {")),
   NOT_EVALUATED_AGAIN(
       "10",
       "stored votes and proposals are not looked at after a step change",
       edit(
           DriverStep.class,
-          "next.isPresent(); next = enabled()",
+          "next.isPresent(); next = evaluateRules()",
           "next.isPresent(); next = Optional.empty()")),
   STALE_TIMERS(
       "11",
       "timers of earlier rounds are obeyed",
       edit(RoundState.class, "&& isCurrent(timeout.round());", ";"),
-      edit(Engine.class, "if (timeout.round() != height.timedRound()) { return; }", ""),
+      edit(Engine.class, "if (timeout.round() != height.currentRound()) { return; }", ""),
       edit(
           Engine.class,
-          "height.is(HeightState.Phase.ACTING) && height.driver.awaits(timeout)",
-          "height.is(HeightState.Phase.ACTING)")),
+          "height.isInPhase(HeightState.Phase.ACTING) && height.driver.awaitsTimeout(timeout)",
+          "height.isInPhase(HeightState.Phase.ACTING)")),
   GOES_ON_AFTER_DECISION(
       "12",
       "a decided height goes on",
@@ -122,11 +122,11 @@ public enum SeededBugs {
       "a proposal with valid round carries no polka",
       edit(
           DriverStep.class,
-          "return o.validRound().flatMap(vr -> now().polka(vr, o.value()));",
+          "return o.validRound().flatMap(vr -> toDriver().findPolka(vr, o.value()));",
           "return Optional.empty();"),
       edit(
           OwnMessages.class,
-          "said.validRound().flatMap(vr -> height.driver.polka(vr, said.value()))",
+          "said.validRound().flatMap(vr -> height.driver.findPolka(vr, said.value()))",
           "Optional.empty()")),
   NO_POLKA_SHOWN(
       "(b)",
@@ -139,7 +139,7 @@ public enum SeededBugs {
   LATE_POLKA_IGNORED(
       "(b)",
       "a polka of an earlier round is not adopted",
-      edit(Multiplexer.class, ".or(() -> latePolka(here));", ";")),
+      edit(Multiplexer.class, ".or(() -> matchLatePolka(here));", ";")),
   DUPLICATE_SIGNERS(
       "16",
       "a certificate may name a signer twice",
@@ -151,14 +151,14 @@ public enum SeededBugs {
   CERTIFICATES_UNCHECKED(
       "16",
       "signatures of certificates are not verified",
-      edit(MessageProofs.class, "verifier, height.driver::holds", "verifier, vote -> true")),
+      edit(MessageProofs.class, "verifier, height.driver::contains", "verifier, vote -> true")),
   VOTES_UNCHECKED(
       "13",
       "signatures of votes are not verified",
       edit(
           MessageProofs.class,
-          "boolean genuine(SignedVote signed) { return",
-          "boolean genuine(SignedVote signed) { return true ||")),
+          "boolean hasValidSignature(SignedVote signed) { return",
+          "boolean hasValidSignature(SignedVote signed) { return true ||")),
   VALIDITY_UNCHECKED(
       "L22",
       "invalid values are prevoted",
@@ -181,12 +181,12 @@ public enum SeededBugs {
   POLKA_AFTER_PRECOMMIT(
       "19",
       "a value precommit is signed before its polka is durable",
-      edit(DriverRunner.class, "settleBeforeSigning(locks(o));", "settleBeforeSigning(false);")),
+      edit(DriverRunner.class, "syncBeforeSigning(isLockingVote(o));", "syncBeforeSigning(false);")),
   PROPOSER_WITHOUT_TIMER(
       "5",
       "the proposer of an old value has no propose timer, and its polka may be lost",
-      edit(DriverRunner.class, "armForOldValue(height, o);", ""),
-      edit(DriverRunner.class, "settleBeforeSigning(locks(o));", "settleBeforeSigning(false);")),
+      edit(DriverRunner.class, "startReproposalTimer(height, o);", ""),
+      edit(DriverRunner.class, "syncBeforeSigning(isLockingVote(o));", "syncBeforeSigning(false);")),
   SENT_BEFORE_SYNC(
       "19", "messages leave before the log is synced", edit(DriverRunner.class, "log.sync();", "")),
   SIGN_STATE_IGNORED(
@@ -194,18 +194,18 @@ public enum SeededBugs {
       "the sign-state is neither asked nor written",
       edit(
           MessageSigner.class,
-          "return switch (before.judge(unsigned)) {",
+          "return switch (before.checkSigning(unsigned)) {",
           """
           if (true) {
             signed = true;
-            return new Outcome.Signed(request.signed(signer.sign(unsigned.signingBytes(chain))));
+            return new Outcome.Signed(request.toSignedMessage(signer.sign(unsigned.signingBytes(chain))));
           }
-          return switch (before.judge(unsigned)) {\
+          return switch (before.checkSigning(unsigned)) {\
           """)),
   NO_REPLAY(
       "22",
       "a restart begins the height afresh",
-      edit(Replay.class, "replay(height, entry.get());", ""),
+      edit(Replay.class, "replayEntry(height, entry.get());", ""),
       edit(Replay.class, "if (signer.isPresent()) {", "if (false) {")),
   NO_RESTORE(
       "24",
@@ -222,11 +222,11 @@ public enum SeededBugs {
   FOREIGN_OWN_SIGNATURE(
       "25",
       "own signatures from elsewhere are shrugged off",
-      edit(MessageSigner.class, "if (open().contradicts(seen)) {", "if (false) {")),
+      edit(MessageSigner.class, "if (loadRecord().contradicts(seen)) {", "if (false) {")),
   CLOCK_AGAINST_A_LOCK(
       "26",
       "a block that others are locked on has to wait for this machine's clock",
-      edit(HeightState.class, "boolean fresh = driver.isFresh(value);", "boolean fresh = true;")),
+      edit(HeightState.class, "boolean fresh = driver.hasNoQuorumYet(value);", "boolean fresh = true;")),
   MARK_OFF_BY_ONE(
       "28",
       "a key signs one height above its terminal mark",
@@ -247,7 +247,7 @@ public enum SeededBugs {
       "a slow validator pauses while the others decide",
       edit(Engine.class, "height.driver.anyPolka()", "Optional.empty()")),
   NO_REPAIR(
-      "liveness", "lost messages are never asked for", edit(Engine.class, "repair(height);", ""));
+      "liveness", "lost messages are never asked for", edit(Engine.class, "repairStalledRound(height);", ""));
 
   private final String rule;
   private final String mistake;

@@ -101,7 +101,7 @@ class BlockIndexesTest {
           (self, method, arguments) ->
               switch (method.getName()) {
                 case "height" -> (long) height;
-                case "pruned" -> (long) pruned;
+                case "prunedHeight" -> (long) pruned;
                 case "block" -> block((long) arguments[0]);
                 case "hash" -> hash((long) arguments[0]);
                 default -> throw new UnsupportedOperationException(method.getName());

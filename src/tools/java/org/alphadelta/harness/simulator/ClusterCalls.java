@@ -23,7 +23,7 @@ public final class ClusterCalls {
   private ClusterCalls() {}
 
   @Replaces(Membership.class)
-  public static MachineLink link(
+  public static MachineLink createLink(
       MembershipSettings settings, ActorSystemSetup setup, MachinePort machine) {
     return new SimulatedLink(settings, machine);
   }
