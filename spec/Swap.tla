@@ -140,8 +140,8 @@ Inherit(v, c) ==
 
 Work(v) == Step(v) \/ Close(v) \/ \E c \in Chains : Sync(v, c) \/ Mark(v, c) \/ Inherit(v, c)
 
-(* The node dies and restarts (SwapWork.afterRecovery). Being down is the   *)
-(* same as taking no steps. If it was writing the target's files, any       *)
+(* The node dies and restarts (SwapWork.restoreAfterReplay). Being down is  *)
+(* the same as taking no steps. If it was writing the target's files, any   *)
 (* number of them may exist without the journal event.                      *)
 Crash(v) ==
     LET n == node[v]

@@ -121,7 +121,7 @@ Lapse(s, ps) ==
     [p \in Proposals |->
         IF p \in ps /\ s[p].status = "open" THEN Blank("lapsed") ELSE s[p]]
 
-\* Governance.closeAt
+\* Governance.closeDueProposals
 Decide(s, u) ==
     IF s[u].status # "open" \/ s[u].age # ActivationAge[u] THEN s
     ELSE IF Passes(u, s[u].yes, s[u].ready, next)
@@ -158,7 +158,7 @@ DecideChanges(s) ==
         ELSE IF RotationIsDue(reviewed) THEN Schedule(reviewed, "rotation")
         ELSE reviewed
 
-\* The split: the Yes voters of an approved upgrade leave (WorkingState.decide).
+\* The split: the Yes voters of an approved upgrade leave (WorkingState.beginAlphaBlock).
 NextCommittee(s) ==
     IF With(s, "effective") # {}
     THEN Apply(CHOOSE c \in With(s, "effective") : TRUE, next)

@@ -17,7 +17,7 @@
  * <p>Each disk call, and each message of the chains' actors, is a {@code store/disk/Underway} while
  * it lasts. {@code runtime/Watchdog} samples them on its own thread. One that does not end raises a
  * condition, costs a cluster's seat, and finally fails {@code /livez}. Wrap work that grows with
- * the data in {@code Underway.longWork}.
+ * the data in {@code Underway.beginLongWork}.
  *
  * <p>None of these outputs can make consensus wait:
  *

@@ -210,7 +210,7 @@ public final class MergedTimeline {
   }
 
   /**
-   * Passes on the lines that existed when {@link #lines} was {@code count}. Returns false if
+   * Passes on the lines that existed when {@link #lineCount} was {@code count}. Returns false if
    * stopped.
    */
   public boolean emitLinesUpTo(long count) {

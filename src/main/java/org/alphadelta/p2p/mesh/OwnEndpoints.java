@@ -63,7 +63,7 @@ final class OwnEndpoints {
 
   /**
    * Returns the endpoints to sign now, because they are due for renewal or the keys or networks
-   * have changed. Unless there are none, the caller must pass the outcome to {@link #signed}.
+   * have changed. Unless there are none, the caller must pass the outcome to {@link #onSigned}.
    */
   List<Supplier<SignedEndpoint>> takeDueSigningTasks(List<Signer> keys, long nowMillis) {
     Occasion now =

@@ -107,7 +107,7 @@ public record Neighbors(List<? extends Neighbor> all, Set<PublicKey> own) {
   }
 
   /**
-   * Returns what to announce to each neighbor. A private peer learns all routes, other trusted
+   * Returns what to announce to each neighbor. A guarded peer learns all routes, other trusted
    * peers those that they want, and an untrusted peer none. With claimed links everywhere, all
    * lists are empty.
    */
