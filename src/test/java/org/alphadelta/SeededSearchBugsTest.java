@@ -98,7 +98,10 @@ class SeededSearchBugsTest {
         bug(
             "SPEC_RESTART_FORGETS_MARK",
             SWAP,
-            edit("swap.SwapWork", "state.activatedUpgrades().forEach(files::writeAlphaTerminalMark);", "")),
+            edit(
+                "swap.SwapWork",
+                "state.activatedUpgrades().forEach(files::writeAlphaTerminalMark);",
+                "")),
         bug(
             "SPEC_RESTART_FORGETS_DELTA",
             SWAP,
@@ -162,7 +165,10 @@ class SeededSearchBugsTest {
         bug(
             "SEARCH_FIRST_INHERITANCE_WINS",
             MEMBER,
-            edit("bootstrap.InheritanceSearch", "members.isOfferedByHonestMember(source.root())", "true")),
+            edit(
+                "bootstrap.InheritanceSearch",
+                "members.isOfferedByHonestMember(source.root())",
+                "true")),
         bug(
             "SEARCH_ATTESTS_AT_IMPORT",
             MEMBER,

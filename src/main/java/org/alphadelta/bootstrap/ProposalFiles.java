@@ -76,7 +76,8 @@ final class ProposalFiles {
    * Creates a tracker without any proposals.
    *
    * @param fetcher downloads and deletes the accounts that parameter files name
-   * @param self receives the results of those downloads, and must pass them to {@link #onAccountsChecked}
+   * @param self receives the results of those downloads, and must pass them to {@link
+   *     #onAccountsChecked}
    */
   ProposalFiles(
       NodeEnvironment environment,

@@ -65,7 +65,8 @@ class AdminPaymentsIT extends OnSimulatedCluster {
   private boolean isInOutbox(LiveMember machine) {
     return network.simulated(machine).threads().stream()
         .map(thread -> Arrays.toString(thread.getStackTrace()))
-        .anyMatch(stack -> stack.contains(".Outbox.tryStore(") && stack.contains("org.postgresql."));
+        .anyMatch(
+            stack -> stack.contains(".Outbox.tryStore(") && stack.contains("org.postgresql."));
   }
 
   @Test

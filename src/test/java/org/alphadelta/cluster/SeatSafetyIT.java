@@ -224,7 +224,8 @@ class SeatSafetyIT extends OnSimulatedCluster {
         .map(thread -> Arrays.toString(thread.getStackTrace()))
         .anyMatch(
             stack ->
-                stack.contains("FileSignState.store") && stack.contains("SharedStore.executeVersionedWrite"));
+                stack.contains("FileSignState.store")
+                    && stack.contains("SharedStore.executeVersionedWrite"));
   }
 
   /** Types a command on m1. The result says whether it has succeeded. */

@@ -164,7 +164,11 @@ class SeededSeatBugsTest {
         "height <= tried.getOrDefault(key, -1L)",
         "!BUG && @"),
     NO_WATCHDOG(
-        Story.HALT, OnSimulatedCluster.SIGNS_AGAIN, "runtime.Watchdog", "sampleOperations();", "if (!BUG) @"),
+        Story.HALT,
+        OnSimulatedCluster.SIGNS_AGAIN,
+        "runtime.Watchdog",
+        "sampleOperations();",
+        "if (!BUG) @"),
     PROVEN_CONNECTIONS_KEPT(
         Story.PEERS,
         SurvivorIT.ONE_MEMBER,

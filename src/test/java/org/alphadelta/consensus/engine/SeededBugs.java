@@ -181,12 +181,14 @@ public enum SeededBugs {
   POLKA_AFTER_PRECOMMIT(
       "19",
       "a value precommit is signed before its polka is durable",
-      edit(DriverRunner.class, "syncBeforeSigning(isLockingVote(o));", "syncBeforeSigning(false);")),
+      edit(
+          DriverRunner.class, "syncBeforeSigning(isLockingVote(o));", "syncBeforeSigning(false);")),
   PROPOSER_WITHOUT_TIMER(
       "5",
       "the proposer of an old value has no propose timer, and its polka may be lost",
       edit(DriverRunner.class, "startReproposalTimer(height, o);", ""),
-      edit(DriverRunner.class, "syncBeforeSigning(isLockingVote(o));", "syncBeforeSigning(false);")),
+      edit(
+          DriverRunner.class, "syncBeforeSigning(isLockingVote(o));", "syncBeforeSigning(false);")),
   SENT_BEFORE_SYNC(
       "19", "messages leave before the log is synced", edit(DriverRunner.class, "log.sync();", "")),
   SIGN_STATE_IGNORED(
@@ -226,7 +228,10 @@ public enum SeededBugs {
   CLOCK_AGAINST_A_LOCK(
       "26",
       "a block that others are locked on has to wait for this machine's clock",
-      edit(HeightState.class, "boolean fresh = driver.hasNoQuorumYet(value);", "boolean fresh = true;")),
+      edit(
+          HeightState.class,
+          "boolean fresh = driver.hasNoQuorumYet(value);",
+          "boolean fresh = true;")),
   MARK_OFF_BY_ONE(
       "28",
       "a key signs one height above its terminal mark",
@@ -247,7 +252,9 @@ public enum SeededBugs {
       "a slow validator pauses while the others decide",
       edit(Engine.class, "height.driver.anyPolka()", "Optional.empty()")),
   NO_REPAIR(
-      "liveness", "lost messages are never asked for", edit(Engine.class, "repairStalledRound(height);", ""));
+      "liveness",
+      "lost messages are never asked for",
+      edit(Engine.class, "repairStalledRound(height);", ""));
 
   private final String rule;
   private final String mistake;
