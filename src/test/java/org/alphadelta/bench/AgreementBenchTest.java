@@ -128,7 +128,7 @@ class AgreementBenchTest {
   void anAccountSendsItsNextTransferWhenTheOneBeforeIsDone() {
     ChainId chain =
         new ChainId(NetworkId.DEVNET, 0, ChainKind.ALPHA, Sha256.plain(Bytes.utf8("genesis")));
-    Senders senders = new Senders(chain, Senders.deriveKeys(2), 2);
+    Senders senders = new Senders(chain, Senders.accounts(2), 2);
     Senders.Transfer first = senders.nextTransfer().orElseThrow();
     Senders.Transfer second = senders.nextTransfer().orElseThrow();
     assertThat(first.node()).isNotEqualTo(second.node());
@@ -145,8 +145,8 @@ class AgreementBenchTest {
   @Test
   void signingAheadGivesTheSameTransfersAndNoMemoTwice() {
     ChainId chain = new ChainId(NetworkId.DEVNET, 0, ChainKind.ALPHA, Sha256.plain(Bytes.EMPTY));
-    Senders ahead = new Senders(chain, Senders.deriveKeys(4), 2);
-    Senders late = new Senders(chain, Senders.deriveKeys(4), 2);
+    Senders ahead = new Senders(chain, Senders.accounts(4), 2);
+    Senders late = new Senders(chain, Senders.accounts(4), 2);
     Set<Bytes> memos = new HashSet<>();
     for (int i = 0; i < 30; i++) {
       ahead.signAhead(i % 5 == 0 ? i : 0);
@@ -162,7 +162,7 @@ class AgreementBenchTest {
   @Test
   void aWaitingClientPollsOnlyWhatHasNoHeightAndCountsNoDroppedTransfer() throws IOException {
     ChainId chain = new ChainId(NetworkId.DEVNET, 0, ChainKind.ALPHA, Sha256.plain(Bytes.EMPTY));
-    Senders senders = new Senders(chain, Senders.deriveKeys(3), 1);
+    Senders senders = new Senders(chain, Senders.accounts(3), 1);
     List<SignedTransaction> batch =
         List.of(senders.signNthTransfer(0), senders.signNthTransfer(1), senders.signNthTransfer(2));
     try (ServerSocket port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());

@@ -183,8 +183,8 @@ final class AgeBench extends Benchmark {
 
   @Override
   Report measure() throws IOException {
-    new Training(this::say).tryUpdateCache();
-    List<KeyPair> keys = Senders.deriveKeys(ACCOUNTS + validators - 1);
+    new Training(this::say).beforeBenchmark();
+    List<KeyPair> keys = Senders.accounts(ACCOUNTS + validators - 1);
     List<KeyPair> accounts = keys.subList(0, ACCOUNTS);
     List<KeyPair> others = keys.subList(ACCOUNTS, keys.size());
     try (TemporaryFolder scratch = TemporaryFolder.create();

@@ -96,9 +96,9 @@ final class AgreementBench extends Benchmark {
 
   @Override
   Object measure() throws IOException {
-    new Training(this::say).tryUpdateCache();
+    new Training(this::say).beforeBenchmark();
     List<String> java = first.run.jvmOptions();
-    List<KeyPair> keys = Senders.deriveKeys(Math.min(accounts, MAX_SENDERS));
+    List<KeyPair> keys = Senders.accounts(Math.min(accounts, MAX_SENDERS));
     if (onlyPrepares) {
       return Map.of("kept", shape.prepareKeptNetwork(validators, keys, accounts, java).toString());
     }

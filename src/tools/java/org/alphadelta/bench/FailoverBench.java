@@ -102,7 +102,7 @@ final class FailoverBench extends Benchmark {
   Report measure() throws IOException {
     Path directory = homes.directory("adn-bench");
     say("homes and logs: " + directory);
-    List<KeyPair> accounts = Senders.deriveKeys(2 * samples * SENDERS_PER_TAKEOVER);
+    List<KeyPair> accounts = Senders.accounts(2 * samples * SENDERS_PER_TAKEOVER);
     try (Postgres database = Postgres.start();
         LiveNetwork network = ClusteredNetwork.createNetwork(directory, accounts)) {
       ClusteredNetwork cluster = new ClusteredNetwork(network, database, jar);

@@ -38,7 +38,7 @@ record FloorValidator(FloorRound round, BlockingQueue<FloorMessage> inbox) {
     NativeLibrary.unpack(Ed25519::loadNative);
     int self = Digits.toInt(arguments[0]);
     List<Integer> ports = Arrays.stream(arguments[1].split(",")).map(Digits::toInt).toList();
-    List<KeyPair> keys = Senders.deriveKeys(ports.size());
+    List<KeyPair> keys = Senders.accounts(ports.size());
 
     Bytes block = FloorBlock.of(Digits.toInt(arguments[2]), self);
     BlockingQueue<FloorMessage> inbox = new LinkedBlockingQueue<>();

@@ -57,7 +57,7 @@ final class IdleBench extends Benchmark {
 
   @Override
   Report measure() throws IOException {
-    new Training(this::say).tryUpdateCache();
+    new Training(this::say).beforeBenchmark();
     try (TemporaryFolder folder = TemporaryFolder.create();
         LiveNetwork network =
             LiveNetwork.found(folder.path(), 1, List.of(), NetworkOptions.DEFAULT_TIMING)) {

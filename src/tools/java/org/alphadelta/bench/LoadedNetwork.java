@@ -176,7 +176,7 @@ record LoadedNetwork(
   }
 
   /** Applies a load, and then waits until all its transfers are in blocks. */
-  void runLoad(Load load, int seconds) throws IOException {
+  void exercise(Load load, int seconds) throws IOException {
     try (BlockWatch watch = openBlockWatch(height -> Optional.empty());
         LoadGenerator clients = createLoadGenerator(load)) {
       clients.startClosedLoop(load.window());

@@ -57,8 +57,8 @@ final class MemberBench extends Benchmark {
 
   @Override
   Report measure() throws IOException {
-    new Training(this::say).tryUpdateCache();
-    List<KeyPair> accounts = Senders.deriveKeys(Math.max(committee, SECONDS_PER_ACCOUNT * rate));
+    new Training(this::say).beforeBenchmark();
+    List<KeyPair> accounts = Senders.accounts(Math.max(committee, SECONDS_PER_ACCOUNT * rate));
     SecureRandom random = new SecureRandom();
     List<KeyPair> others =
         Stream.generate(() -> KeyPair.generate(random)).limit(committee - 1L).toList();

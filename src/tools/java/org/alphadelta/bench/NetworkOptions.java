@@ -144,7 +144,7 @@ final class NetworkOptions {
       Path folder, int validators, List<KeyPair> senders, int accounts, List<String> java)
       throws IOException {
     if (keep == null) {
-      return createNetwork(folder, validators, Senders.padWithKeylessAccounts(senders, accounts));
+      return createNetwork(folder, validators, Senders.padded(senders, accounts));
     }
     StoreHistory.copyFolder(prepareKeptNetwork(validators, senders, accounts, java), folder);
     return LiveNetwork.open(folder);
@@ -162,7 +162,7 @@ final class NetworkOptions {
       Path draft = Path.of(kept + ".new");
       new FileTree(new FileDisk(), draft).delete();
       int least = history().isEmpty() ? 0 : senders.size() + HISTORY_ACCOUNTS;
-      List<PublicKey> all = Senders.padWithKeylessAccounts(senders, Math.max(accounts, least));
+      List<PublicKey> all = Senders.padded(senders, Math.max(accounts, least));
       try (LiveNetwork network = createNetwork(draft, validators, all)) {
         LoadedNetwork.start(network, network.members(), java); // The first start writes the state.
         network.stop(network.members());
@@ -216,7 +216,7 @@ final class NetworkOptions {
         new Senders(
             network.pair().chain(chain),
             senders,
-            Senders.padWithKeylessAccounts(senders, accounts),
+            Senders.padded(senders, accounts),
             entries.size()));
   }
 

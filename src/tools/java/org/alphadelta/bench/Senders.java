@@ -52,7 +52,7 @@ final class Senders {
   record Transfer(int account, int node, SignedTransaction signed) {}
 
   Senders(ChainId chain, List<KeyPair> accounts, int nodes) {
-    this(chain, accounts, padWithKeylessAccounts(accounts, accounts.size()), nodes);
+    this(chain, accounts, padded(accounts, accounts.size()), nodes);
   }
 
   Senders(ChainId chain, List<KeyPair> accounts, List<PublicKey> recipients, int nodes) {
@@ -114,14 +114,14 @@ final class Senders {
   /**
    * Returns {@code count} accounts: those of the senders, and then some that nobody can sign for.
    */
-  static List<PublicKey> padWithKeylessAccounts(List<KeyPair> senders, int count) {
+  static List<PublicKey> padded(List<KeyPair> senders, int count) {
     return IntStream.range(0, count)
         .mapToObj(i -> i < senders.size() ? senders.get(i).publicKey() : BenchChain.accountKey(i))
         .toList();
   }
 
   /** Returns deterministic account keys, the same in every run. */
-  static List<KeyPair> deriveKeys(int count) {
+  static List<KeyPair> accounts(int count) {
     return IntStream.range(0, count)
         .parallel()
         .mapToObj(i -> KeyPair.ofSeed(Sha256.plain(Bytes.utf8("sender " + i)).bytes()))

@@ -142,7 +142,7 @@ final class StoreBench extends Benchmark {
   record NodeReport(NodeWrites evenEntry, NodeWrites soleEntry) {}
 
   private NodeReport measureNode(Path folder, Path uncounted) throws IOException {
-    List<KeyPair> keys = Senders.deriveKeys(FEW_ACCOUNTS + committee - 1);
+    List<KeyPair> keys = Senders.accounts(FEW_ACCOUNTS + committee - 1);
     List<KeyPair> payers = keys.subList(0, FEW_ACCOUNTS);
     List<KeyPair> others = keys.subList(FEW_ACCOUNTS, keys.size());
     try (LiveNetwork network =
@@ -249,7 +249,7 @@ final class StoreBench extends Benchmark {
 
   private LiveNetwork createIdleNetwork(Path folder) throws IOException {
     return PlayedCommittee.found(
-        folder, List.of(), Senders.deriveKeys(committee - 1), NetworkOptions.DEFAULT_TIMING);
+        folder, List.of(), Senders.accounts(committee - 1), NetworkOptions.DEFAULT_TIMING);
   }
 
   private static void appendEmptyBlocks(LiveNetwork network, int count) throws IOException {

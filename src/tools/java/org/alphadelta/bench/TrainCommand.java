@@ -40,7 +40,7 @@ final class TrainCommand extends Benchmark {
                         "An AOT cache needs Java 25 or newer, and no -Xshare or -XX:AOT option in"
                             + " ADN_JAVA_OPTS. Nodes also run without a cache."));
     Path cache = out == null ? standard : out.toAbsolutePath();
-    new Training(this::say).trainIfOutdated(cache);
+    new Training(this::say).update(cache);
     return Map.of("cache", cache.toString());
   }
 }

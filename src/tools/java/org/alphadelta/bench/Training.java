@@ -76,11 +76,11 @@ final class Training {
    * Gives a benchmark's nodes the cache that an operator's node has, by training it if needed. If
    * that fails, the benchmark runs without a cache and says so.
    */
-  void tryUpdateCache() {
+  void beforeBenchmark() {
     Optional<Path> cache = Launch.aotCache(System.getProperties());
     try {
       if (cache.isPresent()) {
-        trainIfOutdated(cache.get());
+        update(cache.get());
       }
     } catch (IOException | IllegalStateException e) {
       progress.accept("The nodes run without an AOT cache, because its training failed: " + e);
@@ -94,7 +94,7 @@ final class Training {
    * @throws IOException if the folder is not writable or the throwaway network fails
    * @throws IllegalStateException if the JVM cannot assemble the cache
    */
-  void trainIfOutdated(Path cache) throws IOException {
+  void update(Path cache) throws IOException {
     if (isAccepted(cache)) {
       return;
     }
@@ -133,8 +133,8 @@ final class Training {
   }
 
   private void recordProfile(Path folder, String recording) throws IOException {
-    List<KeyPair> senders = Senders.deriveKeys(SENDERS);
-    List<PublicKey> accounts = Senders.padWithKeylessAccounts(senders, ACCOUNTS);
+    List<KeyPair> senders = Senders.accounts(SENDERS);
+    List<PublicKey> accounts = Senders.padded(senders, ACCOUNTS);
     NetworkId kind =
         OtherBuilds.isNeededFor(NetworkId.DEVNET) ? NetworkId.MAINNET : NetworkId.DEVNET;
     List<String> timing = LiveNetwork.withoutPause(LoadedNetwork.BLOCK_INTERVAL_MILLIS);
@@ -150,7 +150,7 @@ final class Training {
               network.members(),
               new Senders(network.pair().chain(ChainKind.ALPHA), senders, VALIDATORS));
       for (Load load : LOADS) {
-        loaded.runLoad(load, SECONDS_PER_LOAD);
+        loaded.exercise(load, SECONDS_PER_LOAD);
       }
     }
   }

@@ -95,7 +95,7 @@ final class UpgradeBench extends Benchmark {
   Report measure() throws IOException {
     Path directory = homes.directory("adn-bench");
     say("homes and logs: " + directory);
-    new Training(this::say).tryUpdateCache();
+    new Training(this::say).beforeBenchmark();
     try (LiveNetwork network =
         LiveNetwork.found(
             directory,
