@@ -50,7 +50,7 @@ import org.objectweb.asm.Type;
  * {@code synchronized} goes to {@link Monitors}. Nothing else changes.
  */
 final class ClassRewriter extends ClassVisitor {
-  private static final List<Class<?>> TABLES =
+  static final List<Class<?>> TABLES =
       List.of(
           BuildCalls.class,
           ClusterCalls.class,
