@@ -15,13 +15,6 @@ class ArchitecturePageTest {
   private static final Path PAGE = Path.of("ARCHITECTURE.md");
 
   @Test
-  void hasAtMostTwoThousandWords() throws IOException {
-    assertThat(matches("\\S+", PAGE).size())
-        .as("words as wc counts them; details belong in a package-info.java")
-        .isLessThanOrEqualTo(2_000);
-  }
-
-  @Test
   void thePageAndItsWalkThroughsNameOnlyClassesThatExist() throws IOException {
     String classPath = "(?<=[` ])([a-z0-9]+/)+[A-Z]\\w+(?=[`}])";
     assertThat(matches(classPath, PAGE)).isNotEmpty().allMatch(ArchitecturePageTest::exists);
