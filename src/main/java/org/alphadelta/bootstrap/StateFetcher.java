@@ -365,9 +365,8 @@ final class StateFetcher extends AbstractOnMessageBehavior<StateFetcher.Command>
                     download.findUrgentRequestedPart(message.connection(), chunk.part()).stream())
             .findFirst();
     if (part.isEmpty() && message.connection().quotaKey().isPresent()) {
-      message
-          .chargeAsUseless(); // untrusted peers share a budget, so a late chunk would pause them
-                              // all
+      // Untrusted peers share a budget, so a late chunk would pause them all.
+      message.chargeAsUseless();
     }
     if (part.isEmpty() || chunk.content().isEmpty() || verifying >= MAX_VERIFYING) {
       passToDownloads(message, tree, chunk);

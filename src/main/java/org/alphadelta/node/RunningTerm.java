@@ -254,8 +254,8 @@ final class RunningTerm {
       case UpgradeProtocol.StartAlpha(GenesisPair pair, var attestation) -> {
         markReached(ChainKind.ALPHA, pair.id());
         launcher.startAlpha(pair, attestation.stream().toList());
-        onGenesisChanged(); // the validator may now follow to a genesis that the machine already
-                            // has
+        // The validator may now follow to a genesis that the machine already has.
+        onGenesisChanged();
       }
       case UpgradeProtocol.StartDelta(GenesisPairId pair) -> {
         markReached(ChainKind.DELTA, pair);
