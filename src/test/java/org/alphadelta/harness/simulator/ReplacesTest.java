@@ -1,5 +1,6 @@
 package org.alphadelta.harness.simulator;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.lang.reflect.Method;
@@ -19,7 +20,7 @@ class ReplacesTest {
 
     assertThat(replacements).isNotEmpty();
     for (Method method : replacements) {
-      Replaces mark = method.getAnnotation(Replaces.class);
+      Replaces mark = requireNonNull(method.getAnnotation(Replaces.class));
       assertThat(mark.value())
           .hasDeclaredMethods(mark.name().isEmpty() ? method.getName() : mark.name());
     }
