@@ -3,7 +3,7 @@
 name: adn
 
 x-validator: &validator
-  image: ${IMAGE:-adn:0.3.0}
+  image: ${IMAGE:-adn:0.4.0}
   command: [start, --home, /var/lib/adn]
   read_only: true
   # Images up to 0.3.0 may unpack LevelDB's native library here.
